@@ -18,7 +18,10 @@ const shortSuite = (verified: readonly string[]) => [
   ...verified.map(unitTestsOf),
 ];
 
-/** Starts the tests that run every protocol first. Vitest starts short files last, and these are short but slow. */
+/**
+ * Starts the tests that run every protocol first. Vitest starts short files last, and these are
+ * short but slow.
+ */
 class CatalogueFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rank = ({ moduleId }: TestSpecification) =>
@@ -49,9 +52,11 @@ export default defineConfig(({ mode }) => {
         '--import',
         new URL('test/read-typescript.js', import.meta.url).href,
       ],
-      // Modules are Node's own: where each import is looked up in an object, as Vite's are, everything takes a third longer.
+      // Modules are Node's own: where each import is looked up in an object, as Vite's are,
+      // everything takes a third longer.
       experimental: { viteModuleRunner: false, nodeLoader: false },
-      // The modules are loaded once for all files of a process, which takes a third of the time; see test/setup.ts.
+      // The modules are loaded once for all files of a process, which takes a third of the time;
+      // see test/setup.ts.
       isolate: false,
       // Tests are bound by the processor and share nothing.
       maxWorkers: availableParallelism(),

@@ -1,6 +1,7 @@
 /**
- * Builds `lockstep/concurrent` as CommonJS, because Jest's `require` cannot load an ES module, and the package
- * `lockstep-concurrent`, which is that entry and the command `race`. Both need the compiled files in dist/.
+ * Builds `lockstep/concurrent` as CommonJS, because Jest's `require` cannot load an ES module, and
+ * the package `lockstep-concurrent`, which is that entry and the command `race`. Both need the
+ * compiled files in dist/.
  */
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';

@@ -1,7 +1,8 @@
 /**
- * Builds dist/, which is what the package has beside the specifications, implementations and models: the library and the
- * protocols with their types, the command line as one script, the script and style of the study site, and the grammar of TLA+ with its licence. Run by `npm run build`, and by npm
- * itself when the package is installed from git.
+ * Builds dist/, which is what the package has beside the specifications, implementations and
+ * models: the library and the protocols with their types, the command line as one script, the
+ * script and style of the study site, and the grammar of TLA+ with its licence. Run by
+ * `npm run build`, and by npm itself when the package is installed from git.
  */
 import { execFileSync } from 'node:child_process';
 import {
@@ -64,13 +65,14 @@ for (const [name, content] of Object.entries(await studyFiles())) {
 const grammar = dirname(require.resolve('@tlaplus/tree-sitter-tlaplus/package.json'));
 copyFileSync(join(grammar, 'tree-sitter-tlaplus.wasm'), join(dist, 'tree-sitter-tlaplus.wasm'));
 copyFileSync(join(grammar, 'LICENSE'), join(dist, 'tree-sitter-tlaplus.LICENSE'));
-// What is in dist/ finds the grammar here, and the sources find it in the package that it comes from.
+// What is in dist/ finds the grammar here, and the sources find it in the package that it comes
+// from.
 const scope = { type: 'module', imports: { '#grammar': './tree-sitter-tlaplus.wasm' } };
 writeFileSync(join(dist, 'package.json'), `${JSON.stringify(scope, undefined, 2)}\n`);
 
 /**
- * Node can require an ES module, but TypeScript believes it only of a file that declares a CommonJS module. `included`: the
- * modules that the entry re-exports whole.
+ * Node can require an ES module, but TypeScript believes it only of a file that declares a CommonJS
+ * module. `included`: the modules that the entry re-exports whole.
  */
 async function typesForRequire(entry, ...included) {
   const exported = await import(pathToFileURL(join(dist, `${entry}.js`)).href);

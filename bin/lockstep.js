@@ -1,9 +1,9 @@
 #!/usr/bin/env node
 /**
- * Runs scripts/lockstep.ts as one bundled script. The package has it in dist/, and a checkout builds
- * it with bundle.js, which the package does not contain. Without a bundle, the TypeScript sources
- * are loaded directly. All of this stays in one process: a child would cost 60 ms and forward
- * signals badly.
+ * Runs scripts/lockstep.ts as one bundled script. The package has it in dist/, and a checkout
+ * builds it with bundle.js, which the package does not contain. Without a bundle, the TypeScript
+ * sources are loaded directly. All of this stays in one process: a child would cost 60 ms and
+ * forward signals badly.
  */
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -17,7 +17,8 @@ const [, , word = '', target = ''] = process.argv;
 const isThread = word === 'search-thread';
 const command = isThread ? 'check' : word;
 
-// `check` of a .tla file needs neither the models nor the other commands, so its bundle is a quarter of the size.
+// `check` of a .tla file needs neither the models nor the other commands, so its bundle is a
+// quarter of the size.
 const isCheck = isThread || (command === 'check' && target.endsWith('.tla'));
 // `judge` with a built-in object does not even need the TLA+ engine.
 const isJudge =

@@ -1,6 +1,7 @@
 /**
- * Builds the files that all pages of the study site share: the player with the engine, the search, the editor and the
- * style. bin/build.js puts them into the package. In a checkout, `lockstep study` rebuilds them.
+ * Builds the files that all pages of the study site share: the player with the engine, the search,
+ * the editor and the style. bin/build.js puts them into the package. In a checkout,
+ * `lockstep study` rebuilds them.
  */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -79,7 +80,10 @@ export async function sharedModule() {
 }`;
 }
 
-/** Replaces Node's built-in modules with empty ones. Bundled code imports them, but never calls them. */
+/**
+ * Replaces Node's built-in modules with empty ones. Bundled code imports them, but never calls
+ * them.
+ */
 const noNode = {
   name: 'no node',
   setup({ onResolve, onLoad }) {

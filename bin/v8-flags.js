@@ -1,7 +1,7 @@
 /**
  * All V8 tuning flags. A flag stays only if it saves about 10 % of CPU time in paired runs of
- * `lockstep verify saga --fresh --jobs 1`, or of the main thread's time in `lockstep check`. Node 22
- * and later have a fast mid-tier compiler and get only the WebAssembly flag.
+ * `lockstep verify saga --fresh --jobs 1`, or of the main thread's time in `lockstep check`. Node
+ * 22 and later have a fast mid-tier compiler and get only the WebAssembly flag.
  */
 const isNode20 = Number.parseInt(process.versions.v8, 10) < 12;
 

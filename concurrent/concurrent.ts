@@ -1,6 +1,6 @@
 /**
- * The entry `lockstep/concurrent`, which tests ordinary async code. It loads the TLA+ engine only when a test names a
- * specification. docs/api.md lists every export.
+ * The entry `lockstep/concurrent`, which tests ordinary async code. It loads the TLA+ engine only
+ * when a test names a specification. docs/api.md lists every export.
  */
 
 export { assertConcurrent, checkConcurrent } from './check.ts';

@@ -1,6 +1,7 @@
 /**
- * From a failing run to its report: repeat it, shrink it, and rule out the mistakes of the test that
- * look like a bug. A start of a host from a file is slow, and shares no modules, so it is repeated less.
+ * From a failing run to its report: repeat it, shrink it, and rule out the mistakes of the test
+ * that look like a bug. A start of a host from a file is slow, and shares no modules, so it is
+ * repeated less.
  */
 import { seededRandom } from '../harness/tla/modules/host.ts';
 import { type Doubt, unknown } from './finding.ts';
@@ -22,7 +23,10 @@ import {
   type Trial,
 } from './search/trial.ts';
 
-/** How often a failure is repeated after some other run, to detect state that survives, and the limit on the steps of that. */
+/**
+ * How often a failure is repeated after some other run, to detect state that survives, and the
+ * limit on the steps of that.
+ */
 const [leakRounds, leakStepsMax] = [12, 10_000];
 
 export interface Confirmation {
@@ -85,7 +89,10 @@ function mayHaveState(object: unknown): boolean {
   return members.length === 0 || members.some((member) => typeof member !== 'function');
 }
 
-/** A run that only reads what earlier runs left behind repeats exactly, so it takes more to tell it from a bug. */
+/**
+ * A run that only reads what earlier runs left behind repeats exactly, so it takes more to tell it
+ * from a bug.
+ */
 async function findLeak(
   { test, attempt, play }: Confirmation,
   failure: Trial,

@@ -1,6 +1,6 @@
 /**
- * Copies, normalises and prints the values of the code under test. Types are recognised without `instanceof`, because
- * under Jest the values come from several realms.
+ * Copies, normalises and prints the values of the code under test. Types are recognised without
+ * `instanceof`, because under Jest the values come from several realms.
  */
 import { inspect, types } from 'node:util';
 import { contentKey } from '../harness/consistency/plain.ts';
@@ -40,9 +40,9 @@ export function copy(
 }
 
 /**
- * A snapshot as the plain data that the history checkers compare. A Set becomes a sorted array and a Map an object, as
- * they do in a TLA+ object. An instance of a class becomes its `toJSON()`, or else its public fields.
- * `onOpaque` is told of an instance that has neither, such as a `Response`.
+ * A snapshot as the plain data that the history checkers compare. A Set becomes a sorted array and
+ * a Map an object, as they do in a TLA+ object. An instance of a class becomes its `toJSON()`, or
+ * else its public fields. `onOpaque` is told of an instance that has neither, such as a `Response`.
  */
 export function toData(
   value: unknown,
@@ -109,14 +109,20 @@ export function errorText(error: unknown): string {
   return typeof message === 'string' ? `${name}: ${message}` : inspect(error);
 }
 
-/** The first line of an error's message, without its numbers and ids, in quotes. Errors of one kind agree on it. */
+/**
+ * The first line of an error's message, without its numbers and ids, in quotes. Errors of one kind
+ * agree on it.
+ */
 export function wordingOf(error: unknown): string {
   const { message = error } = Object(error);
   const [line = ''] = errorText(message).split('\n');
   return printable(JSON.stringify(line.slice(0, 200).replace(/[\w-]*\d[\w-]*/g, 'N')));
 }
 
-/** An error or a message in a report. Its further lines, such as the diff of an `expect`, are marked as a quotation. */
+/**
+ * An error or a message in a report. Its further lines, such as the diff of an `expect`, are marked
+ * as a quotation.
+ */
 export function quoted(error: unknown): string {
   return errorText(error).split('\n').map(printable).join('\n  > ');
 }

@@ -1,6 +1,7 @@
 /**
- * Model-based testing: plays the behaviours of a specification on an object, shortest first, and compares their states.
- * It finds steps that the code fails to take, which no check of the code's own steps can find.
+ * Model-based testing: plays the behaviours of a specification on an object, shortest first, and
+ * compares their states. It finds steps that the code fails to take, which no check of the code's
+ * own steps can find.
  */
 
 import { printableLines } from '../harness/printable.ts';
@@ -17,10 +18,16 @@ import { defaultTimeoutMillis } from './run/run.ts';
 
 /** Connects one instance of the code to a specification. */
 export interface Driver {
-  /** A function for each action of `Next`. Its promise is not awaited, because a later action may be what resolves it. */
+  /**
+   * A function for each action of `Next`. Its promise is not awaited, because a later action may be
+   * what resolves it.
+   */
   // biome-ignore lint/suspicious/noExplicitAny: the arguments come from the specification, which has no types.
   readonly actions: Readonly<Record<string, (...args: any[]) => unknown>>;
-  /** The values of some or all variables of the specification. If an action has several results, any one of them passes. */
+  /**
+   * The values of some or all variables of the specification. If an action has several results, any
+   * one of them passes.
+   */
   state(): Readonly<Record<string, unknown>>;
 }
 
@@ -28,7 +35,10 @@ export interface Driver {
 export interface DriveOptions {
   /** The most actions in a behaviour. Default: 6. */
   readonly depth?: number;
-  /** `paths` (default) plays every behaviour. `edges` plays each transition once, which misses state that only the code has. */
+  /**
+   * `paths` (default) plays every behaviour. `edges` plays each transition once, which misses state
+   * that only the code has.
+   */
   readonly cover?: 'paths' | 'edges';
   /** The limit on runs, beyond which the verdict is `unknown`. Default: 100,000. */
   readonly runs?: number;
@@ -45,8 +55,8 @@ export interface DriveOutcome {
 }
 
 /**
- * `pass` advances virtual time. The action ends when the timers in that time have fired. Await it if the action goes on
- * afterwards.
+ * `pass` advances virtual time. The action ends when the timers in that time have fired. Await it
+ * if the action goes on afterwards.
  */
 type CreateDriver = (pass: (millis: number) => Promise<void>) => Driver | PromiseLike<Driver>;
 
@@ -60,15 +70,16 @@ interface Path {
 const timersMax = 100_000;
 
 /**
- * Plays the behaviours of a TLA+ specification on new instances of the code, with virtual time. It returns a verdict,
- * and does not throw for a violation.
+ * Plays the behaviours of a TLA+ specification on new instances of the code, with virtual time. It
+ * returns a verdict, and does not throw for a violation.
  *
  * @param file A module with a .cfg of the same name.
  * @throws TypeError if the driver lacks an action or names an unknown variable.
  * @example
  * const { verdict, story } = await driveBySpec('Lamp.tla', (pass) => {
  *   const lamp = new Lamp({ offAfterMs: 100 });
- *   return { actions: { Press: () => lamp.press(), Expire: () => pass(100) }, state: () => ({ on: lamp.isOn }) };
+ *   return { actions: { Press: () => lamp.press(), Expire: () => pass(100) }, state: () => ({ on:
+ *   lamp.isOn }) };
  * });
  */
 export async function driveBySpec(

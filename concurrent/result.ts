@@ -12,7 +12,10 @@ import { table } from './table.ts';
 
 /** The result of a check. */
 export interface Result {
-  /** `vacuous`: the runs tested too little. `unknown`: something was not under control, or a limit was reached. */
+  /**
+   * `vacuous`: the runs tested too little. `unknown`: something was not under control, or a limit
+   * was reached.
+   */
   readonly verdict: 'ok' | 'violation' | 'vacuous' | 'unknown';
   /** For `vacuous` and `unknown`: the code of the reason, from docs/reference/reasons.md. */
   readonly reasonCode?: ReasonCode;
@@ -25,9 +28,15 @@ export interface Result {
   readonly story?: string;
   /** For `ok`: what was not checked, if anything. `assertConcurrent` prints them. */
   readonly remarks?: readonly string[];
-  /** For `ok` and `vacuous`: the number of runs that evaluated each requirement, called each method, had each fault and reached each predicate. */
+  /**
+   * For `ok` and `vacuous`: the number of runs that evaluated each requirement, called each method,
+   * had each fault and reached each predicate.
+   */
   readonly accounts?: Readonly<Record<string, number>>;
-  /** For `ok`: the branches of the project that no run took, as `file:line`. Absent if they were not counted. */
+  /**
+   * For `ok`: the branches of the project that no run took, as `file:line`. Absent if they were not
+   * counted.
+   */
   readonly neverRan?: readonly string[];
   /** The kind of failure, such as `hang` or `not linearizable`. */
   readonly kind?: string;

@@ -1,6 +1,7 @@
 /**
- * The entry `lockstep/concurrent/setup`. It intercepts timers, clocks and random numbers for the life of the process, so
- * that a module which saves `setTimeout` when it is imported saves the interceptor. Outside a check they act as before.
+ * The entry `lockstep/concurrent/setup`. It intercepts timers, clocks and random numbers for the
+ * life of the process, so that a module which saves `setTimeout` when it is imported saves the
+ * interceptor. Outside a check they act as before.
  */
 import { interceptGlobals } from './control/globals.ts';
 

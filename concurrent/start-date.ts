@@ -1,7 +1,8 @@
 /**
- * Chooses the date at which runs start. It is in 2030, so that a run can be repeated on any day. But
- * a database may have dates of the real present, such as a session that lasts a day, or this year's
- * partition. A failure may then be due to the date alone, so a check from the real date decides.
+ * Chooses the date at which runs start. It is in 2030, so that a run can be repeated on any day.
+ * But a database may have dates of the real present, such as a session that lasts a day, or this
+ * year's partition. A failure may then be due to the date alone, so a check from the real date
+ * decides.
  */
 import type { Control } from './control/control.ts';
 import type { Test } from './options.ts';

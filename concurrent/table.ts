@@ -1,4 +1,7 @@
-/** Prints a run as a table, with one column for each client and host, and the source line of each step. */
+/**
+ * Prints a run as a table, with one column for each client and host, and the source line of each
+ * step.
+ */
 import { printable } from '../harness/printable.ts';
 import type { Row } from './run/recording.ts';
 
@@ -6,7 +9,10 @@ import type { Row } from './run/recording.ts';
 const [headRows, tailRows] = [60, 15];
 const widthMax = 72;
 
-/** A request that is sent, takes effect and is answered without interruption is one row, and so is a repeating timer. */
+/**
+ * A request that is sent, takes effect and is answered without interruption is one row, and so is a
+ * repeating timer.
+ */
 function merged(rows: readonly Row[]): readonly Row[] {
   return rows.filter(({ group, gap }, at) => {
     const next = rows[at + 1];

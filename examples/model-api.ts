@@ -1,2 +1,4 @@
-/** What `lockstep/model` means for the examples in a checkout, where dist/ may not have been built. */
+/**
+ * What `lockstep/model` means for the examples in a checkout, where dist/ may not have been built.
+ */
 export * from '../harness/model-api.ts';

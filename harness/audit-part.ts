@@ -24,7 +24,9 @@ export function auditOf({ model: file, root = '.', load, reloads }: ProjectPaths
   });
 }
 
-/** Replay, and then the audit's check of restarts. The result names the limits that may be defaults. */
+/**
+ * Replay, and then the audit's check of restarts. The result names the limits that may be defaults.
+ */
 export async function auditedReplay(
   model: Model,
   spec: Spec,

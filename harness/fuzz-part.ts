@@ -1,4 +1,7 @@
-/** The part `fuzz` of a verification: the search of `lockstep fuzz --jobs 1`, for a fixed number of events. */
+/**
+ * The part `fuzz` of a verification: the search of `lockstep fuzz --jobs 1`, for a fixed number of
+ * events.
+ */
 
 import { fuzz, seedOfProcess } from './conformance/checks/fuzz.ts';
 import { FuzzTally } from './conformance/fuzz/tally.ts';

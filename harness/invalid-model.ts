@@ -1,6 +1,11 @@
-/** How the mistakes of a model reach its author: as an error that ends the command, or as a warning. */
+/**
+ * How the mistakes of a model reach its author: as an error that ends the command, or as a warning.
+ */
 
-/** A model cannot be checked as it is written. This says nothing about its protocol, so it never becomes a verdict. */
+/**
+ * A model cannot be checked as it is written. This says nothing about its protocol, so it never
+ * becomes a verdict.
+ */
 export class InvalidModelError extends TypeError {
   override readonly name = 'InvalidModelError';
   /** Each is the end of a sentence that begins with the subject. */

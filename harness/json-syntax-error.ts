@@ -1,4 +1,7 @@
-/** Finds and describes the first syntax error in a JSON text. Used only after the text has been rejected. */
+/**
+ * Finds and describes the first syntax error in a JSON text. Used only after the text has been
+ * rejected.
+ */
 
 export interface SyntaxProblem {
   /** The offset in the text. */

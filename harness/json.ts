@@ -1,7 +1,7 @@
 /**
- * The harness's one parser for user-supplied JSON. Values come from JSON.parse. A syntax error is reported with its
- * cause and position. Very deep nesting is rejected too, because recursive readers of the data would overflow the
- * stack.
+ * The harness's one parser for user-supplied JSON. Values come from JSON.parse. A syntax error is
+ * reported with its cause and position. Very deep nesting is rejected too, because recursive
+ * readers of the data would overflow the stack.
  */
 import { findSyntaxError } from './json-syntax-error.ts';
 import { placeIn } from './text-place.ts';
@@ -46,7 +46,10 @@ export function isLongInteger(text: string): boolean {
   return /^-?[1-9]\d{15,}$/.test(text) && !Number.isSafeInteger(Number(text));
 }
 
-/** Puts quotes around the integers that JSON.parse would round, such as 64-bit identifiers and nanoseconds. */
+/**
+ * Puts quotes around the integers that JSON.parse would round, such as 64-bit identifiers and
+ * nanoseconds.
+ */
 export function withExactIntegers(json: string): string {
   return /\d{16}/.test(json) ? withQuoted(json, isLongInteger) : json;
 }

@@ -1,11 +1,17 @@
 /**
- * Escapes users' text for terminals and CI logs, so that it cannot move the cursor, reverse the line, pose as a verdict or
- * give a command to a CI system. Escaping twice changes nothing.
+ * Escapes users' text for terminals and CI logs, so that it cannot move the cursor, reverse the
+ * line, pose as a verdict or give a command to a CI system. Escaping twice changes nothing.
  */
 
-/** Control characters but the tab, lone surrogates, line separators, and the controls of writing direction. */
+/**
+ * Control characters but the tab, lone surrogates, line separators, and the controls of writing
+ * direction.
+ */
 const unprintable = /(?!\t)[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
-/** GitHub Actions obeys `::name` after any indentation, and `##[name]` anywhere, as Azure Pipelines does `##vso[name]`. */
+/**
+ * GitHub Actions obeys `::name` after any indentation, and `##[name]` anywhere, as Azure Pipelines
+ * does `##vso[name]`.
+ */
 const ciCommand = /:(?=:[a-z])(?<=^\s*:)|#(?=#(?:vso)?\[)/gi;
 const verdict = /^\[(?=(?:ok|violation|unknown|vacuous|error)\])/;
 

@@ -1,6 +1,7 @@
 /**
  * Every reason for the verdicts `unknown` and `vacuous`, by its code. A report prints the code with
- * its advice, `--json` has it as `reasonCode`, and these tables generate the manual's page on reasons.
+ * its advice, `--json` has it as `reasonCode`, and these tables generate the manual's page on
+ * reasons.
  */
 
 export interface Reason {

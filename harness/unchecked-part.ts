@@ -9,7 +9,10 @@ import { sourceFilesOf, specSideOf } from './mutant-files.ts';
 import { loadFor, type ProjectPaths } from './project-paths.ts';
 import { withStatedConfigs } from './stated-configs.ts';
 
-/** `soakBounds` is left to the caller, which has the result of the soak. Throws what `replayModel` throws. */
+/**
+ * `soakBounds` is left to the caller, which has the result of the soak. Throws what `replayModel`
+ * throws.
+ */
 export async function uncheckedOf(
   given: Model,
   project: ProjectPaths,

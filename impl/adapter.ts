@@ -1,6 +1,7 @@
 /**
- * The interface between a protocol and the listeners of `lockstep run --listen` (impl/runtime/listeners). An adapter is
- * pure: it maps a request of an outside program to a client operation, and the operation's result to a response.
+ * The interface between a protocol and the listeners of `lockstep run --listen`
+ * (impl/runtime/listeners). An adapter is pure: it maps a request of an outside program to a client
+ * operation, and the operation's result to a response.
  */
 import type { Bytes, Envelope, NamedValues, NodeId, Outcome, Protocol } from './protocol.ts';
 
@@ -8,17 +9,27 @@ import type { Bytes, Envelope, NamedValues, NodeId, Outcome, Protocol } from './
  * The field `run.listen` of a model: how outside programs reach its cluster.
  *
  * @example
- * const listen: ListenScope = { adapter, protocol: ({ clients }) => shop({ clients: ['alice', ...clients] }) };
+ * const listen: ListenScope = { adapter, protocol: ({ clients }) => shop({ clients: ['alice',
+ * ...clients] }) };
  */
 export interface ListenScope {
   readonly adapter: HttpAdapter | DnsAdapter;
-  /** The protocol with the listener's clients added. Default: that of `run`, whose own clients then take the requests. */
+  /**
+   * The protocol with the listener's clients added. Default: that of `run`, whose own clients then
+   * take the requests.
+   */
   readonly protocol?: (context: ListenContext) => Protocol;
-  /** Operations that run in order before the listener opens, the first time that a data folder is used with it. */
+  /**
+   * Operations that run in order before the listener opens, the first time that a data folder is
+   * used with it.
+   */
   readonly setup?: readonly {
     readonly node: NodeId;
     readonly operation: unknown;
-    /** Gets the node's state. It protects data that the folder got while it was used without the listener. */
+    /**
+     * Gets the node's state. It protects data that the folder got while it was used without the
+     * listener.
+     */
     // biome-ignore lint/suspicious/noExplicitAny: nodes have different states.
     skipIf?(state: any): boolean;
   }[];
@@ -28,26 +39,34 @@ export interface ListenScope {
  * What the runtime gives to `run.listen.protocol`. It is the same in every node's process.
  *
  * @example
- * const protocol = ({ clients, tickMillis }: ListenContext) => shop({ clients, secondTicks: 1000 / tickMillis });
+ * const protocol = ({ clients, tickMillis }: ListenContext) => shop({ clients, secondTicks: 1000 /
+ * tickMillis });
  */
 export interface ListenContext {
-  /** Names for the listener's clients. A client has one open operation, so each concurrent request needs its own. */
+  /**
+   * Names for the listener's clients. A client has one open operation, so each concurrent request
+   * needs its own.
+   */
   readonly clients: readonly NodeId[];
   /** The value of `--nodes`, if it was given. */
   readonly servers: number | undefined;
   readonly tickMillis: number;
-  /** 256 random bits in base64url, kept in the cluster's data folder. Derive keys from it with `cryptography.hmac`. */
+  /**
+   * 256 random bits in base64url, kept in the cluster's data folder. Derive keys from it with
+   * `cryptography.hmac`.
+   */
   readonly secret: string;
   readonly cryptography: Cryptography;
 }
 
 /**
- * Real cryptography as deterministic, synchronous functions, which a program may call. Texts are read as UTF-8. Digests,
- * public keys and signatures are in base64url, as in JSON Web Signatures.
+ * Real cryptography as deterministic, synchronous functions, which a program may call. Texts are
+ * read as UTF-8. Digests, public keys and signatures are in base64url, as in JSON Web Signatures.
  *
  * @example
  * const seed = cryptography.hmac(secret, 'signing key 1');
- * cryptography.verify(cryptography.publicKey(seed), 'text', cryptography.sign(seed, 'text')); // true
+ * cryptography.verify(cryptography.publicKey(seed), 'text', cryptography.sign(seed, 'text')); //
+ * true
  */
 export interface Cryptography {
   /** HMAC-SHA-256. */
@@ -65,7 +84,8 @@ export interface Cryptography {
  * An adapter's request for one client operation, and the mapping of its result to a response.
  *
  * @example
- * const call: AdapterCall<HttpResponse> = { operation: { type: 'get', key }, ok: (value) => ({ status: 200, json: value }) };
+ * const call: AdapterCall<HttpResponse> = { operation: { type: 'get', key }, ok: (value) => ({
+ * status: 200, json: value }) };
  */
 export interface AdapterCall<Response> {
   readonly operation: unknown;
@@ -73,7 +93,10 @@ export interface AdapterCall<Response> {
   readonly at?: readonly NodeId[];
   // biome-ignore lint/suspicious/noExplicitAny: each protocol has its own outputs.
   ok(output: any): Response;
-  /** The response to `fail` or `info`. Default, and for undefined: 503 and 504 in HTTP, SERVFAIL in DNS. */
+  /**
+   * The response to `fail` or `info`. Default, and for undefined: 503 and 504 in HTTP, SERVFAIL in
+   * DNS.
+   */
   otherwise?(outcome: Exclude<Outcome, { readonly type: 'ok' }>): Response | undefined;
 }
 
@@ -83,7 +106,8 @@ type Headers = readonly (readonly [name: string, value: string])[];
  * A complete HTTP request, as a route receives it.
  *
  * @example
- * const handle = ({ parameters, header }: HttpRequest) => ({ status: 200, json: [parameters.key, header('accept')] });
+ * const handle = ({ parameters, header }: HttpRequest) => ({ status: 200, json: [parameters.key,
+ * header('accept')] });
  */
 export interface HttpRequest {
   readonly method: string;
@@ -108,7 +132,8 @@ export interface HttpRequest {
  * An HTTP response with at most one of `json`, `problem` and `body`. The listener adds the framing.
  *
  * @example
- * const response: HttpResponse = { status: 429, headers: [['Retry-After', '3']], problem: 'too many requests' };
+ * const response: HttpResponse = { status: 429, headers: [['Retry-After', '3']], problem: 'too many
+ * requests' };
  */
 export interface HttpResponse {
   readonly status: number;
@@ -123,15 +148,20 @@ export interface HttpResponse {
 type Schema = NamedValues<unknown>;
 
 /**
- * One endpoint, with its part of the OpenAPI description. The listener does not check requests against the schemas.
+ * One endpoint, with its part of the OpenAPI description. The listener does not check requests
+ * against the schemas.
  *
  * @example
- * const route: HttpRoute = { method: 'GET', path: '/ping', summary: 'Ping', responses: { 204: { description: 'Up' } }, handle: () => ({ status: 204 }) };
+ * const route: HttpRoute = { method: 'GET', path: '/ping', summary: 'Ping', responses: { 204: {
+ * description: 'Up' } }, handle: () => ({ status: 204 }) };
  */
 export interface HttpRoute {
   /** `*` matches every method. A `GET` route also serves `HEAD`. */
   readonly method: 'GET' | 'HEAD' | 'POST' | 'PUT' | 'PATCH' | 'DELETE' | 'OPTIONS' | '*';
-  /** `{name}` matches one segment, and a final `{name+}` the rest of the path. The first matching route counts. */
+  /**
+   * `{name}` matches one segment, and a final `{name+}` the rest of the path. The first matching
+   * route counts.
+   */
   readonly path: string;
   readonly summary: string;
   /** It must include those of the path. The default schema is a string. */
@@ -148,9 +178,15 @@ export interface HttpRoute {
     readonly schema: Schema;
     readonly example: unknown;
   };
-  /** The route expects `Authorization: Bearer <token>`. Its handler or the protocol must check the token. */
+  /**
+   * The route expects `Authorization: Bearer <token>`. Its handler or the protocol must check the
+   * token.
+   */
   readonly security?: 'bearer';
-  /** By status, range (`2XX`) or `default`. The listener adds its own errors, and any error may be a `problem`. */
+  /**
+   * By status, range (`2XX`) or `default`. The listener adds its own errors, and any error may be a
+   * `problem`.
+   */
   readonly responses: NamedValues<{
     readonly description: string;
     /** The schema of a `json` response. */
@@ -177,7 +213,10 @@ export interface HttpAdapter {
   /** With `--origin`, this node is replaced by a relay to a real HTTP server. */
   readonly origin?: {
     readonly node: NodeId;
-    /** The request for a message to that node, and the message for its response. Undefined ignores the message. */
+    /**
+     * The request for a message to that node, and the message for its response. Undefined ignores
+     * the message.
+     */
     // biome-ignore lint/suspicious/noExplicitAny: each protocol has its own messages.
     forward(message: any): Forwarded | undefined;
   };
@@ -221,7 +260,8 @@ export interface DnsResponse {
  * A DNS service.
  *
  * @example
- * const adapter: DnsAdapter = { type: 'dns', role: 'authoritative', examples: [['www.example']], handle: () => response };
+ * const adapter: DnsAdapter = { type: 'dns', role: 'authoritative', examples: [['www.example']],
+ * handle: () => response };
  */
 export interface DnsAdapter {
   readonly type: 'dns';
@@ -229,7 +269,9 @@ export interface DnsAdapter {
   readonly role: 'recursive' | 'authoritative';
   /** The commands to print, as arguments of `dig`. */
   readonly examples: readonly (readonly string[])[];
-  /** `name` is in lower case, without a final dot. `type` is a mnemonic such as `A`, `MX` or `ANY`. */
+  /**
+   * `name` is in lower case, without a final dot. `type` is a mnemonic such as `A`, `MX` or `ANY`.
+   */
   handle(question: {
     readonly name: string;
     readonly type: string;

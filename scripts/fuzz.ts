@@ -1,4 +1,7 @@
-/** `lockstep fuzz`: searches on all cores for a failing run of a protocol, or of a test of async code. */
+/**
+ * `lockstep fuzz`: searches on all cores for a failing run of a protocol, or of a test of async
+ * code.
+ */
 
 import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';

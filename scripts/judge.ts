@@ -1,4 +1,7 @@
-/** `lockstep judge`: reads a recorded history, and prints its verdict or converts it to another format. */
+/**
+ * `lockstep judge`: reads a recorded history, and prints its verdict or converts it to another
+ * format.
+ */
 
 import { codeFor } from '../harness/reasons.ts';
 import { needsMemoryGuard, runWithMemoryGuard } from './command/memory-guard.ts';

@@ -17,7 +17,10 @@ interface ListedProtocol {
   readonly bundled: boolean;
 }
 
-/** Lists the models in the working folder and its subfolders, and the bundled ones. Returns the exit code. */
+/**
+ * Lists the models in the working folder and its subfolders, and the bundled ones. Returns the exit
+ * code.
+ */
 export async function list({ json }: { readonly json?: boolean }): Promise<number> {
   const names = [...new Set([...allModels(), ...protocolNames()])];
   const protocols = byTopic(await Promise.all(names.map(describe)));

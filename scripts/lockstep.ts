@@ -1,6 +1,7 @@
 /**
- * The entry point of the command line. definitions/ declares the commands and their options. A command's own code is in
- * the file of its name and is loaded on use, so that `--help` and a mistyped word answer at once.
+ * The entry point of the command line. definitions/ declares the commands and their options. A
+ * command's own code is in the file of its name and is loaded on use, so that `--help` and a
+ * mistyped word answer at once.
  */
 import type { Command } from 'commander';
 import { forCheck } from './check/check-flags.ts';
@@ -32,7 +33,9 @@ import { addReadme, addStudy } from './definitions/study.ts';
 import { readTlcFlags } from './tlc/tlc-flags.ts';
 import { readTranslatorFlags } from './tlc/translator-flags.ts';
 
-/** Runs one command; `argv` as in `process.argv`. Sets the exit code and lets Node exit by itself. */
+/**
+ * Runs one command; `argv` as in `process.argv`. Sets the exit code and lets Node exit by itself.
+ */
 export async function main(argv: readonly string[]): Promise<void> {
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     // The reader closed the pipe. The result was not delivered, so this is not a success.

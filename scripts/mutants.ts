@@ -20,7 +20,9 @@ export interface MutantsCommandOptions {
   readonly update?: boolean;
 }
 
-/** Returns the exit code; a mutant that survives makes the run vacuous, and an outdated one unknown. */
+/**
+ * Returns the exit code; a mutant that survives makes the run vacuous, and an outdated one unknown.
+ */
 export async function mutants(name: string, options: MutantsCommandOptions): Promise<number> {
   const { seed, json, update } = options;
   const record = update === true ? recorderOf(await locateModel(name)) : undefined;

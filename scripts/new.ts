@@ -1,6 +1,7 @@
 /**
- * `lockstep new`: writes a small working protocol to start from, a lab, or with `--copy` a bundled one. In a checkout the new
- * protocol is laid out like the others; elsewhere it is one folder. An existing file is never overwritten.
+ * `lockstep new`: writes a small working protocol to start from, a lab, or with `--copy` a bundled
+ * one. In a checkout the new protocol is laid out like the others; elsewhere it is one folder. An
+ * existing file is never overwritten.
  */
 
 import { existsSync, mkdirSync } from 'node:fs';

@@ -1,6 +1,7 @@
 /**
- * `npm run readme` regenerates the manual's tables from the help, the doc comments and the models. The two files of results
- * need a `verify` of all protocols (out/latest/verify.json), and are left as they are without one.
+ * `npm run readme` regenerates the manual's tables from the help, the doc comments and the models.
+ * The two files of results need a `verify` of all protocols (out/latest/verify.json), and are left
+ * as they are without one.
  */
 
 import { existsSync } from 'node:fs';

@@ -53,7 +53,10 @@ export function protocolNames(): readonly string[] {
     .sort();
 }
 
-/** `raft/textbook`: the name of a protocol's textbook version, as a list that is empty if it has none. */
+/**
+ * `raft/textbook`: the name of a protocol's textbook version, as a list that is empty if it has
+ * none.
+ */
 export function textbookOf(protocol: string): readonly string[] {
   const name = `${protocol}/textbook`;
   return protocolNames().includes(protocol) && existsSync(join(root, modelPathOf(name)))
@@ -83,7 +86,9 @@ export function specFolder(name: string): string | undefined {
   return isName && statSync(folder, { throwIfNoEntry: false })?.isDirectory() ? folder : undefined;
 }
 
-/** The root module of a configuration: the longest prefix of its name that is a .tla file beside it. */
+/**
+ * The root module of a configuration: the longest prefix of its name that is a .tla file beside it.
+ */
 export function rootModule(configPath: string): string {
   const spec = rootModuleOf(resolve(configPath));
   if (spec !== undefined) return spec;

@@ -61,7 +61,9 @@ export interface RunCommandOptions extends AddressOptions, ListenOptions {
   readonly nodes?: number;
 }
 
-/** For a cluster inside another program: where its nodes run, and what stops it in place of Ctrl-C. */
+/**
+ * For a cluster inside another program: where its nodes run, and what stops it in place of Ctrl-C.
+ */
 export interface RunHost extends Pick<ClusterOptions, 'openChannel'> {
   readonly stop?: Promise<void>;
 }
@@ -147,7 +149,10 @@ interface Prepared extends Required<Pick<ClusterOptions, 'listening' | 'lost' | 
   readonly isNew: ListenerOptions['isNew'];
 }
 
-/** Takes the cluster's folder, and prints what is amiss in it. Throws CommandError if no node may start. */
+/**
+ * Takes the cluster's folder, and prints what is amiss in it. Throws CommandError if no node may
+ * start.
+ */
 async function prepare(
   model: LocatedModel,
   use: FolderUse,
@@ -167,7 +172,8 @@ async function prepare(
       log(node, 'has run here before, but its folder is missing; it starts with an empty disk');
   for (const path of nestedClusters(folder))
     print(plain(`${shortPath(path)} holds another cluster, maybe a later backup; it is not used`));
-  // The listener's clients come and go, and servers may be added. The other nodes have been compared with the folder's list.
+  // The listener's clients come and go, and servers may be added. The other nodes have been
+  // compared with the folder's list.
   const mayDiffer = model.run?.listen !== undefined || (protocol.options?.growing ?? []).length > 0;
   const changesNodes = mayDiffer && (before ? before.nodes !== undefined : starts.size > 0);
   const isNew = starts.size === 0 || !hadSecret;

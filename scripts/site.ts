@@ -36,7 +36,10 @@ export interface SiteOptions {
   readonly json?: boolean;
 }
 
-/** Without `names`, includes the project's models, or else the bundled protocols. Returns the exit code. */
+/**
+ * Without `names`, includes the project's models, or else the bundled protocols. Returns the exit
+ * code.
+ */
 export async function site(names: readonly string[], options: SiteOptions): Promise<number> {
   const own = names.length > 0 ? [...new Set(names)] : allModels();
   const wanted = own.length > 0 ? own : protocolNames();
@@ -193,8 +196,8 @@ function writeInto(folder: string, file: string, text: string): void {
 }
 
 /**
- * The scripts and the stylesheet of all pages. The package contains them, and a checkout builds them
- * from its sources.
+ * The scripts and the stylesheet of all pages. The package contains them, and a checkout builds
+ * them from its sources.
  */
 function sharedFiles(): ReadonlyMap<string, string> {
   const maker = join(root, 'bin', 'study.js');

@@ -1,4 +1,7 @@
-/** `lockstep soak`: long simulated runs under steady load and lasting faults, checked against the model's bounds. */
+/**
+ * `lockstep soak`: long simulated runs under steady load and lasting faults, checked against the
+ * model's bounds.
+ */
 
 import { costTolerances, type SoakOptions, type SoakResult } from '../harness/conformance/api.ts';
 import { progressUnless } from './command/progress.ts';

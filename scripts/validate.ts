@@ -1,4 +1,7 @@
-/** `lockstep validate`: checks that a trace, or the logs of a service, is a behaviour of a specification. */
+/**
+ * `lockstep validate`: checks that a trace, or the logs of a service, is a behaviour of a
+ * specification.
+ */
 
 import type { OnProgress } from '../harness/conformance/api.ts';
 import { ScratchFile } from '../harness/files.ts';
@@ -49,7 +52,9 @@ export interface ValidateCommandOptions extends LogOptions, StartOptions {
   readonly json?: boolean;
 }
 
-/** The search is watched from within, which needs a heap that has room for as much input as this. */
+/**
+ * The search is watched from within, which needs a heap that has room for as much input as this.
+ */
 const searchBytes = 16 * 2 ** 20;
 
 /** Returns the exit code. */

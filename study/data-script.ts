@@ -1,6 +1,6 @@
 /**
- * The scripts that pass data to a page, gzipped and base64-encoded, because a page opened from disk can load only
- * scripts. The first line has a hash of everything that the data was made from.
+ * The scripts that pass data to a page, gzipped and base64-encoded, because a page opened from disk
+ * can load only scripts. The first line has a hash of everything that the data was made from.
  */
 import { gunzipSync, gzipSync } from 'node:zlib';
 

@@ -1,7 +1,7 @@
 /**
- * Writes the study site. Its pages are quick to write, and readable at once. Each protocol then gets two data scripts,
- * which take seconds each and are kept while their sources are unchanged. The files are static, work from disk or from
- * any server, and load nothing external.
+ * Writes the study site. Its pages are quick to write, and readable at once. Each protocol then
+ * gets two data scripts, which take seconds each and are kept while their sources are unchanged.
+ * The files are static, work from disk or from any server, and load nothing external.
  */
 import { createHash } from 'node:crypto';
 import type { Model } from '../harness/conformance/model/model.ts';

@@ -23,7 +23,10 @@ function statementsOf(file: string): readonly ts.Statement[] {
   return source.statements;
 }
 
-/** What a file declares or re-exports by name. `export *` is left out, since that entry point is listed by itself. */
+/**
+ * What a file declares or re-exports by name. `export *` is left out, since that entry point is
+ * listed by itself.
+ */
 export function exportsOf(file: string): readonly Export[] {
   return statementsOf(file).flatMap((statement) =>
     ts.isExportDeclaration(statement) ? reExported(file, statement) : declared(file, statement),

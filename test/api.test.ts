@@ -28,7 +28,8 @@ describe.each([
   });
 
   test('docs/api.md lists exactly its exports', () => {
-    // The page has a table of the names that have been replaced, and otherwise uses the current ones.
+    // The page has a table of the names that have been replaced, and otherwise uses the current
+    // ones.
     const replaced = exported.filter(
       ({ name, declared }) =>
         name !== declared && exported.some((other) => other.name === declared),

@@ -1,7 +1,9 @@
 /** How much the tests do. vitest.config.ts sets the variables; CONTRIBUTING.md lists the suites. */
 import { isCi } from '../scripts/verify/is-ci.ts';
 
-/** False only for files that are named on the command line without `CI`. They skip their slow tests. */
+/**
+ * False only for files that are named on the command line without `CI`. They skip their slow tests.
+ */
 export const isWhole = isCi() || process.env.WHOLE === '1';
 
 /** True in `npm run test:all`, which adds what is too slow for every commit. */

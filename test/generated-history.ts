@@ -1,6 +1,7 @@
 /**
- * Generates histories until one breaks a condition. Tests show with it that a protocol cannot promise more than it does. Only what
- * clients saw is judged: replay asks the specification about the same histories.
+ * Generates histories until one breaks a condition. Tests show with it that a protocol cannot
+ * promise more than it does. Only what clients saw is judged: replay asks the specification about
+ * the same histories.
  */
 import fc from 'fast-check';
 import type { Condition, FinishedRun } from '../harness/conformance/model/condition.ts';

@@ -1,6 +1,7 @@
 /**
- * The package as a user gets it: installed with plain npm in an empty folder, from a tarball. The verbs,
- * the library and its types work there, and what `lockstep new` writes is compiled, run and broken.
+ * The package as a user gets it: installed with plain npm in an empty folder, from a tarball. The
+ * verbs, the library and its types work there, and what `lockstep new` writes is compiled, run and
+ * broken.
  */
 import {
   existsSync,

@@ -1,4 +1,7 @@
-/** The output of `npm test`: a line for each protocol as soon as it has been checked, and what was left out. */
+/**
+ * The output of `npm test`: a line for each protocol as soon as it has been checked, and what was
+ * left out.
+ */
 import type { Reporter, TestSuite } from 'vitest/node';
 import { selectedProtocols } from './selected-protocols.ts';
 import { knowsChanges, verifiedProtocols } from './verified-protocols.ts';

@@ -1,4 +1,7 @@
-/** Every public name of the last release, as public-names/released.json records it, is still there. Other tests check what each does. */
+/**
+ * Every public name of the last release, as public-names/released.json records it, is still there.
+ * Other tests check what each does.
+ */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { root } from '../scripts/repository.ts';

@@ -1,9 +1,11 @@
 /**
- * Stored event lists and traces follow the rule of docs/upgrading.md. The files of released/ (traces) and of
- * recorded/event-lists/ were written by earlier versions, and are never written again. Each name starts with its protocol.
+ * Stored event lists and traces follow the rule of docs/upgrading.md. The files of released/
+ * (traces) and of recorded/event-lists/ were written by earlier versions, and are never written
+ * again. Each name starts with its protocol.
  *
- * If a file of the current revision no longer replays, add an entry to the model's `revisions`, and run this test with
- * `UPDATE=1` to record that revision. Files of a revision that has not been released may be deleted and recorded again.
+ * If a file of the current revision no longer replays, add an entry to the model's `revisions`, and
+ * run this test with `UPDATE=1` to record that revision. Files of a revision that has not been
+ * released may be deleted and recorded again.
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';

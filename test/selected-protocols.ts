@@ -1,4 +1,7 @@
-/** The protocols that the slow tests of every protocol cover: all of them, or those listed in `ONLY`, such as `ONLY=raft,tcp`. */
+/**
+ * The protocols that the slow tests of every protocol cover: all of them, or those listed in
+ * `ONLY`, such as `ONLY=raft,tcp`.
+ */
 import { existsSync, readdirSync } from 'node:fs';
 
 // Vitest bundles its configuration at every start, so this file imports none of the sources.

@@ -1,4 +1,7 @@
-/** Runs before each file of tests: a process runs many, and what values one of them has named is not for the next. */
+/**
+ * Runs before each file of tests: a process runs many, and what values one of them has named is not
+ * for the next.
+ */
 import fc from 'fast-check';
 import { useVocabulary, Vocabulary } from '../harness/tla/values/intern.ts';
 

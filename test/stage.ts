@@ -1,4 +1,7 @@
-/** What every stage for scenarios has: a world, the steps that were made in it, and the trace of them. */
+/**
+ * What every stage for scenarios has: a world, the steps that were made in it, and the trace of
+ * them.
+ */
 import type { Move } from '../harness/conformance/model/scenario.ts';
 import { type Applied, applyDetailed } from '../harness/simulation/apply.ts';
 import { formatRun } from '../harness/simulation/describe.ts';

@@ -1,6 +1,7 @@
 /**
- * Newer versions of Node read TypeScript themselves and only blank out its types. That is stricter than a compiler, and
- * not free of errors (`private declare()` became `declare declare()`), so each file is read as they read it.
+ * Newer versions of Node read TypeScript themselves and only blank out its types. That is stricter
+ * than a compiler, and not free of errors (`private declare()` became `declare declare()`), so each
+ * file is read as they read it.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,6 +1,7 @@
 /**
- * The project rules that can be checked mechanically (ARCHITECTURE.md, CONTRIBUTING.md). Every rule is shown a tree that breaks it
- * and must say so, and a tree that keeps it and must be silent, before it is believed about the real one.
+ * The project rules that can be checked mechanically (ARCHITECTURE.md, CONTRIBUTING.md). Every rule
+ * is shown a tree that breaks it and must say so, and a tree that keeps it and must be silent,
+ * before it is believed about the real one.
  */
 
 import { describe, expect, test } from 'vitest';

@@ -68,7 +68,10 @@ function loadAgain(name: string): Untyped {
   return require(name);
 }
 
-/** One process at a time holds the lock, whose first holder has crashed. No time passes while it is held. */
+/**
+ * One process at a time holds the lock, whose first holder has crashed. No time passes while it is
+ * held.
+ */
 const lockfile: Race = {
   name: 'proper-lockfile',
   report: /two processes hold the lock/,

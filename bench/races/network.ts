@@ -4,7 +4,10 @@ import fc from 'fast-check';
 import { type Options, unique } from '../../concurrent/concurrent.ts';
 import { ignore, load, type Race, sleep, type Untyped } from './race.ts';
 
-/** A broker, a publisher and a subscriber with QoS 2. `allows` gets the number of deliveries of each confirmed message. */
+/**
+ * A broker, a publisher and a subscriber with QoS 2. `allows` gets the number of deliveries of each
+ * confirmed message.
+ */
 async function mqttTest(allows: (deliveries: number) => boolean): Promise<Options<Untyped>> {
   const { Aedes } = await load('aedes');
   const { default: mqtt } = await load('mqtt');
@@ -46,7 +49,10 @@ async function mqttTest(allows: (deliveries: number) => boolean): Promise<Option
   };
 }
 
-/** liferaft leaves the transport to a subclass. This one opens a connection for each packet and its reply. */
+/**
+ * liferaft leaves the transport to a subclass. This one opens a connection for each packet and its
+ * reply.
+ */
 function overTcp(Raft: Untyped): Untyped {
   const onPacket = (socket: net.Socket, handle: (packet: unknown) => void): net.Socket =>
     socket.on('error', ignore).once('data', (bytes) => handle(JSON.parse(`${bytes}`)));

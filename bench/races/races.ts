@@ -1,6 +1,7 @@
 /**
- * `npm run races` searches the public packages of docs/evidence.md for their races, and fails unless it finds them all.
- * `npm run races -- knex` runs the tests whose names contain that word, and prints their shrunk reports.
+ * `npm run races` searches the public packages of docs/evidence.md for their races, and fails
+ * unless it finds them all. `npm run races -- knex` runs the tests whose names contain that word,
+ * and prints their shrunk reports.
  */
 import '../../concurrent/setup.ts';
 import { checkConcurrent } from '../../concurrent/concurrent.ts';

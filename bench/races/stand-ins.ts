@@ -2,7 +2,10 @@
 import type { Env } from '../../concurrent/concurrent.ts';
 import { load, type Race, sleep } from './race.ts';
 
-/** One Redis key with an expiry, behind the three scripts of redlock. The owner is their fourth argument. */
+/**
+ * One Redis key with an expiry, behind the three scripts of redlock. The owner is their fourth
+ * argument.
+ */
 function lockServer(env: Env, name: string): object {
   let lease: { readonly owner: string; readonly until: number } | undefined;
   const script =
@@ -97,7 +100,10 @@ const supabase: Race = {
   },
 };
 
-/** A read that starts after `delete` has returned finds nothing. At first, only the second tier has the entry. */
+/**
+ * A read that starts after `delete` has returned finds nothing. At first, only the second tier has
+ * the entry.
+ */
 const cacheable: Race = {
   name: 'cacheable',
   report: /a deleted entry is read/,

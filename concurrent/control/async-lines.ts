@@ -1,6 +1,7 @@
 /**
- * Follows the project's source lines through asynchronous work. When a driver writes to its socket, the line that made the
- * query has long left the stack. This costs a stack trace for each promise, so only the run for the report does it.
+ * Follows the project's source lines through asynchronous work. When a driver writes to its socket,
+ * the line that made the query has long left the stack. This costs a stack trace for each promise,
+ * so only the run for the report does it.
  */
 import { createHook, executionAsyncId } from 'node:async_hooks';
 import type { Control } from './control.ts';

@@ -1,6 +1,6 @@
 /**
- * Cryptography and compression. Node runs them on its thread pool, but their results do not depend on timing. Each
- * finishes within the turn that started it, and is delivered by a virtual timer.
+ * Cryptography and compression. Node runs them on its thread pool, but their results do not depend
+ * on timing. Each finishes within the turn that started it, and is delivered by a virtual timer.
  */
 import { AsyncResource } from 'node:async_hooks';
 import crypto from 'node:crypto';
@@ -13,7 +13,10 @@ interface Context {
   /** Whether the running code belongs to a host that runs a file. */
   isInProgram(): boolean;
   outside<T>(body: () => T): T;
-  /** The turn lasts until the promise has resolved. The functions that it yields are called in the order of the requests. */
+  /**
+   * The turn lasts until the promise has resolved. The functions that it yields are called in the
+   * order of the requests.
+   */
   extendTurn(work: Promise<() => void>): void;
 }
 
@@ -52,7 +55,10 @@ interface ZlibHandle {
 
 let zlibPrototypes: readonly object[] | undefined;
 
-/** All functions and streams of zlib end in the `write` of a native handle, which has a synchronous twin. */
+/**
+ * All functions and streams of zlib end in the `write` of a native handle, which has a synchronous
+ * twin.
+ */
 function interceptZlib({ isUnderTest }: Context): (() => void)[] {
   zlibPrototypes ??= methodsOf(zlib)
     .filter((name) => /^create(Inflate$|Brotli|Zstd)/.test(name))
@@ -82,7 +88,10 @@ function interceptZlib({ isUnderTest }: Context): (() => void)[] {
   ]);
 }
 
-/** The addon of the package bcrypt, which may also be loaded during the check. Its functions have synchronous twins. */
+/**
+ * The addon of the package bcrypt, which may also be loaded during the check. Its functions have
+ * synchronous twins.
+ */
 function interceptBcrypt({ isUnderTest }: Context): () => void {
   const restorers: (() => void)[] = [];
   const addonPath = /bcrypt[^/\\]*\.node$/;

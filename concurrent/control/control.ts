@@ -1,6 +1,7 @@
 /**
- * Takes control of the process for one check: time, randomness, uncaught errors and the detection of real I/O. The code
- * under test is whatever descends from `enter`, as tracked by an AsyncLocalStorage.
+ * Takes control of the process for one check: time, randomness, uncaught errors and the detection
+ * of real I/O. The code under test is whatever descends from `enter`, as tracked by an
+ * AsyncLocalStorage.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { seededRandom } from '../../harness/tla/modules/host.ts';
@@ -26,7 +27,10 @@ export interface Life {
   /** Whether it runs a file, with its own modules. */
   readonly isProgram: boolean;
   readonly onCrash: Set<() => void>;
-  /** It runs again, or has a visible effect, so a crash can no longer undo its earlier writes to connections. */
+  /**
+   * It runs again, or has a visible effect, so a crash can no longer undo its earlier writes to
+   * connections.
+   */
   noteActivity(): void;
   /** Offers an uncaught error to the process's own handlers, and returns whether they took it. */
   readonly handle?: ((kind: string, error: unknown, promise?: unknown) => boolean) | undefined;
@@ -134,7 +138,10 @@ export class Control {
     }
   }
 
-  /** Calls back the running process. Further up the stack, it is no longer known whose handlers an error belongs to. */
+  /**
+   * Calls back the running process. Further up the stack, it is no longer known whose handlers an
+   * error belongs to.
+   */
   callBack(body: () => unknown): void {
     try {
       body();
@@ -151,7 +158,10 @@ export class Control {
     this.#listener = listener;
   }
 
-  /** Resolves when all microtasks and `nextTick` callbacks have run, and unhandled rejections have been reported. */
+  /**
+   * Resolves when all microtasks and `nextTick` callbacks have run, and unhandled rejections have
+   * been reported.
+   */
   endOfTurn(): Promise<void> {
     countTurn();
     return new Promise((resolve) =>
@@ -163,7 +173,10 @@ export class Control {
     );
   }
 
-  /** Calls `body` before the turn ends, from the event loop and not from a microtask, so that `nextTick` has its usual priority. */
+  /**
+   * Calls `body` before the turn ends, from the event loop and not from a microtask, so that
+   * `nextTick` has its usual priority.
+   */
   inTurn(body: () => void, kindOfError = 'uncaught exception'): void {
     this.#setImmediate(() => {
       try {
@@ -256,14 +269,18 @@ export class Control {
     };
   }
 
-  /** Takes over an event of the process. The test runner's listeners would fail the test at the first bad run. */
+  /**
+   * Takes over an event of the process. The test runner's listeners would fail the test at the
+   * first bad run.
+   */
   #catch(event: string, kind: string): () => void {
     const emitter: NodeJS.EventEmitter = realProcess;
     const others = emitter.rawListeners(event) as (() => void)[];
     const listener = (error: unknown, promise: unknown) => {
       if (!this.owner?.process?.handle?.(kind, error, promise))
         this.#listener?.onUncaught(kind, error);
-      // After an exception Node needs one more immediate to resume its queues. The one that it sets itself is virtual.
+      // After an exception Node needs one more immediate to resume its queues. The one that it sets
+      // itself is virtual.
       this.outside(() => this.#setImmediate(() => {}));
     };
     emitter.removeAllListeners(event).on(event, listener);

@@ -79,7 +79,10 @@ function isTaken({ functions }: Profiler.ScriptCoverage, offset: number): boolea
   return (ranges.findLast(holds)?.count ?? 0) > 0;
 }
 
-/** From an offset in the compiled text to a line of the file. `hostPath` is set if a host has loaded it. */
+/**
+ * From an offset in the compiled text to a line of the file. `hostPath` is set if a host has loaded
+ * it.
+ */
 function lineFinder(
   source: string,
   hostPath: string | undefined,

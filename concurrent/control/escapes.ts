@@ -1,6 +1,7 @@
 /**
- * Detects asynchronous work that the scheduler does not control: real I/O, threads and real timers. Every run is watched,
- * because I/O on a rare path would otherwise give a false `ok`, or look like a hang.
+ * Detects asynchronous work that the scheduler does not control: real I/O, threads and real timers.
+ * Every run is watched, because I/O on a rare path would otherwise give a false `ok`, or look like
+ * a hang.
  */
 
 import { AsyncResource, createHook } from 'node:async_hooks';
@@ -49,7 +50,10 @@ const harmless = new Set([
   'HTTPCLIENTREQUEST',
 ]);
 
-/** Synchronous functions of crypto, zlib and child_process create resources too. Their names contain `Sync`. */
+/**
+ * Synchronous functions of crypto, zlib and child_process create resources too. Their names contain
+ * `Sync`.
+ */
 function isSynchronous(frames: readonly string[]): boolean {
   for (const frame of frames.slice(
     frames.findIndex((one) => one.includes('node:internal/async_hooks')),
@@ -146,7 +150,9 @@ export function watchEscapes({
   };
 }
 
-/** Whether these functions create Node's own timers, and have not been replaced by a test runner. */
+/**
+ * Whether these functions create Node's own timers, and have not been replaced by a test runner.
+ */
 export function areTimersReal(): boolean {
   const created = new Set<string>();
   const hook = createHook({ init: (_, type) => void created.add(type) }).enable();

@@ -1,6 +1,7 @@
 /**
- * Intercepts the sources of time, randomness and I/O. An interceptor uses a substitute only for the code under test. All other
- * code, such as the test runner and real database clients, keeps the real function.
+ * Intercepts the sources of time, randomness and I/O. An interceptor uses a substitute only for the
+ * code under test. All other code, such as the test runner and real database clients, keeps the
+ * real function.
  */
 import crypto from 'node:crypto';
 import dgram from 'node:dgram';
@@ -15,12 +16,16 @@ import { globalTemporal, temporalReadings } from './temporal.ts';
 // biome-ignore lint/suspicious/noExplicitAny: it stands for functions of many signatures.
 export type AnyFunction = (...args: any[]) => unknown;
 
-/** Returns the substitute for one call of an intercepted function, or `undefined` to call the real one. */
+/**
+ * Returns the substitute for one call of an intercepted function, or `undefined` to call the real
+ * one.
+ */
 export type Lookup = (name: string, args: readonly unknown[]) => AnyFunction | undefined;
 
 /**
- * The running check, and all interceptors. They belong to the process, because the ES module, the CommonJS bundle and the
- * setup entry are separate copies, and Jest loads each again for every test file.
+ * The running check, and all interceptors. They belong to the process, because the ES module, the
+ * CommonJS bundle and the setup entry are separate copies, and Jest loads each again for every test
+ * file.
  */
 export const active: { lookup?: Lookup | undefined; readonly interceptors: WeakSet<AnyFunction> } =
   Reflect.get(realProcess, Symbol.for('lockstep.concurrent')) ?? { interceptors: new WeakSet() };
@@ -51,7 +56,9 @@ export function loadedModules(paths: RegExp): readonly object[] {
 const queriesOf = (owner: object): readonly string[] =>
   methodsOf(owner).filter((key) => /^(lookup|resolve|reverse)/.test(key));
 
-/** The intercepted functions: their owner, the prefix of their names in a `Lookup`, and their keys. */
+/**
+ * The intercepted functions: their owner, the prefix of their names in a `Lookup`, and their keys.
+ */
 function sources(): readonly (readonly [owner: object, prefix: string, keys: readonly string[]])[] {
   const temporal = globalTemporal();
   return [
@@ -60,7 +67,8 @@ function sources(): readonly (readonly [owner: object, prefix: string, keys: rea
     [timerPromises, 'promises.', ['setTimeout', 'setInterval', 'setImmediate']],
     [timerPromises.scheduler, 'scheduler.', ['wait', 'yield']],
     [AbortSignal, 'AbortSignal.', ['timeout']],
-    // These are replaced on the object itself, because libraries save the object when they are imported.
+    // These are replaced on the object itself, because libraries save the object when they are
+    // imported.
     [Date, 'Date.', ['now']],
     [Object(temporal?.Now), 'Temporal.Now.', temporal ? temporalReadings(temporal) : []],
     [performance, 'performance.', ['now']],
@@ -95,7 +103,10 @@ export function replace(owner: object, key: string, value: unknown): () => void 
   };
 }
 
-/** Lets a property have another value whenever `substitute` returns one. Returns a function that restores it. */
+/**
+ * Lets a property have another value whenever `substitute` returns one. Returns a function that
+ * restores it.
+ */
 export function aroundValue(owner: object, key: string, substitute: () => unknown): () => void {
   const real: unknown = Reflect.get(owner, key);
   const restore = replace(owner, key, real);
@@ -171,13 +182,17 @@ function interceptFormats(): () => void {
   return () => void Object.defineProperties(prototype, { format, formatToParts });
 }
 
-/** Installs the interceptors, and returns a function that removes them. Installing them twice is harmless. */
+/**
+ * Installs the interceptors, and returns a function that removes them. Installing them twice is
+ * harmless.
+ */
 export function interceptGlobals(): () => void {
   const restorers = sources().flatMap(([owner, prefix, keys]) =>
     keys.map((key) => replace(owner, key, interceptor(prefix + key, Reflect.get(owner, key)))),
   );
   restorers.push(...interceptDate(), interceptFormats());
-  // Named imports, such as `import { setTimeout } from 'node:timers/promises'`, change only after this call.
+  // Named imports, such as `import { setTimeout } from 'node:timers/promises'`, change only after
+  // this call.
   const { syncBuiltinESMExports } = nodeModule;
   syncBuiltinESMExports();
   return () => {

@@ -1,6 +1,7 @@
 /**
- * Dynamic imports. A module loader does real I/O, but its result does not depend on timing, so the turn lasts until it has
- * finished. Node has no event for that: from the loader's first I/O on, this follows each `await` of the loader.
+ * Dynamic imports. A module loader does real I/O, but its result does not depend on timing, so the
+ * turn lasts until it has finished. Node has no event for that: from the loader's first I/O on,
+ * this follows each `await` of the loader.
  */
 import { promiseHooks } from 'node:v8';
 
@@ -12,7 +13,10 @@ const helpers =
 
 const isNeutral = (frame: string): boolean => helpers.test(frame) || !/:\d+\)?$/.test(frame);
 
-/** Whether a module loader is running, and not a module that it evaluates. `frames` has none of Lockstep's. */
+/**
+ * Whether a module loader is running, and not a module that it evaluates. `frames` has none of
+ * Lockstep's.
+ */
 export function isLoader(frames: readonly string[]): boolean {
   return loaders.test(frames.find((frame) => loaders.test(frame) || !isNeutral(frame)) ?? '');
 }

@@ -26,7 +26,9 @@ export class Inspector {
   readonly #sources = new Map<string, string>();
   readonly #session: Session = new (realProcess.getBuiltinModule('node:inspector').Session)();
 
-  /** The debugger slows down every promise, and stopping it ends the coverage. So it is used first. */
+  /**
+   * The debugger slows down every promise, and stopping it ends the coverage. So it is used first.
+   */
   constructor() {
     this.#session.connect();
     this.#session.on('Debugger.scriptParsed', ({ params: { scriptId, url } }) => {
@@ -94,7 +96,10 @@ interface Scope {
   readonly object: Readonly<Record<string, unknown>>;
 }
 
-/** Reading the counts resets them, and stopping the debugger discards them, which would spoil another tool's coverage. */
+/**
+ * Reading the counts resets them, and stopping the debugger discards them, which would spoil
+ * another tool's coverage.
+ */
 function isAvailable(): boolean {
   const { LOCKSTEP_COVERAGE, NODE_V8_COVERAGE } = realProcess.env;
   const { coverage } = Object(Reflect.get(globalThis, '__vitest_worker__')).config ?? {};

@@ -1,4 +1,7 @@
-/** Logging is I/O, but nothing waits for it, so it is not under control. A run may hold its logs back, to print them only with its report. */
+/**
+ * Logging is I/O, but nothing waits for it, so it is not under control. A run may hold its logs
+ * back, to print them only with its report.
+ */
 import { formatWithOptions } from 'node:util';
 import { type AnyFunction, around } from './globals.ts';
 import { realProcess } from './real-process.ts';

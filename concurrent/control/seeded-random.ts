@@ -1,4 +1,7 @@
-/** Substitutes for `Math.random` and the random functions of `crypto`, which draw from one seeded generator. */
+/**
+ * Substitutes for `Math.random` and the random functions of `crypto`, which draw from one seeded
+ * generator.
+ */
 import { types } from 'node:util';
 import type { AnyFunction } from './globals.ts';
 

@@ -1,4 +1,7 @@
-/** Finds the line of the code under test in a stack trace. It reads the text of the trace, so source maps apply. */
+/**
+ * Finds the line of the code under test in a stack trace. It reads the text of the trace, so source
+ * maps apply.
+ */
 import { isAbsolute } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -85,8 +88,9 @@ export function callerOf(line: string, frames: readonly string[]): string | unde
 }
 
 /**
- * The innermost frame that is neither Lockstep's nor Node's: `cache.ts:18`, or `p-limit/index.js:31` in a package. With
- * `withCaller`, a frame in a package is followed by the project's own line that called the package.
+ * The innermost frame that is neither Lockstep's nor Node's: `cache.ts:18`, or
+ * `p-limit/index.js:31` in a package. With `withCaller`, a frame in a package is followed by the
+ * project's own line that called the package.
  */
 export function sourceLine(
   frames: readonly string[] = stackFrames(),

@@ -1,14 +1,22 @@
-/** `Temporal.Now` on a given clock. Node has it from version 26 on, and earlier behind a flag or from a polyfill. */
+/**
+ * `Temporal.Now` on a given clock. Node has it from version 26 on, and earlier behind a flag or
+ * from a polyfill.
+ */
 
 type Converter = Record<string, (...args: unknown[]) => Converter>;
 
-/** The part of `Temporal` that is used here. Drafts of it have `timeZone` instead of `timeZoneId`. */
+/**
+ * The part of `Temporal` that is used here. Drafts of it have `timeZone` instead of `timeZoneId`.
+ */
 interface Temporal {
   readonly Now: { timeZoneId?(): unknown; timeZone?(): unknown };
   readonly Instant: { fromEpochMilliseconds(millis: number): Converter };
 }
 
-/** The functions that read the clock, apart from `instant`, with the conversion that each applies to a zoned time. */
+/**
+ * The functions that read the clock, apart from `instant`, with the conversion that each applies to
+ * a zoned time.
+ */
 const conversions: Readonly<Record<string, string | undefined>> = {
   zonedDateTime: undefined,
   plainDateTime: 'toPlainDateTime',

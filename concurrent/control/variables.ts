@@ -24,7 +24,10 @@ interface Reading {
   readonly content: string;
 }
 
-/** Returns a function that lists the variables which have changed since. Undefined without the inspector. */
+/**
+ * Returns a function that lists the variables which have changed since. Undefined without the
+ * inspector.
+ */
 export function watchVariables(create: unknown): (() => readonly Variable[]) | undefined {
   const inspector = openInspector();
   if (inspector === undefined) return undefined;

@@ -1,7 +1,8 @@
 /**
- * Reports a turn that never ends: a synchronous loop, or an endless chain of microtasks. Nothing else on the main thread
- * runs then, not even the test runner's timeout. A second thread counts the processor time of the current turn, and
- * interrupts the main thread through the inspector. The loop cannot be unwound safely, so the process ends.
+ * Reports a turn that never ends: a synchronous loop, or an endless chain of microtasks. Nothing
+ * else on the main thread runs then, not even the test runner's timeout. A second thread counts the
+ * processor time of the current turn, and interrupts the main thread through the inspector. The
+ * loop cannot be unwound safely, so the process ends.
  */
 
 import { writeSync } from 'node:fs';
@@ -45,7 +46,10 @@ const shared: { readonly cells: Int32Array; isStarted: boolean } = Reflect.get(
 Object.defineProperty(realProcess, sharedKey, { value: shared });
 const { cells } = shared;
 
-/** Starts the thread, once for the process. It cannot interrupt a test that itself runs in a worker thread. */
+/**
+ * Starts the thread, once for the process. It cannot interrupt a test that itself runs in a worker
+ * thread.
+ */
 function start(): void {
   if (shared.isStarted || !isMainThread) return;
   shared.isStarted = true;

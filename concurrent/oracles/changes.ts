@@ -1,4 +1,7 @@
-/** Turns the observed states of a run into the events of a trace, with the actions that the test has named. */
+/**
+ * Turns the observed states of a run into the events of a trace, with the actions that the test has
+ * named.
+ */
 import type { LoadedSpec } from '../../harness/tla/engine.ts';
 import { codeOf } from '../../harness/tla/values/intern.ts';
 import { argumentAt, imagesOf, isFunction, type Value } from '../../harness/tla/values/value.ts';
@@ -50,7 +53,10 @@ interface Setting {
   readonly places: readonly Place[];
 }
 
-/** Throws TypeError for a wrong value or action. A Set in another order is a new snapshot, but no event. */
+/**
+ * Throws TypeError for a wrong value or action. A Set in another order is a new snapshot, but no
+ * event.
+ */
 export function eventsOf(
   setting: Setting,
   changes: readonly Change[],
@@ -96,7 +102,10 @@ function withoutHoles(
     .filter(({ place: { steps } }) => !open.includes(steps[0]!));
 }
 
-/** Only the named actions may change an observed variable, and those that the test lists as unlogged. */
+/**
+ * Only the named actions may change an observed variable, and those that the test lists as
+ * unlogged.
+ */
 function permitting(
   { spec, header, places }: Setting,
   named: readonly LoggedAction[],

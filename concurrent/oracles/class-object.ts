@@ -1,7 +1,7 @@
 /**
- * A plain sequential class as a sequential object. A state is the list of the calls so far, which are repeated on a new
- * instance. Nothing is cloned, so private fields work. A method that reads the clock is tried at
- * each virtual time at which its call may have taken effect.
+ * A plain sequential class as a sequential object. A state is the list of the calls so far, which
+ * are repeated on a new instance. Nothing is cloned, so private fields work. A method that reads
+ * the clock is tried at each virtual time at which its call may have taken effect.
  */
 import type { Answer, SequentialObject } from '../../harness/consistency/history.ts';
 import { contentKey } from '../../harness/consistency/plain.ts';
@@ -9,7 +9,8 @@ import { copy, errorText, isThenable, show, showCall, toData, wordingOf } from '
 import type { Input, Recording } from '../run/recording.ts';
 
 /**
- * A method of a sequential class returns this if the real call has to wait. The method must then change nothing.
+ * A method of a sequential class returns this if the real call has to wait. The method must then
+ * change nothing.
  *
  * @example
  * class Lock { held = false; acquire() { if (this.held) return blocked; this.held = true; } }
@@ -19,7 +20,10 @@ export const blocked: unique symbol = Symbol.for('lockstep.concurrent.blocked');
 /** The output of a refused call that the class must refuse too. */
 export const refused = Object.freeze({ refused: true });
 
-/** The limits on the times that are tried for one call, and on the sequences that look for a refusal. */
+/**
+ * The limits on the times that are tried for one call, and on the sequences that look for a
+ * refusal.
+ */
 const [timesMax, sequencesMax] = [32, 80];
 
 interface Timed {
@@ -123,7 +127,10 @@ export function classObject(Class: Model, recording: Recording): SequentialObjec
   };
 }
 
-/** The checker takes calls with equal inputs for interchangeable, which they are not once the class has read the clock. */
+/**
+ * The checker takes calls with equal inputs for interchangeable, which they are not once the class
+ * has read the clock.
+ */
 export function atOwnTimes<T>(recording: Recording, check: () => T): T {
   const result = check();
   if (!timed.delete(recording)) return result;

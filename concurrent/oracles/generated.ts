@@ -1,7 +1,8 @@
 /**
- * Compares the results and data of runs without their generated values: times, random values and the numbers of sequences.
- * A field counts as generated once it has differed between two serial runs of the same calls. If only the times and UUIDs in it
- * differed, the text around them is still compared. So are times that only moved with the clock, as exactly as the runs allow.
+ * Compares the results and data of runs without their generated values: times, random values and
+ * the numbers of sequences. A field counts as generated once it has differed between two serial
+ * runs of the same calls. If only the times and UUIDs in it differed, the text around them is still
+ * compared. So are times that only moved with the clock, as exactly as the runs allow.
  */
 import { contentKey } from '../../harness/consistency/plain.ts';
 
@@ -16,11 +17,17 @@ export const sequenceMark = 1_357_000_000;
 const marked = /(?<!\d)1357\d{6}(?!\d)/;
 const uuid = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
 
-/** A date with a time, or the seconds or milliseconds since 1970 in the decades around the virtual clock. */
+/**
+ * A date with a time, or the seconds or milliseconds since 1970 in the decades around the virtual
+ * clock.
+ */
 const time =
   /\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(\.\d+)?|(?<![\d.])(1[6-9]|2\d)\d{8}(\d{3})?(\.\d+)?(?!\d)/g;
 const randomWord = /[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}|[\da-f]{20,}/gi;
-/** A time may be rounded to seconds. A comparison also allows for jitter that is too small to be learnt. */
+/**
+ * A time may be rounded to seconds. A comparison also allows for jitter that is too small to be
+ * learnt.
+ */
 const [roundingMillis, jitterMillis] = [1000, 10_000];
 
 const patternOf = (value: unknown): string =>
@@ -58,7 +65,10 @@ function parsed(value: unknown): unknown {
   }
 }
 
-/** Replaces the strings and numbers, also within JSON text. The objects of an array share their fields. */
+/**
+ * Replaces the strings and numbers, also within JSON text. The objects of an array share their
+ * fields.
+ */
 function mapLeaves(
   [field, given]: Item,
   leaf: (field: string, value: unknown) => unknown,
@@ -92,7 +102,10 @@ export class Generated {
   /** The fields whose times have moved further than the clock, such as an expiry with jitter. */
   readonly #erratic = new Set<string>();
 
-  /** `other` comes from a run at another time, with other random numbers. Neither took more than `millis`. */
+  /**
+   * `other` comes from a run at another time, with other random numbers. Neither took more than
+   * `millis`.
+   */
   learnFromRepeat(one: readonly Item[], other: readonly Item[], millis: number): void {
     const repeated = valuesByField(other);
     for (const [field, values] of valuesByField(one)) {
@@ -104,7 +117,9 @@ export class Generated {
     }
   }
 
-  /** `other` comes from a run with marked sequences. It may differ in more, if the test names an id. */
+  /**
+   * `other` comes from a run with marked sequences. It may differ in more, if the test names an id.
+   */
   learnFromSequences(one: readonly Item[], other: readonly Item[]): void {
     const usual = valuesByField(one);
     for (const [field, values] of valuesByField(other)) {
@@ -134,7 +149,10 @@ export class Generated {
     return items.map((item) => this.#line(item)).sort();
   }
 
-  /** For items that are otherwise equal: the times that differ by more than runs of at most `millis` can explain. */
+  /**
+   * For items that are otherwise equal: the times that differ by more than runs of at most `millis`
+   * can explain.
+   */
   shifts(one: readonly Item[], other: readonly Item[], millis: number): readonly string[] {
     const others = this.#timed(other);
     return [...this.#timed(one)].flatMap(([place, values]) => {

@@ -1,4 +1,7 @@
-/** Validates the observed states of a run, as a trace whose actions are inferred unless the test names them. */
+/**
+ * Validates the observed states of a run, as a trace whose actions are inferred unless the test
+ * names them.
+ */
 import { remarksOnObjects } from '../../harness/conformance/mapping/record-or-function.ts';
 import { orError } from '../../harness/tla/diagnostic.ts';
 import type { LoadedSpec } from '../../harness/tla/engine.ts';
@@ -24,7 +27,10 @@ import { wrongRepresentation } from './representation.ts';
 
 /** The engine never frees a value, so the specification is loaded again after this many. */
 const valuesMax = 300_000;
-/** The limit on remembered outcomes. Many schedules give the same states, above all during shrinking. */
+/**
+ * The limit on remembered outcomes. Many schedules give the same states, above all during
+ * shrinking.
+ */
 const outcomesMax = 2000;
 /** The limit on the states that a rejected one is compared with, to find a wrong type. */
 const successorsMax = 20_000;
@@ -248,7 +254,10 @@ export class ObservationChecker {
     return (result.verdict === 'unknown' && this.#falseInvariant(trace, places)) || result;
   }
 
-  /** An invariant of observed variables is false whatever the steps were, so no limit of the search bears on it. */
+  /**
+   * An invariant of observed variables is false whatever the steps were, so no limit of the search
+   * bears on it.
+   */
   #falseInvariant(trace: Trace, places: readonly Place[]): Outcome | undefined {
     const spec = this.#spec;
     const observed = places.map(({ variable }) => variable);
@@ -263,7 +272,10 @@ export class ObservationChecker {
     return undefined;
   }
 
-  /** The ways in which `observe`, and not the code, may have caused a rejection. Only the run for the report looks for them. */
+  /**
+   * The ways in which `observe`, and not the code, may have caused a rejection. Only the run for
+   * the report looks for them.
+   */
   #adviceOnObserve(run: Recording, places: readonly Place[]): string | undefined {
     const [spec, header, seconds] = [this.#spec, this.#header, this.#seconds];
     const passes = (changes: readonly Change[]): boolean => {

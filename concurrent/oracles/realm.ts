@@ -1,4 +1,7 @@
-/** Under Jest, data from the test may belong to another realm than the TLA+ engine, so it is rebuilt first. */
+/**
+ * Under Jest, data from the test may belong to another realm than the TLA+ engine, so it is rebuilt
+ * first.
+ */
 import { types } from 'node:util';
 
 export function inThisRealm(value: unknown): unknown {

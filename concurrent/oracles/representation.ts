@@ -1,4 +1,7 @@
-/** Recognises an observed state that has the right content in the wrong type. That is a mistake of `observe`, not of the code. */
+/**
+ * Recognises an observed state that has the right content in the wrong type. That is a mistake of
+ * `observe`, not of the code.
+ */
 import type { State } from '../../harness/tla/spec.ts';
 import { show } from '../../harness/tla/values/print.ts';
 import {

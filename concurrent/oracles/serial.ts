@@ -1,6 +1,7 @@
 /**
- * `object: 'serial'`: the code is its own specification, as in Lincheck (Koval et al. 2023). A run passes if the same calls, made
- * one at a time on a new subject, give its results and final data in some order that respects real time.
+ * `object: 'serial'`: the code is its own specification, as in Lincheck (Koval et al. 2023). A run
+ * passes if the same calls, made one at a time on a new subject, give its results and final data in
+ * some order that respects real time.
  */
 import type { Operation } from '../../harness/consistency/history.ts';
 import { contentKey } from '../../harness/consistency/plain.ts';
@@ -14,8 +15,8 @@ import { showRow } from './row-text.ts';
 
 type Order = readonly Ended[];
 /**
- * The calls follow each other at once, or each waits for the time at which it started, or ended, in the concurrent run.
- * `apart` adds the duration of the longest call between any two starts.
+ * The calls follow each other at once, or each waits for the time at which it started, or ended, in
+ * the concurrent run. `apart` adds the duration of the longest call between any two starts.
  */
 type Timing = 'start' | 'end' | 'apart' | undefined;
 
@@ -28,9 +29,15 @@ type Observed = Pick<Recording, 'history' | 'tables' | 'finding' | 'lastMillis'>
 
 /** The orders that are tried for one run, and the serial runs that are remembered. */
 const [ordersMax, rememberedMax] = [500, 5000];
-/** Before a violation, this many orders are repeated, each this often, to find generated values and chance. */
+/**
+ * Before a violation, this many orders are repeated, each this often, to find generated values and
+ * chance.
+ */
 const [probedMax, repeats] = [6, 3];
-/** If only times differ, the closest order is repeated this often, because jitter may be small a few times in a row. */
+/**
+ * If only times differ, the closest order is repeated this often, because jitter may be small a few
+ * times in a row.
+ */
 const repeatsForTimes = 16;
 /** Changes the milliseconds and the seconds of every time. */
 const shiftMillis = 1001;
@@ -59,8 +66,8 @@ const hasVisibleResult = ({ output, isOpaque }: Ended): boolean =>
 const mustOccur = ({ outcome, isRequired }: Ended): boolean => outcome === 'ok' || !!isRequired;
 
 /**
- * The orders that respect real time, that of the answers first. A call without a result may be left out. `isDead` rules out all
- * orders that begin in some way.
+ * The orders that respect real time, that of the answers first. A call without a result may be left
+ * out. `isDead` rules out all orders that begin in some way.
  */
 function* ordersOf(
   left: Order,
@@ -174,7 +181,10 @@ export class Serial {
     return { ...violation('not serial', this.#explain(actual, order, serial)), surplus };
   }
 
-  /** A call may take effect at any time while it is open. Returns whether the outcome changes if the calls are further apart, or closer. */
+  /**
+   * A call may take effect at any time while it is open. Returns whether the outcome changes if the
+   * calls are further apart, or closer.
+   */
   async #dependsOnTime(actual: Recording, order: Order): Promise<boolean> {
     if (!actual.hasDelayed && longestCall(actual) === 0) return false;
     const atOnce = await this.#observe(actual, order, undefined);

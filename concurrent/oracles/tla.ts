@@ -19,7 +19,9 @@ import type { Recording } from '../run/recording.ts';
 import { ObservationChecker } from './observations.ts';
 import { inThisRealm } from './realm.ts';
 
-/** `file` is a module with a .cfg of the same name, or a .cfg. It may be a path or a `file:` URL. */
+/**
+ * `file` is a module with a .cfg of the same name, or a .cfg. It may be a path or a `file:` URL.
+ */
 function openSpec(file: string): Promise<Spec> {
   const path = file.startsWith('file:') ? fileURLToPath(file) : resolve(file);
   readSource(locateModule(path));
@@ -95,7 +97,10 @@ export interface Move {
   readonly states: readonly State[];
 }
 
-/** A specification as `driveBySpec` needs it. The code is in one of several states if it hides a variable. */
+/**
+ * A specification as `driveBySpec` needs it. The code is in one of several states if it hides a
+ * variable.
+ */
 export interface Behaviours {
   readonly module: string;
   readonly initial: readonly State[];

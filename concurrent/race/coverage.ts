@@ -1,4 +1,6 @@
-/** What has been raced, and what has been skipped. Variants of a pair are counted under one name. */
+/**
+ * What has been raced, and what has been skipped. Variants of a pair are counted under one name.
+ */
 import { haveOneCause, type Race } from './describe-race.ts';
 
 /** From the least to the most that is known. A later variant never lowers the outcome. */

@@ -1,6 +1,7 @@
 /**
  * Presents the runs of a pair to `Serial`, which compares their rows. Statuses are left out of the
- * comparison. A request that answers with an error may be missing from the order, if it left no rows.
+ * comparison. A request that answers with an error may be missing from the order, if it left no
+ * rows.
  */
 import type { Operation } from '../../harness/consistency/history.ts';
 import type { Finding } from '../finding.ts';
@@ -14,7 +15,9 @@ export type PlaySerial = (order: readonly Side[], marksSequences: boolean) => Pr
 
 /** One repeat also starts from other ids, to find the values that are derived from an id. */
 const markedSeed = 2;
-/** Above the seeds of `Serial`'s own repeats, so that each run gets a repeat that is made after it. */
+/**
+ * Above the seeds of `Serial`'s own repeats, so that each run gets a repeat that is made after it.
+ */
 const firstSeed = 100;
 
 export class Oracle {

@@ -21,7 +21,9 @@ import type { Member, Write } from './write.ts';
 
 /** A run ends if nothing happens for this long. */
 const silenceMillis = 10_000;
-/** After this time without an answer, the server is asked whether the statement waits for a lock. */
+/**
+ * After this time without an answer, the server is asked whether the statement waits for a lock.
+ */
 const lockMillis = 4;
 /** The wait for more statements of a request that is known to go on after its answer. */
 const lateMillis = 40;
@@ -141,7 +143,8 @@ export class Run {
 
   #played(): Played {
     const statuses = this.#requests.map(({ status = 0 }) => status);
-    // A wrong password may answer 401 and count the attempt. That is its usual effect, and no failure.
+    // A wrong password may answer 401 and count the attempt. That is its usual effect, and no
+    // failure.
     const errors = this.#requests.map(
       ({ isError, status, member }) =>
         isError! && (status! < 400 || status !== member.write.status),
@@ -259,7 +262,9 @@ export class Run {
     await this.#settle();
   }
 
-  /** A statement without a label may belong to a background job, whose writes must not be undone. */
+  /**
+   * A statement without a label may belong to a background job, whose writes must not be undone.
+   */
   async #change(): Promise<void> {
     const { proxy } = this.#stage;
     const { write } = this.#running.member;

@@ -1,4 +1,7 @@
-/** The `env` of one run, through which a test wraps dependencies, asserts, and records the actions of a specification. */
+/**
+ * The `env` of one run, through which a test wraps dependencies, asserts, and records the actions
+ * of a specification.
+ */
 import { sourceLine } from '../control/source-line.ts';
 import { isThenable, quoted, showCall, toTraceText } from '../data.ts';
 import { violation } from '../finding.ts';

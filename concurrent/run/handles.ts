@@ -1,7 +1,8 @@
 /**
- * Dependencies that the code reaches through a wrapped stand-in: nested objects (`db.user`), returned ones
- * (`pool.connect()`), and those that a callback is given (`db.transaction(tx => ...)`). Their `async` methods become
- * requests too. What cannot be scheduled raises a doubt, which rules out the verdict `ok`.
+ * Dependencies that the code reaches through a wrapped stand-in: nested objects (`db.user`),
+ * returned ones (`pool.connect()`), and those that a callback is given
+ * (`db.transaction(tx => ...)`). Their `async` methods become requests too. What cannot be
+ * scheduled raises a doubt, which rules out the verdict `ok`.
  */
 import { EventEmitter } from 'node:events';
 import { types } from 'node:util';
@@ -95,7 +96,9 @@ export class Handles {
     return value;
   }
 
-  /** The value as the code gets it from a target. The I/O of a real one is detected as an escape. */
+  /**
+   * The value as the code gets it from a target. The I/O of a real one is detected as an escape.
+   */
   expose(value: unknown, route: Route): unknown {
     if (Object(value) !== value || route.options.real) return value;
     const object = value as object;
@@ -140,7 +143,10 @@ export class Handles {
     return found;
   }
 
-  /** Only an async callback that its request awaits, as in a transaction, runs at a time that the schedule decides. */
+  /**
+   * Only an async callback that its request awaits, as in a transaction, runs at a time that the
+   * schedule decides.
+   */
   #guard(callback: AnyFunction, route: Route): { count: number } {
     const lender = { count: 0 };
     const inner = { ...route, name: `${route.name}(...)` };

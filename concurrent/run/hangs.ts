@@ -1,6 +1,7 @@
 /**
- * Tells code that hangs from code that has only reached `stepsMax`. A hang needs evidence: nothing more can happen, or
- * the test's own `recoveryMillis` has passed. Code that is still busy may end at its next step, and gives `unknown`.
+ * Tells code that hangs from code that has only reached `stepsMax`. A hang needs evidence: nothing
+ * more can happen, or the test's own `recoveryMillis` has passed. Code that is still busy may end
+ * at its next step, and gives `unknown`.
  */
 import { unknown } from '../finding.ts';
 import type { RunParts } from './requests.ts';
@@ -27,7 +28,10 @@ export interface Wait {
   progress(): unknown;
 }
 
-/** Something has not returned. Closes the recording, and gives it a `limit` or a `finding` unless that is a hang. */
+/**
+ * Something has not returned. Closes the recording, and gives it a `limit` or a `finding` unless
+ * that is a hang.
+ */
 export async function confirmHang(parts: RunParts, wait: Wait): Promise<void> {
   const { control, recording, scheduler } = parts;
   const { missing, isBusy, recoveryMillis, progress } = wait;

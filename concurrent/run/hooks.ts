@@ -1,4 +1,7 @@
-/** Calls the hooks of a test, such as `create` and `atEnd`, and decides whether real I/O is allowed at the moment. */
+/**
+ * Calls the hooks of a test, such as `create` and `atEnd`, and decides whether real I/O is allowed
+ * at the moment.
+ */
 import { createHook } from 'node:async_hooks';
 import { noCall } from '../control/control.ts';
 import type { Escape } from '../control/escapes.ts';
@@ -84,7 +87,8 @@ export class Hooks {
       if (found.requestId !== undefined) open.set(found.requestId, found);
       completions.enable();
     };
-    // A fast request may complete between the hook's end and the end of its turn. A cleared timer is only known by then.
+    // A fast request may complete between the hook's end and the end of its turn. A cleared timer
+    // is only known by then.
     let openAtEnd: Escape | undefined;
     const task = this.call(hook, () => {
       openAtEnd = [...open.values()].find(({ type }) => type.includes('REQ'));
@@ -103,7 +107,10 @@ export class Hooks {
     return task;
   }
 
-  /** While a hook does real I/O, a virtual timer waits for its delay in real time. It may be the timeout of that I/O. */
+  /**
+   * While a hook does real I/O, a virtual timer waits for its delay in real time. It may be the
+   * timeout of that I/O.
+   */
   async #awaitIo(task: Task): Promise<void> {
     const { control, scheduler, recording } = this.#parts;
     // A warm-up run mostly waits for nothing.

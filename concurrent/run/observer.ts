@@ -1,6 +1,7 @@
 /**
- * Records the states that `spec.observe` reads. It looks after each callback, microtask and event of the scheduler,
- * because one turn of the event loop may handle several messages. oracles/observations.ts checks the states after the run.
+ * Records the states that `spec.observe` reads. It looks after each callback, microtask and event
+ * of the scheduler, because one turn of the event loop may handle several messages.
+ * oracles/observations.ts checks the states after the run.
  */
 import { createHook } from 'node:async_hooks';
 import { isDeepStrictEqual } from 'node:util';
@@ -126,7 +127,10 @@ class Observer {
     }
   }
 
-  /** Steps belong to the change of their own callback, or else to the last changes of their call, one each. */
+  /**
+   * Steps belong to the change of their own callback, or else to the last changes of their call,
+   * one each.
+   */
   #name(values: Snapshot, hasChanged: boolean): void {
     const { observations, namedSteps, rowsByLine, rows } = this.#parts.recording;
     const named = namedSteps.splice(0);
@@ -148,7 +152,10 @@ class Observer {
       partialObservations.push({ ...this.#context(values), holes });
   }
 
-  /** An assignment has no hook. The nearest line is that of the next send, timer, `await` or return from an async function. */
+  /**
+   * An assignment has no hook. The nearest line is that of the next send, timer, `await` or return
+   * from an async function.
+   */
   locate(): void {
     if (this.#stack.length > 0 || this.#read(false) === this.#last) return;
     const { control, lines } = this.#parts;
@@ -157,7 +164,10 @@ class Observer {
     this.#origin ??= lines?.current();
   }
 
-  /** An exception in an async hook would end the process. In the middle of a step, `observe` may well fail. */
+  /**
+   * An exception in an async hook would end the process. In the middle of a step, `observe` may
+   * well fail.
+   */
   #read(isEndOfStep: boolean): Snapshot | undefined {
     const { control, recording } = this.#parts;
     if (recording.isClosed || this.#isReading) return this.#last;

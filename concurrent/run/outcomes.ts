@@ -28,7 +28,10 @@ export interface Ending {
   readonly failure?: Failure;
 }
 
-/** An answer of PostgreSQL or of the file system, which is no timeout: bad data, a violated constraint, a deadlock, a missing file. */
+/**
+ * An answer of PostgreSQL or of the file system, which is no timeout: bad data, a violated
+ * constraint, a deadlock, a missing file.
+ */
 function isRejection(error: unknown): boolean {
   const { code, original } = Object(error);
   return /^((22|23|40|42|P0)\w{3}|ENOENT|EEXIST)$/.test(String(code ?? original?.code));
@@ -78,7 +81,8 @@ export class Outcomes {
         : { outcome, failure: { kind, wording: wordingOf(error), text } };
     if (matches(this.#test.indeterminate)) return ending('info', 'declared');
     const isRefusal = matches(this.#test.refusals);
-    // An injected error is indeterminate even if it matches `refusals`, because its request may have taken effect.
+    // An injected error is indeterminate even if it matches `refusals`, because its request may
+    // have taken effect.
     if (this.#isInjected(error)) return ending('info', isRefusal ? 'declared' : 'after a fault');
     if (isRefusal) return ending('fail', 'refusal');
     if (this.#requests.isExplained?.(error)) return ending('info', 'after a fault');

@@ -1,6 +1,7 @@
 /**
- * Requests to real clients. The run stands still until each of them has been answered or waits for a lock. The server
- * therefore sees the requests in the order of the schedule, and the run can be repeated.
+ * Requests to real clients. The run stands still until each of them has been answered or waits for
+ * a lock. The server therefore sees the requests in the order of the schedule, and the run can be
+ * repeated.
  */
 import type { Control } from '../control/control.ts';
 import { errorText } from '../data.ts';
@@ -54,7 +55,10 @@ export class RealRequests {
     this.hasNews = true;
   }
 
-  /** Waits until every request is answered or blocked, and delivers the answers in the order of the requests. */
+  /**
+   * Waits until every request is answered or blocked, and delivers the answers in the order of the
+   * requests.
+   */
   async settle(): Promise<void> {
     this.hasNews = false;
     const deadline = performance.now() + this.#timeoutMillis;
@@ -73,7 +77,10 @@ export class RealRequests {
       if (outcome !== undefined) request.deliver(...outcome);
   }
 
-  /** Only blocked requests are left. The server may still end one, as it does when it detects a deadlock. */
+  /**
+   * Only blocked requests are left. The server may still end one, as it does when it detects a
+   * deadlock.
+   */
   async awaitServer(): Promise<void> {
     const hasAnswer = () => this.#open().length < this.#entries.length;
     if (await this.#control.waitUntil(hasAnswer, this.#timeoutMillis)) await this.settle();

@@ -1,6 +1,7 @@
 /**
- * Wrapped dependencies. A call of one is a request with two events, its effect and its answer. They are separate because
- * bugs hide on both sides: a write that is not awaited takes effect late, and a read is stale by the time it is answered.
+ * Wrapped dependencies. A call of one is a request with two events, its effect and its answer. They
+ * are separate because bugs hide on both sides: a write that is not awaited takes effect late, and
+ * a read is stale by the time it is answered.
  */
 
 import { AsyncResource } from 'node:async_hooks';
@@ -75,7 +76,10 @@ export class Requests {
   suspects = 0;
   readonly #parts: RunParts;
   readonly #counts = new Map<number, number>();
-  /** Objects that a target returned. They may be handles, such as connections, whose identity matters. */
+  /**
+   * Objects that a target returned. They may be handles, such as connections, whose identity
+   * matters.
+   */
   readonly #returned = new Set<unknown>();
   readonly #handles: Handles;
   /** The name that each set of options was given with. */
@@ -198,7 +202,8 @@ export class Requests {
       { call: owner.call, column: owner.column },
       () => new AsyncResource('WrappedRequest'),
     );
-    // A real client serialises its arguments at once, so the caller may reuse an array before the effect.
+    // A real client serialises its arguments at once, so the caller may reuse an array before the
+    // effect.
     const sent = args.map((arg) => (this.#isHandle(arg) ? arg : copy(arg)));
     let request!: Request;
     const promise = new Promise((resolve, reject) => {
@@ -241,7 +246,10 @@ export class Requests {
     this.suspects++;
   }
 
-  /** Decides whether the `missing` member is the wrapper's fault. `response` is what the target returned, before any `await`. */
+  /**
+   * Decides whether the `missing` member is the wrapper's fault. `response` is what the target
+   * returned, before any `await`.
+   */
   #examine(request: Request, response: unknown): void {
     const { name, missing, isPerformed } = request;
     request.isPerformed = true;

@@ -1,6 +1,7 @@
 /**
- * Copies what `observe` returns. The values may be the code's live objects, and the engine caches conversions by identity, so
- * a snapshot shares nothing with them. It shares its unchanged parts with the snapshot before, and is that one if nothing changed.
+ * Copies what `observe` returns. The values may be the code's live objects, and the engine caches
+ * conversions by identity, so a snapshot shares nothing with them. It shares its unchanged parts
+ * with the snapshot before, and is that one if nothing changed.
  */
 import { types } from 'node:util';
 import { isThenable, show } from '../data.ts';
@@ -22,7 +23,9 @@ function kindOf(value: unknown): Kind | undefined {
   return types.isMap(value) ? 'map' : types.isSet(value) ? 'set' : undefined;
 }
 
-/** An undefined variable or entry keeps its last value. Throws TypeError for what has no TLA+ value. */
+/**
+ * An undefined variable or entry keeps its last value. Throws TypeError for what has no TLA+ value.
+ */
 export function snapshotOf(values: unknown, last: Snapshot | undefined): Snapshot {
   if (isThenable(values)) throw new TypeError('observe must be synchronous');
   if (kindOf(values) !== 'record')
@@ -55,7 +58,10 @@ export function remarksOnUndefined(names: ReadonlySet<string>): readonly string[
   ];
 }
 
-/** Most looks find no change, so this allocates little. `last` is finite, so it ends on a circular value too. */
+/**
+ * Most looks find no change, so this allocates little. `last` is finite, so it ends on a circular
+ * value too.
+ */
 function isSame(value: unknown, last: unknown, depth: number): boolean {
   if (value === undefined) return last !== undefined && depth <= entryDepth;
   if (typeof last !== 'object') return value === last;
@@ -116,7 +122,10 @@ function refusal(what: string, [variable = 'the state', ...keys]: readonly unkno
   return new TypeError(`observe returned ${what} for ${place}, which has no TLA+ value`);
 }
 
-/** The changed variables, or their changed entries: `view[r1] = 2, log[r1]`. Only short values are shown. */
+/**
+ * The changed variables, or their changed entries: `view[r1] = 2, log[r1]`. Only short values are
+ * shown.
+ */
 export function changesOf(before: Snapshot, after: Snapshot): string {
   const text = (place: string, value: unknown): string =>
     typeof value === 'object' ? place : `${place} = ${show(value)}`;

@@ -1,4 +1,7 @@
-/** Promises that notice when code takes them for something else, such as a builder, an iterator or a stream, or never waits for them. */
+/**
+ * Promises that notice when code takes them for something else, such as a builder, an iterator or a
+ * stream, or never waits for them.
+ */
 
 type Listener = (key: string | symbol) => void;
 

@@ -2,7 +2,10 @@
 import type { Recipe } from './recipe.ts';
 import type { Trial } from './trial.ts';
 
-/** The key of a campaign among the options. The command and the test have separate copies of this module. */
+/**
+ * The key of a campaign among the options. The command and the test have separate copies of this
+ * module.
+ */
 export const campaignKey = Symbol.for('lockstep.concurrent.campaign');
 
 export interface Campaign {

@@ -1,8 +1,14 @@
-/** The option `knownFailures`. The search goes on after such a failure, but a check that has had one is never `ok`. */
+/**
+ * The option `knownFailures`. The search goes on after such a failure, but a check that has had one
+ * is never `ok`.
+ */
 import { type Doubt, unknown } from '../finding.ts';
 import type { Trial } from './trial.ts';
 
-/** Turns a violation that matches into a doubt. The run for a report keeps its violation, whose text has further lines. */
+/**
+ * Turns a violation that matches into a doubt. The run for a report keeps its violation, whose text
+ * has further lines.
+ */
 export function withoutKnown(trial: Trial, pattern: RegExp | undefined): Trial {
   const { recording, finding } = trial;
   if (pattern === undefined || finding?.verdict !== 'violation' || recording.isDetailed)

@@ -1,6 +1,7 @@
 /**
- * Places the faults and long delays of a run with hosts or databases. They are possible at every step, so a choice among
- * equals would spend them all on the first handshake. Each gets a random position in the expected length of the run instead.
+ * Places the faults and long delays of a run with hosts or databases. They are possible at every
+ * step, so a choice among equals would spend them all on the first handshake. Each gets a random
+ * position in the expected length of the run instead.
  */
 
 import type { Event } from '../run/events.ts';

@@ -7,7 +7,8 @@ import type { Argument, Call, Program } from '../run/events.ts';
 import { type DrawnCall, limitsOf, type Recipe } from './recipe.ts';
 
 /**
- * An argument: a number that no other argument of the run has, from 1 upwards. Unique values show which write a read saw.
+ * An argument: a number that no other argument of the run has, from 1 upwards. Unique values show
+ * which write a read saw.
  *
  * @example
  * const calls = { put: { key: fc.constant('x'), value: unique } };
@@ -116,7 +117,10 @@ export function simplerValues(test: Test, { type, args }: Call, name: string): I
     .take(20);
 }
 
-/** An endless stream of random programs. The origin of an argument is the seed of its batch and its position. `isFull`: each has the most clients and calls. */
+/**
+ * An endless stream of random programs. The origin of an argument is the seed of its batch and its
+ * position. `isFull`: each has the most clients and calls.
+ */
 export function* randomPrograms(
   test: Test,
   random: () => number,
@@ -141,7 +145,8 @@ export function* randomPrograms(
     return batches.get(generator)!.pop()!;
   };
   for (;;) {
-    // Calls conflict only if they share a key, so some runs repeat the previous value of a generator.
+    // Calls conflict only if they share a key, so some runs repeat the previous value of a
+    // generator.
     const repeatRate = among(random, [0, 0.5, 0.9]);
     const previous = new Map<fc.Arbitrary<unknown>, Argument>();
     let id = 0;

@@ -1,6 +1,7 @@
 /**
- * A recipe is the seeds from which a random run was drawn, as JSON. Unlike a token it has no values and no steps. Those are drawn
- * again, from the test's current generators and within its current limits, so no recipe gives a run that the test does not allow.
+ * A recipe is the seeds from which a random run was drawn, as JSON. Unlike a token it has no values
+ * and no steps. Those are drawn again, from the test's current generators and within its current
+ * limits, so no recipe gives a run that the test does not allow.
  */
 import type { Test } from '../options.ts';
 import type { Variation } from '../run/events.ts';
@@ -33,7 +34,10 @@ export interface Recipe {
   readonly schedule: RandomSchedule | GuidedSchedule;
 }
 
-/** Leaves out the calls that the test no longer makes. Undefined if none remains, or if the run needs another strategy. */
+/**
+ * Leaves out the calls that the test no longer makes. Undefined if none remains, or if the run
+ * needs another strategy.
+ */
 export function fitted(recipe: Recipe, test: Test): Recipe | undefined {
   const { calls = {}, strategy, earlyTimersMax, microtasks } = test;
   const { clientsMax, callsMax } = limitsOf(test);

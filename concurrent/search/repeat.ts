@@ -3,7 +3,9 @@ import type { Doubt } from '../finding.ts';
 import { planChooser } from './choosers.ts';
 import { type Attempt, differenceOf, fingerprint, planOf, type Trial } from './trial.ts';
 
-/** A real server chooses among the waiters for a lock, so such a run gets several chances to repeat. */
+/**
+ * A real server chooses among the waiters for a lock, so such a run gets several chances to repeat.
+ */
 const blockedRepeatsMax = 10;
 
 export async function repeat(attempt: Attempt, trial: Trial, isDetailed = false): Promise<Trial> {

@@ -1,7 +1,8 @@
 /**
- * Draws the calls and the chooser of each random run. The strategy `guided` applies once a run has had several hosts, and no real server.
- * The runs of a corpus follow the first run, which shows whether there is a real server, and loads the modules.
- * Variations and continuations have their own random numbers, so they do not change the other runs.
+ * Draws the calls and the chooser of each random run. The strategy `guided` applies once a run has
+ * had several hosts, and no real server. The runs of a corpus follow the first run, which shows
+ * whether there is a real server, and loads the modules. Variations and continuations have their
+ * own random numbers, so they do not change the other runs.
  */
 import { seededRandom } from '../../harness/tla/modules/host.ts';
 import type { Accounts } from '../accounts.ts';
@@ -16,14 +17,23 @@ import { fitted, type RandomSchedule, type Recipe } from './recipe.ts';
 import type { Trial } from './trial.ts';
 import { type Variations, variedChooser } from './variations.ts';
 
-/** Faults are spread a little beyond the average length of a run, so that they reach the end of longer ones. */
+/**
+ * Faults are spread a little beyond the average length of a run, so that they reach the end of
+ * longer ones.
+ */
 const lengthMargin = 1.2;
 
-/** Unguided runs find the races inside a process, and inject every fault. They get the first runs, and this share of the steps. */
+/**
+ * Unguided runs find the races inside a process, and inject every fault. They get the first runs,
+ * and this share of the steps.
+ */
 const [unguidedRuns, unguidedShare] = [5, 0.1];
 /** Their share while some fault has never been injected. */
 const owedShare = 0.5;
-/** After the first runs, one in so many unguided ones is varied, and one in so many of all is a continuation. */
+/**
+ * After the first runs, one in so many unguided ones is varied, and one in so many of all is a
+ * continuation.
+ */
 const [plainRuns, runsPerVariation, runsPerContinuation] = [8, 4, 3];
 
 /** The new phases of a guided continuation. */

@@ -1,6 +1,7 @@
 /**
- * Shrinks a failing run. Each candidate is run, and is kept only if it fails in the same way and is smaller. fast-check
- * cannot do this for us, because removing one call changes the meaning of all later random choices.
+ * Shrinks a failing run. Each candidate is run, and is kept only if it fails in the same way and is
+ * smaller. fast-check cannot do this for us, because removing one call changes the meaning of all
+ * later random choices.
  */
 
 import { isDeepStrictEqual } from 'node:util';
@@ -34,7 +35,9 @@ const isOfNoCall = ({ label }: Step): boolean => /^[tdfr]/.test(label);
 const callOf = (step: Step): number =>
   isOfNoCall(step) ? Number.NaN : Number.parseInt(step.label.slice(1), 10);
 
-/** Calls, faults, shared turns, clients, steps, and switches between calls, in order of importance. */
+/**
+ * Calls, faults, shared turns, clients, steps, and switches between calls, in order of importance.
+ */
 function sizeOf({ program, recording: { steps } }: Trial): readonly number[] {
   const count = (counts: (step: Step, at: number) => boolean) => steps.filter(counts).length;
   return [
@@ -112,8 +115,9 @@ function* candidates(test: Test, { program, recording }: Trial): Generator<Candi
 }
 
 /**
- * Calls share connections, so the removal of one renumbers the packets of the others, and the plan no longer fits. A new
- * search among fewer calls gets further. Faults and outages go first, since their steps are most of a long run.
+ * Calls share connections, so the removal of one renumbers the packets of the others, and the plan
+ * no longer fits. A new search among fewer calls gets further. Faults and outages go first, since
+ * their steps are most of a long run.
  */
 function* smallerRuns(test: Test, program: Program, recording: Recording): Generator<Candidate> {
   const plan = planOf(recording);
@@ -193,7 +197,8 @@ function* simplerArguments(test: Test, program: Program): Generator<Program> {
             ),
           ),
         });
-        // A key usually has to change in all calls at once. The new value must be one that each generator can yield.
+        // A key usually has to change in all calls at once. The new value must be one that each
+        // generator can yield.
         yield replaced(
           ({ type, args }) =>
             isDeepStrictEqual(args[name]?.value, old) &&

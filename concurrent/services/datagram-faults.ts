@@ -1,4 +1,7 @@
-/** Lost and duplicated datagrams. Such a fault strikes the next one that arrives at its host or from it, so the schedule chooses which. */
+/**
+ * Lost and duplicated datagrams. Such a fault strikes the next one that arrives at its host or from
+ * it, so the schedule chooses which.
+ */
 import { faultName } from '../run/recording.ts';
 import type { Machine, World } from './world.ts';
 
@@ -34,7 +37,10 @@ export class DatagramFaults {
     return [...this.inFlight].some(([from, to]) => (from === machine) !== (to === machine));
   }
 
-  /** A fault of the scheduler expires with the calls, so that it cannot strike `finalCalls` or `atEnd`. */
+  /**
+   * A fault of the scheduler expires with the calls, so that it cannot strike `finalCalls` or
+   * `atEnd`.
+   */
   add(machine: Machine, kind: DatagramFault, isScheduled: boolean): void {
     this.#due.push({ machine, kind, isScheduled });
   }

@@ -142,7 +142,10 @@ export class Disk {
     return undefined;
   }
 
-  /** Each file keeps all, none or a part of its unsynced writes. Returns the damaged files, with what they now contain. */
+  /**
+   * Each file keeps all, none or a part of its unsynced writes. Returns the damaged files, with
+   * what they now contain.
+   */
   losePower(): readonly (readonly [path: string, content: Buffer])[] {
     const damaged: [string, Buffer][] = [];
     const links = [this.#volume._core.root];

@@ -1,4 +1,7 @@
-/** Diverts Node's I/O to the simulation, for the code under test in a run that has a host or a database. */
+/**
+ * Diverts Node's I/O to the simulation, for the code under test in a run that has a host or a
+ * database.
+ */
 import http from 'node:http';
 import https from 'node:https';
 import net from 'node:net';
@@ -87,7 +90,10 @@ function holdLog({ parts }: World, [descriptor, data, ...rest]: readonly unknown
 const nativeWrites =
   /^(writeFile|mkd|rename|unlink|rm|copyFile|cpSync|(sym)?link|l?ch(mod|own)|l?utimes)/;
 
-/** Whether a native function of `node:fs` would write the real disk, or read a file that the host has changed. */
+/**
+ * Whether a native function of `node:fs` would write the real disk, or read a file that the host
+ * has changed.
+ */
 function bypassesDisk({ process }: World, name: string, args: readonly unknown[]): boolean {
   const { disk } = process.machine;
   const path = disk && fileOf(args[0]);

@@ -1,4 +1,7 @@
-/** The errors of Linux for the file operations that memfs would allow, or would refuse with another code. */
+/**
+ * The errors of Linux for the file operations that memfs would allow, or would refuse with another
+ * code.
+ */
 import fs from 'node:fs';
 import { basename, dirname, sep } from 'node:path';
 import type { Volume } from 'memfs';

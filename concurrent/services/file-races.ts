@@ -1,7 +1,8 @@
 /**
- * Real processes run in parallel, but nothing can stop a host between two synchronous calls. So a disk that hosts share is watched
- * for adjacent steps that could have overlapped. If the second conflicts with two system calls of the first, and no lock file
- * protects them, it could have fallen between those. That order cannot be run, so the check cannot end in `ok`.
+ * Real processes run in parallel, but nothing can stop a host between two synchronous calls. So a
+ * disk that hosts share is watched for adjacent steps that could have overlapped. If the second
+ * conflicts with two system calls of the first, and no lock file protects them, it could have
+ * fallen between those. That order cannot be run, so the check cannot end in `ok`.
  */
 import fs from 'node:fs';
 import { basename, dirname, sep } from 'node:path';
@@ -12,7 +13,9 @@ import { excerpt, type Process, type World } from './world.ts';
 
 interface Access {
   readonly path: string;
-  /** Whether the path exists, which file it names, the bytes of that file, or the names in a folder. */
+  /**
+   * Whether the path exists, which file it names, the bytes of that file, or the names in a folder.
+   */
   readonly aspect: 'existence' | 'identity' | 'content' | 'entries';
   readonly isWrite: boolean;
   /** Two such accesses do not conflict, as when both append whole lines. */
@@ -43,7 +46,9 @@ interface Section {
 }
 
 interface Settings {
-  /** The stacks of the reads that some run of the check has followed with a write, in the same step. */
+  /**
+   * The stacks of the reads that some run of the check has followed with a write, in the same step.
+   */
   readonly deciding: Set<string>;
   /** Whether a host may be so slow that a later timer fires meanwhile. */
   readonly allowsDelays: boolean;
@@ -84,7 +89,10 @@ export class FileRaces implements Watcher {
   readonly #locks = new Map<string, Lock>();
   #previous: Section | undefined;
   #current: Section | undefined;
-  /** The first call of the previous section with which the current one conflicts, without a common lock and with one. */
+  /**
+   * The first call of the previous section with which the current one conflicts, without a common
+   * lock and with one.
+   */
   #conflicts: { unlocked?: SystemCall; locked?: SystemCall } = {};
 
   constructor(world: World, disk: Disk, settings: Settings) {
@@ -181,7 +189,10 @@ export class FileRaces implements Watcher {
     this.#compare(call);
   }
 
-  /** The section of the running code. The previous one is kept only if this step did not have to wait for it. */
+  /**
+   * The section of the running code. The previous one is kept only if this step did not have to
+   * wait for it.
+   */
   #section(): Section {
     const { process, parts } = this.#world;
     const { step, elapsed, waitingSince } = parts.control.time;
@@ -200,7 +211,8 @@ export class FileRaces implements Watcher {
 
   #compare(call: SystemCall): void {
     const { calls = [], process } = this.#previous ?? {};
-    // Earlier in the other step, a deciding read would have seen the old state, and might have led to a write.
+    // Earlier in the other step, a deciding read would have seen the old state, and might have led
+    // to a write.
     const mayWrite = (access: Access): boolean =>
       access.isWrite ||
       (this.#settings.deciding.has(call.stack) &&

@@ -52,7 +52,10 @@ export function listen(parts: Parts, server: Server, args: readonly unknown[]): 
   return server;
 }
 
-/** Returns a function that closes the socket, or the code of an error. A crash leaves the file behind. */
+/**
+ * Returns a function that closes the socket, or the code of an error. A crash leaves the file
+ * behind.
+ */
 function openPath({ world, network }: Parts, path: string, accept: Accept): (() => void) | string {
   const disk = socketDisk(world, world.process.machine, path);
   const code = disk?.createSocket(path);

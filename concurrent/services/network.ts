@@ -1,4 +1,7 @@
-/** Names, ports and partitions. No address leads out of the simulation, except those of the test's databases. */
+/**
+ * Names, ports and partitions. No address leads out of the simulation, except those of the test's
+ * databases.
+ */
 import { isIP } from 'node:net';
 import type { Machine, Process } from './world.ts';
 
@@ -50,7 +53,10 @@ export class Network {
     );
   }
 
-  /** `localhost` is the sender if it has the port, and otherwise the host that has it, as on a developer's computer. */
+  /**
+   * `localhost` is the sender if it has the port, and otherwise the host that has it, as on a
+   * developer's computer.
+   */
   route(from: Machine, address: Address): Machine | undefined {
     const { host, port } = address;
     const alias = this.#aliases.find(

@@ -1,4 +1,7 @@
-/** The `process` that a host sees: its own environment, arguments, pid and listeners, signals between hosts, and the ways to end. */
+/**
+ * The `process` that a host sees: its own environment, arguments, pid and listeners, signals
+ * between hosts, and the ways to end.
+ */
 import { closeSync } from 'node:fs';
 import { constants } from 'node:os';
 import type { Control } from '../control/control.ts';
@@ -84,8 +87,8 @@ function emit({ properties, events }: Process, event: string, ...args: unknown[]
 }
 
 /**
- * A program that got a signal, or has set an exit code, ends when it runs out of work. Any other stays, for `host.call`.
- * Returns whether one needs a turn for that.
+ * A program that got a signal, or has set an exit code, ends when it runs out of work. Any other
+ * stays, for `host.call`. Returns whether one needs a turn for that.
  */
 export function endIdleProgram(simulation: Simulation): boolean {
   const { world } = simulation;
@@ -109,7 +112,9 @@ export function endIdleProgram(simulation: Simulation): boolean {
   return false;
 }
 
-/** It throws, because nothing else stops the code that follows. An abrupt end has no `exit` event. */
+/**
+ * It throws, because nothing else stops the code that follows. An abrupt end has no `exit` event.
+ */
 function exit(
   { world, faults }: Simulation,
   code: unknown,
@@ -143,7 +148,9 @@ export function programIo(
   return simulated() ?? (own.isProgram && name === 'fs.close' ? closeDevice : undefined);
 }
 
-/** The loaders of native addons read /proc, which is real, and do not wait for the file to close. */
+/**
+ * The loaders of native addons read /proc, which is real, and do not wait for the file to close.
+ */
 function closeDevice(descriptor: number, callback: AnyFunction = () => {}): void {
   try {
     closeSync(descriptor);

@@ -1,4 +1,7 @@
-/** The environment variables, the working directory and the umask of a host, which Node keeps once for the whole process. */
+/**
+ * The environment variables, the working directory and the umask of a host, which Node keeps once
+ * for the whole process.
+ */
 import fs from 'node:fs';
 import { resolve } from 'node:path';
 import { parseEnv } from 'node:util';

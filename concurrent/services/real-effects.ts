@@ -1,6 +1,7 @@
 /**
- * Stops what a host would do outside the simulation, before it takes effect: a child process, and `node:sqlite` on a file
- * that may have somebody's data. Both write the real disk without `node:fs`.
+ * Stops what a host would do outside the simulation, before it takes effect: a child process, and
+ * `node:sqlite` on a file that may have somebody's data. Both write the real disk without
+ * `node:fs`.
  */
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -68,7 +69,10 @@ const isMemory = (file: string): boolean =>
 /** Statements that open a further file. */
 const opensFile = /(^|;)\s*(attach\b(?!\s*(database)?\s*'(:memory:)?')|vacuum\b[^;]*\binto\b)/i;
 
-/** Must be called before the test's `create` opens a file, or that file is not known to have been empty. */
+/**
+ * Must be called before the test's `create` opens a file, or that file is not known to have been
+ * empty.
+ */
 export function guardSqlite(control: Control, inHost: InHost): readonly (() => void)[] {
   const sqlite = loadSqlite();
   if (sqlite === undefined) return [];

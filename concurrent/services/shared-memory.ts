@@ -1,6 +1,7 @@
 /**
- * Hosts that are functions share the test's modules, so a module's mutex excludes all of them, which it would not in production.
- * Variables cannot be watched. But a lock, a queue or a pool shows when one host resumes another, or writes to its connection.
+ * Hosts that are functions share the test's modules, so a module's mutex excludes all of them,
+ * which it would not in production. Variables cannot be watched. But a lock, a queue or a pool
+ * shows when one host resumes another, or writes to its connection.
  */
 import { promiseHooks } from 'node:v8';
 import type { Owner } from '../control/control.ts';
@@ -23,9 +24,14 @@ export class SharedMemory {
   readonly #earlier: Set<string>;
   /** The text of each function that has started a host. */
   readonly #functions = new Set<string>();
-  /** For each promise that a host has created: its creator, and the other hosts that wait for it. */
+  /**
+   * For each promise that a host has created: its creator, and the other hosts that wait for it.
+   */
   readonly #waiters = new Map<object, Waiter[]>();
-  /** The work that the test's own file has resumed. That only observes, unless it goes on to make a request. */
+  /**
+   * The work that the test's own file has resumed. That only observes, unless it goes on to make a
+   * request.
+   */
   readonly #resumed: (Waiter & { readonly text: string })[] = [];
   #hosts = 0;
   #testFile: string | undefined;
@@ -99,7 +105,10 @@ export class SharedMemory {
     return `The host ${process.machine.name} ${verb} ${other.machine.name}${where ? `, at ${where}` : ''}.`;
   }
 
-  /** Hosts may also wait together for a library to initialise. That happens once, so the run is repeated first. */
+  /**
+   * Hosts may also wait together for a library to initialise. That happens once, so the run is
+   * repeated first.
+   */
   #report(text: string): void {
     if (this.#isFound) return;
     this.#isFound = true;

@@ -1,13 +1,22 @@
-/** The package undici has one pool and one coarse clock for the whole process, which would survive a crash and a run. */
+/**
+ * The package undici has one pool and one coarse clock for the whole process, which would survive a
+ * crash and a run.
+ */
 import type { Control } from '../control/control.ts';
 import { type AnyFunction, around, loadedModules } from '../control/globals.ts';
 import { hiddenMember } from './http-server.ts';
 import type { World } from './world.ts';
 
-/** Version 8, which Node 26 includes, has the second key. It leaves a wrapper of its agent under the first. */
+/**
+ * Version 8, which Node 26 includes, has the second key. It leaves a wrapper of its agent under the
+ * first.
+ */
 const globalDispatchers = [1, 2].map((version) => Symbol.for(`undici.globalDispatcher.${version}`));
 
-/** Gives each simulated process its own global agent, and plain timers. Returns false if undici is not loaded. */
+/**
+ * Gives each simulated process its own global agent, and plain timers. Returns false if undici is
+ * not loaded.
+ */
 export function divertUndici(control: Control, current: () => World | undefined): boolean {
   const dispatchers = globalDispatchers.flatMap((key) => Reflect.get(globalThis, key) ?? []);
   const [Agent] =

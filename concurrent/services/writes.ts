@@ -1,6 +1,7 @@
 /**
- * The writes of one process to its connections, numbered in their order. The kernel sends what a crashed process has written. But a
- * crash may stand for one just before the last writes, as long as nothing shows that the process got past them.
+ * The writes of one process to its connections, numbered in their order. The kernel sends what a
+ * crashed process has written. But a crash may stand for one just before the last writes, as long
+ * as nothing shows that the process got past them.
  */
 export class Writes {
   #count = 0;

@@ -1,6 +1,9 @@
 /** A lock for async tasks. `Lock` lets two tasks in, and `FixedLock` does not. */
 
-/** The bug: the lock is free between the release and the moment at which the woken task runs. A new task can take it. */
+/**
+ * The bug: the lock is free between the release and the moment at which the woken task runs. A new
+ * task can take it.
+ */
 export class Lock {
   readonly #waiting: (() => void)[] = [];
   #isHeld = false;

@@ -1,8 +1,14 @@
-/** A pool that opens connections on demand. `Pool` can leave a caller waiting for ever, and `FixedPool` cannot. */
+/**
+ * A pool that opens connections on demand. `Pool` can leave a caller waiting for ever, and
+ * `FixedPool` cannot.
+ */
 
 export type Connection = { readonly id: number };
 
-/** The bug: a failed connection attempt frees its slot, but does not wake a caller that waits for one. */
+/**
+ * The bug: a failed connection attempt frees its slot, but does not wake a caller that waits for
+ * one.
+ */
 export class Pool {
   readonly #idle: Connection[] = [];
   readonly #waiting: (() => void)[] = [];

@@ -35,7 +35,10 @@ export function lockTest(
   };
 }
 
-/** Every caller gets a connection or an error. A hang is always a violation, so the test needs no assertion. */
+/**
+ * Every caller gets a connection or an error. A hang is always a violation, so the test needs no
+ * assertion.
+ */
 export function poolTest(Subject: typeof Pool): Options<{ query(): Promise<void> }> {
   return {
     create(env) {

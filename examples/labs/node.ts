@@ -1,4 +1,7 @@
-/** The base class of a lab's nodes. Each handler runs on a copy of the fields, so the simulator sees a pure state machine. */
+/**
+ * The base class of a lab's nodes. Each handler runs on a copy of the fields, so the simulator sees
+ * a pure state machine.
+ */
 import type { Effect, Envelope, Program, Step } from 'lockstep/model';
 
 /** `type`, `source`, `dest`, and the fields that its sender gave it. */

@@ -1,4 +1,7 @@
-/** A client makes one call at a time. It asks the primary that it knows, and all replicas after a timeout. */
+/**
+ * A client makes one call at a time. It asks the primary that it knows, and all replicas after a
+ * timeout.
+ */
 import { type Operation, primaryOf } from '../viewstamped-replication/messages.ts';
 import { type Message, Transport } from './transport.ts';
 

@@ -1,4 +1,7 @@
-/** The subject of the test: three replicas of a key-value store, each on its own host, and three clients. */
+/**
+ * The subject of the test: three replicas of a key-value store, each on its own host, and three
+ * clients.
+ */
 import fc from 'fast-check';
 import { client, type Host, unique } from 'lockstep/concurrent';
 import type { Operation } from '../viewstamped-replication/messages.ts';

@@ -1,6 +1,7 @@
 /**
- * A replica of Viewstamped Replication as an ordinary class, with a socket, a timer and a file. The protocol and its messages
- * are those of ../viewstamped-replication, and the sections are those of the paper.
+ * A replica of Viewstamped Replication as an ordinary class, with a socket, a timer and a file. The
+ * protocol and its messages are those of ../viewstamped-replication, and the sections are those of
+ * the paper.
  */
 import fs from 'node:fs';
 import {
@@ -293,7 +294,10 @@ export class Replica {
 
   // State transfer (section 5.2)
 
-  /** Unlike in the paper, the replica keeps its log and its last normal view until the new state arrives. */
+  /**
+   * Unlike in the paper, the replica keeps its log and its last normal view until the new state
+   * arrives.
+   */
   private async startTransfer(view: number): Promise<void> {
     await this.saveView(view);
     this.status = 'transferring';

@@ -1,4 +1,7 @@
-/** Three replicas under faults. Every change of their state must be a step of Replication.tla, and the history linearizable. */
+/**
+ * Three replicas under faults. Every change of their state must be a step of Replication.tla, and
+ * the history linearizable.
+ */
 import { kv, type Options } from 'lockstep/concurrent';
 import { Client } from './client.ts';
 import { type Cluster, calls, names, startCluster } from './cluster.ts';

@@ -1,6 +1,6 @@
 /**
- * A cluster of three etcd members. It needs etcd 3.4 or later (Debian: etcd-server), and uses its JSON gateway, so no
- * client library retries a write behind the recorder's back.
+ * A cluster of three etcd members. It needs etcd 3.4 or later (Debian: etcd-server), and uses its
+ * JSON gateway, so no client library retries a write behind the recorder's back.
  *
  *     --set reads=serializable      members answer reads from their own state, which may be stale
  */
@@ -11,7 +11,9 @@ import { defineSystem, type Site, type SystemInput } from 'lockstep';
 const nodes = ['n1', 'n2', 'n3'];
 const url = (port: number): string => `http://127.0.0.1:${port}`;
 
-/** The fields of etcd's replies that are used here. The gateway omits those that are false or empty. */
+/**
+ * The fields of etcd's replies that are used here. The gateway omits those that are false or empty.
+ */
 interface Reply {
   readonly header: { readonly member_id: string; readonly revision: string };
   readonly leader?: string;

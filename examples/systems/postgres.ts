@@ -1,5 +1,6 @@
 /**
- * One PostgreSQL server. It needs the server programs (Debian: postgresql) and the npm package `pg`.
+ * One PostgreSQL server. It needs the server programs (Debian: postgresql) and the npm package
+ * `pg`.
  *
  *     --set isolation="read committed" | "repeatable read" | serializable
  *     --set sync=off      acknowledges commits before they are written, so a crash loses some
@@ -34,7 +35,9 @@ const writes = {
   w: 'insert into t values ($1, array[$2::int]) on conflict (k) do update set v = excluded.v',
 };
 
-/** Serialization failure and deadlock. Not all of class 40: 40003 means that the outcome is unknown. */
+/**
+ * Serialization failure and deadlock. Not all of class 40: 40003 means that the outcome is unknown.
+ */
 const aborted: readonly unknown[] = ['40001', '40P01'];
 
 export const system = defineSystem(({ isolation = 'serializable', sync = 'on', workload }) => {

@@ -1,6 +1,7 @@
 /**
- * A Redis primary, a replica and three sentinels. It needs redis-server and the npm package `@redis/client`. Replication
- * is asynchronous, so a failover loses acknowledged writes. Locks have a lease of 200 ms.
+ * A Redis primary, a replica and three sentinels. It needs redis-server and the npm package
+ * `@redis/client`. Replication is asynchronous, so a failover loses acknowledged writes. Locks have
+ * a lease of 200 ms.
  *
  *     --set fence=off      the store that the fencing lock protects accepts any token
  *     --set downAfter=5000 the milliseconds of silence after which sentinels replace the primary

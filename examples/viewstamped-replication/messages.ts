@@ -21,7 +21,10 @@ export interface Snapshot {
   readonly commit: number;
 }
 
-/** The content of DoViewChange. `lastNormal` is the latest view in which the sender had the status `normal`. */
+/**
+ * The content of DoViewChange. `lastNormal` is the latest view in which the sender had the status
+ * `normal`.
+ */
 export interface Vote extends Snapshot {
   readonly lastNormal: number;
 }
@@ -46,7 +49,9 @@ export type Message<Type extends Content['type'] = Content['type']> = Extract<
   { type: Type }
 > & { readonly source: NodeId; readonly dest: NodeId };
 
-/** All that a replica stores: the number of its restarts, and the latest view that it has joined. */
+/**
+ * All that a replica stores: the number of its restarts, and the latest view that it has joined.
+ */
 export interface Durable {
   readonly nonce: number;
   readonly view: number;

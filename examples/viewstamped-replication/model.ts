@@ -1,4 +1,7 @@
-/** A model without a specification: the clients' history must be linearizable, and every call must be answered in the end. */
+/**
+ * A model without a specification: the clients' history must be linearizable, and every call must
+ * be answered in the end.
+ */
 import { call, callsOf, defineModel, freeClients, kv, usualFaults } from 'lockstep/model';
 import { viewstampedReplication } from './protocol.ts';
 import type { Bug, Replica } from './replica.ts';

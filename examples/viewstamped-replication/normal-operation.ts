@@ -1,4 +1,7 @@
-/** Normal operation (section 4.1 of the paper), and the state transfer of a replica that has fallen behind (5.2). */
+/**
+ * Normal operation (section 4.1 of the paper), and the state transfer of a replica that has fallen
+ * behind (5.2).
+ */
 import { type Content, type Message, type Request, send } from './messages.ts';
 import {
   acknowledge,
@@ -65,7 +68,10 @@ export function receivePrepareOk(
   return execute({ ...replica, acknowledged }, longestFirst[faultsOf(replica) - 1] ?? 0);
 }
 
-/** The paper discards the uncommitted entries at once. They must stay until the new view's log has arrived. */
+/**
+ * The paper discards the uncommitted entries at once. They must stay until the new view's log has
+ * arrived.
+ */
 function startTransfer(replica: Replica, { view, source }: Message<'Prepare' | 'Commit'>): Next {
   const { self, log, commit } = replica;
   const state: Replica =

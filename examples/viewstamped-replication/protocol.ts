@@ -71,7 +71,10 @@ interface Client {
   readonly calls: number;
 }
 
-/** A client asks the primary that it knows, and all replicas after a timeout. It keeps no records, so it must not crash. */
+/**
+ * A client asks the primary that it knows, and all replicas after a timeout. It keeps no records,
+ * so it must not crash.
+ */
 function clientProgram({ replicas }: Group): Program<Client, Message, Durable, Operation> {
   const ask = (request: Request, servers: readonly NodeId[]): Effects[] => [
     ...servers.map((server) => send(request.client, server, { type: 'Request', request })),

@@ -1,4 +1,7 @@
-/** Recovery (section 4.3 of the paper): a replica that restarts has lost its log, and fetches the primary's. */
+/**
+ * Recovery (section 4.3 of the paper): a replica that restarts has lost its log, and fetches the
+ * primary's.
+ */
 import type { NodeId } from 'lockstep/model';
 import { type Durable, type Effects, type Message, primaryOf, send } from './messages.ts';
 import {
@@ -45,7 +48,10 @@ function askForState(replica: Replica): Effects[] {
   return [...broadcast(replica, { type: 'Recovery', nonce: replica.nonce }), resetTimer(replica)];
 }
 
-/** The replica accepts no view below the stored one, so the others may need a reminder to reach that view. */
+/**
+ * The replica accepts no view below the stored one, so the others may need a reminder to reach that
+ * view.
+ */
 export function retryRecovery(replica: Replica): Next {
   const { view } = replica;
   const reminders = view === 0 ? [] : broadcast(replica, { type: 'StartViewChange', view });

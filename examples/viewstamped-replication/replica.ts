@@ -1,4 +1,7 @@
-/** The state of a replica, and the parts of steps that normal operation, view changes and recovery share. */
+/**
+ * The state of a replica, and the parts of steps that normal operation, view changes and recovery
+ * share.
+ */
 import type { NodeId, Step } from 'lockstep/model';
 import {
   type Content,
@@ -58,7 +61,10 @@ export function resetTimer(replica: Replica): Effects {
   return { kind: 'setTimer', timer: 'timeout', ticks };
 }
 
-/** The paper stores nothing, and so a replica that crashes forgets which view changes it has supported. */
+/**
+ * The paper stores nothing, and so a replica that crashes forgets which view changes it has
+ * supported.
+ */
 export function persistView({ bug, nonce, view: old }: Replica, view: number): Effects[] {
   if (bug === 'recovery' || view === old) return [];
   return [{ kind: 'persist', record: { nonce, view } }];

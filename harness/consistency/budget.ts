@@ -1,7 +1,13 @@
-/** Step and time limits for a search. The search polls the budget, so one slow step of an object cannot be interrupted. */
+/**
+ * Step and time limits for a search. The search polls the budget, so one slow step of an object
+ * cannot be interrupted.
+ */
 
 export interface BudgetOptions {
-  /** A step applies the object once or examines one operation. Default: 20 million plus 100 per operation. */
+  /**
+   * A step applies the object once or examines one operation. Default: 20 million plus 100 per
+   * operation.
+   */
   readonly stepsMax?: number;
   /** Default: no time limit, so that verdicts are the same on every machine. */
   readonly millisMax?: number;
@@ -66,7 +72,10 @@ export class Budget {
   }
 }
 
-/** One time limit for several searches. Returns a function that gives the whole milliseconds that are left. */
+/**
+ * One time limit for several searches. Returns a function that gives the whole milliseconds that
+ * are left.
+ */
 export function countdown({
   millisMax = Infinity,
   clock = () => performance.now(),

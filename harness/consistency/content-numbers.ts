@@ -1,7 +1,7 @@
 /**
- * Interns plain data as integers, in a trie whose edges are integers too. This is much faster than a string key per
- * value (plain.ts). Records match only if their fields are in the same order, so equal data may get two numbers.
- * Different data never share one.
+ * Interns plain data as integers, in a trie whose edges are integers too. This is much faster than
+ * a string key per value (plain.ts). Records match only if their fields are in the same order, so
+ * equal data may get two numbers. Different data never share one.
  */
 import { PairTable } from './pair-table.ts';
 

@@ -1,7 +1,8 @@
 /**
- * Faults injected while a history was recorded, as intervals of its positions. They appear in reports and never affect
- * a verdict. Jepsen's nemesis starts and stops faults under names of its own choosing. The usual pairs of names are
- * recognised here; any other name starts a fault that never ends.
+ * Faults injected while a history was recorded, as intervals of its positions. They appear in
+ * reports and never affect a verdict. Jepsen's nemesis starts and stops faults under names of its
+ * own choosing. The usual pairs of names are recognised here; any other name starts a fault that
+ * never ends.
  */
 
 export interface Fault {
@@ -29,7 +30,10 @@ const enders: readonly (readonly [RegExp, (name: string) => RegExp])[] = [
   [/^(fast|reset)/, () => /^(slow|bump|strobe|clock|flaky)/],
 ];
 
-/** Faults in event order. Jepsen logs an event and its completion under one name, so two in a row count as one. */
+/**
+ * Faults in event order. Jepsen logs an event and its completion under one name, so two in a row
+ * count as one.
+ */
 export function faultsOf(events: readonly NemesisEvent[]): Fault[] {
   const faults: { label: string; f: string; from: number; to: number | null }[] = [];
   let before: string | undefined;

@@ -1,14 +1,16 @@
 /**
- * The lattice of transactional consistency levels: their names, their guarantees, and the weaker levels that each
- * implies.
+ * The lattice of transactional consistency levels: their names, their guarantees, and the weaker
+ * levels that each implies.
  *
- * From read atomic upwards, levels are defined by abstract executions: a total arbitration order and a visibility
- * relation within it (Cerone, Bernardi and Gotsman 2015; Cerone and Gotsman 2018). A level holds if such an execution
- * exists. Weaker levels are defined by Adya's phenomena (1999). Without "strong", no order between transactions is
- * assumed, not even session order, so serializable does not imply causal. "Strong session" includes session order in
- * visibility; "strong" and "strict" include real-time order (Daudjee and Salem 2006). Each session guarantee applies to
- * one session at a time (transactions/session-guarantees.ts). The implications are those of Bailis et al. 2014,
- * Jepsen's map and Elle, where they hold for these definitions. A property test confirms them.
+ * From read atomic upwards, levels are defined by abstract executions: a total arbitration order
+ * and a visibility relation within it (Cerone, Bernardi and Gotsman 2015; Cerone and Gotsman 2018).
+ * A level holds if such an execution exists. Weaker levels are defined by Adya's phenomena (1999).
+ * Without "strong", no order between transactions is assumed, not even session order, so
+ * serializable does not imply causal. "Strong session" includes session order in visibility;
+ * "strong" and "strict" include real-time order (Daudjee and Salem 2006). Each session guarantee
+ * applies to one session at a time (transactions/session-guarantees.ts). The implications are those
+ * of Bailis et al. 2014, Jepsen's map and Elle, where they hold for these definitions. A property
+ * test confirms them.
  */
 
 export interface Level {
@@ -19,7 +21,10 @@ export interface Level {
   readonly source: string;
 }
 
-/** The levels that `judgeTransactions` checks, each with its guarantee, its source and the levels that it directly implies. */
+/**
+ * The levels that `judgeTransactions` checks, each with its guarantee, its source and the levels
+ * that it directly implies.
+ */
 export const transactionalLevels = {
   'read-uncommitted': {
     implies: [],
@@ -162,8 +167,9 @@ export function frontierOf<Name extends string>(
 }
 
 /**
- * Records a verdict, and what follows from it: every weaker level holds with it, or every stronger level is violated, with
- * the verdict that `implied` returns. A verdict replaces `unknown`, and any other that `isReplaceable` accepts.
+ * Records a verdict, and what follows from it: every weaker level holds with it, or every stronger
+ * level is violated, with the verdict that `implied` returns. A verdict replaces `unknown`, and any
+ * other that `isReplaceable` accepts.
  */
 export function conclude<Name extends string, Verdict extends { readonly verdict: string }>(
   table: VerdictTable<Name, Verdict>,

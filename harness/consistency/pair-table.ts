@@ -1,9 +1,15 @@
-/** A hash table from pairs of natural numbers to a number, in one flat array. A Map would allocate an object per pair. */
+/**
+ * A hash table from pairs of natural numbers to a number, in one flat array. A Map would allocate
+ * an object per pair.
+ */
 
 const placesMax = 1 << 12;
 
 export class PairTable {
-  /** Three words per slot: the first number plus one, the second number, the value. A first word of 0 marks an empty slot. */
+  /**
+   * Three words per slot: the first number plus one, the second number, the value. A first word of
+   * 0 marks an empty slot.
+   */
   #table: Int32Array;
   #places = 1 << 5;
   #size = 0;

@@ -1,6 +1,7 @@
 /**
- * Equality and keys by content for plain data (null, booleans, numbers, strings, bigints, arrays, objects). A property
- * that is `undefined` counts as absent, as in JSON. Functions, Maps, Sets and cycles are rejected.
+ * Equality and keys by content for plain data (null, booleans, numbers, strings, bigints, arrays,
+ * objects). A property that is `undefined` counts as absent, as in JSON. Functions, Maps, Sets and
+ * cycles are rejected.
  */
 
 export function sameContent(a: unknown, b: unknown): boolean {
@@ -28,7 +29,9 @@ function definedNames(record: Record<string, unknown>): string[] {
   return Object.keys(record).filter((name) => record[name] !== undefined);
 }
 
-/** A Map key by content. Numbers are not converted, because a history may have a million of them. */
+/**
+ * A Map key by content. Numbers are not converted, because a history may have a million of them.
+ */
 export function mapKey(value: unknown): unknown {
   return typeof value === 'number' ? (value === 0 ? 0 : value) : contentKey(value);
 }

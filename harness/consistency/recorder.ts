@@ -1,13 +1,17 @@
 /**
- * Records a client history of a real system. It decides the outcome of each error conservatively, because a wrong `fail`
- * causes false violations, and it copies inputs and outputs, because the caller may change them later.
+ * Records a client history of a real system. It decides the outcome of each error conservatively,
+ * because a wrong `fail` causes false violations, and it copies inputs and outputs, because the
+ * caller may change them later.
  */
 import type { Fault } from './faults.ts';
 import { type AnnotatedOperation, exact } from './formats/ndjson.ts';
 
 /** How one operation is recorded. */
 export interface RecordOptions {
-  /** Whether an error proves that the operation had no effect, and never will. After any other error its outcome is unknown. */
+  /**
+   * Whether an error proves that the operation had no effect, and never will. After any other error
+   * its outcome is unknown.
+   */
   readonly isDefinite?: (error: unknown) => boolean;
   /** The operation changes nothing, so every error is recorded as `fail`. */
   readonly isRead?: boolean;
@@ -25,8 +29,9 @@ export type RecordResult = AnnotatedOperation & { readonly cause?: unknown };
 /** Collects operations and faults. Times are microseconds since it was created. */
 export interface Recorder {
   /**
-   * Calls `perform`, and records its result or error as an operation of `client`. After an unknown outcome the client
-   * continues as a new process (`c1`, `c1.1`, `c1.2`), because that operation may still be running.
+   * Calls `perform`, and records its result or error as an operation of `client`. After an unknown
+   * outcome the client continues as a new process (`c1`, `c1.1`, `c1.2`), because that operation
+   * may still be running.
    *
    * @throws TypeError if the client has an open operation, or the input or output is not JSON data.
    */

@@ -1,4 +1,7 @@
-/** The layout that explanations share: sentences and lists of operations that fit a terminal of 100 columns. */
+/**
+ * The layout that explanations share: sentences and lists of operations that fit a terminal of 100
+ * columns.
+ */
 import type { Fault } from './faults.ts';
 import type { Operation } from './history.ts';
 import { whereabouts } from './whereabouts.ts';
@@ -13,7 +16,10 @@ export function shortened(label: string, lengthMax = labelMax): string {
   return label.length <= lengthMax ? label : `${label.slice(0, half)}…${label.slice(-half)}`;
 }
 
-/** Breaks a text at spaces; no lines for the empty text. A word that is longer than a line is shortened. */
+/**
+ * Breaks a text at spaces; no lines for the empty text. A word that is longer than a line is
+ * shortened.
+ */
 export function wrapped(text: string, width = columnsMax): string[] {
   const lines: string[] = [];
   for (const word of text === '' ? [] : text.split(' ')) {

@@ -1,7 +1,7 @@
 /**
- * Breaks timestamp ties caused by a coarse clock. Between processes a tie counts as concurrent. Within a process the
- * order is known: the next operation began after the previous one, and every operation takes some time. Positions are
- * spread between two clock ticks to express that.
+ * Breaks timestamp ties caused by a coarse clock. Between processes a tie counts as concurrent.
+ * Within a process the order is known: the next operation began after the previous one, and every
+ * operation takes some time. Positions are spread between two clock ticks to express that.
  */
 import type { History, Operation } from './history.ts';
 import { byInvocation } from './validate.ts';
@@ -9,8 +9,9 @@ import { byInvocation } from './validate.ts';
 export interface Untied {
   readonly history: History;
   /**
-   * Set if two processes both had ties in one tick, so that `history` had to choose an order between them. `loose`
-   * imposes no order within a tick, so a violation in it is certain whatever the choice.
+   * Set if two processes both had ties in one tick, so that `history` had to choose an order
+   * between them. `loose` imposes no order within a tick, so a violation in it is certain whatever
+   * the choice.
    */
   readonly loose?: History;
 }
@@ -58,7 +59,9 @@ export function untied(history: History): Untied {
   };
 }
 
-/** An operation that takes no time, or one that begins when the one `before` it in its process ends. */
+/**
+ * An operation that takes no time, or one that begins when the one `before` it in its process ends.
+ */
 interface Tie {
   readonly before?: number;
   readonly after: number;
@@ -90,7 +93,10 @@ const endOf = ({ outcome, invoke, return: returned }: Operation) =>
 const turn = (a: Operation, b: Operation) => a.invoke - b.invoke || endOf(a) - endOf(b);
 const isSwapped = (history: History, a: number, b: number) => turn(history[a]!, history[b]!) > 0;
 
-/** Divides each tick into `parts` positions. Returns `undefined` if doubles of this magnitude are too coarse for that. */
+/**
+ * Divides each tick into `parts` positions. Returns `undefined` if doubles of this magnitude are
+ * too coarse for that.
+ */
 function clockOf(
   history: History,
   parts: number,

@@ -1,6 +1,6 @@
 /**
- * Checks that a history is well formed. Problems are collected as data, each with the index of its operation. Nothing
- * is repaired: a malformed history has no verdict.
+ * Checks that a history is well formed. Problems are collected as data, each with the index of its
+ * operation. Nothing is repaired: a malformed history has no verdict.
  */
 import type { Operation } from './history.ts';
 
@@ -12,9 +12,10 @@ export interface Problem {
 
 export interface ValidateOptions {
   /**
-   * Whether a process may invoke again after an operation of unknown outcome. `stop` is Jepsen's rule: such a process
-   * is retired, because its open operation may still take effect. With `go on` the open operation counts as concurrent
-   * with everything that follows it, which is sound for every checker that does not use the order within a process.
+   * Whether a process may invoke again after an operation of unknown outcome. `stop` is Jepsen's
+   * rule: such a process is retired, because its open operation may still take effect. With `go on`
+   * the open operation counts as concurrent with everything that follows it, which is sound for
+   * every checker that does not use the order within a process.
    */
   readonly afterInfo?: 'stop' | 'go on';
 }
@@ -22,7 +23,9 @@ export interface ValidateOptions {
 /** The fields of an operation or transaction that are validated. */
 type OperationTimes = Pick<Operation, 'process' | 'invoke' | 'outcome' | 'return' | 'output'>;
 
-/** At most `problemsMax` problems are reported: one mistake in a recorder shows in every operation. */
+/**
+ * At most `problemsMax` problems are reported: one mistake in a recorder shows in every operation.
+ */
 const problemsMax = 20;
 
 export function validateHistory(
@@ -55,8 +58,9 @@ function shapeProblem(operation: OperationTimes): string | undefined {
   return undefined;
 }
 
-// Two operations of one process must not share a position. They would count as concurrent although their order is
-// known, which could cause a false `ok`. A tie between processes is allowed, because their order really is unknown.
+// Two operations of one process must not share a position. They would count as concurrent although
+// their order is known, which could cause a false `ok`. A tie between processes is allowed, because
+// their order really is unknown.
 function processProblems(
   history: readonly OperationTimes[],
   { afterInfo = 'stop' }: ValidateOptions,
@@ -91,7 +95,10 @@ function overlap(
     : `${next.process} invokes it at ${next.invoke}, not after the return (${previous.return}) of`;
 }
 
-/** The indices of the operations in the order of their invocations; ties in the order of the history. */
+/**
+ * The indices of the operations in the order of their invocations; ties in the order of the
+ * history.
+ */
 export function byInvocation(history: readonly Pick<Operation, 'invoke'>[]): number[] {
   const order: number[] = [];
   let isSorted = true;

@@ -1,4 +1,7 @@
-/** Locates an operation or transaction for an explanation: its line, its time, and the faults active then. */
+/**
+ * Locates an operation or transaction for an explanation: its line, its time, and the faults active
+ * then.
+ */
 import type { Fault } from './faults.ts';
 import type { Operation, Origin } from './history.ts';
 
@@ -9,7 +12,10 @@ export function lineText({ file, line }: Origin): string {
   return file === undefined ? `line ${line}` : `${file}:${line}`;
 }
 
-/** `line 6, time 50, during partition n3`. Parts that are not known are left out, so the text may be empty. */
+/**
+ * `line 6, time 50, during partition n3`. Parts that are not known are left out, so the text may be
+ * empty.
+ */
 export function whereabouts(operation: Located, faults: readonly Fault[] = []): string {
   const { line, time, invoke } = operation;
   // An indeterminate operation never returns, but later faults are irrelevant to it.
@@ -24,7 +30,10 @@ export function whereabouts(operation: Located, faults: readonly Fault[] = []): 
 
 const labelsMax = 3;
 
-/** The faults that were active at any moment between two positions: `kill n1 and partition`, or the empty text. */
+/**
+ * The faults that were active at any moment between two positions: `kill n1 and partition`, or the
+ * empty text.
+ */
 export function faultsBetween(faults: readonly Fault[], from: number, to: number): string {
   const active = faults.filter((fault) => fault.from <= to && (fault.to ?? Infinity) >= from);
   const labels = [...new Set(active.map(({ label }) => label))];

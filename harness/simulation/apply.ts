@@ -1,6 +1,7 @@
 /**
- * The simulator's transition function. `apply(world, event)` is pure, and returns `undefined` if the event is not
- * enabled. That is not an error, because an event list must still run after shrinking has removed some of its events.
+ * The simulator's transition function. `apply(world, event)` is pure, and returns `undefined` if
+ * the event is not enabled. That is not an error, because an event list must still run after
+ * shrinking has removed some of its events.
  */
 import type { Effect, Envelope, NodeId } from '../../impl/protocol.ts';
 import { trueTime } from './clock.ts';
@@ -23,13 +24,19 @@ export interface Applied<E extends Event = Event> {
   readonly event: E;
   readonly before: World;
   readonly after: World;
-  /** The node that takes the step. For a drop or a duplicate, the destination; for an event of the whole system, ''. */
+  /**
+   * The node that takes the step. For a drop or a duplicate, the destination; for an event of the
+   * whole system, ''.
+   */
   readonly node: NodeId;
   /** The effects that were executed, in order. */
   readonly effects: readonly Effect[];
   /** The effects that `crashAfter` prevented. */
   readonly skipped: readonly Effect[];
-  /** Whether the handler returned `undefined`. The message or timer is then consumed without any other change. */
+  /**
+   * Whether the handler returned `undefined`. The message or timer is then consumed without any
+   * other change.
+   */
   readonly ignored: boolean;
   /** Messages lost with a connection, see network.ts. */
   readonly lost: readonly Envelope[];
@@ -77,7 +84,10 @@ export function run(world: World, events: readonly Event[]): readonly Applied[] 
   return steps;
 }
 
-/** Like `apply`, but returns the details of the step. An `elapse` that stopped early is returned with its actual ticks. */
+/**
+ * Like `apply`, but returns the details of the step. An `elapse` that stopped early is returned
+ * with its actual ticks.
+ */
 export function applyDetailed<E extends Event>(world: World, event: E): Applied<E> | undefined {
   const change = changeOf(world, event);
   if (change === undefined) return undefined;
@@ -136,7 +146,10 @@ function only(world: World | undefined, node: NodeId): Change | undefined {
 /** The events that make a node take a step. */
 type StepEvent = Extract<Event, { readonly crashAfter?: number }>;
 
-/** A step before its effects are executed: the world with the input consumed, and the handler's result. */
+/**
+ * A step before its effects are executed: the world with the input consumed, and the handler's
+ * result.
+ */
 interface Taken {
   readonly world: World;
   readonly node: NodeId;
@@ -277,7 +290,8 @@ function restart(world: World, node: NodeId): Taken | undefined {
   const answer = memoized(world, before, 'start', () => {
     let compacted: readonly unknown[] | undefined;
     const started = ask(world, node, (program, now) => {
-      // A real disk compacts its records occasionally. The simulator does so at every second restart.
+      // A real disk compacts its records occasionally. The simulator does so at every second
+      // restart.
       const fewer = before.crashes % 2 === 1 ? program.compacted : undefined;
       compacted = fewer?.(node, before.records);
       return program.start(node, compacted ?? before.records, filesOf(before.disk), now);

@@ -1,6 +1,7 @@
 /**
- * The events that start the clock, pass time and disturb a node's clocks, and the timing rules for all other steps. The
- * rules are enforced here and not by the generator, so every event list is a legal run, however it was shrunk.
+ * The events that start the clock, pass time and disturb a node's clocks, and the timing rules for
+ * all other steps. The rules are enforced here and not by the generator, so every event list is a
+ * legal run, however it was shrunk.
  */
 import type { NodeId, Time } from '../../impl/protocol.ts';
 import {
@@ -73,8 +74,8 @@ function advanced(clock: NodeClock, ticks: number): NodeClock {
 export type ClockFault = Extract<ClockEvent, { readonly node: NodeId }>;
 
 /**
- * The node's clock after a fault, or undefined if that is not enabled. A rate or an offset replaces the one before it, so
- * removing an event never takes a clock beyond a model's bounds.
+ * The node's clock after a fault, or undefined if that is not enabled. A rate or an offset replaces
+ * the one before it, so removing an event never takes a clock beyond a model's bounds.
  */
 export function disturbedClock(world: World, event: ClockFault): NodeClock | undefined {
   const node = world.nodes.get(event.node);
@@ -94,13 +95,17 @@ export function disturbedClock(world: World, event: ClockFault): NodeClock | und
         : undefined;
     }
     case 'pause':
-      // A node runs for at least one tick between two pauses. Otherwise they would add up to a longer one.
+      // A node runs for at least one tick between two pauses. Otherwise they would add up to a
+      // longer one.
       if (!isUp || !isDuration(event.ticks) || (clock.pausedUntil ?? -1) >= now) return undefined;
       return changedClock(clock, { pausedUntil: now + event.ticks });
   }
 }
 
-/** The world with the node's clocks set for the step that this event causes. Undefined if it cannot be taken now. */
+/**
+ * The world with the node's clocks set for the step that this event causes. Undefined if it cannot
+ * be taken now.
+ */
 export function atStep(world: World, name: NodeId, event: Event): World | undefined {
   const node = world.nodes.get(name);
   if (node?.clock === undefined) return world;

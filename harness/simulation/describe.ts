@@ -1,6 +1,6 @@
 /**
- * Formats events, effects and runs as text. A run is a table with one event on each line and aligned columns, so that
- * two runs can be compared with `diff`.
+ * Formats events, effects and runs as text. A run is a table with one event on each line and
+ * aligned columns, so that two runs can be compared with `diff`.
  */
 import type { Effect, Envelope } from '../../impl/protocol.ts';
 import { printable } from '../printable.ts';
@@ -16,8 +16,8 @@ export interface FormatOptions {
 }
 
 /**
- * Columns: position of the event in the run, time (on a clock), node, what happened, label (if there is one), note. No
- * final newline.
+ * Columns: position of the event in the run, time (on a clock), node, what happened, label (if
+ * there is one), note. No final newline.
  */
 export function formatRun(steps: readonly Applied[], options: FormatOptions = {}): string {
   const { label, note = describeStep } = options;
@@ -40,7 +40,8 @@ export function timeCell({ after }: Applied): readonly string[] {
 }
 
 /**
- * Aligns rows in columns, two spaces apart and without trailing spaces. The first column is right-aligned, for numbers.
+ * Aligns rows in columns, two spaces apart and without trailing spaces. The first column is
+ * right-aligned, for numbers.
  */
 export function alignColumns(cells: readonly (readonly string[])[]): string {
   const rows = cells.map((row) => row.map(printable));

@@ -1,10 +1,12 @@
 /**
- * A disk with only the guarantees of POSIX (Pillai et al., OSDI 2014; Rebello et al., ATC 2020). A write is readable at
- * once, but durable only after a successful `sync` of its file. Names belong to the directory, which needs its own
- * sync. A crash keeps any subset of the unsynced sectors, one of them perhaps partially. After a failed sync the writes
- * stay readable but never become durable, and a later sync does not report that.
+ * A disk with only the guarantees of POSIX (Pillai et al., OSDI 2014; Rebello et al., ATC 2020). A
+ * write is readable at once, but durable only after a successful `sync` of its file. Names belong
+ * to the directory, which needs its own sync. A crash keeps any subset of the unsynced sectors, one
+ * of them perhaps partially. After a failed sync the writes stay readable but never become durable,
+ * and a later sync does not report that.
  *
- * The disk is plain data. `pending` is in the order of the effects, and a sync in progress is a marker in it.
+ * The disk is plain data. `pending` is in the order of the effects, and a sync in progress is a
+ * marker in it.
  */
 import type { Bytes, FileName } from '../../impl/protocol.ts';
 
@@ -27,7 +29,9 @@ export type Pending =
       readonly to: FileName;
       readonly inode: InodeId;
     }
-  /** A sync in progress. It covers the preceding entries of this file, or of the directory (null). */
+  /**
+   * A sync in progress. It covers the preceding entries of this file, or of the directory (null).
+   */
   | { readonly kind: 'sync'; readonly tag: string; readonly inode: InodeId | null };
 
 /** `dropped`: a sync of this entry has failed. It stays readable, but never becomes durable. */
@@ -37,7 +41,8 @@ interface Entry {
 }
 
 /**
- * The simulated disk of a node: its durable files, and the writes and syncs that are pending. Read it with `filesOf`.
+ * The simulated disk of a node: its durable files, and the writes and syncs that are pending. Read
+ * it with `filesOf`.
  */
 export interface Disk {
   /** The durable state, which survives any crash. */
@@ -47,10 +52,10 @@ export interface Disk {
 }
 
 /**
- * The unsynced writes that survive a crash; by default none. With `cache` only the process died, and the page cache
- * keeps everything. Otherwise `writes` has the indices, among the unsynced writes, of those that reached the disk.
- * `torn` is the number of surviving bytes of one write: the last, unless `tornWrite` gives another index. Indices out
- * of range are ignored.
+ * The unsynced writes that survive a crash; by default none. With `cache` only the process died,
+ * and the page cache keeps everything. Otherwise `writes` has the indices, among the unsynced
+ * writes, of those that reached the disk. `torn` is the number of surviving bytes of one write: the
+ * last, unless `tornWrite` gives another index. Indices out of range are ignored.
  */
 export interface Kept {
   readonly writes: 'cache' | readonly number[];
@@ -94,7 +99,9 @@ export function pendingSyncs({ pending }: Disk): readonly string[] {
   return tags;
 }
 
-/** Writes bytes, creating the file if needed. A gap after the end of the file is filled with zeros. */
+/**
+ * Writes bytes, creating the file if needed. A gap after the end of the file is filled with zeros.
+ */
 export function write(
   disk: Disk,
   {
@@ -121,8 +128,9 @@ export function write(
 }
 
 /**
- * Whether the same bytes are already there, either durable or as the latest unsynced write. No crash or failure could
- * then reveal the second write. Bytes that a failed sync has dropped must be written again.
+ * Whether the same bytes are already there, either durable or as the latest unsynced write. No
+ * crash or failure could then reveal the second write. Bytes that a failed sync has dropped must be
+ * written again.
  */
 function changesNothing(disk: Disk, piece: Extract<Pending, { kind: 'data' }>): boolean {
   const { inode, offset, bytes } = piece;
@@ -183,8 +191,8 @@ export function endSync(disk: Disk, tag: string, outcome: 'ok' | 'failed'): Disk
     dropped === true && inodeOf(item) === mark.inode;
   if (!rest.some(isLost))
     return tidied({ ...durable, pending: rest.filter((entry, i) => !isMeant(entry, i)) });
-  // Dropped writes stay readable, but must not hide later ones. So the synced writes also stay in the list, for reads
-  // only.
+  // Dropped writes stay readable, but must not hide later ones. So the synced writes also stay in
+  // the list, for reads only.
   const pending = rest.map((entry, i) =>
     isMeant(entry, i) ? { ...entry, dropped: true as const } : entry,
   );
@@ -203,12 +211,12 @@ function covered(disk: Disk, inode: InodeId | null): Disk {
 }
 
 /**
- * The disk after a crash. The directory is journaled, so a surviving name change implies all earlier ones.
+ * The disk after a crash. The directory is journaled, so a surviving name change implies all
+ * earlier ones.
  *
  * @param disk The disk before the crash.
- * @param kept The unsynced writes that survive, by their indices in `unsynced(disk)`. Default: none.
- * @example
- * const durableFiles = filesOf(crashDisk(disk));
+ * @param kept The unsynced writes that survive, by their indices in `unsynced(disk)`. Default:
+ * none. @example const durableFiles = filesOf(crashDisk(disk));
  */
 export function crashDisk(disk: Disk, kept: Kept = { writes: [] }): Disk {
   if (kept.writes === 'cache') {
@@ -263,7 +271,8 @@ function append(disk: Disk, ...items: readonly Pending[]): Disk {
 }
 
 /**
- * The inode of a name, created if needed. A new inode gets the smallest free number, so that converging runs are equal.
+ * The inode of a name, created if needed. A new inode gets the smallest free number, so that
+ * converging runs are equal.
  */
 function inodeFor(disk: Disk, name: FileName): readonly [Disk, InodeId] {
   const known = carriedOut(disk, disk.pending).names.get(name);
@@ -281,8 +290,8 @@ function inodesInUse({ names, pending }: Disk): ReadonlySet<InodeId> {
 }
 
 /**
- * Removes unreachable inodes, and renumbers the others by name. Worlds that differ only in these details then compare
- * equal.
+ * Removes unreachable inodes, and renumbers the others by name. Worlds that differ only in these
+ * details then compare equal.
  */
 function tidied(disk: Disk): Disk {
   const numbers = new Map<InodeId, InodeId>();

@@ -1,4 +1,7 @@
-/** Decides which drifts, jumps and pauses of a run were effective. See `countFaults` for the definitions. */
+/**
+ * Decides which drifts, jumps and pauses of a run were effective. See `countFaults` for the
+ * definitions.
+ */
 import type { NodeId } from '../../impl/protocol.ts';
 import { type Applied, trial } from './apply.ts';
 import { dueTime, exactRate, isPaused, trueTime } from './clock.ts';
@@ -10,7 +13,10 @@ import type { NodeClock, World } from './world.ts';
 
 type Count = (fault: Fault) => void;
 
-/** Returns a function that takes each step of one run, and calls `injected` and `effective` once for each fault. */
+/**
+ * Returns a function that takes each step of one run, and calls `injected` and `effective` once for
+ * each fault.
+ */
 export function clockFaultCounter(injected: Count, effective: Count): (step: Applied) => void {
   /** The faults that have not been effective yet. */
   const drifts = new Set<NodeId>();

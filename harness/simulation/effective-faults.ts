@@ -1,6 +1,7 @@
 /**
- * Counts injected and effective faults. A run in which no fault changed anything is not evidence. The definitions of
- * "effective" are cheap and conservative. Whether the protocol tolerated a fault is checked elsewhere.
+ * Counts injected and effective faults. A run in which no fault changed anything is not evidence.
+ * The definitions of "effective" are cheap and conservative. Whether the protocol tolerated a fault
+ * is checked elsewhere.
  */
 import type { Envelope, NodeId } from '../../impl/protocol.ts';
 import type { Applied } from './apply.ts';
@@ -23,22 +24,25 @@ export interface FaultTally {
 export type FaultTallies = Readonly<Record<Fault, FaultTally>>;
 
 /**
- * Counts the faults of one run, from its steps in order (see `run` in apply.ts). A fault is effective if:
+ * Counts the faults of one run, from its steps in order (see `run` in apply.ts). A fault is
+ * effective if:
  *
- * - loss: the dropped message was the last copy in flight, and its receiver is up and would have reacted to it.
- * - duplication: an extra copy arrives after the receiver has reacted to an earlier one. In a `set` network every
- *   repeated delivery is a duplication.
- * - reordering: a delivery overtakes an older, different message on its link (`set`: one never delivered), and the
- *   receiver reacts.
+ * - loss: the dropped message was the last copy in flight, and its receiver is up and would have
+ *   reacted to it.
+ * - duplication: an extra copy arrives after the receiver has reacted to an earlier one. In a `set`
+ *   network every repeated delivery is a duplication.
+ * - reordering: a delivery overtakes an older, different message on its link (`set`: one never
+ *   delivered), and the receiver reacts.
  * - partition: another event occurs while the partition blocks a message to a node that is up.
- * - crash: the lost state differs from the state after a restart, or an operation was open, or messages were lost with
- *   a connection.
+ * - crash: the lost state differs from the state after a restart, or an operation was open, or
+ *   messages were lost with a connection.
  * - crash in the middle of a step: an observable effect (a record, a message, a reply) was skipped.
  * - disk loss: a restart without the records and files differs from one with them.
  * - torn write: the crash keeps some, but not all, of the unsynced data.
  * - failed sync: data that was to be synced will not become durable.
  * - bit rot, old backup: a restart from the changed disk differs from one from the original disk.
- * - clock drift: a timer fires at another time, or a handler gives another result, than at the exact rate.
+ * - clock drift: a timer fires at another time, or a handler gives another result, than at the
+ *   exact rate.
  * - clock jump: a handler gives another result than with the wall clock before the jump.
  * - pause: time passes while a due timer or a message waits for the paused node.
  *

@@ -1,6 +1,6 @@
 /**
- * Enumerates the enabled events in a fixed order: the protocol's own steps, then the faults that the scope allows.
- * Calls and inputs are not included, because they come from the workload.
+ * Enumerates the enabled events in a fixed order: the protocol's own steps, then the faults that
+ * the scope allows. Calls and inputs are not included, because they come from the workload.
  */
 
 import type { Effect, Envelope, NodeId } from '../../impl/protocol.ts';
@@ -21,8 +21,9 @@ const noFaults: FaultScope = { faults: [], crashesMax: 0 };
  * crashes (of the process alone, where files are not all durable), torn writes, disk losses,
  * crashes in the middle of a step, faults of disks, partitions; `heal` whenever a link is blocked.
  * `apply` accepts every one of them. Without the fault `reordering`, copies of one link are offered
- * oldest first; a `set` network knows no order and offers all. On a clock, only due timers are offered, paused nodes
- * take no steps, and an `elapse` leads to the next due timer. Faults of clocks come from the generator.
+ * oldest first; a `set` network knows no order and offers all. On a clock, only due timers are
+ * offered, paused nodes take no steps, and an `elapse` leads to the next due timer. Faults of
+ * clocks come from the generator.
  */
 export function enabledEvents(world: World, scope: FaultScope = noFaults): Event[] {
   const { faults } = scope;
@@ -77,10 +78,11 @@ const listers = inOrder<(at: Situation) => Event[]>({
 } satisfies Record<Exclude<Fault, ListedElsewhere>, (at: Situation) => Event[]>);
 
 /**
- * Returns the event with each distinct `crashAfter`; empty if the scope allows no such crash. Calls and inputs can be
- * interrupted too. Two crash points are omitted because other events equal them: after the last observable effect (the
- * step, then `crash`), and before the first one if only volatile state was consumed (`crash` alone, or a restart that
- * has done nothing). `known` has the effects of the step, if the caller has already computed them.
+ * Returns the event with each distinct `crashAfter`; empty if the scope allows no such crash. Calls
+ * and inputs can be interrupted too. Two crash points are omitted because other events equal them:
+ * after the last observable effect (the step, then `crash`), and before the first one if only
+ * volatile state was consumed (`crash` alone, or a restart that has done nothing). `known` has the
+ * effects of the step, if the caller has already computed them.
  */
 export function crashPointsOf(
   world: World,
@@ -205,8 +207,8 @@ function syncs(world: World): Event[] {
 }
 
 /**
- * A machine crash, which loses all unsynced data, and a process crash, which keeps it. They differ only if some data is
- * not durable, which includes data whose sync has failed.
+ * A machine crash, which loses all unsynced data, and a process crash, which keeps it. They differ
+ * only if some data is not durable, which includes data whose sync has failed.
  */
 function crashes({ world, crashable }: Situation): Event[] {
   const events: Event[] = [];
@@ -219,8 +221,8 @@ function crashes({ world, crashable }: Situation): Event[] {
 }
 
 /**
- * A small sample of the ways in which unsynced writes can survive a crash: each prefix, with its last write whole or
- * halved; and all writes but one, as after reordering.
+ * A small sample of the ways in which unsynced writes can survive a crash: each prefix, with its
+ * last write whole or halved; and all writes but one, as after reordering.
  */
 function survivingWrites(world: World, node: NodeId, survivors: FaultScope['survivors']): Kept[] {
   const writes = unsynced(world.nodes.get(node)?.disk ?? emptyDisk);
@@ -313,7 +315,10 @@ function crashableNodes(world: World, scope: FaultScope): NodeId[] {
   return names;
 }
 
-/** Whether a crash of this node satisfies `mayCrash`, and would leave at most `downMax` servers down or recovering. */
+/**
+ * Whether a crash of this node satisfies `mayCrash`, and would leave at most `downMax` servers down
+ * or recovering.
+ */
 export function isCrashTolerated(world: World, scope: FaultScope, node: NodeId): boolean {
   const { downMax, isRecovering, mayCrash } = scope;
   if (mayCrash !== undefined && mayCrash(world, node) !== true) return false;
@@ -336,8 +341,9 @@ function isCrashable({ crashable }: FaultScope, node: NodeId): boolean {
 }
 
 /**
- * A small sample of one-way partitions: each node against the rest, and two splits in half (by position and by parity),
- * each in both directions. Two opposite partitions isolate a node. A partition that blocks no new link is not enabled.
+ * A small sample of one-way partitions: each node against the rest, and two splits in half (by
+ * position and by parity), each in both directions. Two opposite partitions isolate a node. A
+ * partition that blocks no new link is not enabled.
  */
 function partitions({ protocol, nodes, network: { blocked } }: World): readonly Event[] {
   if (!splitsOf.has(protocol)) splitsOf.set(protocol, splits([...nodes.keys()]));

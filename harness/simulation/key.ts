@@ -1,8 +1,9 @@
 /**
- * Canonical keys. Two pieces of plain data have the same key exactly when they have the same content, regardless of
- * insertion order. Keys are exact, never hashes, because a search must not lose a world to a collision. They are cached
- * by object, so structure that a step shares with its predecessor costs nothing. That is sound because worlds are
- * immutable, which `strict` (world.ts) enforces.
+ * Canonical keys. Two pieces of plain data have the same key exactly when they have the same
+ * content, regardless of insertion order. Keys are exact, never hashes, because a search must not
+ * lose a world to a collision. They are cached by object, so structure that a step shares with its
+ * predecessor costs nothing. That is sound because worlds are immutable, which `strict` (world.ts)
+ * enforces.
  */
 import type { Envelope } from '../../impl/protocol.ts';
 import type { Disk } from './disk.ts';
@@ -12,11 +13,14 @@ import type { Network, NodeWorld, RecordedOperation, World } from './world.ts';
 const texts = new WeakMap<object, string>();
 
 /**
- * The canonical text of plain data. Two values have the same key exactly when they have the same content.
+ * The canonical text of plain data. Two values have the same key exactly when they have the same
+ * content.
  *
- * @param value JSON data, `undefined`, a bigint, a Map or a Set. A property whose value is `undefined` counts as
+ * @param value JSON data, `undefined`, a bigint, a Map or a Set. A property whose value is
+ * `undefined` counts as
  *   absent, as in JSON. Keys are cached by object, so the value must not be modified afterwards.
- * @throws TypeError for a function, a symbol or a class instance. Their content is opaque, and treating them as equal
+ * @throws TypeError for a function, a symbol or a class instance. Their content is opaque, and
+ * treating them as equal
  *   would merge different worlds.
  * @example
  * keyOf({ a: 1, b: 2 }) === keyOf({ b: 2, a: 1 }); // true
@@ -74,9 +78,10 @@ function textOf(value: object): string {
 }
 
 /**
- * The key of a world. It covers everything except `time` and the positions of operations in the history. Worlds with
- * equal keys offer the same events, up to their order, and have the same abstraction unless the mapping reads
- * positions. So the key includes each client's operations and outcomes, and `everSent` even in a network of copies.
+ * The key of a world. It covers everything except `time` and the positions of operations in the
+ * history. Worlds with equal keys offer the same events, up to their order, and have the same
+ * abstraction unless the mapping reads positions. So the key includes each client's operations and
+ * outcomes, and `everSent` even in a network of copies.
  */
 export function worldKey(world: World): string {
   return worldParts(world).join('\n');
@@ -89,7 +94,8 @@ export function worldKey(world: World): string {
  */
 export function numberedWorldKeys(): (world: World, context?: string) => string {
   const numbering = new WorldNumbering();
-  // Most worlds of a run already differ in their outline. The full key is computed only when an outline repeats.
+  // Most worlds of a run already differ in their outline. The full key is computed only when an
+  // outline repeats.
   const firsts = new Map<string, { readonly world: World; key?: string }>();
   return (world, context = '') => {
     const outline = `${context}\n${outlineOf(world)}`;
@@ -104,7 +110,10 @@ export function numberedWorldKeys(): (world: World, context?: string) => string 
   };
 }
 
-/** A cheap summary that is equal for worlds with equal keys. It has no semicolon, so it never equals a numbered key. */
+/**
+ * A cheap summary that is equal for worlds with equal keys. It has no semicolon, so it never equals
+ * a numbered key.
+ */
 function outlineOf({ network, history, nodes, clock }: World): string {
   let hash = 0;
   for (const { disk, records, timers, clock: own } of nodes.values()) {
@@ -133,8 +142,9 @@ export class WorldNumbering {
   }
 
   /**
-   * An equal world built from the node and message objects that were seen first, so that their cached results apply.
-   * Equal nodes with different names stay separate, because a node's state need not contain its name.
+   * An equal world built from the node and message objects that were seen first, so that their
+   * cached results apply. Equal nodes with different names stay separate, because a node's state
+   * need not contain its name.
    */
   shared(world: World): World {
     const nodes = new Map(
@@ -174,7 +184,10 @@ export class WorldNumbering {
     return number;
   }
 
-  /** Files can be long and rarely change, so their bytes are numbered directly, without building a key from them. */
+  /**
+   * Files can be long and rarely change, so their bytes are numbered directly, without building a
+   * key from them.
+   */
   #ofDisk(disk: Disk): string {
     let number = this.#disks.get(disk);
     if (number === undefined) {
@@ -233,8 +246,8 @@ function sentKey({ everSent }: Network): string {
 const flightKeys = new WeakMap<readonly Envelope[], string>();
 
 /**
- * The copies in flight, in order for each link. The order matters on unordered links too: without the fault
- * `reordering`, only the oldest copy can be delivered.
+ * The copies in flight, in order for each link. The order matters on unordered links too: without
+ * the fault `reordering`, only the oldest copy can be delivered.
  */
 function flightKey(world: World): string {
   const { inFlight } = world.network;

@@ -1,4 +1,7 @@
-/** Links are directed pairs of nodes, each with its assumed behaviour. They have no state; see network.ts. */
+/**
+ * Links are directed pairs of nodes, each with its assumed behaviour. They have no state; see
+ * network.ts.
+ */
 import type { Envelope, NodeId } from '../../impl/protocol.ts';
 import type { LinkAssumption, World } from './world.ts';
 
@@ -17,7 +20,10 @@ export function assumptionOf(world: World, message: Envelope): LinkAssumption {
   return world.options.link?.(message.source, message.dest, message.type) ?? unreliable;
 }
 
-/** Whether both messages use the same link. A datagram is not on the connection between the same nodes. */
+/**
+ * Whether both messages use the same link. A datagram is not on the connection between the same
+ * nodes.
+ */
 export function sameLink(world: World, a: Envelope, b: Envelope): boolean {
   if (a.source !== b.source || a.dest !== b.dest) return false;
   return assumptionOf(world, a).order === assumptionOf(world, b).order;

@@ -1,12 +1,15 @@
 /**
- * Memoizes the steps of a node, if the world's options enable it. A step depends only on the node and its input, and a
- * search meets the same few nodes in many worlds.
+ * Memoizes the steps of a node, if the world's options enable it. A step depends only on the node
+ * and its input, and a search meets the same few nodes in many worlds.
  */
 import type { NodeWorld, World } from './world.ts';
 
 const results = new WeakMap<NodeWorld, Map<unknown, unknown>>();
 
-/** Computes `compute` once for each node and key. The key is a string or a unique object. Exceptions are not cached. */
+/**
+ * Computes `compute` once for each node and key. The key is a string or a unique object. Exceptions
+ * are not cached.
+ */
 export function memoized<T>(
   { options, clock }: World,
   node: NodeWorld,

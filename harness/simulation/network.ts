@@ -1,13 +1,17 @@
 /**
- * The simulated network: the copies in flight and, for unordered links, the set of all messages ever sent. All
- * functions are pure. Latency is deliberately not modelled: a message is late if other events happen first.
+ * The simulated network: the copies in flight and, for unordered links, the set of all messages
+ * ever sent. All functions are pure. Latency is deliberately not modelled: a message is late if
+ * other events happen first.
  */
 import type { Envelope } from '../../impl/protocol.ts';
 import { assumptionOf, isBlocked, sameLink } from './link.ts';
 import { sameData } from './same.ts';
 import { changed, type Network, type World } from './world.ts';
 
-/** Finds a message by identity, then by content. Events generated in this process refer to the object in flight. */
+/**
+ * Finds a message by identity, then by content. Events generated in this process refer to the
+ * object in flight.
+ */
 export function indexOfMessage(messages: readonly Envelope[], message: Envelope): number {
   const index = messages.indexOf(message);
   if (index >= 0) return index;
@@ -25,20 +29,25 @@ export function indexOfMessage(messages: readonly Envelope[], message: Envelope)
   return -1;
 }
 
-/** The list's own object for a message. Reading an array at -1 would be a slow lookup of a property. */
+/**
+ * The list's own object for a message. Reading an array at -1 would be a slow lookup of a property.
+ */
 function copyOf(messages: readonly Envelope[], message: Envelope): Envelope | undefined {
   const index = indexOfMessage(messages, message);
   return index < 0 ? undefined : messages[index];
 }
 
-/** Whether the message stays deliverable forever once sent. That holds in `set` networks, except on FIFO links. */
+/**
+ * Whether the message stays deliverable forever once sent. That holds in `set` networks, except on
+ * FIFO links.
+ */
 export function staysDeliverable(world: World, message: Envelope): boolean {
   return world.options.network === 'set' && assumptionOf(world, message).order === 'any';
 }
 
 /**
- * The messages that events may name, oldest first: the `copies` in flight and, in a `set` network, all messages ever
- * sent. No message is in both.
+ * The messages that events may name, oldest first: the `copies` in flight and, in a `set` network,
+ * all messages ever sent. No message is in both.
  */
 export function candidates(world: World, copies = world.network.inFlight): readonly Envelope[] {
   if (world.options.network !== 'set') return copies;
@@ -62,7 +71,9 @@ export function deliverable(world: World, message: Envelope): Envelope | undefin
   return oldest === index ? copy : undefined;
 }
 
-/** Removes one copy of the message from the network. Messages of a `set` network are never removed. */
+/**
+ * Removes one copy of the message from the network. Messages of a `set` network are never removed.
+ */
 export function takeCopy(world: World, message: Envelope): World {
   if (staysDeliverable(world, message)) return world;
   const index = indexOfMessage(world.network.inFlight, message);
@@ -70,8 +81,9 @@ export function takeCopy(world: World, message: Envelope): World {
 }
 
 /**
- * Drops one copy. Returns undefined if the link is reliable or has no such copy. A reliable connection can still lose
- * messages while their sender is down, because they may not have left its buffer.
+ * Drops one copy. Returns undefined if the link is reliable or has no such copy. A reliable
+ * connection can still lose messages while their sender is down, because they may not have left its
+ * buffer.
  */
 export function dropCopy(world: World, message: Envelope): World | undefined {
   if (staysDeliverable(world, message)) return undefined;
@@ -99,12 +111,12 @@ export function duplicateCopy(world: World, message: Envelope): World | undefine
 }
 
 /**
- * Adds a sent message to the network. Returns undefined if it is lost at once: a FIFO link is a connection, and there
- * is none to a node that is down.
+ * Adds a sent message to the network. Returns undefined if it is lost at once: a FIFO link is a
+ * connection, and there is none to a node that is down.
  */
 export function send(world: World, network: Network, message: Envelope): Network | undefined {
-  // Equal messages always share one object. Lookup by identity and by content then find the same copy, so a run read
-  // back from JSON cannot differ.
+  // Equal messages always share one object. Lookup by identity and by content then find the same
+  // copy, so a run read back from JSON cannot differ.
   if (assumptionOf(world, message).order === 'fifo') {
     if (world.nodes.get(message.dest)?.up !== true) return undefined;
     const { inFlight } = network;
@@ -119,8 +131,9 @@ export function send(world: World, network: Network, message: Envelope): Network
 }
 
 /**
- * Removes the messages that are lost when a node crashes. As with TCP, these are the messages in flight to it on a
- * connection (FIFO link). Messages that it sent before the crash still arrive, in order.
+ * Removes the messages that are lost when a node crashes. As with TCP, these are the messages in
+ * flight to it on a connection (FIFO link). Messages that it sent before the crash still arrive, in
+ * order.
  */
 export function loseConnections(
   world: World,

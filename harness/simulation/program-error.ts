@@ -1,6 +1,6 @@
 /**
- * A program threw, or broke the rules of impl/protocol.ts. A protocol that is merely incorrect does not cause this
- * error; the checkers report that.
+ * A program threw, or broke the rules of impl/protocol.ts. A protocol that is merely incorrect does
+ * not cause this error; the checkers report that.
  */
 import type { NodeId } from '../../impl/protocol.ts';
 
@@ -15,5 +15,8 @@ export class ProgramError extends Error {
   }
 }
 
-/** The same input gave two different results: the program uses a clock, random numbers or module state. */
+/**
+ * The same input gave two different results: the program uses a clock, random numbers or module
+ * state.
+ */
 export class NondeterminismError extends ProgramError {}

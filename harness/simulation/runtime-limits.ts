@@ -1,7 +1,8 @@
 /**
- * The limits of the runtime (impl/runtime), for worlds with the option `runtimeLimits`: what would stop a real node, or be
- * refused by it, is a ProgramError. Programs keep their own data and never get the decoded copy, whose maps are in another
- * order, so a run has the same events with and without the option.
+ * The limits of the runtime (impl/runtime), for worlds with the option `runtimeLimits`: what would
+ * stop a real node, or be refused by it, is a ProgramError. Programs keep their own data and never
+ * get the decoded copy, whose maps are in another order, so a run has the same events with and
+ * without the option.
  */
 import type { Effect, NodeId } from '../../impl/protocol.ts';
 import { encodedBytesMax, fromBytes, toBytes } from '../../impl/runtime/cbor.ts';
@@ -15,7 +16,9 @@ const recordBytesMax = encodedBytesMax - 4;
 
 const encodesAll = Symbol('encodes all');
 
-/** The options of a world that also encodes ordinary data, whose size is otherwise only estimated. */
+/**
+ * The options of a world that also encodes ordinary data, whose size is otherwise only estimated.
+ */
 export function alwaysEncoding(options: WorldOptions = {}): WorldOptions {
   return { ...options, ...{ [encodesAll]: true } };
 }
@@ -70,8 +73,8 @@ const headBytes = 9;
 const ordinaryDepthMax = 20;
 
 /**
- * An upper bound on the encoding of ordinary JSON-like data, which the runtime always carries unchanged. Infinity for
- * anything else, which must be encoded to know.
+ * An upper bound on the encoding of ordinary JSON-like data, which the runtime always carries
+ * unchanged. Infinity for anything else, which must be encoded to know.
  */
 export function encodedBytesAtMost(value: unknown, depth = 0): number {
   // Three bytes hold any UTF-16 unit, and the second head is the tag of unpaired surrogates.

@@ -1,11 +1,12 @@
 /**
- * Whether two pieces of plain data have equal keys (key.ts), without building the keys. A step shares nearly all of its
- * state with its predecessor, and shared objects are not traversed.
+ * Whether two pieces of plain data have equal keys (key.ts), without building the keys. A step
+ * shares nearly all of its state with its predecessor, and shared objects are not traversed.
  */
 import { keyOf } from './key.ts';
 
 /**
- * Whether two pieces of plain data have the same content. It agrees with comparing their `keyOf`, and is faster.
+ * Whether two pieces of plain data have the same content. It agrees with comparing their `keyOf`,
+ * and is faster.
  *
  * @param a Plain data, as for `keyOf`.
  * @param b Plain data, as for `keyOf`.
@@ -42,7 +43,8 @@ function sameRecord(
   b: Readonly<Record<string, unknown>>,
 ): boolean {
   let more = 0;
-  // `for ... in` reads the properties of a plain object several times as fast as a loop over its keys.
+  // `for ... in` reads the properties of a plain object several times as fast as a loop over its
+  // keys.
   for (const name in a) {
     const item = a[name];
     if (item === undefined) continue;

@@ -1,6 +1,7 @@
 /**
- * Settling is the fault-free end of a run, used to check liveness: heal the network, restart all nodes, and schedule
- * them fairly. This is one fair schedule, so a world that settles here may fail to settle under another.
+ * Settling is the fault-free end of a run, used to check liveness: heal the network, restart all
+ * nodes, and schedule them fairly. This is one fair schedule, so a world that settles here may fail
+ * to settle under another.
  */
 import type { Envelope, NodeId } from '../../impl/protocol.ts';
 import { type Applied, applyDetailed } from './apply.ts';
@@ -20,8 +21,9 @@ export interface Settled {
   readonly events: readonly Event[];
   readonly steps: readonly Applied[];
   /**
-   * `quiet`: no message is in flight and no timer is set. `livelock`: a world repeated, so this schedule cycles forever
-   * (periodic timers also cause that). `unfinished`: `eventsMax` was reached.
+   * `quiet`: no message is in flight and no timer is set. `livelock`: a world repeated, so this
+   * schedule cycles forever (periodic timers also cause that). `unfinished`: `eventsMax` was
+   * reached.
    */
   readonly end: 'quiet' | 'livelock' | 'unfinished';
   /** With `livelock`: the cycle is `steps` from this index on. */
@@ -39,10 +41,11 @@ export interface SettleOptions {
 }
 
 /**
- * Completes pending syncs successfully, then delivers the oldest copy of each link in turn. Time advances only when
- * nothing can be delivered, to the next timer that is due (ties are broken by name, then by node). In a `set` network
- * every message is delivered once more, and once for each time it is sent again. A world on a clock stays on it: drift
- * ends, and `elapse` events, which do not count towards `eventsMax`, lead from timer to timer.
+ * Completes pending syncs successfully, then delivers the oldest copy of each link in turn. Time
+ * advances only when nothing can be delivered, to the next timer that is due (ties are broken by
+ * name, then by node). In a `set` network every message is delivered once more, and once for each
+ * time it is sent again. A world on a clock stays on it: drift ends, and `elapse` events, which do
+ * not count towards `eventsMax`, lead from timer to timer.
  */
 export function settle(world: World, options: SettleOptions = {}): Settled {
   const { eventsMax = 10_000, down = [], keepsFaults = false, until } = options;
@@ -77,8 +80,8 @@ export function settle(world: World, options: SettleOptions = {}): Settled {
 }
 
 /**
- * The `cycle` of a result, found again without the short keys of `settle`. Once a world repeats, so do all that follow,
- * so it is enough to look for the last one.
+ * The `cycle` of a result, found again without the short keys of `settle`. Once a world repeats, so
+ * do all that follow, so it is enough to look for the last one.
  */
 export function plainCycleOf({ world, steps }: Settled): number | undefined {
   const schedule = new Schedule(steps[0]?.before ?? world, [], false);
@@ -101,7 +104,10 @@ export function plainCycleOf({ world, steps }: Settled): number | undefined {
   return index < 0 ? undefined : index;
 }
 
-/** A world on a clock without its absolute times, which a protocol that does not read the clock cannot observe. */
+/**
+ * A world on a clock without its absolute times, which a protocol that does not read the clock
+ * cannot observe.
+ */
 function timeless(world: World, known: Map<NodeWorld, NodeWorld>): World {
   if (world.clock === undefined || world.protocol.readsClock === true) return world;
   const nodes = new Map<NodeId, NodeWorld>();
@@ -128,7 +134,10 @@ function remainingTimes(world: World): string {
   return parts.sort().join();
 }
 
-/** A quiet world on a clock ends with this much idle time, so that a deadline that nothing will meet is missed. */
+/**
+ * A quiet world on a clock ends with this much idle time, so that a deadline that nothing will meet
+ * is missed.
+ */
 const idleTicks = 1_000_000;
 
 /** The state of the fair scheduler: the link served last, and the due times of timers. */

@@ -16,7 +16,8 @@ const blank: NodeWorld = {
 };
 
 /**
- * Creates the initial world. All nodes are up before any of them starts, so messages sent at startup are not lost.
+ * Creates the initial world. All nodes are up before any of them starts, so messages sent at
+ * startup are not lost.
  *
  * @param protocol The nodes and their programs.
  * @param options The behaviour of links and disks, and the checks on programs.

@@ -1,6 +1,6 @@
 /**
- * Executes one step of one node: its effects in order, optionally interrupted by a crash after any prefix. This is the
- * only file that calls programs.
+ * Executes one step of one node: its effects in order, optionally interrupted by a crash after any
+ * prefix. This is the only file that calls programs.
  */
 import type {
   Effect,
@@ -59,7 +59,10 @@ export interface Performed {
   readonly lost: readonly Envelope[];
 }
 
-/** Runs one handler. Throws ProgramError if it throws or, with `strict`, if two calls give different results. */
+/**
+ * Runs one handler. Throws ProgramError if it throws or, with `strict`, if two calls give different
+ * results.
+ */
 export function ask(world: World, self: NodeId, handler: Handler): Answer {
   const { restarted } = world.options;
   const isRestarted = restarted !== undefined && nodeOf(world, self).crashes > 0;
@@ -120,7 +123,10 @@ function run(self: NodeId, program: Program<unknown>, now: Time, handler: Handle
   }
 }
 
-/** Comparing and freezing both throw for a result that is not plain data. This turns that into a ProgramError. */
+/**
+ * Comparing and freezing both throw for a result that is not plain data. This turns that into a
+ * ProgramError.
+ */
 function plain<T>(self: NodeId, look: () => T): T {
   try {
     return look();
@@ -134,8 +140,8 @@ function plain<T>(self: NodeId, look: () => T): T {
 }
 
 /**
- * Mutable drafts to which the effects of one step are applied: one for the node, and one for the shared state. They are
- * not visible until the step is over.
+ * Mutable drafts to which the effects of one step are applied: one for the node, and one for the
+ * shared state. They are not visible until the step is over.
  */
 interface OwnDraft {
   readonly world: World;
@@ -155,8 +161,9 @@ interface SharedDraft {
 }
 
 /**
- * Executes a step. With `crashAfter`, the node crashes after that many effects (or after all, if there are fewer), and
- * the writes in `kept` survive. An ignored input changes nothing, but the crash still happens.
+ * Executes a step. With `crashAfter`, the node crashes after that many effects (or after all, if
+ * there are fewer), and the writes in `kept` survive. An ignored input changes nothing, but the
+ * crash still happens.
  */
 export function perform(
   world: World,
@@ -346,8 +353,8 @@ function complete(
 }
 
 /**
- * Crashes a node. It loses its volatile state, timers and connections, and its open operation becomes `info`. Its
- * records, its synced data and the kept writes survive.
+ * Crashes a node. It loses its volatile state, timers and connections, and its open operation
+ * becomes `info`. Its records, its synced data and the kept writes survive.
  */
 export function crash(
   world: World,
@@ -381,7 +388,10 @@ export function nodeOf(world: World, self: NodeId): NodeWorld {
   return node;
 }
 
-/** `new Map(map).set(key, value)`, without an array for each entry. A map that has the entry is returned as it is. */
+/**
+ * `new Map(map).set(key, value)`, without an array for each entry. A map that has the entry is
+ * returned as it is.
+ */
 function withEntry<K, V>(map: ReadonlyMap<K, V>, key: K, value: V): ReadonlyMap<K, V> {
   if (map.get(key) === value) return map;
   const copy = new Map<K, V>();
@@ -391,7 +401,10 @@ function withEntry<K, V>(map: ReadonlyMap<K, V>, key: K, value: V): ReadonlyMap<
   return copy.set(key, value);
 }
 
-/** Replaces a node. The order of `nodes` is preserved, because world keys and event lists depend on it. */
+/**
+ * Replaces a node. The order of `nodes` is preserved, because world keys and event lists depend on
+ * it.
+ */
 export function withNode(world: World, self: NodeId, node: NodeWorld): World {
   return changed(world, { nodes: withEntry(world.nodes, self, node) });
 }

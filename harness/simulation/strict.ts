@@ -1,6 +1,6 @@
 /**
- * Deep-freezes what programs return. A program that modifies a state or a message in place then fails at that line,
- * instead of corrupting the worlds that share the object.
+ * Deep-freezes what programs return. A program that modifies a state or a message in place then
+ * fails at that line, instead of corrupting the worlds that share the object.
  */
 import { keyOf } from './key.ts';
 
@@ -9,8 +9,9 @@ type Frozen = Pick<WeakSet<object>, 'has'> & { add(value: object): void };
 const everFrozen = new WeakSet<object>();
 
 /**
- * Deep-freezes plain data, including Maps and Sets, and returns it. Throws TypeError for anything else. An object that
- * is in `frozen` is not traversed again. For many short-lived values, a Set that is discarded with them is faster than the default.
+ * Deep-freezes plain data, including Maps and Sets, and returns it. Throws TypeError for anything
+ * else. An object that is in `frozen` is not traversed again. For many short-lived values, a Set
+ * that is discarded with them is faster than the default.
  */
 export function deepFreeze<T>(value: T, frozen: Frozen = everFrozen): T {
   if (typeof value !== 'object' || value === null) return checked(value);

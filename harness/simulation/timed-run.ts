@@ -1,7 +1,7 @@
 /**
- * A deterministic run on one exact clock, for measurements such as the share of requests answered in time. The caller
- * scripts the calls and faults. Each timer fires when it is due, and each message takes `delay` ticks. Programs that
- * read the clock see this time.
+ * A deterministic run on one exact clock, for measurements such as the share of requests answered
+ * in time. The caller scripts the calls and faults. Each timer fires when it is due, and each
+ * message takes `delay` ticks. Programs that read the clock see this time.
  */
 import type { Effect, Envelope, NodeId, Outcome, Protocol } from '../../impl/protocol.ts';
 import { apply, applyDetailed } from './apply.ts';
@@ -21,7 +21,10 @@ export interface TimedOptions {
   readonly events: readonly TimedEvent[];
   /** The last tick of the run. */
   readonly until: number;
-  /** How many ticks a message takes, or that it is lost; default 1. On a FIFO link none overtakes another. */
+  /**
+   * How many ticks a message takes, or that it is lost; default 1. On a FIFO link none overtakes
+   * another.
+   */
   readonly delay?: (message: Envelope, now: number) => number | 'lost';
   /** How many ticks a sync takes; default 1. */
   readonly syncTicks?: number;
@@ -50,17 +53,21 @@ export interface TimedStep {
   readonly node: NodeId;
   readonly event: Event;
   readonly effects: readonly Effect[];
-  /** The node's state after this step, for measuring queues and windows. Undefined while the node is down. */
+  /**
+   * The node's state after this step, for measuring queues and windows. Undefined while the node is
+   * down.
+   */
   readonly state: unknown;
 }
 
 const connection: LinkAssumption = { order: 'fifo', lossy: true, duplicating: false };
 
 /**
- * Runs a protocol on one exact clock. Throws RangeError for a time that is not a whole number, and Error if one of
- * `events` is not enabled at its time.
+ * Runs a protocol on one exact clock. Throws RangeError for a time that is not a whole number, and
+ * Error if one of `events` is not enabled at its time.
  *
- * @example timedRun(protocol, { until: 100, events: [{ at: 5, event: { type: 'call', operation } }] }).operations
+ * @example timedRun(protocol, { until: 100, events: [{ at: 5, event: { type: 'call', operation } }]
+ * }).operations
  */
 export function timedRun(protocol: Protocol, options: TimedOptions): TimedRun {
   const { link = () => connection } = options;
@@ -69,7 +76,10 @@ export function timedRun(protocol: Protocol, options: TimedOptions): TimedRun {
   return { operations: run.operations, steps: run.steps, world: run.world };
 }
 
-/** An external event must be enabled. An internal one may be stale: its timer was reset, or its node is down. */
+/**
+ * An external event must be enabled. An internal one may be stale: its timer was reset, or its node
+ * is down.
+ */
 interface Due {
   readonly from: 'outside' | 'inside';
   readonly event: TimedEvent['event'];

@@ -1,6 +1,7 @@
 /**
- * Applies the CONSTANTS section to a resolved module: values for constants, tables for operators, and overrides. It
- * sets the `value`, `definition` and `override` fields of the module's declarations and definitions.
+ * Applies the CONSTANTS section to a resolved module: values for constants, tables for operators,
+ * and overrides. It sets the `value`, `definition` and `override` fields of the module's
+ * declarations and definitions.
  */
 import type { Config } from './config/config.ts';
 import type { Assignment, ConfigValue, Override } from './config/entries.ts';
@@ -19,8 +20,8 @@ import { show } from './values/print.ts';
 import type { Value } from './values/value.ts';
 
 /**
- * Applies the section, and returns errors and warnings. As in TLC, a constant without a value is an error, but a value
- * for an unknown name is not.
+ * Applies the section, and returns errors and warnings. As in TLC, a constant without a value is an
+ * error, but a value for an unknown name is not.
  */
 export function applyConstants(
   resolved: ResolvedModule,
@@ -167,8 +168,8 @@ class ConstantsSection {
 
   /**
    * Resolves a name to a constant, or to a definition and all copies that TLC identifies with it
-   * (semantics/override-keys.ts). An override by name takes precedence over one for the module that contains the
-   * definition.
+   * (semantics/override-keys.ts). An override by name takes precedence over one for the module that
+   * contains the definition.
    */
   private targets(name: Identifier, module: Identifier | undefined): readonly Target[] {
     const { definitions } = this.resolved;

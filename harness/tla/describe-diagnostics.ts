@@ -1,4 +1,7 @@
-/** Formats diagnostics for users: the position, the message, the source line with a caret, and the hint. */
+/**
+ * Formats diagnostics for users: the position, the message, the source line with a caret, and the
+ * hint.
+ */
 import type { Diagnostic } from './diagnostic.ts';
 import { showDiagnostic } from './syntax/caret.ts';
 
@@ -16,9 +19,9 @@ export function describeDiagnostics(
 const unreadable = /^CFG10[1-4]$/;
 
 /**
- * TLC's exit codes, in the order in which it would detect the errors: 255 for a configuration that cannot be parsed,
- * then 150 for an error in a module. Otherwise the first diagnostic decides: 151, or 255 for an unsupported temporal
- * formula.
+ * TLC's exit codes, in the order in which it would detect the errors: 255 for a configuration that
+ * cannot be parsed, then 150 for an error in a module. Otherwise the first diagnostic decides: 151,
+ * or 255 for an unsupported temporal formula.
  */
 export function exitCodeOfDiagnostics(diagnostics: readonly Diagnostic[]): number {
   if (diagnostics.some(({ code }) => unreadable.test(code))) return 255;

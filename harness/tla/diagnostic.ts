@@ -1,9 +1,13 @@
-/** The engine's error types, by cause: invalid source text, an undefined expression, or a bug in the engine. */
+/**
+ * The engine's error types, by cause: invalid source text, an undefined expression, or a bug in the
+ * engine.
+ */
 import type { Span } from './syntax/ast.ts';
 
 /**
- * An error in the source text. Diagnostics are data, so that one run can report all of them. Codes: TLA1xx syntax,
- * TLA2xx modules and names, TLA3xx levels and arities, TLA4xx unsupported, CFG1xx configuration.
+ * An error in the source text. Diagnostics are data, so that one run can report all of them. Codes:
+ * TLA1xx syntax, TLA2xx modules and names, TLA3xx levels and arities, TLA4xx unsupported, CFG1xx
+ * configuration.
  */
 export interface Diagnostic {
   readonly code: `TLA${number}` | `CFG${number}`;
@@ -11,13 +15,15 @@ export interface Diagnostic {
   readonly span: Span;
   /** A second line, such as similar names or the position of another definition. */
   readonly hint?: string;
-  /** TLC's exit code, if it is not the usual one. TLC detects some errors only during evaluation. */
+  /**
+   * TLC's exit code, if it is not the usual one. TLC detects some errors only during evaluation.
+   */
   readonly exitCode?: number;
 }
 
 /**
- * Thrown when a specification or its configuration has syntax, name, level or configuration errors. `diagnostics` lists
- * all of them, each with a code, a message and a source position.
+ * Thrown when a specification or its configuration has syntax, name, level or configuration errors.
+ * `diagnostics` lists all of them, each with a code, a message and a source position.
  */
 export class DiagnosticError extends Error {
   override readonly name = 'DiagnosticError';
@@ -47,8 +53,8 @@ export interface Frame {
 }
 
 /**
- * An undefined expression, such as Head(<<>>). The runtime throws it without a position; the engine then evaluates
- * again, part by part, to find the position and the call chain.
+ * An undefined expression, such as Head(<<>>). The runtime throws it without a position; the engine
+ * then evaluates again, part by part, to find the position and the call chain.
  */
 export class EvaluationError extends Error {
   override readonly name = 'EvaluationError';
@@ -65,7 +71,10 @@ export class FormatError extends TypeError {
   override readonly name = 'FormatError';
 }
 
-/** A built-in operator rejected its arguments. TLC has a different exit code for this than for other errors. */
+/**
+ * A built-in operator rejected its arguments. TLC has a different exit code for this than for other
+ * errors.
+ */
 export class OperatorError extends EvaluationError {}
 
 /** A variable was read before it was assigned. */
@@ -85,8 +94,9 @@ export const endlessMessage = 'the evaluation is nested too deeply (possibly inf
 const tooLarge = /^Invalid (string|array) length$|^(Map|Set) maximum size exceeded$/;
 
 /**
- * Converts a caught error to an EvaluationError, including stack overflows and oversized values. Rethrows errors that
- * the specification did not cause. All code that runs a compiled program catches through this.
+ * Converts a caught error to an EvaluationError, including stack overflows and oversized values.
+ * Rethrows errors that the specification did not cause. All code that runs a compiled program
+ * catches through this.
  */
 export function evaluationFailure(error: unknown): EvaluationError {
   if (error instanceof EvaluationError) return error;

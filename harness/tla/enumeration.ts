@@ -1,6 +1,7 @@
 /**
- * Rewrites a state predicate as an initial predicate that enumerates its states. One conjunct gives each variable its range,
- * and every other is a test. No conjunct is dropped, so the order decides only the time and the evaluation errors.
+ * Rewrites a state predicate as an initial predicate that enumerates its states. One conjunct gives
+ * each variable its range, and every other is a test. No conjunct is dropped, so the order decides
+ * only the time and the evaluation errors.
  */
 
 import { conjunctsOf } from './compile/conjuncts.ts';
@@ -21,8 +22,8 @@ interface Conjunct {
 }
 
 /**
- * With `earliest`, a test runs as soon as its variables have values, which prunes most. With `written`, tests keep their
- * order, so that none runs before a conjunct that guards it.
+ * With `earliest`, a test runs as soon as its variables have values, which prunes most. With
+ * `written`, tests keep their order, so that none runs before a conjunct that guards it.
  */
 export function enumerationOf(predicate: Expr, order: 'earliest' | 'written'): Expr {
   const written = conjunctsOf(predicate).map(unfolded);
@@ -82,7 +83,10 @@ function conjunctOf(expr: Expr): Conjunct {
   return { expr, reads: variablesOf(expr), ranges: isRange ? index : undefined };
 }
 
-/** In an initial predicate, `A \/ B` evaluates B even if A holds. Under a negation it is an ordinary formula. */
+/**
+ * In an initial predicate, `A \/ B` evaluates B even if A holds. Under a negation it is an ordinary
+ * formula.
+ */
 function asTest(expr: Expr): Expr {
   const not = (operand: Expr): Expr => ({
     kind: 'builtin',

@@ -1,6 +1,7 @@
 /**
- * Warns about conjuncts of a SPECIFICATION other than Init, [][Next]_vars and fairness. Temporal properties are checked
- * on the behaviours that satisfy them, but the state search ignores them, as TLC's does.
+ * Warns about conjuncts of a SPECIFICATION other than Init, [][Next]_vars and fairness. Temporal
+ * properties are checked on the behaviours that satisfy them, but the state search ignores them, as
+ * TLC's does.
  */
 import { type Argument, type Expr, isOperatorArgument, type Local } from './semantics/ir.ts';
 import { levelOf } from './semantics/levels.ts';
@@ -26,7 +27,10 @@ export function remarksOnAssumed(
   });
 }
 
-/** The text of the conjuncts that are not fairness conditions, or that choose one by the initial state. */
+/**
+ * The text of the conjuncts that are not fairness conditions, or that choose one by the initial
+ * state.
+ */
 export function otherConjuncts(
   conjuncts: readonly Expr[],
   texts: ReadonlyMap<string, string>,
@@ -40,7 +44,10 @@ function placeOf({ file, line, column }: Span): string {
   return `${file}:${line}:${column}`;
 }
 
-/** Recognises WF and SF through definitions and quantifiers. `names`: the bindings of parameters and LET names. `fixed`: no IF may read a variable. */
+/**
+ * Recognises WF and SF through definitions and quantifiers. `names`: the bindings of parameters and
+ * LET names. `fixed`: no IF may read a variable.
+ */
 function isFairness(expr: Expr, names: ReadonlyMap<Local, Expr>, fixed?: 'fixed'): boolean {
   const isFair = (part: Expr): boolean => isFairness(part, names, fixed);
   switch (expr.kind) {

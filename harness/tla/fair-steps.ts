@@ -14,7 +14,10 @@ import { bindingOf } from './temporal/level-at.ts';
 import { FormulaReader } from './temporal/reader.ts';
 import { codeOf, useVocabulary } from './values/intern.ts';
 
-/** Two atoms for each condition. A state at rest seldom enables one, so `taken` is compiled on first use. */
+/**
+ * Two atoms for each condition. A state at rest seldom enables one, so `taken` is compiled on first
+ * use.
+ */
 interface Conditions {
   readonly indices: readonly number[];
   readonly enabled: AtomFamilies;
@@ -32,7 +35,10 @@ export function hasFairness(spec: Spec): boolean {
   return (spec as LoadedSpec).specification.fairness.length > 0;
 }
 
-/** The temporal conjuncts of the configuration's SPECIFICATION, or if it has none, of the definition `name`. */
+/**
+ * The temporal conjuncts of the configuration's SPECIFICATION, or if it has none, of the definition
+ * `name`.
+ */
 export function fairnessOr(spec: Spec, name: string): readonly Expr[] {
   const { fairness, resolved } = (spec as LoadedSpec).specification;
   const found = fairness.length > 0 ? undefined : resolved.scope.find(name);
@@ -42,9 +48,10 @@ export function fairnessOr(spec: Spec, name: string): readonly Expr[] {
 }
 
 /**
- * The successors that are `<<A>>_v` steps of some `WF_v(A)` or `SF_v(A)`, among the steps of the selected actions.
- * Of too many successors only the first are tried, and the result is undefined if none of those is fair.
- * Throws EvaluationError, and DiagnosticError for fairness that the engine cannot expand.
+ * The successors that are `<<A>>_v` steps of some `WF_v(A)` or `SF_v(A)`, among the steps of the
+ * selected actions. Of too many successors only the first are tried, and the result is undefined if
+ * none of those is fair. Throws EvaluationError, and DiagnosticError for fairness that the engine
+ * cannot expand.
  */
 export function fairSuccessors(
   spec: Spec,
@@ -57,7 +64,8 @@ export function fairSuccessors(
   compiled.set(spec, known.set(fairness, conditions));
   useVocabulary((spec as LoadedSpec).specification.vocabulary);
   const codes = Int32Array.from(state, codeOf);
-  // Quantified fairness has hundreds of conditions, and few are enabled. Only those are tried on each successor.
+  // Quantified fairness has hundreds of conditions, and few are enabled. Only those are tried on
+  // each successor.
   const enabled = conditions.indices.filter((index) => {
     conditions.enabled.program.load(codes, 0);
     return mayHold(() => conditions.enabled.holds(index));
@@ -65,7 +73,8 @@ export function fairSuccessors(
   if (enabled.length === 0) return [];
   const { successors, error } = enumerableSuccessors(spec, state);
   const changing = successors.filter(({ state: next }) => !isSameState(next, state));
-  // Two actions may lead to the same state. A condition that names one does not make the other fair.
+  // Two actions may lead to the same state. A condition that names one does not make the other
+  // fair.
   const belongsToTwin = (index: number, { action, state: next }: Successor): boolean => {
     const names = conditions.namesIn(index);
     if (names.has(action)) return false;
@@ -86,7 +95,10 @@ function isSameState(one: State, other: State): boolean {
   return one.every((value, i) => value === other[i]);
 }
 
-/** If Next cannot be enumerated, as with `\E time \in Nat`, the successors of those actions that can, and the error. */
+/**
+ * If Next cannot be enumerated, as with `\E time \in Nat`, the successors of those actions that
+ * can, and the error.
+ */
 function enumerableSuccessors(
   spec: Spec,
   state: State,
@@ -101,7 +113,10 @@ function enumerableSuccessors(
   return { successors, error: whole };
 }
 
-/** ENABLED may have no value for an action that leaves variables open, although its steps can be tested. */
+/**
+ * ENABLED may have no value for an action that leaves variables open, although its steps can be
+ * tested.
+ */
 function mayHold(isEnabled: () => boolean): boolean {
   return orError(isEnabled) !== false;
 }

@@ -1,7 +1,7 @@
 /**
- * Checks by enumeration that an invariant is inductive. Each obligation is an ordinary search of a derived
- * specification. In that of `Inv /\ Next => Inv'`, every state that satisfies Inv is initial, so a counterexample has
- * two states.
+ * Checks by enumeration that an invariant is inductive. Each obligation is an ordinary search of a
+ * derived specification. In that of `Inv /\ Next => Inv'`, every state that satisfies Inv is
+ * initial, so a counterexample has two states.
  */
 import { type CheckOptions, check } from './check.ts';
 import { enumerationOf } from './enumeration.ts';
@@ -57,8 +57,8 @@ export function checkInductive(
 }
 
 /**
- * Returns a search whose initial states are those of the predicate. A conjunct that was moved before its guard may have no
- * value, so after such an error an order closer to the text is tried.
+ * Returns a search whose initial states are those of the predicate. A conjunct that was moved
+ * before its guard may have no value, so after such an error an order closer to the text is tried.
  */
 function searchFrom(predicate: Expr, options: CheckOptions): (spec: Specification) => CheckOutcome {
   const orders = [
@@ -81,7 +81,10 @@ function failsInEnumeration({ violation, trace }: CheckOutcome): boolean {
   return (violation?.kind === 'evaluation' || violation?.kind === 'assert') && trace.length === 0;
 }
 
-/** Removes the other properties, and everything that would hide a state or step from the enumeration. */
+/**
+ * Removes the other properties, and everything that would hide a state or step from the
+ * enumeration.
+ */
 function withOnly(
   { view, symmetry, ...spec }: Specification,
   properties: readonly string[],

@@ -1,6 +1,7 @@
 /**
- * Warns about overrides with less effect than expected. `Rows <- FewRows` replaces the Rows that an INSTANCE exports to
- * the root module, but not the Rows that the instantiated module uses itself (semantics/override-keys.ts).
+ * Warns about overrides with less effect than expected. `Rows <- FewRows` replaces the Rows that an
+ * INSTANCE exports to the root module, but not the Rows that the instantiated module uses itself
+ * (semantics/override-keys.ts).
  */
 
 import type { Definition, Expr } from './semantics/ir.ts';

@@ -1,4 +1,7 @@
-/** Checks temporal properties on a state graph, and reports a fair counterexample or why there is no verdict. */
+/**
+ * Checks temporal properties on a state graph, and reports a fair counterexample or why there is no
+ * verdict.
+ */
 import { evaluationFailure } from './diagnostic.ts';
 import { type Limits, limitBehind, OverLimit, overLimit } from './explore/limits.ts';
 import { because, type Violation } from './explore/violation.ts';
@@ -61,7 +64,8 @@ export function livenessVerdict(
   const redrawn = found.steps === undefined ? refuseRandom(spec, 'steps') : undefined;
   const refused = refusal(merging ?? redrawn ?? refuseRandom(spec, 'formulas'));
   if (refused !== undefined) return refused;
-  // Steps and atoms are evaluated again here, so suppress the prints and TLCSet calls that have already happened.
+  // Steps and atoms are evaluated again here, so suppress the prints and TLCSet calls that have
+  // already happened.
   const muted = { print: () => undefined, set: () => undefined };
   const finding = withoutWrites(() =>
     withHost(muted, () => searchForCounterexample(spec, plan, found, options)),
@@ -71,7 +75,10 @@ export function livenessVerdict(
   return (passes ? refusal(refuseRandom(spec, 'steps')) : undefined) ?? finding;
 }
 
-/** TLCGet for formulas that are evaluated after the search, on the state that `onState` was last given. */
+/**
+ * TLCGet for formulas that are evaluated after the search, on the state that `onState` was last
+ * given.
+ */
 function recordedAnswers(
   recording: Recording | undefined,
 ): Pick<Host, 'get'> & Required<Pick<Found, 'onState'>> {

@@ -1,6 +1,7 @@
 /**
- * The next-state relation of a configuration as a predicate over two states: whole, or only the branches that take one
- * action with given arguments. The branches are much cheaper to evaluate, and imply the whole.
+ * The next-state relation of a configuration as a predicate over two states: whole, or only the
+ * branches that take one action with given arguments. The branches are much cheaper to evaluate,
+ * and imply the whole.
  */
 import { compileProgram, type Program } from './compile/program.ts';
 import { runEntry } from './compile/run-entry.ts';
@@ -31,7 +32,10 @@ export class NextRelation {
     return holds(this.#whole, before, after);
   }
 
-  /** Is it a step that the relation takes as this action? Undefined if no branch of the relation names the action. */
+  /**
+   * Is it a step that the relation takes as this action? Undefined if no branch of the relation
+   * names the action.
+   */
   allowsAs(
     action: Definition,
     args: readonly Value[],
@@ -44,7 +48,10 @@ export class NextRelation {
     return program && holds(program, [...before, ...given], [...after, ...given]);
   }
 
-  /** Why `allowsAs` is not true: the guard or bound that is false, or the relation itself if it lacks the action. */
+  /**
+   * Why `allowsAs` is not true: the guard or bound that is false, or the relation itself if it
+   * lacks the action.
+   */
   explain(action: Definition, args: readonly Value[], scene: Scene): Falsehood | undefined {
     const next = this.#next;
     const given = action.parameters.map(
@@ -65,7 +72,10 @@ export class NextRelation {
     return { text, span: found.span, bindings: found.bindings, path: found.path, inNext: 'false' };
   }
 
-  /** The arguments are read from extra variables, which every definition on the way to the action can see. */
+  /**
+   * The arguments are read from extra variables, which every definition on the way to the action
+   * can see.
+   */
   #compileBranches(action: Definition): Program | undefined {
     const extra = action.parameters.map(
       ({ name, span }, i): Variable => ({

@@ -9,8 +9,8 @@ export interface CheckObserver {
   /** A breadth-first search makes the first call when it has computed the initial states. */
   readonly onProgress: (progress: SearchProgress) => void;
   /**
-   * Called when the search has ended, before temporal properties are checked. `found.taken` and `found.fresh` are
-   * indexed like `labels`.
+   * Called when the search has ended, before temporal properties are checked. `found.taken` and
+   * `found.fresh` are indexed like `labels`.
    */
   readonly onSearched: (found: SearchResult, labels: readonly Definition[]) => void;
 }

@@ -17,13 +17,17 @@ import { labelTrace, type TraceState, unlabelled } from './trace/label.ts';
 export interface Counterexample {
   readonly violation: Violation;
   readonly trace: readonly TraceState[];
-  /** For a liveness counterexample: the index of the state that follows the last one, which closes the lasso. */
+  /**
+   * For a liveness counterexample: the index of the state that follows the last one, which closes
+   * the lasso.
+   */
   readonly loop?: number;
 }
 
 /**
- * The result of `check`. The verdict is `unknown` if the search was incomplete, and `vacuous` if it tested nothing.
- * `distinct`, `generated` and `depth` are TLC's counts. `exitCode` is TLC's, or 2 for `unknown` and 3 for `vacuous`.
+ * The result of `check`. The verdict is `unknown` if the search was incomplete, and `vacuous` if it
+ * tested nothing. `distinct`, `generated` and `depth` are TLC's counts. `exitCode` is TLC's, or 2
+ * for `unknown` and 3 for `vacuous`.
  */
 export interface CheckOutcome {
   readonly verdict: 'ok' | 'violation' | 'unknown' | 'vacuous';
@@ -42,7 +46,9 @@ export interface CheckOutcome {
   readonly limit?: string;
   /** Set if the limit is one of the options, so that more time or memory would give a verdict. */
   readonly overBudget?: true;
-  /** Caveats on the verdict, for example that only a part was checked, or that a check was unsound. */
+  /**
+   * Caveats on the verdict, for example that only a part was checked, or that a check was unsound.
+   */
   readonly remarks?: readonly string[];
   /** How often each named action was taken. */
   readonly taken: ReadonlyMap<string, number>;
@@ -77,8 +83,8 @@ export function refuseConstant(spec: Specification): Untimed | undefined {
 }
 
 /**
- * TLC reports this only at the first step. So an initial state that violates an invariant takes precedence, and without
- * initial states there is no error.
+ * TLC reports this only at the first step. So an initial state that violates an invariant takes
+ * precedence, and without initial states there is no error.
  */
 export function refuseEmpty(spec: Specification, next: Expr): Untimed | undefined {
   if (!hasNoInstance(spec, next)) return undefined;

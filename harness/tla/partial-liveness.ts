@@ -1,7 +1,7 @@
 /**
- * Checks temporal properties on a part of the state graph: during a search, at its limit, and in a simulation. A fair
- * lasso in a part is a behaviour of the specification, because ENABLED is evaluated and not read off the edges. A part
- * without such a lasso proves nothing.
+ * Checks temporal properties on a part of the state graph: during a search, at its limit, and in a
+ * simulation. A fair lasso in a part is a behaviour of the specification, because ENABLED is
+ * evaluated and not read off the edges. A part without such a lasso proves nothing.
  */
 import type { Pauses } from './explore/breadth-first.ts';
 import { FoundSteps } from './explore/found-steps.ts';
@@ -22,8 +22,9 @@ import type { LivenessPlan } from './temporal/liveness.ts';
 export const limitAllowance = 1.1;
 
 /**
- * A pause examines the first eighth of the expanded states, and each part is three times the previous one. So all
- * parts together are at most 3/16 of the complete graph. States are counted, not seconds, so that a run is reproducible.
+ * A pause examines the first eighth of the expanded states, and each part is three times the
+ * previous one. So all parts together are at most 3/16 of the complete graph. States are counted,
+ * not seconds, so that a run is reproducible.
  */
 const lag = 8;
 const growth = 3;
@@ -63,7 +64,10 @@ export class PartialLiveness {
     };
   }
 
-  /** The counterexample of a search that ended early. If time or memory is limited, smaller parts come first. */
+  /**
+   * The counterexample of a search that ended early. If time or memory is limited, smaller parts
+   * come first.
+   */
   afterSearch(found: Searched & SearchResult): LivenessFinding | undefined {
     const { secondsMax, bytesMax } = this.options;
     const expanded = found.distinct - found.queue;
@@ -74,7 +78,8 @@ export class PartialLiveness {
         : Math.ceil(expanded / growth ** 4);
     for (; size < expanded; size *= growth) this.check({ ...found, prefix: size }, limits);
     this.check({ ...found, prefix: expanded }, limits);
-    // An evaluation error is left to a complete search, which may never evaluate that formula in that state.
+    // An evaluation error is left to a complete search, which may never evaluate that formula in
+    // that state.
     return this.finding?.loop === undefined ? undefined : this.finding;
   }
 
@@ -88,7 +93,9 @@ export class PartialLiveness {
     if (this.checkBehaviours()?.verdict === 'violation') throw new OverLimit();
   };
 
-  /** Checks the behaviours collected since the last call. A lasso may combine the steps of several. */
+  /**
+   * Checks the behaviours collected since the last call. A lasso may combine the steps of several.
+   */
   checkBehaviours(): LivenessFinding | undefined {
     this.check(graphOf(this.behaviours, this.spec.variables.length), this.extendedLimits(0));
     this.behaviours = [];

@@ -1,4 +1,7 @@
-/** Splits a PROPERTY into the safety parts checked during the search and the liveness parts checked afterwards. */
+/**
+ * Splits a PROPERTY into the safety parts checked during the search and the liveness parts checked
+ * afterwards.
+ */
 import type { Expr } from './semantics/ir.ts';
 import type { TemporalParts } from './semantics/temporal-parts.ts';
 
@@ -13,8 +16,9 @@ export interface PropertyParts {
 }
 
 /**
- * TLC treats []P inside a LET or an operator with arguments as a temporal formula. It then has another exit code, and
- * is checked only within the constraints and on the behaviours that SPECIFICATION allows.
+ * TLC treats []P inside a LET or an operator with arguments as a temporal formula. It then has
+ * another exit code, and is checked only within the constraints and on the behaviours that
+ * SPECIFICATION allows.
  */
 export function propertyParts(parts: TemporalParts, isBounded: boolean): PropertyParts {
   const others = parts.invariants.filter(({ isPlain }) => !isPlain).map(({ expr }) => expr);

@@ -1,10 +1,15 @@
-/** The overrides `Name <- Other` that TLC rejects: chains of overrides, and constants replaced by state-level expressions. */
+/**
+ * The overrides `Name <- Other` that TLC rejects: chains of overrides, and constants replaced by
+ * state-level expressions.
+ */
 import type { Override } from './config/entries.ts';
 import type { Diagnostic } from './diagnostic.ts';
 import type { Constant } from './semantics/ir.ts';
 import { definitionLevel } from './semantics/levels.ts';
 
-/** Runs before the overrides are applied, because two that replace each other would loop forever. */
+/**
+ * Runs before the overrides are applied, because two that replace each other would loop forever.
+ */
 export function checkChains(overrides: readonly Override[]): readonly Diagnostic[] {
   const keyOf = (name: string, module: Override['module']): string => `${module?.name} ${name}`;
   const replaced = new Set(overrides.map(({ name, module }) => keyOf(name.name, module)));

@@ -1,4 +1,7 @@
-/** Formats the outcome of a check for users: the trace with each state's changes, and why the property is false. */
+/**
+ * Formats the outcome of a check for users: the trace with each state's changes, and why the
+ * property is false.
+ */
 
 import type { EvaluationError } from './diagnostic.ts';
 import type { DisabledAction } from './explore/deadlock.ts';

@@ -1,7 +1,8 @@
 /**
- * Records the values of TLCGet just after each state was expanded. TLC evaluates the state predicates of a temporal
- * property at that moment, and trace validation relies on it: `[](TLCGet("queue") > 0 \/ AtEndOfLog)`. The engine
- * evaluates them after the search, so it looks the values up here.
+ * Records the values of TLCGet just after each state was expanded. TLC evaluates the state
+ * predicates of a temporal property at that moment, and trace validation relies on it:
+ * `[](TLCGet("queue") > 0 \/ AtEndOfLog)`. The engine evaluates them after the search, so it looks
+ * the values up here.
  */
 import type { SearchProgress } from './explore/search-result.ts';
 import { IntList } from './explore/state-table.ts';

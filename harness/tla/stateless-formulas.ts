@@ -19,7 +19,8 @@ export function brokenAssumption(spec: Specification): Violation | undefined {
   for (const { isAxiom, name: given, span, body: expr } of spec.resolved.assumptions) {
     if (isAxiom) continue;
     const name = given ?? `the assumption at line ${span.line}`;
-    // `ASSUME PrintT(x)` passes the level check, because PrintT is TRUE whatever it prints, but it still needs a state.
+    // `ASSUME PrintT(x)` passes the level check, because PrintT is TRUE whatever it prints, but it
+    // still needs a state.
     if (levelOf(expr) > 0) {
       const error = new EvaluationError('it refers to variables, but is evaluated without a state');
       const message = `${name} has no value: ${error.message}`;

@@ -1,6 +1,7 @@
 /**
- * Loads the relatives of a loaded specification: another configuration of the same project, or the same one with other
- * constants. Modules are parsed once (semantics/load.ts); resolving and compiling are repeated for each variant.
+ * Loads the relatives of a loaded specification: another configuration of the same project, or the
+ * same one with other constants. Modules are parsed once (semantics/load.ts); resolving and
+ * compiling are repeated for each variant.
  */
 
 import { shareCodeIn, withOwnCode } from './compile/shared-code.ts';
@@ -12,7 +13,9 @@ import { fromPlainUncached } from './values/convert.ts';
 import { useVocabulary } from './values/intern.ts';
 import type { Value } from './values/value.ts';
 
-/** The specification that a variant was derived from, and the variants of each such specification. */
+/**
+ * The specification that a variant was derived from, and the variants of each such specification.
+ */
 const roots = new WeakMap<Spec, LoadedSpec>();
 const variants = new WeakMap<Spec, Map<string, Spec>>();
 /** The least recently used variant is dropped at this size, to bound the memory. */
@@ -38,7 +41,10 @@ export function isConfigurable(spec: Spec, name: string): boolean {
   return kind === 'constant' || kind === 'definitionEntity';
 }
 
-/** The specification with these constants in place of its configuration's. `key` identifies the values. Throws TypeError if they are not TLA+ values, or violate an ASSUME. */
+/**
+ * The specification with these constants in place of its configuration's. `key` identifies the
+ * values. Throws TypeError if they are not TLA+ values, or violate an ASSUME.
+ */
 export function withGivenConstants(spec: Spec, constants: GivenConstants, key: string): Spec {
   const root = rootOf(spec);
   if (Object.keys(constants).length === 0) return root;
@@ -55,8 +61,8 @@ export function withGivenConstants(spec: Spec, constants: GivenConstants, key: s
 const copies = new WeakMap<Spec, Spec>();
 
 /**
- * Gives `use` a copy that shares no generated code, and whose `toValue` has no cache. It has the same vocabulary, so
- * states of the two can be compared, and CHOOSE picks the same strings.
+ * Gives `use` a copy that shares no generated code, and whose `toValue` has no cache. It has the
+ * same vocabulary, so states of the two can be compared, and CHOOSE picks the same strings.
  */
 export function withUncachedCopy<T>(spec: Spec, use: (copy: Spec) => T): T {
   const loaded = spec as LoadedSpec;
@@ -71,7 +77,10 @@ export function withUncachedCopy<T>(spec: Spec, use: (copy: Spec) => T): T {
 
 const assumed = new WeakSet<Spec>();
 
-/** Describes the first ASSUME that is false. One that has no value says nothing against the constants. */
+/**
+ * Describes the first ASSUME that is false. One that has no value says nothing against the
+ * constants.
+ */
 export function falseAssumption(spec: Spec): string | undefined {
   if (assumed.has(spec)) return undefined;
   activate(spec);
@@ -82,7 +91,10 @@ export function falseAssumption(spec: Spec): string | undefined {
   return undefined;
 }
 
-/** Values belong to one specification. Call this before computing with them, if another one was used in between. */
+/**
+ * Values belong to one specification. Call this before computing with them, if another one was used
+ * in between.
+ */
 export function activate(spec: Spec): void {
   useVocabulary((spec as LoadedSpec).specification.vocabulary);
 }

@@ -1,6 +1,7 @@
 /**
- * An API gateway with its authorization server: routing, authentication, rate limits and composition. The cryptography is an
- * option: symbolic in the simulator, and that of node:crypto behind `lockstep run --listen`.
+ * An API gateway with its authorization server: routing, authentication, rate limits and
+ * composition. The cryptography is an option: symbolic in the simulator, and that of node:crypto
+ * behind `lockstep run --listen`.
  */
 
 import { Programs, protocolOf } from '../lib/define-protocol.ts';
@@ -49,9 +50,9 @@ function shapesOf({ auth, services }: Settings): Shapes {
 }
 
 /**
- * The operations and their results are in message.ts; a refusal is an `ok` outcome with a status, as in HTTP. The authorization
- * server takes the input `{ type: 'rotateKey' }`, and an instance `{ type: 'deploy', version }`. Throws RangeError if an
- * option is out of range.
+ * The operations and their results are in message.ts; a refusal is an `ok` outcome with a status,
+ * as in HTTP. The authorization server takes the input `{ type: 'rotateKey' }`, and an instance
+ * `{ type: 'deploy', version }`. Throws RangeError if an option is out of range.
  */
 export function apiGateway(options: Cluster & Partial<Limits>): Protocol {
   const settings = settingsOf(options);

@@ -1,6 +1,7 @@
 /**
- * The authorization server: login, refresh with rotation (RFC 9700, section 4.14), revocation (RFC 7009), introspection
- * (RFC 7662) and signing keys. A change is durable before its response is sent.
+ * The authorization server: login, refresh with rotation (RFC 9700, section 4.14), revocation (RFC
+ * 7009), introspection (RFC 7662) and signing keys. A change is durable before its response is
+ * sent.
  */
 import { persist, send } from '../lib/effects.ts';
 import type { Effect, Program, Step, Time } from '../protocol.ts';
@@ -31,7 +32,10 @@ export interface RotateKey {
   readonly type: 'rotateKey';
 }
 
-/** The response to an operation, and the record that must precede it. The actions get the state at the present time. */
+/**
+ * The response to an operation, and the record that must precede it. The actions get the state at
+ * the present time.
+ */
 interface Decision {
   readonly result: Result;
   readonly record?: SessionRecord;
@@ -65,7 +69,8 @@ export function login(
 }
 
 /**
- * A refresh token works once. If it comes again, a thief has it or has its successor, so the whole session is revoked.
+ * A refresh token works once. If it comes again, a thief has it or has its successor, so the whole
+ * session is revoked.
  * @spec GatewaySessions!Refresh
  */
 export function refresh(settings: Settings, state: Present, token: string): Decision {
@@ -79,8 +84,8 @@ export function refresh(settings: Settings, state: Present, token: string): Deci
 }
 
 /**
- * Any refresh token of a session revokes it. A session that has ended needs a record too, or setting the clock back could
- * revive it.
+ * Any refresh token of a session revokes it. A session that has ended needs a record too, or
+ * setting the clock back could revive it.
  * @spec GatewaySessions!Revoke
  */
 export function revoke(settings: Settings, state: Sessions, token: string): Decision {

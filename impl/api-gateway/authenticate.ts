@@ -1,4 +1,7 @@
-/** What a gateway can decide about a credential without a message: signed tokens, and requests signed with an API key. */
+/**
+ * What a gateway can decide about a credential without a message: signed tokens, and requests
+ * signed with an API key.
+ */
 import type { Cryptography } from '../adapter.ts';
 import type { Time } from '../protocol.ts';
 import { parseJwt, verifyJwt } from './jwt.ts';
@@ -17,8 +20,9 @@ export interface KnownView extends Omit<View, 'revoked'> {
 export const invalidToken: Refusal = refusal(401, 'the token is not valid');
 
 /**
- * Without a recent view nothing is accepted (fail closed). A key that is newer than the view may have been rotated in.
- * A view omits what had expired in the server's time, so a token must be unexpired in that time too.
+ * Without a recent view nothing is accepted (fail closed). A key that is newer than the view may
+ * have been rotated in. A view omits what had expired in the server's time, so a token must be
+ * unexpired in that time too.
  */
 export function verifyToken(
   settings: Settings,
@@ -38,7 +42,10 @@ export function verifyToken(
   return { user: claims.user };
 }
 
-/** Neither a method nor the path of an HTTP request contains a line break, so the text is unambiguous. */
+/**
+ * Neither a method nor the path of an HTTP request contains a line break, so the text is
+ * unambiguous.
+ */
 export function requestSignature(
   { hmac }: Cryptography,
   apiKey: string,

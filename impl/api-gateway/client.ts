@@ -1,6 +1,6 @@
 /**
- * A client sends each operation once, since a second refresh would revoke its session. It holds no tokens: they are part of the
- * operations. It uses one gateway until a call times out.
+ * A client sends each operation once, since a second refresh would revoke its session. It holds no
+ * tokens: they are part of the operations. It uses one gateway until a call times out.
  */
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import { nextServer } from '../lib/client/retrying-client.ts';

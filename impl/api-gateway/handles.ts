@@ -1,4 +1,7 @@
-/** Opaque access tokens and refresh tokens: a reference to a session, with a MAC that only the authorization server can check. */
+/**
+ * Opaque access tokens and refresh tokens: a reference to a session, with a MAC that only the
+ * authorization server can check.
+ */
 import type { Settings } from './options.ts';
 
 export interface Handle {

@@ -12,7 +12,9 @@ export interface Claims {
   readonly serial: number;
   readonly issuedAt: number;
   readonly expires: number;
-  /** How much later it expires in the server's time, which stays ahead of a clock that was set back. */
+  /**
+   * How much later it expires in the server's time, which stays ahead of a clock that was set back.
+   */
   readonly lead: number;
 }
 
@@ -76,7 +78,10 @@ export function parseJwt(token: string): Jwt | undefined {
   return { alg, key: Number(kid), payload, signed, signature: rest.join('.') };
 }
 
-/** The algorithm is pinned: the header cannot choose it (RFC 8725, section 3.1). Expiry is left to the caller. */
+/**
+ * The algorithm is pinned: the header cannot choose it (RFC 8725, section 3.1). Expiry is left to
+ * the caller.
+ */
 export function verifyJwt(
   { cryptography, secondTicks }: Settings,
   { alg, payload, signed, signature }: Jwt,

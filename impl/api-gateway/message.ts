@@ -1,7 +1,13 @@
-/** The operations and messages of the API gateway. Messages may be lost, delayed and reordered, but like HTTP requests they are not duplicated. */
+/**
+ * The operations and messages of the API gateway. Messages may be lost, delayed and reordered, but
+ * like HTTP requests they are not duplicated.
+ */
 import type { Envelope } from '../protocol.ts';
 
-/** A gateway verifies a signed token (a JWT) by itself. Only the authorization server can tell what an opaque one means. */
+/**
+ * A gateway verifies a signed token (a JWT) by itself. Only the authorization server can tell what
+ * an opaque one means.
+ */
 export type TokenKind = 'signed' | 'opaque';
 
 export type Credential =
@@ -76,7 +82,10 @@ export interface Composed {
   readonly mixed: boolean;
 }
 
-/** The status is HTTP's. After 504 the call may have had an effect; after the others it has had none. */
+/**
+ * The status is HTTP's. After 504 the call may have had an effect; after the others it has had
+ * none.
+ */
 export interface Refusal {
   readonly type: 'error';
   readonly status: 401 | 404 | 405 | 429 | 503 | 504;
@@ -98,7 +107,10 @@ export function refusal(status: Refusal['status'], reason: string): Refusal {
 
 type Of<Type extends string, Fields> = Envelope & { readonly type: Type } & Readonly<Fields>;
 
-/** `call` identifies a client's request. It is never reused, so a reply to it was made after the request began. */
+/**
+ * `call` identifies a client's request. It is never reused, so a reply to it was made after the
+ * request began.
+ */
 export type Message =
   | Of<'Auth', { number: number; operation: AuthOperation }>
   | Of<'Request', { number: number; operation: ApiCall }>

@@ -1,4 +1,6 @@
-/** Routing: a table that maps a method and a path to the services whose parts make up the response. */
+/**
+ * Routing: a table that maps a method and a path to the services whose parts make up the response.
+ */
 import { type Refusal, refusal } from './message.ts';
 
 export interface Route {

@@ -1,4 +1,7 @@
-/** A stand-in for an instance of a service behind the gateway. It echoes each request, with the version of its data. */
+/**
+ * A stand-in for an instance of a service behind the gateway. It echoes each request, with the
+ * version of its data.
+ */
 import { send } from '../lib/effects.ts';
 import type { Effect, Program, Step } from '../protocol.ts';
 import type { Message, MessageOf } from './message.ts';

@@ -1,4 +1,7 @@
-/** A strongly consistent blob store in the style of Windows Azure Storage (Calder et al., SOSP 2011, sections 4 and 5). */
+/**
+ * A strongly consistent blob store in the style of Windows Azure Storage (Calder et al., SOSP 2011,
+ * sections 4 and 5).
+ */
 
 import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
@@ -20,13 +23,19 @@ export interface BlobStoreOptions extends Partial<Limits> {
   readonly managers: readonly NodeId[];
   /** The extent nodes of a new store. */
   readonly extentNodes: readonly NodeId[];
-  /** Extent nodes that were added later, for example to replace lost ones. Only append to this list. Default: none. */
+  /**
+   * Extent nodes that were added later, for example to replace lost ones. Only append to this list.
+   * Default: none.
+   */
   readonly addedNodes?: readonly NodeId[];
   readonly custodians: readonly NodeId[];
   /** The front ends. */
   readonly clients: readonly NodeId[];
   readonly raft?: Omit<RaftOptions, 'servers' | 'clients'>;
-  /** Replicates the manager; default: Raft. Models put one durable server in its place, to search the layers above. */
+  /**
+   * Replicates the manager; default: Raft. Models put one durable server in its place, to search
+   * the layers above.
+   */
   readonly replicate?: typeof replicatedStateMachine;
 }
 

@@ -1,7 +1,8 @@
 /**
- * The custodian does the stream manager's background work: sealing, re-replication and garbage collection. Each scan proposes
- * what the last survey's reports allow, reads the next page of extents, and surveys all extent nodes with it. The custodian has no
- * durable state of its own, no operation waits for it, and several may run at once.
+ * The custodian does the stream manager's background work: sealing, re-replication and garbage
+ * collection. Each scan proposes what the last survey's reports allow, reads the next page of
+ * extents, and surveys all extent nodes with it. The custodian has no durable state of its own, no
+ * operation waits for it, and several may run at once.
  */
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import { entriesFrom, withEntry, without } from '../lib/collections/sorted-map.ts';
@@ -12,7 +13,10 @@ import { type Caller, managerClient } from './manager.ts';
 import type { Holding, Message, Surveyed } from './message.ts';
 import { type Change, type Extent, isGarbage, type Page } from './stream-manager.ts';
 
-/** `scan` scans at once. `close` also has an open extent sealed, for example before one of its nodes is retired. */
+/**
+ * `scan` scans at once. `close` also has an open extent sealed, for example before one of its nodes
+ * is retired.
+ */
 export type CustodianInput =
   | { readonly type: 'scan' }
   | { readonly type: 'close'; readonly extent: number };
@@ -32,13 +36,19 @@ export interface Custodian extends Caller {
 const isDead = ({ missed }: Custodian, node: NodeId, { deadScans }: Config): boolean =>
   missed.get(node) === deadScans;
 
-/** The numbers of blocks that the replicas have reported. A damaged block counts, since it may have been acknowledged. */
+/**
+ * The numbers of blocks that the replicas have reported. A damaged block counts, since it may have
+ * been acknowledged.
+ */
 function storedLengths({ reports }: Custodian, { id, replicas }: Extent): readonly number[] {
   return replicas.flatMap((node) => reports.get(node)?.get(id)?.stored ?? []);
 }
 
-/** An acknowledged block is on every replica, so any one of them has them all. All that reported have the smallest length.
- *  @spec ExtentStream!Seal */
+/**
+ * An acknowledged block is on every replica, so any one of them has them all. All that reported
+ * have the smallest length.
+ *  @spec ExtentStream!Seal
+ */
 function seal(custodian: Custodian, extent: Extent): Change | undefined {
   const { id, replicas } = extent;
   const sealedBy = replicas.filter((node) => custodian.reports.get(node)?.has(id));
@@ -47,8 +57,8 @@ function seal(custodian: Custodian, extent: Extent): Change | undefined {
 }
 
 /**
- * A new replica is listed only once it has every block that may have been acknowledged. A last block that some replica lacks was
- * not, and its only copy may be on the dead node.
+ * A new replica is listed only once it has every block that may have been acknowledged. A last
+ * block that some replica lacks was not, and its only copy may be on the dead node.
  */
 function replace(custodian: Custodian, extent: Surveyed): Change | undefined {
   const { id, length, move } = extent;

@@ -1,6 +1,7 @@
 /**
- * An extent node stores blocks, and knows nothing of blobs. The custodian's surveys tell it to fence, to cut to the sealed length
- * or to delete a replica. It fetches damaged and missing blocks from the other replicas.
+ * An extent node stores blocks, and knows nothing of blobs. The custodian's surveys tell it to
+ * fence, to cut to the sealed length or to delete a replica. It fetches damaged and missing blocks
+ * from the other replicas.
  */
 import { entriesFrom } from '../lib/collections/sorted-map.ts';
 import { persist, send } from '../lib/effects.ts';
@@ -110,8 +111,11 @@ function extend(node: ExtentNode, extent: number, block: Writing): NodeStep {
   return andThen(step, (state) => repair(state, extent, block));
 }
 
-/** A fence that came during the sync has reported a length without this block, so the block is dropped.
- *  @spec ExtentStream!Store */
+/**
+ * A fence that came during the sync has reported a length without this block, so the block is
+ * dropped.
+ *  @spec ExtentStream!Store
+ */
 function store(
   node: ExtentNode,
   extent: number,
@@ -248,7 +252,8 @@ export const extentNodeProgram: Program<
 > = {
   start(self, records, files) {
     const replicas = restore(records, files);
-    // A file without a block goes too: after a failed sync of the directory, its name may never become durable.
+    // A file without a block goes too: after a failed sync of the directory, its name may never
+    // become durable.
     const stored = [...replicas].filter(([, { blocks }]) => blocks.length > 0);
     const known = new Set(stored.map(([extent]) => fileOf(extent)));
     const leftOver = [...files.keys()].filter((file) => !known.has(file));

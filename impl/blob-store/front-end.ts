@@ -1,4 +1,7 @@
-/** A front end takes the clients' operations. Metadata goes to the manager, and blocks go straight to the extent nodes. */
+/**
+ * A front end takes the clients' operations. Metadata goes to the manager, and blocks go straight
+ * to the extent nodes.
+ */
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import type { Outcome, Program } from '../protocol.ts';
 import type { CommitResult, Located } from './blob-index.ts';
@@ -23,7 +26,8 @@ function answered(
   outcome: Outcome,
   context: Context,
 ): FrontEndStep {
-  // An extent that was allocated in vain changes no blob. A commit without an answer may still take effect.
+  // An extent that was allocated in vain changes no blob. A commit without an answer may still take
+  // effect.
   if (outcome.type !== 'ok')
     return finish(frontEnd, command.type === 'allocate' ? { ...outcome, type: 'fail' } : outcome);
   const { output } = outcome;

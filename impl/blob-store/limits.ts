@@ -7,11 +7,16 @@ export interface Limits {
   /** The size of a block, and the number of blocks in an extent; default 65,536 and 64. */
   readonly blockBytes: number;
   readonly extentBlocks: number;
-  /** How often an operation tries a new extent or a new lookup, and how often a request to the manager is sent; default 6. */
+  /**
+   * How often an operation tries a new extent or a new lookup, and how often a request to the
+   * manager is sent; default 6.
+   */
   readonly attemptsMax: number;
   /** How long a front end waits for an extent node; default 10. */
   readonly storageTicks: number;
-  /** How often the custodian scans; default 20. With `Infinity` it scans only on the input `scan`. */
+  /**
+   * How often the custodian scans; default 20. With `Infinity` it scans only on the input `scan`.
+   */
   readonly scanTicks: number;
   /** How many extents one scan covers; default 256. */
   readonly scanExtents: number;

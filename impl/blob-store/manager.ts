@@ -1,4 +1,7 @@
-/** The manager: the stream manager and the index as one state machine for Raft, and the Raft client that other nodes embed. */
+/**
+ * The manager: the stream manager and the index as one state machine for Raft, and the Raft client
+ * that other nodes embed.
+ */
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import { json, type Shape } from '../lib/validation/shape.ts';
 import type { Effect, Envelope, NodeId, Outcome, Step } from '../protocol.ts';
@@ -11,7 +14,10 @@ import type { Operation } from './message.ts';
 import { allocate, type Change, pageFrom, withChange } from './stream-manager.ts';
 
 export type Command =
-  /** `added` are the added nodes at the time of the request, so that the entry keeps its meaning when more are added. */
+  /**
+   * `added` are the added nodes at the time of the request, so that the entry keeps its meaning
+   * when more are added.
+   */
   | {
       readonly type: 'allocate';
       readonly suspects: readonly NodeId[];

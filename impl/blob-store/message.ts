@@ -4,7 +4,10 @@ import type { Bytes, NodeId } from '../protocol.ts';
 import type { Extent, Page } from './stream-manager.ts';
 
 export type Operation =
-  /** `ifMatch`: the ETag that the blob must have, or null if it must not exist. Returns the new ETag, or null if it does not match. */
+  /**
+   * `ifMatch`: the ETag that the blob must have, or null if it must not exist. Returns the new
+   * ETag, or null if it does not match.
+   */
   | {
       readonly type: 'put';
       readonly key: string;
@@ -40,7 +43,10 @@ export interface BlockRef extends BlockAddress {
 
 export const checksumOf = (bytes: Bytes): number => murmur3(bytes);
 
-/** An extent as the custodian announces it. `move` asks a further node for a copy, in place of a dead replica. */
+/**
+ * An extent as the custodian announces it. `move` asks a further node for a copy, in place of a
+ * dead replica.
+ */
 export interface Surveyed extends Extent {
   readonly move: { readonly from: NodeId; readonly to: NodeId } | null;
 }

@@ -1,6 +1,7 @@
 /**
- * The replicas on one extent node. The blocks of an extent are in one file. Their sizes and checksums are records, each written
- * after its block is durable. So a torn write is beyond the last record and ignored, and a checksum that fails means bit rot.
+ * The replicas on one extent node. The blocks of an extent are in one file. Their sizes and
+ * checksums are records, each written after its block is durable. So a torn write is beyond the
+ * last record and ignored, and a checksum that fails means bit rot.
  */
 import { mapValues, withEntry, without } from '../lib/collections/sorted-map.ts';
 import type { Bytes, FileName, NodeId } from '../protocol.ts';
@@ -116,7 +117,10 @@ export function intactLength({ blocks }: Replica): number {
   return damaged < 0 ? blocks.length : damaged;
 }
 
-/** The block to fetch from another replica, if any. Only a seal tells that blocks are missing at the end. */
+/**
+ * The block to fetch from another replica, if any. Only a seal tells that blocks are missing at the
+ * end.
+ */
 export function wantedIndex(replica: Replica): number | undefined {
   const index = intactLength(replica);
   return index < (replica.sealedAt ?? replica.blocks.length) ? index : undefined;

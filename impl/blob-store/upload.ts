@@ -1,6 +1,7 @@
 /**
- * An upload appends its blocks one after another, and then commits their list. A block counts once every replica has it. After a
- * failure the front end repairs nothing: it leaves the extent to be sealed, and writes the block to a new one (Calder et al., 4.3).
+ * An upload appends its blocks one after another, and then commits their list. A block counts once
+ * every replica has it. After a failure the front end repairs nothing: it leaves the extent to be
+ * sealed, and writes the block to a new one (Calder et al., 4.3).
  */
 import { toUtf8 } from '../lib/codec/utf8.ts';
 import { cancelTimer, optionalTimer, send } from '../lib/effects.ts';

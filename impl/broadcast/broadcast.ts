@@ -18,8 +18,9 @@ const defaults = {
 } satisfies Partial<Setting>;
 
 /**
- * By default the broadcast is uniform and causal, and every node relays to all others. The clients are the nodes themselves.
- * Throws RangeError if a limit is too small for the group to make progress.
+ * By default the broadcast is uniform and causal, and every node relays to all others. The clients
+ * are the nodes themselves. Throws RangeError if a limit is too small for the group to make
+ * progress.
  */
 export function broadcastGroup(
   group: Pick<Setting, 'nodes' | 'window'> & Partial<Setting>,

@@ -1,4 +1,7 @@
-/** The delivery rule: a stored message enters the inbox once enough nodes have it, and its causal past is delivered. */
+/**
+ * The delivery rule: a stored message enters the inbox once enough nodes have it, and its causal
+ * past is delivered.
+ */
 import { isMajority } from '../lib/quorum.ts';
 import { countAt, covers } from '../lib/vector-clock.ts';
 import type { NodeId } from '../protocol.ts';

@@ -1,6 +1,7 @@
 /**
- * Dissemination. A node relays each new message to `fanout` peers that may lack it (rumor mongering). Push-pull anti-entropy
- * repairs the rest: two nodes exchange digests and send each other what is missing. A node that keeps no message is silent.
+ * Dissemination. A node relays each new message to `fanout` peers that may lack it (rumor
+ * mongering). Push-pull anti-entropy repairs the rest: two nodes exchange digests and send each
+ * other what is missing. A node that keeps no message is silent.
  */
 
 import { cancelTimer, send, setTimer } from '../lib/effects.ts';
@@ -34,8 +35,9 @@ export function receive(state: Member, post: AppMessage): MemberStep | undefined
 }
 
 /**
- * Stores and relays the buffered copies that leave no gap. A full inbox stops this, except while the application waits for a
- * broadcast: it cannot poll then, and nodes in that state would wait for each other forever.
+ * Stores and relays the buffered copies that leave no gap. A full inbox stops this, except while
+ * the application waits for a broadcast: it cannot poll then, and nodes in that state would wait
+ * for each other forever.
  */
 export function receiveBuffered(before: Member): MemberStep {
   let state = before;
@@ -96,7 +98,10 @@ function timeOf({ past }: AppMessage): number {
   return past.reduce((sum, count) => sum + count, 0);
 }
 
-/** At most a window of the messages that the peer lacks. The oldest go first, or a busy origin would crowd out the others. */
+/**
+ * At most a window of the messages that the peer lacks. The oldest go first, or a busy origin would
+ * crowd out the others.
+ */
 export function repair(state: Member, dest: NodeId): readonly BroadcastEffect[] {
   const owed = state.kept.flat().filter((post) => isOwed(state, dest, post));
   owed.sort((one, other) => timeOf(one) - timeOf(other));
@@ -113,8 +118,9 @@ export function digest(
 }
 
 /**
- * A receiver credits the stable messages to all nodes, including removed ones, and counts those for its quorum. So with the
- * uniform kind a message is announced as stable only if a majority has it, however few members remain.
+ * A receiver credits the stable messages to all nodes, including removed ones, and counts those for
+ * its quorum. So with the uniform kind a message is announced as stable only if a majority has it,
+ * however few members remain.
  * @spec MemberRemoval!Announce
  */
 export function announce(state: Member): VectorClock {
@@ -138,7 +144,10 @@ export function compare(before: Member): MemberStep {
   return { state, effects: [...requests, startTimer(state)] };
 }
 
-/** The timer of anti-entropy runs while the node keeps a message. Further messages do not restart it. */
+/**
+ * The timer of anti-entropy runs while the node keeps a message. Further messages do not restart
+ * it.
+ */
 export function gossipTimer(before: Member, after: Member): readonly BroadcastEffect[] {
   if (keepsAny(before) === keepsAny(after)) return [];
   return [keepsAny(after) ? startTimer(after) : cancelTimer('gossip')];

@@ -1,7 +1,8 @@
 /**
- * Delivery to the application. Delivered messages wait in a durable inbox until the application acknowledges them, so it gets
- * each at least once, and can recognise a repeat by its position. The first poll subscribes the application. Until then the
- * inbox drops its oldest messages, so that a node that only sends never stops the group.
+ * Delivery to the application. Delivered messages wait in a durable inbox until the application
+ * acknowledges them, so it gets each at least once, and can recognise a repeat by its position. The
+ * first poll subscribes the application. Until then the inbox drops its oldest messages, so that a
+ * node that only sends never stops the group.
  */
 import { complete } from '../lib/effects.ts';
 import { operationBytesMax, sizeOf } from '../lib/validation/shape.ts';
@@ -13,8 +14,11 @@ export function isInboxFull({ isSubscribed, inbox, setting }: Member): boolean {
   return isSubscribed && inbox.length >= setting.inboxMax;
 }
 
-/** The application has processed all messages up to this position. Undefined if the node has not delivered that many.
- *  @spec Inbox!Acknowledge */
+/**
+ * The application has processed all messages up to this position. Undefined if the node has not
+ * delivered that many.
+ *  @spec Inbox!Acknowledge
+ */
 export function acknowledge(state: Member, position: number): MemberStep | undefined {
   if (position > deliveredCount(state)) return undefined;
   const [oldest] = state.inbox;

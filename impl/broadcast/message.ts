@@ -4,12 +4,16 @@ import type { VectorClock } from '../lib/vector-clock.ts';
 import type { Effect, Envelope, NodeId } from '../protocol.ts';
 
 /**
- * The guarantee for a message whose sender crashes. `best effort`: only the sender forwards it. `reliable`: every node that
- * has it forwards it. `uniform`: in addition, no node delivers it before a majority has it.
+ * The guarantee for a message whose sender crashes. `best effort`: only the sender forwards it.
+ * `reliable`: every node that has it forwards it. `uniform`: in addition, no node delivers it
+ * before a majority has it.
  */
 export type Kind = 'best effort' | 'reliable' | 'uniform';
 
-/** `fifo`: each sender's messages in their order. `causal`: also after all messages that the sender had delivered. */
+/**
+ * `fifo`: each sender's messages in their order. `causal`: also after all messages that the sender
+ * had delivered.
+ */
 export type Order = 'fifo' | 'causal';
 
 export interface Setting {
@@ -17,13 +21,21 @@ export interface Setting {
   readonly nodes: readonly NodeId[];
   readonly kind: Kind;
   readonly order: Order;
-  /** The limit on a sender's own messages that are not yet stable, and on the copies in one repair. */
+  /**
+   * The limit on a sender's own messages that are not yet stable, and on the copies in one repair.
+   */
   readonly window: number;
-  /** The number of random peers to which a message is relayed, and that a round of anti-entropy contacts. Default: all. */
+  /**
+   * The number of random peers to which a message is relayed, and that a round of anti-entropy
+   * contacts. Default: all.
+   */
   readonly fanout: number;
   /** The seed of the random choice of peers. Default: 0. */
   readonly seed: number;
-  /** A copy is buffered if at most this many earlier messages of its origin are missing. Default: `window`. */
+  /**
+   * A copy is buffered if at most this many earlier messages of its origin are missing. Default:
+   * `window`.
+   */
   readonly reorderMax: number;
   /** The number of unacknowledged deliveries at which the inbox is full. Default: 256. */
   readonly inboxMax: number;
@@ -43,18 +55,25 @@ export interface AppMessage {
 
 /** A message as the application gets it. */
 export interface Delivery {
-  /** The position in the delivery order of this node, from 1. Other nodes may have another order. */
+  /**
+   * The position in the delivery order of this node, from 1. Other nodes may have another order.
+   */
   readonly position: number;
   readonly origin: NodeId;
   readonly number: number;
   readonly value: string;
 }
 
-/** Every protocol message carries its sender's digest. A node never loses a message, so a late digest is still true. */
+/**
+ * Every protocol message carries its sender's digest. A node never loses a message, so a late
+ * digest is still true.
+ */
 export interface Digest {
   /** The messages that the sender has. */
   readonly have: VectorClock;
-  /** The messages that all remaining nodes have, and with the uniform kind a majority of all nodes. */
+  /**
+   * The messages that all remaining nodes have, and with the uniform kind a majority of all nodes.
+   */
   readonly stable: VectorClock;
 }
 
@@ -74,7 +93,10 @@ export type MessageOf<Type extends Message['type']> = Extract<Message, { type: T
 
 /** The state that a node recovers from its records. */
 export interface Durable {
-  /** For each node, the messages that it is known to have (a matrix clock). This node's own row is exact. */
+  /**
+   * For each node, the messages that it is known to have (a matrix clock). This node's own row is
+   * exact.
+   */
   readonly known: readonly VectorClock[];
   readonly delivered: VectorClock;
   /** For each origin, the stored messages that are not yet forgotten, oldest first. */

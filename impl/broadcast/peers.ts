@@ -1,6 +1,7 @@
 /**
- * Peer selection for gossip (Demers et al., PODC 1987). Programs are deterministic, so the random choices come from a
- * counter-based generator: a hash of the seed, the node's name and the number of its draws.
+ * Peer selection for gossip (Demers et al., PODC 1987). Programs are deterministic, so the random
+ * choices come from a counter-based generator: a hash of the seed, the node's name and the number
+ * of its draws.
  */
 import { byRendezvous } from '../lib/hash/placements.ts';
 import type { NodeId } from '../protocol.ts';
@@ -20,8 +21,9 @@ export function randomPeers(state: Member, candidates: readonly NodeId[], count:
 }
 
 /**
- * The peers of one round of anti-entropy. They are drawn without replacement until every candidate has had its turn, as SWIM
- * draws its probe targets. That bounds the time for which a peer can be passed over.
+ * The peers of one round of anti-entropy. They are drawn without replacement until every candidate
+ * has had its turn, as SWIM draws its probe targets. That bounds the time for which a peer can be
+ * passed over.
  */
 export function nextPeers(before: Member, candidates: readonly NodeId[]): Choice {
   const { visited, setting } = before;

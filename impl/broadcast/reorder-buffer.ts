@@ -1,14 +1,18 @@
 /**
- * Copies that a node cannot store yet: they have overtaken an earlier message of their origin, or the inbox is full. The buffer
- * is volatile, because anti-entropy sends again whatever a crash loses. Without it, a node that is catching up on links that
- * reorder would discard most of each batch.
+ * Copies that a node cannot store yet: they have overtaken an earlier message of their origin, or
+ * the inbox is full. The buffer is volatile, because anti-entropy sends again whatever a crash
+ * loses. Without it, a node that is catching up on links that reorder would discard most of each
+ * batch.
  */
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
 import type { NodeId } from '../protocol.ts';
 import { countOf, indexOf, type Member } from './member.ts';
 import type { AppMessage } from './message.ts';
 
-/** Buffers the copy, unless it is a duplicate or more than `reorderMax` messages before it are missing. */
+/**
+ * Buffers the copy, unless it is a duplicate or more than `reorderMax` messages before it are
+ * missing.
+ */
 export function withCopy(state: Member, post: AppMessage): Member {
   const missing = post.number - countOf(state, post.origin) - 1;
   if (missing < 0 || missing > state.setting.reorderMax) return state;

@@ -1,4 +1,7 @@
-/** A replicated shopping cart without coordination (Hellerstein and Alvaro, "Keeping CALM", CACM 2020). */
+/**
+ * A replicated shopping cart without coordination (Hellerstein and Alvaro, "Keeping CALM", CACM
+ * 2020).
+ */
 
 import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
@@ -16,7 +19,10 @@ export interface CartOptions {
   readonly clients: readonly NodeId[];
   /** How many updates a cart takes; default 200. */
   readonly updatesMax?: number;
-  /** How long a client waits before it tries the next replica, and a replica for the facts of a checkout; default 10. */
+  /**
+   * How long a client waits before it tries the next replica, and a replica for the facts of a
+   * checkout; default 10.
+   */
   readonly retryTicks?: number;
   /** How often a replica retransmits facts, and how many to each peer; default 15 and 256. */
   readonly gossipTicks?: number;

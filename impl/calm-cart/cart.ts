@@ -1,6 +1,7 @@
 /**
- * A cart as a lattice: a growing set of facts, each at the position that the cart's owner gave it (Alvaro et al., CIDR 2011;
- * Conway et al., SoCC 2012). A removal is one more fact. The seal is the last one, and the positions before it are its manifest.
+ * A cart as a lattice: a growing set of facts, each at the position that the cart's owner gave it
+ * (Alvaro et al., CIDR 2011; Conway et al., SoCC 2012). A removal is one more fact. The seal is the
+ * last one, and the positions before it are its manifest.
  */
 import { sortedMap } from '../lib/collections/sorted-map.ts';
 
@@ -18,12 +19,18 @@ export type Contents = readonly (readonly [item: string, quantity: number])[];
 
 export const emptyCart: Cart = new Map();
 
-/** The least upper bound. The owner gives out each position once, so two carts agree wherever both have a fact. */
+/**
+ * The least upper bound. The owner gives out each position once, so two carts agree wherever both
+ * have a fact.
+ */
 export function join(one: Cart, other: Cart): Cart {
   return new Map([...other, ...one]);
 }
 
-/** Applies the facts in the owner's order. Not monotonic: a fact that arrives later can take an item out again. */
+/**
+ * Applies the facts in the owner's order. Not monotonic: a fact that arrives later can take an item
+ * out again.
+ */
 export function contentsOf(cart: Cart): Contents {
   const quantities = new Map<string, number>();
   for (const [, fact] of [...cart].sort(([a], [b]) => a - b)) {
@@ -39,7 +46,10 @@ export function additionsOf(cart: Cart): Contents {
   return contentsOf(new Map([...cart].filter(([, { type }]) => type === 'add')));
 }
 
-/** Whether the cart has its seal and all of the manifest. Monotonic: once true, it stays true and the contents are final. */
+/**
+ * Whether the cart has its seal and all of the manifest. Monotonic: once true, it stays true and
+ * the contents are final.
+ */
 export function isComplete(cart: Cart): boolean {
   return cart.get(cart.size)?.type === 'seal';
 }

@@ -1,6 +1,7 @@
 /**
- * A client owns its carts. It numbers their facts and logs each before it sends it, so it alone knows when a cart has ended, and
- * can seal it without asking any replica. After a timeout it goes on with the next replica.
+ * A client owns its carts. It numbers their facts and logs each before it sends it, so it alone
+ * knows when a cart has ended, and can seal it without asking any replica. After a timeout it goes
+ * on with the next replica.
  */
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import {
@@ -35,7 +36,10 @@ function withFact(carts: Client['carts'], { cart, position, fact }: Entry): Clie
   return withEntry(carts, cart, join(carts.get(cart) ?? emptyCart, new Map([[position, fact]])));
 }
 
-/** A logged fact counts even if its call is abandoned: the seal lists it, and the checkout sends it again. */
+/**
+ * A logged fact counts even if its call is abandoned: the seal lists it, and the checkout sends it
+ * again.
+ */
 function append(client: Client, entry: Entry, rules: Rules): ClientStep {
   const { cart, position, fact } = entry;
   const open: Open = {
@@ -73,7 +77,10 @@ function seal(client: Client, cart: string, rules: Rules): ClientStep {
   return beginRequest(client, { cart, facts: [[facts.size, fact]], query: 'checkout' }, rules);
 }
 
-/** An owner's name with a space is quoted behind a leading space, so that the carts of `a` and of `a b` stay apart. */
+/**
+ * An owner's name with a space is quoted behind a leading space, so that the carts of `a` and of
+ * `a b` stay apart.
+ */
 function cartId(owner: NodeId, name: string): string {
   return owner.includes(' ') ? ` ${JSON.stringify(owner)} ${name}` : `${owner} ${name}`;
 }
@@ -86,7 +93,10 @@ function begin(client: Client, operation: Operation, rules: Rules & Config): Cli
   return beginRequest(client, { cart, facts: [], query: action.type }, rules);
 }
 
-/** A retried checkout carries the whole cart, because the only replica that has some fact may be down. */
+/**
+ * A retried checkout carries the whole cart, because the only replica that has some fact may be
+ * down.
+ */
 function atNextReplica(client: Client, { replicas }: Config): Client {
   const { open, carts } = client;
   const replica = nextServer(replicas, client.replica);

@@ -2,7 +2,9 @@
 import type { NodeId } from '../protocol.ts';
 import type { Contents, Fact, Update } from './cart.ts';
 
-/** `unsealedCheckout` is the checkout that goes wrong. It is here to be compared with the others. */
+/**
+ * `unsealedCheckout` is the checkout that goes wrong. It is here to be compared with the others.
+ */
 export type Query = 'added' | 'unsealedCheckout' | 'checkout';
 
 /** Each client has its own carts, which it names. An update returns no contents. */
@@ -13,7 +15,9 @@ export type Operation = (
   | { readonly type: 'checkout' }
 ) & { readonly cart: string };
 
-/** A fact of a cart. `cart` is the name of the owner, a space, and the owner's name for the cart. */
+/**
+ * A fact of a cart. `cart` is the name of the owner, a space, and the owner's name for the cart.
+ */
 export interface Entry {
   readonly cart: string;
   readonly position: number;

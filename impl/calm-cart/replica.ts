@@ -1,6 +1,7 @@
 /**
- * A replica joins every fact that it hears of, and passes it on. It has no leader, quorum or lock, and it answers an update
- * without hearing from another replica. Only a sealed checkout waits, and only for the facts of its own cart.
+ * A replica joins every fact that it hears of, and passes it on. It has no leader, quorum or lock,
+ * and it answers an update without hearing from another replica. Only a sealed checkout waits, and
+ * only for the facts of its own cart.
  */
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
 import { cancelTimer, optionalTimer, persist, send } from '../lib/effects.ts';
@@ -26,7 +27,10 @@ export interface Replica {
   /** The number of facts. The n-th fact that the replica learned has the id n in its gossip. */
   readonly learned: number;
   readonly unacknowledged: SendQueues<Entry>;
-  /** The checkouts that wait for facts, by cart. The client retries one that expires, or that a crash loses. */
+  /**
+   * The checkouts that wait for facts, by cart. The client retries one that expires, or that a
+   * crash loses.
+   */
   readonly waiting: ReadonlyMap<string, Asked>;
 }
 
@@ -112,7 +116,10 @@ function checkout(replica: Replica, cart: string): ReplicaStep | undefined {
   return { state, effects: [...effects, cancelTimer(expiryPrefix + cart)] };
 }
 
-/** A checkout waits for `retryTicks`. By then its client has retried with the whole cart, or is gone. */
+/**
+ * A checkout waits for `retryTicks`. By then its client has retried with the whole cart, or is
+ * gone.
+ */
 function answer(replica: Replica, asked: Asked, config: Config): ReplicaStep | undefined {
   const { cart, number, query } = asked;
   if (query === null) return respond(replica, asked, []);
@@ -176,7 +183,10 @@ function restore(self: NodeId, records: readonly ReplicaRecord[]): Replica {
   return records.reduce<Replica>(withRecord, empty);
 }
 
-/** Keeps the facts in their order, which gives them their ids, and folds the acknowledgements into them. */
+/**
+ * Keeps the facts in their order, which gives them their ids, and folds the acknowledgements into
+ * them.
+ */
 function compacted(self: NodeId, records: readonly ReplicaRecord[]): readonly ReplicaRecord[] {
   const { unacknowledged } = restore(self, records);
   return records

@@ -1,6 +1,7 @@
 /**
- * A content delivery network: clients, edges in points of presence, an origin shield and the origin. Clients call the HTTP
- * requests of impl/http-cache, and also the method PURGE, which succeeds once no cache has an older copy of the page.
+ * A content delivery network: clients, edges in points of presence, an origin shield and the
+ * origin. Clients call the HTTP requests of impl/http-cache, and also the method PURGE, which
+ * succeeds once no cache has an older copy of the page.
  */
 
 import type { Written } from '../http-cache/message.ts';

@@ -1,6 +1,7 @@
 /**
- * A client, together with the request routing that DNS and a PoP's load balancer do in a real CDN. Inside a PoP, consistent
- * hashing gives each URI to one edge. After a timeout or a 5xx the next edge on the ring is tried, and then the next PoP.
+ * A client, together with the request routing that DNS and a PoP's load balancer do in a real CDN.
+ * Inside a PoP, consistent hashing gives each URI to one edge. After a timeout or a 5xx the next
+ * edge on the ring is tried, and then the next PoP.
  */
 import { ownersOnRing, ringOf } from '../consistent-hashing/ring.ts';
 import {

@@ -1,6 +1,6 @@
 /**
- * An edge: a cache near the clients that applies the shield's purge log. Its cursor is volatile. After a restart its cache is
- * empty, so the purges that it has acknowledged before still hold.
+ * An edge: a cache near the clients that applies the shield's purge log. Its cursor is volatile.
+ * After a restart its cache is empty, so the purges that it has acknowledged before still hold.
  */
 import { invalidate } from '../http-cache/cache.ts';
 import type { Cache } from '../http-cache/cache-state.ts';
@@ -12,12 +12,16 @@ import type { CdnSettings } from './options.ts';
 import { type Server, type ServerProgram, type ServerStep, serverProgram } from './server.ts';
 
 export interface Edge extends Server {
-  /** The index of the last purge that was applied since the start. A repeated batch does not remove pages again. */
+  /**
+   * The index of the last purge that was applied since the start. A repeated batch does not remove
+   * pages again.
+   */
   readonly applied: number;
 }
 
 /**
- * `invalidate` also marks the fills in flight, so that their responses are not stored and no later request waits for them.
+ * `invalidate` also marks the fills in flight, so that their responses are not stored and no later
+ * request waits for them.
  * @spec PurgeLog!ApplyBatch
  */
 export function applyBatch(edge: Edge, batch: MessageOf<'Purge'>): ServerStep<Edge> {

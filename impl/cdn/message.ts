@@ -20,7 +20,10 @@ type Of<Type extends string, Content> = Envelope & { readonly type: Type } & Rea
 /** The messages that the overlay network carries. */
 export type Payload =
   | HttpMessage
-  /** The entries that follow the index `after`. With `truncated`, the edge may have missed earlier ones. */
+  /**
+   * The entries that follow the index `after`. With `truncated`, the edge may have missed earlier
+   * ones.
+   */
   | Of<'Purge', { after: number; uris: readonly string[]; truncated: boolean }>
   | Of<'PurgeAck', { upTo: number }>;
 

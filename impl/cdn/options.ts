@@ -23,15 +23,24 @@ export interface Tuning {
   readonly edgeTicks: number;
   /** The number of edges that a client tries. */
   readonly attemptsMax: number;
-  /** How long a purge waits for all edges before it is answered with 504. It still takes effect later. */
+  /**
+   * How long a purge waits for all edges before it is answered with 504. It still takes effect
+   * later.
+   */
   readonly purgeTicks: number;
   /** The first wait for the acknowledgement of a purge batch. It doubles twice. */
   readonly retryTicks: number;
-  /** The number of purges that the shield retains. An edge that is further behind drops all its pages. */
+  /**
+   * The number of purges that the shield retains. An edge that is further behind drops all its
+   * pages.
+   */
   readonly logMax: number;
   /** The number of purges in one message. */
   readonly batchMax: number;
-  /** The period of probes and route updates. A probe is lost if the next one is due before its reply. */
+  /**
+   * The period of probes and route updates. A probe is lost if the next one is due before its
+   * reply.
+   */
   readonly probeTicks: number;
   /** A link is down after this many lost probes in a row. */
   readonly lossesMax: number;

@@ -1,7 +1,8 @@
 /**
- * Distance-vector routing that never forms a loop, with the feasibility condition of DUAL and the sequence numbers of Babel
- * (RFC 8966, sections 2.4 to 2.6). A node changes its next hop only to a neighbour that is closer to the target than the node
- * itself has ever been under this sequence number. If no such neighbour is left, it requests a new sequence number.
+ * Distance-vector routing that never forms a loop, with the feasibility condition of DUAL and the
+ * sequence numbers of Babel (RFC 8966, sections 2.4 to 2.6). A node changes its next hop only to a
+ * neighbour that is closer to the target than the node itself has ever been under this sequence
+ * number. If no such neighbour is left, it requests a new sequence number.
  */
 import { mapValues, withEntry, without } from '../lib/collections/sorted-map.ts';
 import { persist } from '../lib/effects.ts';
@@ -11,7 +12,9 @@ import { type RecordOf, type ServerEffect, type Update, unreachable } from './me
 export interface Route {
   readonly next: NodeId | null;
   readonly distance: number;
-  /** Durable, like `feasible`: neighbours may still route through this node after it has restarted. */
+  /**
+   * Durable, like `feasible`: neighbours may still route through this node after it has restarted.
+   */
   readonly seq: number;
   /** The feasible distance: the smallest distance that this node has had under `seq`. */
   readonly feasible: number;

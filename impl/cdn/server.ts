@@ -1,6 +1,6 @@
 /**
- * What an edge and the shield have in common: a shared HTTP cache (impl/http-cache) that talks to the other caches through the
- * overlay network. A `Role` adds its side of purging.
+ * What an edge and the shield have in common: a shared HTTP cache (impl/http-cache) that talks to
+ * the other caches through the overlay network. A `Role` adds its side of purging.
  */
 import { cacheProgram, type MemoryIsShort } from '../http-cache/cache.ts';
 import type { Cache } from '../http-cache/cache-state.ts';

@@ -1,7 +1,7 @@
 /**
  * Chain replication (van Renesse and Schneider, OSDI 2004): the configured protocol. Updates enter
- * at the head, the tail answers, servers fail and are added while the chain works. CRAQ (Terrace and
- * Freedman, USENIX ATC 2009) is an operation of its own: a `read` is answered by any server.
+ * at the head, the tail answers, servers fail and are added while the chain works. CRAQ (Terrace
+ * and Freedman, USENIX ATC 2009) is an operation of its own: a `read` is answered by any server.
  */
 
 import { withOptions } from '../lib/option-classes.ts';
@@ -39,7 +39,10 @@ export function firstConfiguration({
   return { epoch: 1, chain: founders, incarnation: Object.fromEntries(incarnations) };
 }
 
-/** Throws TypeError if the initial chain is empty, or has a node that is not a server, and RangeError for an invalid number. */
+/**
+ * Throws TypeError if the initial chain is empty, or has a node that is not a server, and
+ * RangeError for an invalid number.
+ */
 export function chainReplication(options: ChainOptions): Protocol {
   const { servers, founders, clients, chainLength, attemptsMax = 6, asks = 'chain' } = options;
   const { master = 'master' } = options;

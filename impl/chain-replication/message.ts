@@ -1,7 +1,8 @@
 /**
- * The messages between clients, servers and the master, field by field as in specs/chain-replication. Every message of the chain
- * and of the master names an epoch or an incarnation: a receiver in another one ignores it. CRAQ's version queries need none: a
- * version that is committed is the same in every epoch.
+ * The messages between clients, servers and the master, field by field as in
+ * specs/chain-replication. Every message of the chain and of the master names an epoch or an
+ * incarnation: a receiver in another one ignores it. CRAQ's version queries need none: a version
+ * that is committed is the same in every epoch.
  */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
@@ -17,7 +18,8 @@ export interface Configuration {
   readonly epoch: number;
   readonly chain: readonly NodeId[];
   /**
-   * For every server, its incarnation in the chain, or the last one that was in it, or 0 if none was.
+   * For every server, its incarnation in the chain, or the last one that was in it, or 0 if none
+   * was.
    */
   readonly incarnation: Readonly<Record<NodeId, number>>;
 }
@@ -38,7 +40,8 @@ export type VersionReply = Of<
 >;
 
 /**
- * From a server to its predecessor in a new configuration: `received` updates have arrived, and the next one is expected.
+ * From a server to its predecessor in a new configuration: `received` updates have arrived, and the
+ * next one is expected.
  */
 export type Attach = Of<
   'Attach',

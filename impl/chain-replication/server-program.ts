@@ -1,6 +1,6 @@
 /**
- * The program of a server, which maps messages and timers to actions. A timer is set exactly while its action is enabled, so the
- * timers follow from the state. The guards are in the actions.
+ * The program of a server, which maps messages and timers to actions. A timer is set exactly while
+ * its action is enabled, so the timers follow from the state. The guards are in the actions.
  */
 
 import { send } from '../lib/effects.ts';

@@ -1,6 +1,7 @@
 /**
- * One server's share of the variables of specs/chain-replication/ChainState.tla, and what follows from them. All of it is volatile
- * but the incarnation: a server that crashed restarts empty, as a new incarnation.
+ * One server's share of the variables of specs/chain-replication/ChainState.tla, and what follows
+ * from them. All of it is volatile but the incarnation: a server that crashed restarts empty, as a
+ * new incarnation.
  */
 
 import { type RequestTable, recordRequest } from '../lib/client/request-table.ts';
@@ -40,7 +41,8 @@ export interface Server {
   /** How many updates went to the successor; -1 until the successor has attached in this view. */
   readonly forwarded: number;
   /**
-   * The number of updates that the tail is known to have processed. Sent_s consists of the later ones (InprocessInv).
+   * The number of updates that the tail is known to have processed. Sent_s consists of the later
+   * ones (InprocessInv).
    */
   readonly committed: number;
   /** The number of these that were acknowledged to the predecessor. */

@@ -1,7 +1,7 @@
 /**
- * The replicated object: a map from keys to values with get, read, put and compare-and-set, and a deduplication table with each
- * client's last request. The protocol looks at an operation to tell queries from updates, and CRAQ looks at its key; the rest is
- * here.
+ * The replicated object: a map from keys to values with get, read, put and compare-and-set, and a
+ * deduplication table with each client's last request. The protocol looks at an operation to tell
+ * queries from updates, and CRAQ looks at its key; the rest is here.
  */
 import { withEntry } from '../lib/collections/sorted-map.ts';
 import type { Answer, Operation as KeyValueOperation, Value } from '../lib/key-value.ts';

@@ -1,4 +1,7 @@
-/** A caller makes a single attempt, since only the application knows whether a retry is safe. If the breaker crashes, the call times out. */
+/**
+ * A caller makes a single attempt, since only the application knows whether a retry is safe. If the
+ * breaker crashes, the call times out.
+ */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import {

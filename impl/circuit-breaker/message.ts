@@ -1,6 +1,6 @@
 /**
- * The messages and options of the circuit breaker. A call is identified by its caller and a request number that the caller never
- * reuses, so a late or duplicated reply matches no other call.
+ * The messages and options of the circuit breaker. A call is identified by its caller and a request
+ * number that the caller never reuses, so a late or duplicated reply matches no other call.
  */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
@@ -45,6 +45,8 @@ export interface Setting {
   readonly slowTicks: number;
   /** How long a circuit stays open. */
   readonly coolDownTicks: number;
-  /** The callers' timeout, in case the breaker crashes. It should exceed `slowTicks`. Default: none. */
+  /**
+   * The callers' timeout, in case the breaker crashes. It should exceed `slowTicks`. Default: none.
+   */
   readonly patienceTicks?: number;
 }

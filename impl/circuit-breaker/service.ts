@@ -1,4 +1,7 @@
-/** A stand-in for the service. Its shards fail independently, and a healthy shard echoes the request. */
+/**
+ * A stand-in for the service. Its shards fail independently, and a healthy shard echoes the
+ * request.
+ */
 import { withElement, withoutElement } from '../lib/collections/sorted-set.ts';
 import { send } from '../lib/effects.ts';
 import type { Program, Step } from '../protocol.ts';

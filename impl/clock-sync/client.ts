@@ -1,4 +1,7 @@
-/** A node that keeps a synchronized clock, and answers `now` from it without a message. It counts its starts on disk. */
+/**
+ * A node that keeps a synchronized clock, and answers `now` from it without a message. It counts
+ * its starts on disk.
+ */
 import { complete, persist } from '../lib/effects.ts';
 import type { Effect, NodeId, Program, Step, Time } from '../protocol.ts';
 import { type Clock, newClock, poll, type Reading, read, receiveReply } from './clock.ts';
@@ -45,7 +48,8 @@ export function clientProgram(
 }
 
 /**
- * The new epoch is durable before the first request, so no reply from before a crash is taken for a new one.
+ * The new epoch is durable before the first request, so no reply from before a crash is taken for a
+ * new one.
  * @spec ClockSync!Restart
  */
 export function restart(self: NodeId, records: readonly Started[]): Step<Clock, ClientEffect> {

@@ -1,6 +1,7 @@
 /**
- * Clock synchronization as in NTP and TrueTime: clients poll time servers, intersect their answers, and report the time as an
- * interval. Other protocols embed the clock of clock.ts, and add the servers of server.ts.
+ * Clock synchronization as in NTP and TrueTime: clients poll time servers, intersect their answers,
+ * and report the time as an interval. Other protocols embed the clock of clock.ts, and add the
+ * servers of server.ts.
  */
 
 import { Programs, protocolOf } from '../lib/define-protocol.ts';
@@ -17,8 +18,9 @@ export interface ClockSyncOptions extends ClockOptions {
 }
 
 /**
- * A client's operation `{ type: 'now' }` gives `{ earliest, latest, time, epoch }`, or fails while the clock is not synchronized.
- * A server takes the input `{ type: 'calibrate', offset }`. Throws RangeError if an option is out of range.
+ * A client's operation `{ type: 'now' }` gives `{ earliest, latest, time, epoch }`, or fails while
+ * the clock is not synchronized. A server takes the input `{ type: 'calibrate', offset }`. Throws
+ * RangeError if an option is out of range.
  */
 export function clockSync({ clients, ...options }: ClockSyncOptions): Protocol {
   const settings = clockSettings(options);

@@ -1,7 +1,8 @@
 /**
- * A synchronized clock with TrueTime's interface (Corbett et al., OSDI 2012, section 3): a reading is an interval that contains
- * the true time. Any node can hold one: it calls `poll` at its start and on `pollTimer`, and passes replies to `receiveReply`.
- * Only the monotonic clock is used, so a step of the node's wall clock has no effect.
+ * A synchronized clock with TrueTime's interface (Corbett et al., OSDI 2012, section 3): a reading
+ * is an interval that contains the true time. Any node can hold one: it calls `poll` at its start
+ * and on `pollTimer`, and passes replies to `receiveReply`. Only the monotonic clock is used, so a
+ * step of the node's wall clock has no effect.
  */
 import { withEntry } from '../lib/collections/sorted-map.ts';
 import { type Send, type SetTimer, send, setTimer } from '../lib/effects.ts';
@@ -23,7 +24,10 @@ export interface Clock {
 }
 
 export interface Reading extends Interval {
-  /** The slewed clock, which never goes back within an epoch. While it catches up, it may be outside the interval. */
+  /**
+   * The slewed clock, which never goes back within an epoch. While it catches up, it may be outside
+   * the interval.
+   */
   readonly time: number;
 }
 
@@ -34,8 +38,9 @@ export function newClock(self: NodeId, epoch: number): Clock {
 }
 
 /**
- * Asks every server for the time. A clock that is not synchronized asks again sooner, with exponential backoff: it waits a
- * quarter of the time since its last correction, or since its start.
+ * Asks every server for the time. A clock that is not synchronized asks again sooner, with
+ * exponential backoff: it waits a quarter of the time since its last correction, or since its
+ * start.
  * @spec ClockSync!Poll
  */
 export function poll(
@@ -76,8 +81,9 @@ export function receiveReply(
 }
 
 /**
- * The clock filter keeps the sample with the smaller error, for eight polls (RFC 5905, section 10). If two samples contradict each
- * other, the server was wrong in one of them and may have been repaired, so the newer one counts.
+ * The clock filter keeps the sample with the smaller error, for eight polls (RFC 5905, section 10).
+ * If two samples contradict each other, the server was wrong in one of them and may have been
+ * repaired, so the newer one counts.
  */
 function replaces(
   { driftOneIn, pollTicks }: ClockSettings,

@@ -1,6 +1,7 @@
 /**
- * Marzullo's algorithm (Marzullo and Owicki 1983; RFC 5905, section 11.2.1): one interval that contains the true time, from
- * several of which some may be wrong. An average would not do, because one falseticker can move it by any amount.
+ * Marzullo's algorithm (Marzullo and Owicki 1983; RFC 5905, section 11.2.1): one interval that
+ * contains the true time, from several of which some may be wrong. An average would not do, because
+ * one falseticker can move it by any amount.
  */
 
 /** Both ends are included. */
@@ -10,9 +11,9 @@ export interface Interval {
 }
 
 /**
- * The smallest interval around all points that lie in all but `falsetickersMax` of the intervals. The true time is such a point.
- * Undefined unless more than `falsetickersMax` intervals share a point, because otherwise a falseticker could widen the result
- * without limit.
+ * The smallest interval around all points that lie in all but `falsetickersMax` of the intervals.
+ * The true time is such a point. Undefined unless more than `falsetickersMax` intervals share a
+ * point, because otherwise a falseticker could widen the result without limit.
  */
 export function intersection(
   intervals: readonly Interval[],
@@ -22,7 +23,10 @@ export function intersection(
   return coveredBy(intervals, intervals.length - falsetickersMax);
 }
 
-/** Sweeps over the ends in order, and counts the open intervals. At equal times a start comes before an end. */
+/**
+ * Sweeps over the ends in order, and counts the open intervals. At equal times a start comes before
+ * an end.
+ */
 function coveredBy(intervals: readonly Interval[], count: number): Interval | undefined {
   const edges = intervals
     .flatMap(({ earliest, latest }) => [

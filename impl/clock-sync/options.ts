@@ -1,9 +1,15 @@
-/** The options of a synchronized clock. The default drift and poll interval are TrueTime's, and the slew rate is ntpd's, for ticks of 10 ms. */
+/**
+ * The options of a synchronized clock. The default drift and poll interval are TrueTime's, and the
+ * slew rate is ntpd's, for ticks of 10 ms.
+ */
 import type { NodeId } from '../protocol.ts';
 
 export interface ClockOptions {
   readonly timeServers: readonly NodeId[];
-  /** How many servers may be wrong by more than their stated error. Default and at most: just under half of them. */
+  /**
+   * How many servers may be wrong by more than their stated error. Default and at most: just under
+   * half of them.
+   */
   readonly falsetickersMax?: number;
   /** How far a correct server's wall clock may be from the true time; default 1. */
   readonly errorTicks?: number;
@@ -13,7 +19,10 @@ export interface ClockOptions {
   readonly slewOneIn?: number;
   /** The time between polls; default 3,000. */
   readonly pollTicks?: number;
-  /** The shortest such time while the clock is not synchronized. It backs off to `pollTicks`; default 20. */
+  /**
+   * The shortest such time while the clock is not synchronized. It backs off to `pollTicks`;
+   * default 20.
+   */
   readonly pollRetryTicks?: number;
 }
 

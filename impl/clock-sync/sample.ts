@@ -1,6 +1,7 @@
 /**
- * What one exchange with a server says about the true time (Cristian 1989; RFC 5905, section 8). The offset is exact only if
- * request and reply took equally long. No measurement can tell, so half of the round trip counts as error.
+ * What one exchange with a server says about the true time (Cristian 1989; RFC 5905, section 8).
+ * The offset is exact only if request and reply took equally long. No measurement can tell, so half
+ * of the round trip counts as error.
  */
 import type { Interval } from './marzullo.ts';
 import type { TimeReply } from './message.ts';
@@ -23,8 +24,9 @@ export function sampleOf({ origin, time, error }: TimeReply, received: number): 
 }
 
 /**
- * The bound on the sample's error at this reading of the monotonic clock: NTP's root distance. It grows with the sample's age,
- * because the clock drifts. A reading hides a fraction of a tick, which adds 1 to the error and to the age.
+ * The bound on the sample's error at this reading of the monotonic clock: NTP's root distance. It
+ * grows with the sample's age, because the clock drifts. A reading hides a fraction of a tick,
+ * which adds 1 to the error and to the age.
  */
 export function distance(sample: Sample, monotonic: number, driftOneIn: number): number {
   const drift = Math.ceil((monotonic - sample.sent + 1) / (driftOneIn - 1));

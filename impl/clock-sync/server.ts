@@ -1,4 +1,7 @@
-/** A time server. Its wall clock stands for a reference clock, such as a GPS receiver. It keeps nothing about its clients. */
+/**
+ * A time server. Its wall clock stands for a reference clock, such as a GPS receiver. It keeps
+ * nothing about its clients.
+ */
 import { send } from '../lib/effects.ts';
 import { integer, type Shape, variants } from '../lib/validation/shape.ts';
 import type { Effect, Program, Step, Time } from '../protocol.ts';
@@ -9,7 +12,10 @@ export interface TimeServer {
   readonly calibration: number;
 }
 
-/** Corrects a known bias of the reference clock, like ntpd's `fudge time1`. A wrong offset makes the server a falseticker. */
+/**
+ * Corrects a known bias of the reference clock, like ntpd's `fudge time1`. A wrong offset makes the
+ * server a falseticker.
+ */
 export interface Calibrate {
   readonly type: 'calibrate';
   readonly offset: number;

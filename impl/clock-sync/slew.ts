@@ -1,6 +1,7 @@
 /**
- * Slewing: a clock is corrected by running it slightly fast or slow, and never by a step, so it cannot go back. The
- * correction is an offset on the monotonic clock, which moves towards its target by one tick in every `slewOneIn`.
+ * Slewing: a clock is corrected by running it slightly fast or slow, and never by a step, so it
+ * cannot go back. The correction is an offset on the monotonic clock, which moves towards its
+ * target by one tick in every `slewOneIn`.
  */
 
 export interface Slew {
@@ -10,7 +11,10 @@ export interface Slew {
   readonly target: number;
 }
 
-/** The correction moves at multiples of `slewOneIn`, so frequent changes of the target do not hold it up. */
+/**
+ * The correction moves at multiples of `slewOneIn`, so frequent changes of the target do not hold
+ * it up.
+ */
 export function offsetAt(slew: Slew, monotonic: number, slewOneIn: number): number {
   const moves = Math.floor(monotonic / slewOneIn) - Math.floor(slew.since / slewOneIn);
   return Math.max(slew.offset - moves, Math.min(slew.offset + moves, slew.target));

@@ -1,6 +1,7 @@
 /**
- * A small control plane configures a large data plane, through object stores. The design is that of the Amazon Builders' Library:
- * constant work, static stability, and the smaller service in control of the pace.
+ * A small control plane configures a large data plane, through object stores. The design is that of
+ * the Amazon Builders' Library: constant work, static stability, and the smaller service in control
+ * of the pace.
  */
 
 import { Programs, protocolOf } from '../lib/define-protocol.ts';
@@ -14,8 +15,9 @@ import { publication, reading } from './shapes.ts';
 import { storeProgram } from './store.ts';
 
 /**
- * The control plane takes `{ type: 'publish', changes: [[key, value or null], ...] }`, and gives the new version. A proxy takes
- * `{ type: 'read', keys }`, and gives `{ version, values }`. Throws RangeError if an option is out of range.
+ * The control plane takes `{ type: 'publish', changes: [[key, value or null], ...] }`, and gives
+ * the new version. A proxy takes `{ type: 'read', keys }`, and gives `{ version, values }`. Throws
+ * RangeError if an option is out of range.
  */
 export function configDistribution(options: DistributionOptions): Protocol {
   const settings = distributionSettings(options);

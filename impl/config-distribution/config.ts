@@ -20,7 +20,10 @@ export function nextConfig(config: Config, changes: readonly Change[]): Config {
   return { version: config.version + 1, entries };
 }
 
-/** Whether a proxy can run with this configuration: it fits the proxy's table, and no value is blank. */
+/**
+ * Whether a proxy can run with this configuration: it fits the proxy's table, and no value is
+ * blank.
+ */
 export function isUsable({ entries }: Config, entriesMax: number): boolean {
   return entries.size <= entriesMax && ![...entries.values()].includes('');
 }

@@ -1,6 +1,7 @@
 /**
- * The control plane owns the configuration. It uploads a whole snapshot to every store in every period, whether or not anything
- * has changed. So it needs no acknowledgements and no retries: the next upload repairs a lost one, or a corrupt file.
+ * The control plane owns the configuration. It uploads a whole snapshot to every store in every
+ * period, whether or not anything has changed. So it needs no acknowledgements and no retries: the
+ * next upload repairs a lost one, or a corrupt file.
  */
 import { complete, persist, send, setTimer } from '../lib/effects.ts';
 import type { Effect, Program, Step } from '../protocol.ts';
@@ -35,7 +36,8 @@ export function controlPlaneProgram(
 }
 
 /**
- * The version is durable before anyone learns of it. Otherwise a restart could give its number to another configuration.
+ * The version is durable before anyone learns of it. Otherwise a restart could give its number to
+ * another configuration.
  * @spec ConfigDistribution!Publish
  */
 export function publish(
@@ -69,7 +71,8 @@ export function writeSnapshot(
   const { version } = state.published;
   const file = encodeSnapshot(state.published, snapshotBytes);
   const again = setTimer(uploadTimer, uploadTicks);
-  // A version does not fit only if `snapshotBytes` was lowered after its publication. The stores then keep their files.
+  // A version does not fit only if `snapshotBytes` was lowered after its publication. The stores
+  // then keep their files.
   if (version === 0 || file === undefined) return { state, effects: [again] };
   const uploads = stores.map((dest) => send({ type: 'Put', source, dest, version, file }));
   return { state, effects: [...uploads, again] };

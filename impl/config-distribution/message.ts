@@ -1,8 +1,14 @@
-/** The messages and operations of configuration distribution. No message goes to the control plane, so nothing can overload it. */
+/**
+ * The messages and operations of configuration distribution. No message goes to the control plane,
+ * so nothing can overload it.
+ */
 import type { Envelope } from '../protocol.ts';
 import type { Change } from './config.ts';
 
-/** A snapshot file in a store. The store knows its version from the upload, and never looks into the file. */
+/**
+ * A snapshot file in a store. The store knows its version from the upload, and never looks into the
+ * file.
+ */
 export interface StoredObject {
   readonly version: number;
   readonly file: string;
@@ -14,7 +20,10 @@ export interface Put extends Envelope, StoredObject {
 
 export interface Get extends Envelope {
   readonly type: 'Get';
-  /** The version that the proxy need not be sent, as in HTTP's `If-None-Match`. With 0 the request is unconditional. */
+  /**
+   * The version that the proxy need not be sent, as in HTTP's `If-None-Match`. With 0 the request
+   * is unconditional.
+   */
   readonly ifNoneMatch: number;
 }
 
@@ -32,7 +41,9 @@ export interface Delta extends Envelope {
 
 export type Message = Put | Get | Snapshot | Delta;
 
-/** The control plane's operation. All changes become one new version, whose number is the output. */
+/**
+ * The control plane's operation. All changes become one new version, whose number is the output.
+ */
 export interface Publish {
   readonly type: 'publish';
   readonly changes: readonly Change[];

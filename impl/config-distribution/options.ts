@@ -12,15 +12,25 @@ export interface DistributionOptions {
   /** The data plane. */
   readonly proxies: readonly NodeId[];
   /**
-   * `snapshots` (the default) does constant work: whole snapshots are uploaded and downloaded in every period. `deltas` also
-   * pushes each change to every proxy at once, and a proxy downloads a snapshot only if its version differs.
+   * `snapshots` (the default) does constant work: whole snapshots are uploaded and downloaded in
+   * every period. `deltas` also pushes each change to every proxy at once, and a proxy downloads a
+   * snapshot only if its version differs.
    */
   readonly mode?: 'snapshots' | 'deltas';
-  /** The size to which every snapshot is padded. A configuration that does not fit cannot be published. Default: 4,096. */
+  /**
+   * The size to which every snapshot is padded. A configuration that does not fit cannot be
+   * published. Default: 4,096.
+   */
   readonly snapshotBytes?: number;
-  /** The number of entries that a proxy has room for. The control plane does not know it. Default: 200. */
+  /**
+   * The number of entries that a proxy has room for. The control plane does not know it.
+   * Default: 200.
+   */
   readonly entriesMax?: number;
-  /** The deltas that a proxy buffers behind a gap. It should exceed the changes of one upload period. Default: 100. */
+  /**
+   * The deltas that a proxy buffers behind a gap. It should exceed the changes of one upload
+   * period. Default: 100.
+   */
   readonly deltasMax?: number;
   /** The time between two uploads; default 40. */
   readonly uploadTicks?: number;

@@ -1,6 +1,6 @@
 /**
- * A node of the data plane. It answers from its last known good configuration, which it keeps on disk. Neither a read nor a
- * restart needs any other node: that is static stability.
+ * A node of the data plane. It answers from its last known good configuration, which it keeps on
+ * disk. Neither a read nor a restart needs any other node: that is static stability.
  */
 
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
@@ -18,7 +18,10 @@ export interface ProxyState {
   readonly applied: Config;
   /** The latest version received, even if it was rejected. The next delta builds on it. */
   readonly seen: Config;
-  /** The deltas behind a gap, by version. A snapshot lags, so under steady changes only these let the proxy catch up. */
+  /**
+   * The deltas behind a gap, by version. A snapshot lags, so under steady changes only these let
+   * the proxy catch up.
+   */
   readonly buffered: ReadonlyMap<number, Delta>;
   /** The index of the store to poll next. Polling them in turn needs no failure detector. */
   readonly nextStore: number;
@@ -48,8 +51,8 @@ export function proxyProgram(
 }
 
 /**
- * The first poll waits for an offset that follows from the proxy's rank. This jitter spreads proxies that restart together evenly
- * over the period, and over the stores.
+ * The first poll waits for an offset that follows from the proxy's rank. This jitter spreads
+ * proxies that restart together evenly over the period, and over the stores.
  * @spec ConfigDistribution!Restart
  * @spec Schedule!Restart
  */
@@ -76,7 +79,8 @@ export function restart(
 }
 
 /**
- * A poll is never retried, so an outage adds no load. With deltas, it is the resync that repairs a lost one.
+ * A poll is never retried, so an outage adds no load. With deltas, it is the resync that repairs a
+ * lost one.
  * @spec Schedule!Poll
  */
 export function poll(
@@ -141,7 +145,10 @@ function applyBuffered(settings: DistributionSettings, state: ProxyState): Proxy
   });
 }
 
-/** Applies a configuration, or rejects it. The check comes first, because a bad one on disk would survive every restart. */
+/**
+ * Applies a configuration, or rejects it. The check comes first, because a bad one on disk would
+ * survive every restart.
+ */
 function adopt({ entriesMax }: DistributionSettings, state: ProxyState, seen: Config): ProxyStep {
   if (!isUsable(seen, entriesMax)) return { state: { ...state, seen }, effects: [] };
   return { state: { ...state, seen, applied: seen }, effects: [persist(seen)] };

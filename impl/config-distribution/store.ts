@@ -1,4 +1,7 @@
-/** An object store with one object. It takes the load of the data plane, and keeps answering while the control plane is down. */
+/**
+ * An object store with one object. It takes the load of the data plane, and keeps answering while
+ * the control plane is down.
+ */
 import { persist, send } from '../lib/effects.ts';
 import type { Effect, Program, Step } from '../protocol.ts';
 import type { Get, Put, Snapshot, StoredObject } from './message.ts';
@@ -21,7 +24,8 @@ export function storeProgram(): Program<Store, Put | Get, StoredObject, never, n
 }
 
 /**
- * A conditional write: a delayed upload does not replace a later one. An upload of the same version does replace a corrupt file.
+ * A conditional write: a delayed upload does not replace a later one. An upload of the same version
+ * does replace a corrupt file.
  * @spec ConfigDistribution!Put
  */
 export function put({ stored }: Store, { version, file }: Put): StoreStep {

@@ -1,7 +1,8 @@
 /**
- * A client transfers texts to the server, one after another on the same connection. A transfer completes when it is acknowledged.
- * It does not use the shared retrying client, because its retransmission is what the protocol teaches: it resends single packets,
- * within a window and after a timeout that it estimates from round trips.
+ * A client transfers texts to the server, one after another on the same connection. A transfer
+ * completes when it is acknowledged. It does not use the shared retrying client, because its
+ * retransmission is what the protocol teaches: it resends single packets, within a window and after
+ * a timeout that it estimates from round trips.
  */
 
 import { completeOperation } from '../lib/client/complete.ts';
@@ -31,9 +32,15 @@ export interface Transfer {
 
 export interface Client {
   readonly self: NodeId;
-  /** The number of the latest connection. It is never reused, so stale packets and ACKs are recognized. */
+  /**
+   * The number of the latest connection. It is never reused, so stale packets and ACKs are
+   * recognized.
+   */
   readonly connection: number;
-  /** The flow of that connection. If nothing is written in it, the next transfer opens a new connection. */
+  /**
+   * The flow of that connection. If nothing is written in it, the next transfer opens a new
+   * connection.
+   */
   readonly flow: Flow;
   readonly open: Transfer | undefined;
   /** The time of the last step, in milliseconds. */
@@ -66,7 +73,10 @@ const contextOf = ({ now }: Client, options: Options): Context => ({
 const countOf = ({ bytes }: Transfer, { packetBytes }: Options) =>
   Math.max(1, Math.ceil(bytes.length / packetBytes));
 
-/** The payload of a packet. All packets of earlier transfers are acknowledged, so it belongs to the open one. */
+/**
+ * The payload of a packet. All packets of earlier transfers are acknowledged, so it belongs to the
+ * open one.
+ */
 function bytesOf(number: number, { flow, open }: Client, options: Options): Bytes {
   if (open === undefined) return '';
   const index = number - 1 - (flow.written - countOf(open, options));
@@ -136,7 +146,8 @@ function receiveFeedback(
   if (message.acked > highestSent(flow)) return undefined;
   const reaction = receiveAck(flow, message, contextOf(state, options));
   const step = transmit(state, reaction, options);
-  // A fast retransmit gets a whole RTO (RFC 6298, section 5). Further duplicate ACKs do not extend it, because it may be lost too.
+  // A fast retransmit gets a whole RTO (RFC 6298, section 5). Further duplicate ACKs do not extend
+  // it, because it may be lost too.
   if (message.acked <= flow.acked && reaction.sends.length === 0) return step;
   if (message.acked < flow.written) return withTimer(step, options);
   return end(step.state, { type: 'ok', output: { checksum: message.checksum } }, options);

@@ -1,6 +1,7 @@
 /**
- * The interface of a congestion controller: three pure functions of the congestion window. The sender decides when to call them,
- * and the controller decides by how much the window changes. impl/tcp and impl/datagram-transport use the same controllers.
+ * The interface of a congestion controller: three pure functions of the congestion window. The
+ * sender decides when to call them, and the controller decides by how much the window changes.
+ * impl/tcp and impl/datagram-transport use the same controllers.
  */
 
 /** All sizes are in packets. */
@@ -49,8 +50,8 @@ export interface Controller {
   /** Packets were acknowledged while the window was full. */
   grow(window: Window, acked: Acked): Window;
   /**
-   * The first loss or ECN mark of a window, with `flight` packets in flight. `cwndMin` is the smallest result: 2 for a loss,
-   * which is the default, and 1 for a mark.
+   * The first loss or ECN mark of a window, with `flight` packets in flight. `cwndMin` is the
+   * smallest result: 2 for a loss, which is the default, and 1 for a mark.
    */
   reduce(window: Window, flight: number, cwndMin?: number): Window;
   /** After a retransmission timeout, slow start begins again with one packet. */
@@ -62,7 +63,10 @@ export function initialWindow(packetBytes: number): number {
   return Math.min(10, Math.max(2, Math.floor(14_600 / packetBytes)));
 }
 
-/** The restart window of RFC 5681, section 4.1. CUBIC begins a new stage, or it would jump back to the old window. */
+/**
+ * The restart window of RFC 5681, section 4.1. CUBIC begins a new stage, or it would jump back to
+ * the old window.
+ */
 export function afterIdle(window: Window, initial: number): Window {
   const { cwnd, ssthresh, curve } = window;
   if (cwnd <= initial) return window;

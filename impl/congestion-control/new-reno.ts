@@ -1,4 +1,7 @@
-/** AIMD (RFC 5681): the window doubles each RTT in slow start, grows by one packet each RTT in congestion avoidance, and halves at a loss. */
+/**
+ * AIMD (RFC 5681): the window doubles each RTT in slow start, grows by one packet each RTT in
+ * congestion avoidance, and halves at a loss.
+ */
 import type { Acked, Controller, Window } from './controller.ts';
 
 /** @spec CongestionControl!Grow */

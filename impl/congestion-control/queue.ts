@@ -1,5 +1,6 @@
 /**
- * The bottleneck: a FIFO queue with a fixed service rate. It drops a packet when it is full, and sets the ECN mark when it is long.
+ * The bottleneck: a FIFO queue with a fixed service rate. It drops a packet when it is full, and
+ * sets the ECN mark when it is long.
  */
 import { send, setTimer } from '../lib/effects.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
@@ -13,8 +14,9 @@ export interface QueueSetting {
   /** The time to forward one packet. */
   readonly serviceTicks: number;
   /**
-   * What a full queue drops. `tail`, the default: the arriving packet, so senders that keep the queue full can lock another one out
-   * (RFC 2309, section 2). `longest queue`: the newest packet of the sender that has the most queued.
+   * What a full queue drops. `tail`, the default: the arriving packet, so senders that keep the
+   * queue full can lock another one out (RFC 2309, section 2). `longest queue`: the newest packet
+   * of the sender that has the most queued.
    */
   readonly dropPolicy?: 'tail' | 'longest queue';
 }
@@ -27,7 +29,10 @@ export interface Gateway {
 type GatewayStep = Step<Gateway, Effects>;
 export type GatewayProgram = Program<Gateway, Message, never, never, never, Effects>;
 
-/** The queue without the newest packet of the senders that have the most. Undefined if `sender` is one of them. */
+/**
+ * The queue without the newest packet of the senders that have the most. Undefined if `sender` is
+ * one of them.
+ */
 function pushOut(queue: readonly Packet[], sender: NodeId): readonly Packet[] | undefined {
   const counts = new Map<NodeId, number>();
   for (const packet of queue) counts.set(packet.sender, (counts.get(packet.sender) ?? 0) + 1);

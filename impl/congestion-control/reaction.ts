@@ -1,6 +1,7 @@
 /**
- * A sender's reaction to ACKs, ECN marks and timeouts: RFC 5681 and RFC 6582. Fast recovery does not inflate the window. Each
- * duplicate ACK counts as a packet that has left the network instead, which admits the same packets.
+ * A sender's reaction to ACKs, ECN marks and timeouts: RFC 5681 and RFC 6582. Fast recovery does
+ * not inflate the window. Each duplicate ACK counts as a packet that has left the network instead,
+ * which admits the same packets.
  */
 import { afterRetransmission, afterRoundTrip, afterTimeout } from '../lib/retransmission-time.ts';
 import type { Ack } from './message.ts';
@@ -20,7 +21,9 @@ function isReacting({ phase }: Flow): boolean {
   return phase === 'reduced' || phase === 'recovery';
 }
 
-/** Advances the cumulative acknowledgement, and takes an RTT sample if it covers the timed packet. */
+/**
+ * Advances the cumulative acknowledgement, and takes an RTT sample if it covers the timed packet.
+ */
 function acknowledged(flow: Flow, { acked }: Feedback, context: Context): Flow {
   const { now, timeout, granularity } = context;
   const { measured } = flow.time;
@@ -55,7 +58,10 @@ export function ack(flow: Flow, feedback: Feedback, context: Context): Transitio
   return { flow: { ...after, window, phase: isOver ? 'open' : phase }, sends: [] };
 }
 
-/** The window of an application-limited sender does not grow, because the network has not been tested with it. */
+/**
+ * The window of an application-limited sender does not grow, because the network has not been
+ * tested with it.
+ */
 function grown(flow: Flow, { acked }: Feedback, { controller, windowMax, now }: Context) {
   const { window, time } = flow;
   if (inflight(flow) + 1 <= window.cwnd) return window;
@@ -85,7 +91,10 @@ function departed(count: number, { sent, acked }: Flow): number {
   return Math.max(0, Math.min(count, sent - acked - 1));
 }
 
-/** After a timeout, needless retransmissions cause duplicate ACKs that show no loss (RFC 6582, section 4). */
+/**
+ * After a timeout, needless retransmissions cause duplicate ACKs that show no loss (RFC 6582,
+ * section 4).
+ */
 function isLoss(flow: Flow, { acked }: Feedback, { duplicateThreshold }: Context): boolean {
   const { phase, dups } = flow;
   const isAtThreshold = departed(dups + 1, flow) === duplicateThreshold;
@@ -124,7 +133,8 @@ export function threeDup(flow: Flow, context: Context): Transition {
 }
 
 /**
- * The retransmission timeout. All packets in flight count as lost, and slow start begins again with one packet.
+ * The retransmission timeout. All packets in flight count as lost, and slow start begins again with
+ * one packet.
  *
  * @spec CongestionControl!Rto
  */

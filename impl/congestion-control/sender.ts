@@ -1,6 +1,6 @@
 /**
- * The sender of a flow. The congestion window limits its packets in flight. The controller learns only of the first loss or mark in
- * each window of packets.
+ * The sender of a flow. The congestion window limits its packets in flight. The controller learns
+ * only of the first loss or mark in each window of packets.
  */
 import type { Limits, RetransmissionTime } from '../lib/retransmission-time.ts';
 import { afterIdle, type Controller, type Window } from './controller.ts';
@@ -81,7 +81,8 @@ export function send(flow: Flow, { windowMax, now }: Context): Transition {
   const last = Math.min(written, acked + windowMax, acked + dups + Math.floor(window.cwnd));
   if (last <= flow.sent) return { flow, sends: [] };
   const sends = Array.from({ length: last - flow.sent }, (_, index) => flow.sent + index + 1);
-  // Karn's rule: after a timeout, the packets up to `recover` are retransmissions, which give no RTT sample.
+  // Karn's rule: after a timeout, the packets up to `recover` are retransmissions, which give no
+  // RTT sample.
   const isTimed = flow.time.measured === undefined && last > flow.recover;
   const time = isTimed ? { ...flow.time, measured: { end: last, since: now } } : flow.time;
   // If the marked ACK covered all packets, the loss or mark of a new one is a new congestion event.
@@ -90,7 +91,8 @@ export function send(flow: Flow, { windowMax, now }: Context): Transition {
 }
 
 /**
- * RFC 5681, section 4.1: after an idle RTO the window is out of date, and would be sent as one burst.
+ * RFC 5681, section 4.1: after an idle RTO the window is out of date, and would be sent as one
+ * burst.
  *
  * @spec CongestionControl!IdleRestart
  */

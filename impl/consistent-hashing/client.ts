@@ -1,7 +1,8 @@
 /**
- * A client contacts the owners of a key itself, in two phases. It reads the newest version of a quorum. Then a `get` writes that
- * entry back, and a `put` writes a newer one (Attiya, Bar-Noy and Dolev, 1995; Lynch and Shvartsman, 1997, for many writers).
- * When the client learns of a newer view, it restarts the phase with the owners in that view.
+ * A client contacts the owners of a key itself, in two phases. It reads the newest version of a
+ * quorum. Then a `get` writes that entry back, and a `put` writes a newer one (Attiya, Bar-Noy and
+ * Dolev, 1995; Lynch and Shvartsman, 1997, for many writers). When the client learns of a newer
+ * view, it restarts the phase with the owners in that view.
  */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
@@ -77,7 +78,10 @@ function takeReply(state: Client, message: MessageOf<'Has'>): ClientStep | undef
   return advance(state, { ...open, newest, has: new Map(open.has).set(source, version) });
 }
 
-/** Ends a phase when a quorum has answered. A `get` skips the write phase if that quorum already has the newest entry. */
+/**
+ * Ends a phase when a quorum has answered. A `get` skips the write phase if that quorum already has
+ * the newest entry.
+ */
 function advance(state: Client, open: Open): ClientStep | undefined {
   const { operation, wanted, has } = open;
   const counted = [...has]
@@ -125,7 +129,10 @@ export function clientProgram(setting: Setting): ClientProgram {
       if (message.type === 'View') return takeView(state, message.view);
       return message.type === 'Has' ? takeReply(state, message) : undefined;
     },
-    /** All servers in the client's view may have left, so a retry also asks the service for the newest view. */
+    /**
+     * All servers in the client's view may have left, so a retry also asks the service for the
+     * newest view.
+     */
     timeout(state) {
       const step = retryRequest(state, rules);
       const askForView = send({ type: 'Look', source: state.self, dest: setting.service });

@@ -16,7 +16,10 @@ export type RingProgram = RingServiceProgram | ServerProgram | ClientProgram;
 export interface ConsistentHashingOptions {
   /** The node that decides on the membership. */
   readonly service: NodeId;
-  /** The nodes that may be on the ring. A restart of all nodes may append further ones, if `first` stays. */
+  /**
+   * The nodes that may be on the ring. A restart of all nodes may append further ones, if `first`
+   * stays.
+   */
   readonly servers: readonly NodeId[];
   readonly clients: readonly NodeId[];
   /** The initial members; default: all servers. */

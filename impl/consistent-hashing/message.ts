@@ -5,7 +5,9 @@ import type { Value } from '../lib/key-value.ts';
 import type { Effect, Envelope, NodeId } from '../protocol.ts';
 import type { View } from './view.ts';
 
-/** Unique for each write, and ordered lexicographically. `number` is that of the client's request. */
+/**
+ * Unique for each write, and ordered lexicographically. `number` is that of the client's request.
+ */
 export type Version = readonly [count: number, client: NodeId, number: number];
 
 export interface Entry {
@@ -35,7 +37,10 @@ export type Message =
   /** Asks the ring service for the newest view. */
   | Of<'Look', object>
   | Of<'View', { view: View }>
-  /** From a new owner to an old node: a request for the batch that begins at this piece of the old node's map. */
+  /**
+   * From a new owner to an old node: a request for the batch that begins at this piece of the old
+   * node's map.
+   */
   | Of<'Fetch', { view: View; piece: number }>
   | Of<'Copy', { view: number; piece: number; next: number; entries: readonly NamedEntry[] }>
   /** To the ring service: the sender has this view, and all data that it needs for it. */

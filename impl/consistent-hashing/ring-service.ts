@@ -1,6 +1,7 @@
 /**
- * The ring service decides on the membership. Each view is one durable record, and is sent to every server until that server has
- * reported ready. In production a replicated log replaces this one node, with the views as its entries.
+ * The ring service decides on the membership. Each view is one durable record, and is sent to every
+ * server until that server has reported ready. In production a replicated log replaces this one
+ * node, with the views as its entries.
  */
 import { persist, send } from '../lib/effects.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
@@ -77,7 +78,10 @@ export type RingServiceProgram = Program<RingService, Message, View, never, Comm
 
 export function ringServiceProgram(setting: Setting): RingServiceProgram {
   return {
-    /** Reports of readiness are not durable, so the last view is announced again. All nodes have the first view. */
+    /**
+     * Reports of readiness are not durable, so the last view is announced again. All nodes have the
+     * first view.
+     */
     start(self, records) {
       const view = records.at(-1);
       if (view === undefined)

@@ -1,14 +1,23 @@
-/** The hash ring. Placement depends on names alone, so all nodes that agree on the members compute the same owners. */
+/**
+ * The hash ring. Placement depends on names alone, so all nodes that agree on the members compute
+ * the same owners.
+ */
 import { murmur3 } from '../lib/hash/murmur3.ts';
 import type { NodeId } from '../protocol.ts';
 
-/** A virtual node. A server has many, so that it takes a few keys from each of many others when it joins. */
+/**
+ * A virtual node. A server has many, so that it takes a few keys from each of many others when it
+ * joins.
+ */
 export interface Place {
   readonly at: number;
   readonly node: NodeId;
 }
 
-/** All virtual nodes, in their order on the ring. A hash collision is decided by name, so the order of `nodes` does not matter. */
+/**
+ * All virtual nodes, in their order on the ring. A hash collision is decided by name, so the order
+ * of `nodes` does not matter.
+ */
 export function ringOf(nodes: readonly NodeId[], placesEach: number): readonly Place[] {
   const places = nodes
     .toSorted()
@@ -18,7 +27,10 @@ export function ringOf(nodes: readonly NodeId[], placesEach: number): readonly P
   return places.sort((one, other) => one.at - other.at);
 }
 
-/** The preference list: the first distinct members clockwise from the key (Karger et al., STOC 1997). */
+/**
+ * The preference list: the first distinct members clockwise from the key (Karger et al., STOC
+ * 1997).
+ */
 export function ownersOnRing(
   ring: readonly Place[],
   key: string,

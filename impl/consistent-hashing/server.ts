@@ -1,6 +1,6 @@
 /**
- * A server's program. A server answers only in its own view: it adopts a newer one, and replies to an older one with its own. So
- * an operation ends only if a quorum has answered in one view.
+ * A server's program. A server answers only in its own view: it adopts a newer one, and replies to
+ * an older one with its own. So an operation ends only if a quorum has answered in one view.
  */
 import { send } from '../lib/effects.ts';
 import { andThen } from '../lib/steps.ts';

@@ -1,6 +1,7 @@
 /**
- * A view is the old and the new membership of the ring. While they differ, some keys change owners, and a quorum is a majority of
- * the old owners and a majority of the new ones. Views are numbered, and the newest one counts.
+ * A view is the old and the new membership of the ring. While they differ, some keys change owners,
+ * and a quorum is a majority of the old owners and a majority of the new ones. Views are numbered,
+ * and the newest one counts.
  */
 import { includesMajority } from '../lib/quorum.ts';
 import type { NodeId } from '../protocol.ts';

@@ -1,6 +1,6 @@
 /**
- * The client library. It talks only to the shards of its own data centre, and keeps the session's context in memory. A restart
- * begins a new session in the client's home data centre.
+ * The client library. It talks only to the shards of its own data centre, and keeps the session's
+ * context in memory. A restart begins a new session in the client's home data centre.
  */
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import {

@@ -1,4 +1,7 @@
-/** COPS with get-transactions (Lloyd, Freedman, Kaminsky and Andersen, SOSP 2011): causal+ consistency across data centres. */
+/**
+ * COPS with get-transactions (Lloyd, Freedman, Kaminsky and Andersen, SOSP 2011): causal+
+ * consistency across data centres.
+ */
 
 import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
@@ -11,7 +14,10 @@ import { copsShapes } from './shapes.ts';
 import { type ShardProgram, shardProgram } from './shard-program.ts';
 
 export interface CopsOptions {
-  /** The shards of each data centre. Their numbers may differ. Stored data depends on these lists and their order. */
+  /**
+   * The shards of each data centre. Their numbers may differ. Stored data depends on these lists
+   * and their order.
+   */
   readonly sites: NamedValues<readonly NodeId[]>;
   /** The home data centre of each client. */
   readonly clients: NamedValues<string>;
@@ -20,7 +26,9 @@ export interface CopsOptions {
   /** How often a shard retransmits writes, and how many to each peer; default 15 and 256. */
   readonly resendTicks?: number;
   readonly resendMax?: number;
-  /** How often a shard polls for the global checkpoint; default 25. `Infinity` turns collection off. */
+  /**
+   * How often a shard polls for the global checkpoint; default 25. `Infinity` turns collection off.
+   */
   readonly pollTicks?: number;
 }
 

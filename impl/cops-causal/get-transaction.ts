@@ -1,7 +1,8 @@
 /**
- * The test for a consistent cut (Lloyd et al., 4.4; specs/cops-causal/CopsGt.tla). The paper keeps dependencies for a fixed time
- * so that running transactions still find them. Here a write says up to which version its dependencies were collected, and a
- * reply says up to which version it is complete, so safety needs no clock.
+ * The test for a consistent cut (Lloyd et al., 4.4; specs/cops-causal/CopsGt.tla). The paper keeps
+ * dependencies for a fixed time so that running transactions still find them. Here a write says up
+ * to which version its dependencies were collected, and a reply says up to which version it is
+ * complete, so safety needs no clock.
  */
 import { highestVersions } from './context.ts';
 import type { Version, Write } from './message.ts';
@@ -17,7 +18,10 @@ export interface Wanted {
   readonly horizon: Version;
 }
 
-/** The keys that must be read again, because another result may depend on a newer version. Empty for a consistent cut. */
+/**
+ * The keys that must be read again, because another result may depend on a newer version. Empty for
+ * a consistent cut.
+ */
 export function staleReads(found: readonly Found[]): readonly Wanted[] {
   const required = highestVersions(found.flatMap(({ write }) => write.context.past));
   const horizon = Math.max(...found.map(({ write }) => write.context.horizon));

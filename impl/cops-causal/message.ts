@@ -3,8 +3,9 @@ import { jumpTo } from '../lib/hash/placements.ts';
 import type { Effect, NodeId } from '../protocol.ts';
 
 /**
- * A Lamport time multiplied by the number of shards, plus the number of the shard that accepted the write. Versions are unique,
- * and a write has a higher version than its dependencies. Version 0 is the absent value of every key.
+ * A Lamport time multiplied by the number of shards, plus the number of the shard that accepted the
+ * write. Versions are unique, and a write has a higher version than its dependencies. Version 0 is
+ * the absent value of every key.
  */
 export type Version = number;
 
@@ -13,7 +14,10 @@ export interface Dependency {
   readonly version: Version;
 }
 
-/** A causal past, in the two forms that COPS needs. Writes up to `horizon` are in every data centre, and are not listed. */
+/**
+ * A causal past, in the two forms that COPS needs. Writes up to `horizon` are in every data centre,
+ * and are not listed.
+ */
 export interface Context {
   /** The last put of the session and what it has read since. Checking these implies the rest. */
   readonly nearest: readonly Dependency[];
@@ -43,7 +47,10 @@ export interface Output {
 interface Bodies {
   Put: { number: number; key: string; value: string; context: Context };
   PutReply: { number: number; version: Version; checkpoint: Version };
-  /** Round 1 asks for the latest version. Later rounds ask for the newest one up to `version` or `horizon`. */
+  /**
+   * Round 1 asks for the latest version. Later rounds ask for the newest one up to `version` or
+   * `horizon`.
+   */
   Get: { number: number; round: number; key: string; version: Version; horizon: Version };
   /** `write` is at least as new as every write of its key up to the version `covers`. */
   GetReply: { number: number; round: number; write: Write; covers: Version };

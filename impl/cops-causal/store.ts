@@ -1,6 +1,6 @@
 /**
- * The durable state of a shard: a multi-version store. It keeps every version above the global checkpoint, and for each key the
- * newest one at or below it, without its dependencies.
+ * The durable state of a shard: a multi-version store. It keeps every version above the global
+ * checkpoint, and for each key the newest one at or below it, without its dependencies.
  */
 import { type RequestTable, recordRequest } from '../lib/client/request-table.ts';
 import { entriesFrom, withEntry, without } from '../lib/collections/sorted-map.ts';
@@ -33,7 +33,10 @@ export function newestUpTo(store: Store, key: string, limit: Version): Write {
   return { key, version: 0, value: null, context: emptyContext };
 }
 
-/** Asks for this very write. A newer version of its key may be concurrent, and then says nothing about its dependencies. */
+/**
+ * Asks for this very write. A newer version of its key may be concurrent, and then says nothing
+ * about its dependencies.
+ */
 export function hasApplied(store: Store, version: Version): boolean {
   return version <= store.checkpoint || store.recent.has(version);
 }
@@ -49,7 +52,10 @@ function withWrite(store: Store, write: Write): Store {
   };
 }
 
-/** Drops the dependencies of the writes up to the checkpoint, and the versions that those writes replace. */
+/**
+ * Drops the dependencies of the writes up to the checkpoint, and the versions that those writes
+ * replace.
+ */
 function collected(store: Store, checkpoint: Version): Store {
   let { versions, recent } = store;
   for (const [version, write] of entriesFrom(store.recent, 0)) {

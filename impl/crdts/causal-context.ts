@@ -1,7 +1,8 @@
 /**
- * Causal contexts: sets of dots (Almeida, Shoker and Baquero, Delta state replicated data types, JPDC 2018, section 7.1).
- * A replica sees the events of every actor without gaps, so its context is a version vector. A
- * dot that was seen while its value is not in the state was removed: this replaces tombstones.
+ * Causal contexts: sets of dots (Almeida, Shoker and Baquero, Delta state replicated data types,
+ * JPDC 2018, section 7.1). A replica sees the events of every actor without gaps, so its context is
+ * a version vector. A dot that was seen while its value is not in the state was removed: this
+ * replaces tombstones.
  */
 import { countOf, type VersionVector, withCount } from '../lib/version-vector.ts';
 import { type Actor, type Dot, dotOf, partsOf } from './dot.ts';
@@ -26,8 +27,8 @@ export function nextOf(context: CausalContext, actor: Actor): number {
 }
 
 /**
- * The number of dots. For a causally closed set this is a Lamport clock: a replica that has seen an event has also seen its causal
- * past.
+ * The number of dots. For a causally closed set this is a Lamport clock: a replica that has seen an
+ * event has also seen its causal past.
  */
 export function sizeOf(context: CausalContext): number {
   return Object.values(context).reduce((size, n) => size + n, 0);

@@ -1,7 +1,8 @@
 /**
- * The interface of the six types: a join-semilattice whose elements grow (Shapiro, Preguica, Baquero and Zawirski, Conflict-free
- * replicated data types, SSS 2011), with delta-mutators: an update does not change the state, it makes a small element, its delta,
- * which every replica joins to what it has (Almeida, Shoker and Baquero, JPDC 2018). Elements are joined together with their
+ * The interface of the six types: a join-semilattice whose elements grow (Shapiro, Preguica,
+ * Baquero and Zawirski, Conflict-free replicated data types, SSS 2011), with delta-mutators: an
+ * update does not change the state, it makes a small element, its delta, which every replica joins
+ * to what it has (Almeida, Shoker and Baquero, JPDC 2018). Elements are joined together with their
  * causal contexts, which distinguish removed items from unknown ones.
  */
 import type { Actor, Dot } from './dot.ts';
@@ -17,7 +18,10 @@ export interface UpdateEvent {
   readonly clock: number;
 }
 
-/** One update as a lattice element: `state` is what it adds, `covers` are the dots of what it replaces. */
+/**
+ * One update as a lattice element: `state` is what it adds, `covers` are the dots of what it
+ * replaces.
+ */
 export interface Mutation<State> {
   readonly state: State;
   readonly covers: readonly Dot[];
@@ -34,11 +38,14 @@ export interface Crdt<State, Update, Value> {
   /** The least upper bound: commutative, associative, idempotent. */
   join(a: Seen<State>, b: Seen<State>): State;
   /**
-   * The result of `join` for a delta that the owner of `state` has not seen, without reading the whole state. Types with small
-   * states omit it. Undefined means that this delta needs `join`.
+   * The result of `join` for a delta that the owner of `state` has not seen, without reading the
+   * whole state. Types with small states omit it. Undefined means that this delta needs `join`.
    */
   joinDelta?(state: State, delta: Mutation<State>): State | undefined;
-  /** The delta of an update in this state; undefined if it is invalid, such as the deletion of an absent element. */
+  /**
+   * The delta of an update in this state; undefined if it is invalid, such as the deletion of an
+   * absent element.
+   */
   mutate(state: State, update: Update, event: UpdateEvent): Mutation<State> | undefined;
   /** The value that a read returns. */
   value(state: State): Value;

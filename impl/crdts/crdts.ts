@@ -1,4 +1,7 @@
-/** Replicas of one store of conflict-free replicated data types. Clients read and update any replica, and all replicas converge. */
+/**
+ * Replicas of one store of conflict-free replicated data types. Clients read and update any
+ * replica, and all replicas converge.
+ */
 
 import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
@@ -10,7 +13,10 @@ import { type ReplicaProgram, replicaProgram } from './replica-program.ts';
 import { crdtsShapes } from './shapes.ts';
 import { type Schema, typeNames } from './store.ts';
 
-/** Throws RangeError for fewer than two replicas, a repeated name, an empty schema or an invalid option. */
+/**
+ * Throws RangeError for fewer than two replicas, a repeated name, an empty schema or an invalid
+ * option.
+ */
 export function crdts(
   schema: Schema,
   replicas: readonly NodeId[],

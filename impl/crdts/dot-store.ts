@@ -1,7 +1,8 @@
 /**
  * A dot store has each item under the dot of the update that added it, and no tombstones
- * (Bieniusa et al., An optimized conflict-free replicated set, INRIA RR-8083, 2012; Almeida et al., JPDC 2018, section
- * 7.2). An item that one side lacks although it has seen the item's dot was removed there.
+ * (Bieniusa et al., An optimized conflict-free replicated set, INRIA RR-8083, 2012; Almeida et al.,
+ * JPDC 2018, section 7.2). An item that one side lacks although it has seen the item's dot was
+ * removed there.
  */
 import { sortedMap } from '../lib/collections/sorted-map.ts';
 import type { Seen } from './crdt.ts';
@@ -29,7 +30,10 @@ export function distinctItems<Item>(store: DotStore<Item>): readonly Item[] {
   return [...byText.keys()].sort().map((text) => byText.get(text) as Item);
 }
 
-/** The author of a value has its fields in the client's order, and other replicas in the order of the encoding. */
+/**
+ * The author of a value has its fields in the client's order, and other replicas in the order of
+ * the encoding.
+ */
 function canonicalText(item: unknown): string {
   return JSON.stringify(item, (_name, value) =>
     value === null || typeof value !== 'object' || Array.isArray(value)

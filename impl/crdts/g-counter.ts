@@ -1,7 +1,8 @@
 /**
- * G-Counter: each actor counts for itself, the value is the sum (Shapiro et al., INRIA RR-7506, 2011, specification 6). The entry
- * belongs to one incarnation of a replica, not to the replica: after a restore from a backup it would count again from an old
- * number, and a maximum would swallow its increments.
+ * G-Counter: each actor counts for itself, the value is the sum (Shapiro et al., INRIA RR-7506,
+ * 2011, specification 6). The entry belongs to one incarnation of a replica, not to the replica:
+ * after a restore from a backup it would count again from an old number, and a maximum would
+ * swallow its increments.
  */
 import { sortedMap } from '../lib/collections/sorted-map.ts';
 import type { Crdt } from './crdt.ts';
@@ -23,7 +24,10 @@ export const gCounter: Crdt<GCounter, GCounterUpdate, number> = {
   value: (state) => inActorOrder(state).reduce((sum, count) => sum + count, 0),
 };
 
-/** Beyond 2^53 a sum is rounded, and depends on the order of its terms. So every replica adds in the same order. */
+/**
+ * Beyond 2^53 a sum is rounded, and depends on the order of its terms. So every replica adds in the
+ * same order.
+ */
 export function inActorOrder<Entry>(entries: ReadonlyMap<Actor, Entry>): readonly Entry[] {
   return [...sortedMap(entries).values()];
 }

@@ -1,6 +1,6 @@
 /**
- * The messages and records of replicas: plain data, which impl/runtime/cbor.ts encodes. A state of a type has Maps in memory (but
- * for the register, which is a cell or null) and an object here.
+ * The messages and records of replicas: plain data, which impl/runtime/cbor.ts encodes. A state of
+ * a type has Maps in memory (but for the register, which is a cell or null) and an object here.
  */
 import { sortedMap } from '../lib/collections/sorted-map.ts';
 import type { Envelope, NamedValues } from '../protocol.ts';
@@ -34,7 +34,10 @@ export type Message =
 /** A snapshot replaces all earlier records, and the others change what those restore. */
 export type DiskRecord =
   | { readonly type: 'deltas'; readonly deltas: readonly Delta[] }
-  /** Garbage collection has dropped these deltas from the buffer, and discarded these elements of sequences. */
+  /**
+   * Garbage collection has dropped these deltas from the buffer, and discarded these elements of
+   * sequences.
+   */
   | {
       readonly type: 'collected';
       readonly dropped: readonly Dot[];

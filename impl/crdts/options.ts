@@ -1,13 +1,25 @@
-/** The options of a replica. They change cost and delay, and the last one which concurrent write wins, but never convergence. */
+/**
+ * The options of a replica. They change cost and delay, and the last one which concurrent write
+ * wins, but never convergence.
+ */
 
 export interface Options {
   /** The period of synchronization and of garbage collection. Default: 3. */
   readonly periodTicks: number;
-  /** Garbage collection evicts the oldest deltas beyond this number. A peer that lacks them gets the whole state. Default: 1024. */
+  /**
+   * Garbage collection evicts the oldest deltas beyond this number. A peer that lacks them gets the
+   * whole state. Default: 1024.
+   */
   readonly bufferMax: number;
-  /** After this many unanswered synchronizations, a peer gets only pings and the periodic whole state. Default: 4. */
+  /**
+   * After this many unanswered synchronizations, a peer gets only pings and the periodic whole
+   * state. Default: 4.
+   */
   readonly unansweredMax: number;
-  /** Whether a write to an LWW register that has no `clock` gets the node's wall clock, instead of 0. Default: false. */
+  /**
+   * Whether a write to an LWW register that has no `clock` gets the node's wall clock, instead
+   * of 0. Default: false.
+   */
   readonly usesWallClock: boolean;
 }
 

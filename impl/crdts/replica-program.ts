@@ -1,6 +1,7 @@
 /**
- * The handlers of a replica. An operation completes in the step in which it began, and its result has the causal context that it
- * saw. There are three kinds of timers: `sync <peer>`, `state <peer>` and `gc`.
+ * The handlers of a replica. An operation completes in the step in which it began, and its result
+ * has the causal context that it saw. There are three kinds of timers: `sync <peer>`,
+ * `state <peer>` and `gc`.
  */
 import { complete, setTimer } from '../lib/effects.ts';
 import { sequence } from '../lib/steps.ts';

@@ -1,6 +1,7 @@
 /**
- * The store of a replica: objects of the six types under their names, and one causal context for all of them. So a read of two
- * objects is causally consistent, and the context is stored once, as a version vector, and not for each object.
+ * The store of a replica: objects of the six types under their names, and one causal context for
+ * all of them. So a read of two objects is causally consistent, and the context is stored once, as
+ * a version vector, and not for each object.
  */
 import { sortedMap } from '../lib/collections/sorted-map.ts';
 import { joinVectors } from '../lib/version-vector.ts';
@@ -68,7 +69,9 @@ export function deltaOf(
   return mutation === undefined ? undefined : { dot: event.dot, object, ...mutation };
 }
 
-/** The store that has seen this update as well; its author's past is in it, and the update is not. */
+/**
+ * The store that has seen this update as well; its author's past is in it, and the update is not.
+ */
 export function withDelta(schema: Schema, store: Store, delta: Delta): Store {
   const { dot, object, state, covers } = delta;
   const saw = (other: Dot) => covers.includes(other);

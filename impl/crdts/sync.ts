@@ -1,6 +1,7 @@
 /**
- * The anti-entropy policy of a replica. Deltas are retransmitted in every period until they are acknowledged. For a peer that is
- * down that would cost more and more, so a silent peer is only pinged until it answers.
+ * The anti-entropy policy of a replica. Deltas are retransmitted in every period until they are
+ * acknowledged. For a peer that is down that would cost more and more, so a silent peer is only
+ * pinged until it answers.
  */
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
 import { send as sendMessage } from '../lib/effects.ts';
@@ -9,7 +10,10 @@ import type { Message } from './message.ts';
 import { deltaSend, isSilent, merge, type Replica, type ReplicaStep, send } from './replica.ts';
 import { entryCount } from './store.ts';
 
-/** A whole state waits one more period for so many entries, so that sending it costs the same per tick at every size. */
+/**
+ * A whole state waits one more period for so many entries, so that sending it costs the same per
+ * tick at every size.
+ */
 const entriesPerPeriod = 32;
 
 export function statePeriodTicks({ store, options }: Replica): number {

@@ -1,10 +1,16 @@
-/** The packet numbers that have arrived, as ranges (RFC 9000, section 13.2.3). They detect duplicates, and fill ACK frames. */
+/**
+ * The packet numbers that have arrived, as ranges (RFC 9000, section 13.2.3). They detect
+ * duplicates, and fill ACK frames.
+ */
 import type { Range } from './packet.ts';
 
 export interface Arrived {
   /** Ascending, with a gap between each two. */
   readonly ranges: readonly Range[];
-  /** The end of the last range that was forgotten. A packet up to it may be a duplicate, and is discarded. */
+  /**
+   * The end of the last range that was forgotten. A packet up to it may be a duplicate, and is
+   * discarded.
+   */
   readonly forgotten: number;
 }
 

@@ -1,6 +1,7 @@
 /**
- * Congestion control and the probe timeout of one path (RFC 9002), with the controllers of impl/congestion-control and TCP's
- * round-trip estimator. A packet number is never reused, so a round trip is never ambiguous, and Karn's rule is not needed.
+ * Congestion control and the probe timeout of one path (RFC 9002), with the controllers of
+ * impl/congestion-control and TCP's round-trip estimator. A packet number is never reused, so a
+ * round trip is never ambiguous, and Karn's rule is not needed.
  */
 import type { Window } from '../congestion-control/controller.ts';
 import {
@@ -14,11 +15,17 @@ export interface Congestion {
   readonly window: Window;
   /** In ticks. */
   readonly time: RetransmissionTime;
-  /** Packets below this number were sent before the last reduction, or on another path. They do not change the window. */
+  /**
+   * Packets below this number were sent before the last reduction, or on another path. They do not
+   * change the window.
+   */
   readonly recoveryEnd: number;
   /** The probe timeouts since the last acknowledgement. */
   readonly timeouts: number;
-  /** Set if a packet was acknowledged after a probe had replaced it. The path works, and is slower than the timeout. */
+  /**
+   * Set if a packet was acknowledged after a probe had replaced it. The path works, and is slower
+   * than the timeout.
+   */
   readonly isSpurious?: true;
 }
 
@@ -40,7 +47,10 @@ const tickMillis = 10;
 /** So many timeouts in a row are persistent congestion (section 7.6). */
 const persistentTimeouts = 3;
 
-/** `probeTicksMax` limits the backoff in an outage. A path that is known to need longer gets `neededTicks`. */
+/**
+ * `probeTicksMax` limits the backoff in an outage. A path that is known to need longer gets
+ * `neededTicks`.
+ */
 const boundsOf = (settings: Settings, neededTicks: number) => ({
   least: settings.probeTicksMin,
   most: Math.max(settings.probeTicksMax, neededTicks),

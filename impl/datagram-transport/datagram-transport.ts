@@ -1,6 +1,7 @@
 /**
- * A transport on datagrams, after QUIC (RFC 9000, 9002 and 9221): independent reliable streams and an unreliable latest-wins channel
- * in both directions, on one connection that survives a change of the client's address.
+ * A transport on datagrams, after QUIC (RFC 9000, 9002 and 9221): independent reliable streams and
+ * an unreliable latest-wins channel in both directions, on one connection that survives a change of
+ * the client's address.
  */
 
 import { Programs, protocolOf } from '../lib/define-protocol.ts';
@@ -15,8 +16,9 @@ import { type Settings, settingsOf } from './options.ts';
 const snapshotBytesMax = 1200;
 
 /**
- * The nodes `client` and `server` both take the operations `write`, `read`, `publish` and `latest`, which give `{ connection, data }`.
- * The client takes the input `{ type: 'migrate', address }`. Throws RangeError if an option is out of range.
+ * The nodes `client` and `server` both take the operations `write`, `read`, `publish` and `latest`,
+ * which give `{ connection, data }`. The client takes the input `{ type: 'migrate', address }`.
+ * Throws RangeError if an option is out of range.
  */
 export function datagramTransport(options: Partial<Settings> = {}): Protocol {
   const settings = settingsOf(options);

@@ -1,6 +1,7 @@
 /**
- * Connection migration (RFC 9000, sections 8.2 and 9). A source address can be forged, so the server sends to a new one only path
- * challenges, within three times the bytes that came from it. Everything else goes to the old address until a challenge is echoed.
+ * Connection migration (RFC 9000, sections 8.2 and 9). A source address can be forged, so the
+ * server sends to a new one only path challenges, within three times the bytes that came from it.
+ * Everything else goes to the old address until a challenge is echoed.
  */
 import { persist, setTimer } from '../lib/effects.ts';
 import { andThen } from '../lib/steps.ts';
@@ -34,8 +35,8 @@ export function migrate(
 }
 
 /**
- * What a new packet tells the server about paths. Only the packet with the highest number so far can start or end a migration, so a
- * delayed one does not undo it (section 9.3).
+ * What a new packet tells the server about paths. Only the packet with the highest number so far
+ * can start or end a migration, so a delayed one does not undo it (section 9.3).
  *
  * @spec Migration!Observe
  */

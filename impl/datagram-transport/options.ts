@@ -1,4 +1,6 @@
-/** The options of the datagram transport. Both endpoints must have the same. Durations are in ticks. */
+/**
+ * The options of the datagram transport. Both endpoints must have the same. Durations are in ticks.
+ */
 import type { Controller } from '../congestion-control/controller.ts';
 import { newReno } from '../congestion-control/new-reno.ts';
 import { checkPositive } from '../lib/validation/options.ts';
@@ -20,7 +22,10 @@ export interface Limits {
   /** The congestion window, in packets, at first and at most. */
   readonly initialWindow: number;
   readonly windowMax: number;
-  /** The bounds of the probe timeout. The lower one also applies before the first round trip, and the upper one gives way to a longer round trip. */
+  /**
+   * The bounds of the probe timeout. The lower one also applies before the first round trip, and
+   * the upper one gives way to a longer round trip.
+   */
   readonly probeTicksMin: number;
   readonly probeTicksMax: number;
   /** The time between path challenges. */

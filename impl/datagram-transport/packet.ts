@@ -11,7 +11,10 @@ export interface StreamFrame {
   readonly data: Bytes;
 }
 
-/** MAX_STREAM_DATA and MAX_DATA together. Both limits are absolute, so a late or repeated frame does no harm. */
+/**
+ * MAX_STREAM_DATA and MAX_DATA together. Both limits are absolute, so a late or repeated frame does
+ * no harm.
+ */
 export interface CreditFrame {
   readonly type: 'Credit';
   readonly stream: number;
@@ -47,7 +50,10 @@ export interface Packet extends Header {
   readonly frame: Frame;
 }
 
-/** The answer to a packet of an earlier connection (section 10.3). It is smaller than any packet, so it amplifies nothing. */
+/**
+ * The answer to a packet of an earlier connection (section 10.3). It is smaller than any packet, so
+ * it amplifies nothing.
+ */
 export interface StatelessReset extends Header {
   readonly type: 'StatelessReset';
 }
@@ -56,7 +62,10 @@ export type Message = Packet | StatelessReset;
 
 export const peerOf = (node: NodeId): NodeId => (node === 'client' ? 'server' : 'client');
 
-/** The size of a packet with this frame: 21 bytes of header and frame type, 8 for each number, and the payload. */
+/**
+ * The size of a packet with this frame: 21 bytes of header and frame type, 8 for each number, and
+ * the payload.
+ */
 export function bytesOf(frame: Frame): number {
   const header = 21;
   switch (frame.type) {

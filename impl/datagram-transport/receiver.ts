@@ -1,6 +1,7 @@
 /**
- * The receiving half of an endpoint. Each stream has its own reorder buffer, so a gap in one does not block another. A frame is
- * retransmitted as it was first sent, so two frames are equal or do not overlap.
+ * The receiving half of an endpoint. Each stream has its own reorder buffer, so a gap in one does
+ * not block another. A frame is retransmitted as it was first sent, so two frames are equal or do
+ * not overlap.
  */
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
 import type { Bytes } from '../protocol.ts';

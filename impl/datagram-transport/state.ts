@@ -1,4 +1,6 @@
-/** The state of an endpoint. Client and server have the same, and only the server validates paths. */
+/**
+ * The state of an endpoint. Client and server have the same, and only the server validates paths.
+ */
 import { send } from '../lib/effects.ts';
 import type { Bytes, Effect, NodeId, Step } from '../protocol.ts';
 import type { Arrived } from './ack-ranges.ts';
@@ -6,7 +8,10 @@ import { type Congestion, newCongestion } from './congestion.ts';
 import type { Settings } from './options.ts';
 import { type Frame, type Message, peerOf, type TrackedFrame } from './packet.ts';
 
-/** The durable record. An endpoint uses each connection ID in only one run, so it never reuses a packet number. */
+/**
+ * The durable record. An endpoint uses each connection ID in only one run, so it never reuses a
+ * packet number.
+ */
 export interface Identity {
   readonly connection: number;
   /** The client's own address, or the last address that the server has validated. */

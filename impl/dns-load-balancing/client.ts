@@ -1,6 +1,7 @@
 /**
- * A client caches a record set for its TTL, and connects as in Happy Eyeballs (RFC 8305, section 5): it tries the addresses in
- * turn without abandoning earlier attempts, and takes the first that accepts.
+ * A client caches a record set for its TTL, and connects as in Happy Eyeballs (RFC 8305, section
+ * 5): it tries the addresses in turn without abandoning earlier attempts, and takes the first that
+ * accepts.
  */
 import type { DnsRecord } from '../dns-resolution/message.ts';
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
@@ -21,7 +22,10 @@ import type { Effect, NodeId, Step } from '../protocol.ts';
 import type { Message, MessageOf, Plan } from './message.ts';
 import type { Settings } from './options.ts';
 
-/** `resolve` always asks the name server, as dig does. `connect` asks only if the name is not cached. */
+/**
+ * `resolve` always asks the name server, as dig does. `connect` asks only if the name is not
+ * cached.
+ */
 export type Operation =
   | { readonly type: 'resolve'; readonly name: string }
   | { readonly type: 'connect'; readonly name: string };
@@ -33,7 +37,9 @@ export interface Connection {
 
 type Output = readonly DnsRecord[] | Connection;
 
-/** `candidates` is set once the name is resolved. Its first address is that of the latest attempt. */
+/**
+ * `candidates` is set once the name is resolved. Its first address is that of the latest attempt.
+ */
 type Open = Operation & { readonly candidates?: Plan };
 
 export interface Client extends ClientState<Open> {

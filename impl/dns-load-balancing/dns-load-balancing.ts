@@ -1,6 +1,7 @@
 /**
- * DNS load balancing with a control plane, after AWS's description of DynamoDB's DNS management (October 2025): a planner
- * turns health checks into plans, independent enactors apply them to a zone, and clients cache the answers for a TTL.
+ * DNS load balancing with a control plane, after AWS's description of DynamoDB's DNS management
+ * (October 2025): a planner turns health checks into plans, independent enactors apply them to a
+ * zone, and clients cache the answers for a TTL.
  */
 
 import { Programs, protocolOf } from '../lib/define-protocol.ts';
@@ -16,8 +17,9 @@ import { plannerProgram } from './planner.ts';
 import { zoneProgram } from './zone.ts';
 
 /**
- * A client's `{ type: 'resolve', name }` gives the name's records, and `{ type: 'connect', name }` the address that accepted.
- * An endpoint takes the input `{ type: 'setServing', serving }`. Throws RangeError if an option is out of range.
+ * A client's `{ type: 'resolve', name }` gives the name's records, and `{ type: 'connect', name }`
+ * the address that accepted. An endpoint takes the input `{ type: 'setServing', serving }`. Throws
+ * RangeError if an option is out of range.
  */
 export function dnsLoadBalancing(options: Cluster & Partial<Limits>): Protocol {
   const settings = settingsOf(options);

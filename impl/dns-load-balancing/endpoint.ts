@@ -1,4 +1,7 @@
-/** A server of the service. While it is not serving, it answers neither health checks nor connections. */
+/**
+ * A server of the service. While it is not serving, it answers neither health checks nor
+ * connections.
+ */
 import { send } from '../lib/effects.ts';
 import type { Effect, Program } from '../protocol.ts';
 import type { Message, MessageOf } from './message.ts';

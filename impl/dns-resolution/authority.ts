@@ -1,6 +1,7 @@
 /**
- * The primary server of one or more zones. Every change is durable and increments the serial. The server notifies its secondaries
- * (RFC 1996), and sends them the names that changed since their serial (RFC 1995).
+ * The primary server of one or more zones. Every change is durable and increments the serial. The
+ * server notifies its secondaries (RFC 1996), and sends them the names that changed since their
+ * serial (RFC 1995).
  */
 
 import { entriesFrom, withEntry, without } from '../lib/collections/sorted-map.ts';

@@ -1,6 +1,7 @@
 /**
- * The resolver's cache of answers and delegations. An entry is fresh until its TTL ends, and then stale until it is removed. A full
- * cache evicts the entry that was stored first. Every operation takes O(log n) for each entry that it changes.
+ * The resolver's cache of answers and delegations. An entry is fresh until its TTL ends, and then
+ * stale until it is removed. A full cache evicts the entry that was stored first. Every operation
+ * takes O(log n) for each entry that it changes.
  */
 import { entriesFrom, withEntry, without } from '../lib/collections/sorted-map.ts';
 import { type DnsRecord, keyOfQuestion, type Question } from './message.ts';
@@ -42,7 +43,10 @@ export function ifFresh(entry: Entry | undefined, now: number): Entry | undefine
   return entry !== undefined && now < entry.until ? entry : undefined;
 }
 
-/** A record with a TTL of 0 is not stored, not even as a stale answer, but it supersedes the old one (RFC 8767, sections 4 and 7). */
+/**
+ * A record with a TTL of 0 is not stored, not even as a stale answer, but it supersedes the old one
+ * (RFC 8767, sections 4 and 7).
+ */
 export function store(
   cache: Cache,
   [key, entry]: readonly [string, Entry],

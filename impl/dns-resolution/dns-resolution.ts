@@ -1,4 +1,7 @@
-/** Name resolution with stubs, a caching resolver, and primary and secondary servers (RFC 1034, RFC 2308, RFC 8767). */
+/**
+ * Name resolution with stubs, a caching resolver, and primary and secondary servers (RFC 1034, RFC
+ * 2308, RFC 8767).
+ */
 
 import { type FallbackClock, withFallbackClock } from '../lib/fallback-clock.ts';
 import { withOptions } from '../lib/option-classes.ts';

@@ -1,6 +1,7 @@
 /**
- * The records and messages of stub resolvers, the recursive resolver and authoritative servers. Messages are plain data; the wire
- * format is in the listener. The address of a server is its node name.
+ * The records and messages of stub resolvers, the recursive resolver and authoritative servers.
+ * Messages are plain data; the wire format is in the listener. The address of a server is its node
+ * name.
  */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
@@ -49,7 +50,9 @@ export type Operation =
 
 type Of<Type extends string, Fields> = Envelope & { readonly type: Type } & Readonly<Fields>;
 
-/** The ID and the source port of a query have 16 bits each. An off-path attacker has to guess both. */
+/**
+ * The ID and the source port of a query have 16 bits each. An off-path attacker has to guess both.
+ */
 type Query = Question & { id: string; port: string };
 
 export type Message =
@@ -57,12 +60,18 @@ export type Message =
   /** The CNAME chain in order, and then the result for its target. No records means SERVFAIL. */
   | Of<'Resolved', { number: number; records: readonly DnsRecord[] }>
   | Of<'Question', Query>
-  /** An answer or a referral; a lame server sends no records. `glue` has the addresses of a referral's servers. */
+  /**
+   * An answer or a referral; a lame server sends no records. `glue` has the addresses of a
+   * referral's servers.
+   */
   | Of<'Answer', Query & { records: readonly DnsRecord[]; glue?: readonly DnsRecord[] }>
   | Of<'Notify', { serial: number }>
   /** Asks for the names that changed after `serial`. */
   | Of<'Refresh', { number: number; serial: number }>
-  /** All records of each name that changed up to `serial`. `isLast` says that this is the primary's serial. */
+  /**
+   * All records of each name that changed up to `serial`. `isLast` says that this is the primary's
+   * serial.
+   */
   | Of<'Transfer', { number: number; serial: number; names: readonly Owner[]; isLast: boolean }>;
 
 export type MessageOf<Type extends Message['type']> = Extract<Message, { readonly type: Type }>;

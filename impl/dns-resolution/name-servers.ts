@@ -24,7 +24,10 @@ export function withFailure(
   return [...failures.filter((other) => other !== name), name].slice(-failuresMax);
 }
 
-/** Servers without a failure come first, then those whose failure is oldest. So a dead server delays one lookup, not all. */
+/**
+ * Servers without a failure come first, then those whose failure is oldest. So a dead server delays
+ * one lookup, not all.
+ */
 export function byPreference(
   servers: readonly NameServer[],
   failures: Failures,

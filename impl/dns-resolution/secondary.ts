@@ -1,6 +1,7 @@
 /**
- * A secondary server (RFC 1034, section 4.3.5). It polls its primary for changes, and serves a new version only when the transfer is
- * complete. Its copy is in memory, so it is lame after a restart until the first transfer, and again when the copy expires.
+ * A secondary server (RFC 1034, section 4.3.5). It polls its primary for changes, and serves a new
+ * version only when the transfer is complete. Its copy is in memory, so it is lame after a restart
+ * until the first transfer, and again when the copy expires.
  */
 import { type BlockTaken, lastNumber, takeBlock } from '../lib/client/request-numbers.ts';
 import { send, setTimer } from '../lib/effects.ts';
@@ -13,10 +14,16 @@ import { type Authoritative, answer, emptyZone, withOwner, type ZoneData } from 
 export interface Secondary extends Authoritative {
   /** All that has been transferred, including the batches of an incomplete transfer. */
   readonly staged: ZoneData;
-  /** The number of the last request. It is never reused, so that a delayed response cannot renew the copy. */
+  /**
+   * The number of the last request. It is never reused, so that a delayed response cannot renew the
+   * copy.
+   */
   readonly number: number;
   readonly isWaiting: boolean;
-  /** When the last request was sent and the copy was loaded, on the monotonic clock. After a pause, messages may precede overdue timers. */
+  /**
+   * When the last request was sent and the copy was loaded, on the monotonic clock. After a pause,
+   * messages may precede overdue timers.
+   */
   readonly askedAt: number;
   readonly loadedAt: number;
   /** The requests since the start. */
@@ -41,7 +48,10 @@ export function refresh(state: Secondary, now: number): SecondaryStep | undefine
   };
 }
 
-/** At `refreshesMax` the open request still times out, as if its retry were lost. Otherwise a response of any age would renew the copy. */
+/**
+ * At `refreshesMax` the open request still times out, as if its retry were lost. Otherwise a
+ * response of any age would renew the copy.
+ */
 function abandon(state: Secondary): SecondaryStep | undefined {
   return state.isWaiting
     ? { state: { ...state, number: state.number + 1 }, effects: [] }
@@ -74,7 +84,9 @@ export function expire(state: Secondary): SecondaryStep {
   return { state: { ...state, served: undefined }, effects: [] };
 }
 
-/** A transfer in progress is not restarted, or frequent changes would keep it from ever completing. */
+/**
+ * A transfer in progress is not restarted, or frequent changes would keep it from ever completing.
+ */
 function notified(
   state: Secondary,
   { serial }: MessageOf<'Notify'>,

@@ -1,4 +1,7 @@
-/** A stub resolver resolves one name at a time, and retries until its recursive resolver replies. It has no cache. */
+/**
+ * A stub resolver resolves one name at a time, and retries until its recursive resolver replies. It
+ * has no cache.
+ */
 import {
   type ClientState,
   type RetryingClient,

@@ -1,6 +1,7 @@
 /**
- * The data of an authoritative server, and its answers (RFC 1034, section 4.3.2). It answers for the names in its zones, and refers
- * to the servers of the zones below them. Primaries and secondaries share this code.
+ * The data of an authoritative server, and its answers (RFC 1034, section 4.3.2). It answers for
+ * the names in its zones, and refers to the servers of the zones below them. Primaries and
+ * secondaries share this code.
  */
 import { entriesFrom, withEntry, without } from '../lib/collections/sorted-map.ts';
 import { send } from '../lib/effects.ts';
@@ -25,7 +26,10 @@ export interface ZoneData {
   readonly serial: number;
   /** The records and deletions of each name, oldest first. */
   readonly names: ReadonlyMap<string, readonly DnsRecord[]>;
-  /** The names that have records, with their labels reversed, so that the names below one name are adjacent. */
+  /**
+   * The names that have records, with their labels reversed, so that the names below one name are
+   * adjacent.
+   */
   readonly tree: ReadonlyMap<string, true>;
 }
 
@@ -105,8 +109,9 @@ function recordsFor(state: Authoritative, question: Question): readonly DnsRecor
 }
 
 /**
- * A name with records of other types gets NODATA, never NXDOMAIN (RFC 2308, section 2.2; RFC 4074, section 4.2). So does an empty
- * non-terminal, because NXDOMAIN would deny all names below it (RFC 8020).
+ * A name with records of other types gets NODATA, never NXDOMAIN (RFC 2308, section 2.2; RFC 4074,
+ * section 4.2). So does an empty non-terminal, because NXDOMAIN would deny all names below it (RFC
+ * 8020).
  */
 function recordFor(setting: Setting, zone: ZoneData, question: Question): DnsRecord {
   const { names, serial } = zone;
@@ -128,7 +133,10 @@ export function hostRecords(setting: Setting, name: string): readonly DnsRecord[
     .map(([value]) => recordOf(setting, { name, content: { type: 'address', value } }, 0));
 }
 
-/** A server whose name is inside the delegated zone could not be found without glue (RFC 9471, section 3.1). */
+/**
+ * A server whose name is inside the delegated zone could not be found without glue (RFC 9471,
+ * section 3.1).
+ */
 function glueFor(setting: Setting, { name: zone, content }: DnsRecord): readonly DnsRecord[] {
   if (content.type !== 'NS' || !isWithin(content.value, zone)) return [];
   return hostRecords(setting, content.value);
@@ -138,7 +146,10 @@ function isNegative({ type }: Content): boolean {
   return type === 'none' || type === 'nodata';
 }
 
-/** A negative answer has a shorter TTL, since the record may be published at any moment (RFC 2308, section 5). */
+/**
+ * A negative answer has a shorter TTL, since the record may be published at any moment (RFC 2308,
+ * section 5).
+ */
 export function recordOf(
   setting: Setting,
   { name, content }: Published,
@@ -147,7 +158,9 @@ export function recordOf(
   return { name, content, ttl: isNegative(content) ? setting.negativeTtl : setting.ttl, serial };
 }
 
-/** The records of a name after a change. A CNAME excludes all other data (RFC 2181, section 10.1). */
+/**
+ * The records of a name after a change. A CNAME excludes all other data (RFC 2181, section 10.1).
+ */
 export function changedRecords(
   records: readonly DnsRecord[],
   change: DnsRecord,

@@ -1,8 +1,9 @@
 /**
- * Replicas compare their Merkle trees and send each other what differs. Once all others have had the same root as a replica,
- * they have seen all that it has written, and tombstones can be collected. Only the floor stays, a stable version vector. A late
- * copy of a deleted value lies below the floor, and is ignored. specs/dynamo-store/MerkleSync.tla models the design,
- * and AntiEntropy.tla these messages.
+ * Replicas compare their Merkle trees and send each other what differs. Once all others have had
+ * the same root as a replica, they have seen all that it has written, and tombstones can be
+ * collected. Only the floor stays, a stable version vector. A late copy of a deleted value lies
+ * below the floor, and is ignored. specs/dynamo-store/MerkleSync.tla models the design, and
+ * AntiEntropy.tla these messages.
  */
 
 import type { CausalContext } from '../crdts/causal-context.ts';
@@ -50,8 +51,8 @@ export function start(state: Replica): ReplicaStep | undefined {
 }
 
 /**
- * Where hashes differ, the nodes below are compared next, or the entries are sent if the node is a leaf. The nodes of a message
- * are all on one level.
+ * Where hashes differ, the nodes below are compared next, or the entries are sent if the node is a
+ * leaf. The nodes of a message are all on one level.
  * @spec AntiEntropy!Compare
  */
 export function compare(
@@ -99,7 +100,8 @@ export function receiveLeaf(
 }
 
 /**
- * Another replica has had the same root as this one has now. Once all others have, they have seen every write that was made here.
+ * Another replica has had the same root as this one has now. Once all others have, they have seen
+ * every write that was made here.
  * @spec AntiEntropy!Learn
  */
 export function learn(
@@ -125,8 +127,9 @@ export function withFloor<M extends { readonly floor: CausalContext }>(
 }
 
 /**
- * Raises the floor and collects the tombstones below it. The floor is durable before any record that relies on it, since it
- * alone rejects late copies of collected values. The other replicas learn it in the next comparison.
+ * Raises the floor and collects the tombstones below it. The floor is durable before any record
+ * that relies on it, since it alone rejects late copies of collected values. The other replicas
+ * learn it in the next comparison.
  * @spec Tombstones!RaiseFloor
  * @spec AntiEntropy!RaiseFloor
  */
@@ -138,8 +141,9 @@ export function raiseFloor(state: Replica, heard: CausalContext): ReplicaStep {
 }
 
 /**
- * A deleted key is dropped if all have seen the deletion. A tombstone with a newer sibling is dropped too. One that is itself the
- * newest sibling stays: without it an older value would come first, as if it had come back.
+ * A deleted key is dropped if all have seen the deletion. A tombstone with a newer sibling is
+ * dropped too. One that is itself the newest sibling stays: without it an older value would come
+ * first, as if it had come back.
  * @spec Tombstones!Collect
  * @spec AntiEntropy!Collect
  */

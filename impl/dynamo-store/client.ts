@@ -21,8 +21,9 @@ import type { Merged } from './query.ts';
 export type Answers = ReadonlyMap<NodeId, Known>;
 
 /**
- * A get or a put waits for a read quorum, a put then for its new version, and both until enough nodes have stored the result.
- * A query waits for the pages of a read quorum, and then until its read repairs are stored.
+ * A get or a put waits for a read quorum, a put then for its new version, and both until enough
+ * nodes have stored the result. A query waits for the pages of a read quorum, and then until its
+ * read repairs are stored.
  */
 export type Open =
   | { readonly phase: 'ask'; readonly operation: ItemOperation; readonly answers: Answers }
@@ -30,16 +31,25 @@ export type Open =
       readonly phase: 'write';
       readonly operation: Put;
       readonly context: CausalContext;
-      /** The only replica that is asked to create the version. A second one would create a second version. */
+      /**
+       * The only replica that is asked to create the version. A second one would create a second
+       * version.
+       */
       readonly author: NodeId;
     }
   | {
       readonly phase: 'spread';
       readonly operation: ItemOperation;
       readonly known: Known;
-      /** By replica, the node that has stored the version for it: the replica itself, or a fallback node with a hint. */
+      /**
+       * By replica, the node that has stored the version for it: the replica itself, or a fallback
+       * node with a hint.
+       */
       readonly kept: ReadonlyMap<NodeId, NodeId>;
-      /** The index of the fallback node that gets the next hint. It moves on with each retry, since that node may be down too. */
+      /**
+       * The index of the fallback node that gets the next hint. It moves on with each retry, since
+       * that node may be down too.
+       */
       readonly fallback: number;
     }
   | { readonly phase: 'scan'; readonly operation: Query; readonly pages: ReadonlyMap<NodeId, Page> }

@@ -1,6 +1,7 @@
 /**
- * The client library, which coordinates its own operations (Dynamo, section 6.4). It sends each request to all replicas of the key
- * and continues when a quorum has answered, so it does not wait for a slow one.
+ * The client library, which coordinates its own operations (Dynamo, section 6.4). It sends each
+ * request to all replicas of the key and continues when a quorum has answered, so it does not wait
+ * for a slow one.
  */
 import type { CausalContext } from '../crdts/causal-context.ts';
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
@@ -42,7 +43,10 @@ export function begin(client: Client, operation: Operation, nodes: PreferenceLis
   return beginRequest({ ...client, nodes }, open, rulesOf(client));
 }
 
-/** Only the last answer of each replica counts. A weak put needs one replica, which then creates the version. */
+/**
+ * Only the last answer of each replica counts. A weak put needs one replica, which then creates the
+ * version.
+ */
 function receiveAnswer(
   state: Client,
   { source, known }: MessageOf<'Known'>,
@@ -59,8 +63,8 @@ function receiveAnswer(
 }
 
 /**
- * Enough replicas have answered. If one of them lacks something, a `get` sends it: read repair. A strong `get` also waits until
- * W replicas have what it returns, or the next one could miss it.
+ * Enough replicas have answered. If one of them lacks something, a `get` sends it: read repair. A
+ * strong `get` also waits until W replicas have what it returns, or the next one could miss it.
  * @spec DynamoQuorum!Gather
  */
 export function gather(
@@ -111,7 +115,9 @@ function countStored(state: Client, message: MessageOf<'Stored'>): ClientStep | 
     : undefined;
 }
 
-/** A fallback node counts for one replica only, so that a write quorum consists of distinct nodes. */
+/**
+ * A fallback node counts for one replica only, so that a write quorum consists of distinct nodes.
+ */
 function countHint(
   state: Client,
   { source, replica }: MessageOf<'Hinted'>,
@@ -156,8 +162,8 @@ function giveUp(state: Client): ClientStep | undefined {
 }
 
 /**
- * A sloppy quorum: for each replica that has not answered in time, another fallback node keeps the version. Strong puts wait for
- * the replicas themselves, because readers do not ask fallback nodes.
+ * A sloppy quorum: for each replica that has not answered in time, another fallback node keeps the
+ * version. Strong puts wait for the replicas themselves, because readers do not ask fallback nodes.
  */
 function hints(state: Client, open: Open): ClientStep {
   const { operation } = open;

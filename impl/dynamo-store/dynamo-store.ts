@@ -1,4 +1,7 @@
-/** A leaderless replicated store with quorums (DeCandia et al., "Dynamo", SOSP 2007): its options and their defaults. */
+/**
+ * A leaderless replicated store with quorums (DeCandia et al., "Dynamo", SOSP 2007): its options
+ * and their defaults.
+ */
 
 import { blockOf } from '../lib/client/request-numbers.ts';
 import { withOptions } from '../lib/option-classes.ts';
@@ -21,8 +24,9 @@ export type DynamoStoreProgram = ReplicaProgram | StorageProgram | SpareProgram 
 type Options = Pick<Setting, 'replicas' | 'clients'> & Partial<Setting>;
 
 /**
- * By default every storage node has every key, and the quorums are majorities. A smaller `replicationFactor` partitions the keys
- * over a ring. Throws RangeError if a name or a number is invalid.
+ * By default every storage node has every key, and the quorums are majorities. A smaller
+ * `replicationFactor` partitions the keys over a ring. Throws RangeError if a name or a number is
+ * invalid.
  */
 export function dynamoStore(options: Options): Protocol<DynamoStoreProgram> {
   const setting = settingOf(options);

@@ -1,6 +1,6 @@
 /**
- * The messages of the store. `number` is the client's number for its operation. The answer carries it too, so a late answer
- * cannot pass for one to the next operation. It is 0 where no client asks.
+ * The messages of the store. `number` is the client's number for its operation. The answer carries
+ * it too, so a late answer cannot pass for one to the next operation. It is 0 where no client asks.
  */
 import type { CausalContext } from '../crdts/causal-context.ts';
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
@@ -24,8 +24,9 @@ export interface Put extends ItemRequest {
   /** `null` deletes. */
   readonly value: Value;
   /**
-   * From a read of the same item: this put replaces the values that it returned. Without it, this put replaces nothing and
-   * becomes a sibling. A strong put ignores it: it reads first, and replaces all that it finds.
+   * From a read of the same item: this put replaces the values that it returned. Without it, this
+   * put replaces nothing and becomes a sibling. A strong put ignores it: it reads first, and
+   * replaces all that it finds.
    */
   readonly context?: CausalContext;
 }
@@ -46,7 +47,10 @@ export type Operation = ItemOperation | Query;
 /** The result of a query. */
 export interface Listing {
   readonly items: readonly (Found & { readonly sort: string })[];
-  /** The `from` of the next query, or null if the range is exhausted. A listing may be short, or even empty, and still have one. */
+  /**
+   * The `from` of the next query, or null if the range is exhausted. A listing may be short, or
+   * even empty, and still have one.
+   */
   readonly next: string | null;
 }
 
@@ -69,7 +73,10 @@ interface InRange {
 export interface Setting {
   /** The storage nodes. */
   readonly replicas: readonly NodeId[];
-  /** Dedicated fallback nodes, which store only hints. On a ring they follow the storage nodes in each preference list. */
+  /**
+   * Dedicated fallback nodes, which store only hints. On a ring they follow the storage nodes in
+   * each preference list.
+   */
   readonly spares: readonly NodeId[];
   readonly clients: readonly NodeId[];
   /** N: how many storage nodes have each key. Default: all. */
@@ -78,9 +85,14 @@ export interface Setting {
   readonly virtualNodes: number;
   /** The largest number of items in the result of a query. Default: 100. */
   readonly pageMax: number;
-  /** The result of a query ends with the item that reaches this size. Default and maximum: 4 MiB. */
+  /**
+   * The result of a query ends with the item that reaches this size. Default and maximum: 4 MiB.
+   */
   readonly pageBytes: number;
-  /** A leaf of the Merkle tree with more entries is hashed incrementally. All replicas need the same value. Default: 32. */
+  /**
+   * A leaf of the Merkle tree with more entries is hashed incrementally. All replicas need the same
+   * value. Default: 32.
+   */
   readonly smallLeafMax: number;
   /** R: how many replicas must answer a read, or the read of a strong put. */
   readonly readQuorum: number;
@@ -101,7 +113,10 @@ export interface TreeNode {
 }
 
 export type Message =
-  /** Reads one item; `key` is its item key (items.ts). A weak put reads too, to find a replica that is up. */
+  /**
+   * Reads one item; `key` is its item key (items.ts). A weak put reads too, to find a replica that
+   * is up.
+   */
   | Of<'Read', { key: string; number: number }>
   | Of<'Known', { key: string; number: number; known: Known }>
   /** One replica creates the new version, and the client spreads it. */
@@ -175,5 +190,7 @@ export type NodeRecord = ReplicaRecord | HintRecord;
 
 export type StoreEffect = Effect<Message, NodeRecord | BlockTaken, Found | Listing | null>;
 
-/** The timeouts. Safety does not depend on them: short ones cost messages, and long ones cost time. */
+/**
+ * The timeouts. Safety does not depend on them: short ones cost messages, and long ones cost time.
+ */
 export const ticks = { retry: 10, handOff: 30, compare: 50 } as const;

@@ -1,6 +1,7 @@
 /**
- * Preference lists (Dynamo, sections 4.2 and 4.3). The first N distinct nodes after a partition key on the ring are its replicas,
- * and the next ones are its fallback nodes. The keys that have the same replicas form a range.
+ * Preference lists (Dynamo, sections 4.2 and 4.3). The first N distinct nodes after a partition key
+ * on the ring are its replicas, and the next ones are its fallback nodes. The keys that have the
+ * same replicas form a range.
  */
 import { ownersOnRing, ringOf } from '../consistent-hashing/ring.ts';
 import type { NodeId } from '../protocol.ts';
@@ -44,7 +45,10 @@ export function replicasIn(range: RangeName): readonly NodeId[] {
 export const otherRing =
   'the data was written with other replicas, replicationFactor or virtualNodes';
 
-/** Throws if the records were written with another ring. No data is ever moved, so the node would serve incomplete ranges. */
+/**
+ * Throws if the records were written with another ring. No data is ever moved, so the node would
+ * serve incomplete ranges.
+ */
 export function checkPlacement(placement: Placement, records: readonly NodeRecord[]): void {
   const isMisplaced = (record: NodeRecord): boolean =>
     record.type === 'entry'

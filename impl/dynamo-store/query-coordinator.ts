@@ -1,4 +1,7 @@
-/** The client's side of a range query. Each item is read as a `get` reads it, so a query is not a snapshot of its items. */
+/**
+ * The client's side of a range query. Each item is read as a `get` reads it, so a query is not a
+ * snapshot of its items.
+ */
 import { endRequest } from '../lib/client/retrying-client.ts';
 import { sortedMap, withEntry, without } from '../lib/collections/sorted-map.ts';
 import { ask, type Client, type ClientStep, limitOf, type Phase } from './client.ts';
@@ -6,7 +9,10 @@ import { itemKey } from './items.ts';
 import type { MessageOf } from './message.ts';
 import { mergePages } from './query.ts';
 
-/** With a read quorum of pages, sends the read repairs. A strong query waits until W replicas have each item, as a strong get does. */
+/**
+ * With a read quorum of pages, sends the read repairs. A strong query waits until W replicas have
+ * each item, as a strong get does.
+ */
 export function receivePage(
   state: Client,
   { source, page }: MessageOf<'Page'>,

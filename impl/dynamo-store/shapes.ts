@@ -42,7 +42,8 @@ export function dynamoStoreShapes(replicas: readonly NodeId[], placement: Placem
         },
         query: { key, from: bound, to: bound, limit: optional(integer(1)), strong: optional(flag) },
       }),
-      // No floor would ever cover a count of another range's node, so the key's tombstone would stay.
+      // No floor would ever cover a count of another range's node, so the key's tombstone would
+      // stay.
       (operation) => {
         const actors = operation.type === 'put' ? Object.keys(operation.context ?? {}) : [];
         const own = placement(operation.key).replicas;

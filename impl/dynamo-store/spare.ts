@@ -1,6 +1,6 @@
 /**
- * Hinted handoff (Dynamo, section 4.6): a fallback node keeps versions for unreachable replicas, on disk, until those replicas
- * have them. Readers do not ask it.
+ * Hinted handoff (Dynamo, section 4.6): a fallback node keeps versions for unreachable replicas, on
+ * disk, until those replicas have them. Readers do not ask it.
  */
 
 import { isNewRequest, type RequestTable, recordRequest } from '../lib/client/request-table.ts';
@@ -21,7 +21,9 @@ import {
 interface HintQueue {
   /** One for each key, however often the key is written. */
   readonly hints: ReadonlyMap<string, Known>;
-  /** The number of each client's last hint: a copy that arrives after the handoff is not kept again. */
+  /**
+   * The number of each client's last hint: a copy that arrives after the handoff is not kept again.
+   */
   readonly taken: RequestTable;
 }
 

@@ -1,7 +1,8 @@
 /**
- * A node of the ring. It runs one replica for each of its ranges, with a Merkle tree, a clock and a floor of its own (Dynamo,
- * section 4.7), and is a fallback node for other ranges. This file only routes: it adds the name of the range to the records, the
- * timer and the anti-entropy messages of each replica.
+ * A node of the ring. It runs one replica for each of its ranges, with a Merkle tree, a clock and a
+ * floor of its own (Dynamo, section 4.7), and is a fallback node for other ranges. This file only
+ * routes: it adds the name of the range to the records, the timer and the anti-entropy messages of
+ * each replica.
  */
 import { sortedMap, withEntry } from '../lib/collections/sorted-map.ts';
 import { forEachItem } from '../lib/steps.ts';

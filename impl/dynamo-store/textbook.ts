@@ -1,7 +1,7 @@
 /**
  * One key of a Dynamo-style store (DeCandia et al. 2007, sections 4.4, 4.5 and 4.7). Each action of
- * specs/dynamo-store/TextbookDynamo.tla is a function here. It takes a node's state, and returns the
- * next state with a list of effects, or undefined if the action is not enabled.
+ * specs/dynamo-store/TextbookDynamo.tla is a function here. It takes a node's state, and returns
+ * the next state with a list of effects, or undefined if the action is not enabled.
  *
  * Clients coordinate their own requests, and do not crash. Replicas may.
  */
@@ -187,8 +187,8 @@ function repairs(source: NodeId, to: readonly NodeId[], versions: readonly Versi
   return to.map((dest) => send({ type: 'Repair', source, dest, versions }));
 }
 
-// When each action is taken. `andThen(step, action)` continues a step with a further action, if that
-// is enabled; without a first step it is undefined.
+// When each action is taken. `andThen(step, action)` continues a step with a further action, if
+// that is enabled; without a first step it is undefined.
 
 export function textbookDynamo(cluster: Cluster): Protocol {
   const { replicas, clients } = cluster;

@@ -1,4 +1,6 @@
-/** The program of one group member: its handlers for messages, protocol periods (beats) and calls. */
+/**
+ * The program of one group member: its handlers for messages, protocol periods (beats) and calls.
+ */
 import { cancelTimer, complete, send } from '../lib/effects.ts';
 import { sequence } from '../lib/steps.ts';
 import type { NodeId, Program } from '../protocol.ts';
@@ -55,8 +57,8 @@ export function detectorProgram(setting: Setting): DetectorProgram {
 }
 
 /**
- * A node that was cut off lists all others as dead. So a death in a whole list only makes a live member suspect, as in
- * HashiCorp's memberlist, and that member has time to refute it.
+ * A node that was cut off lists all others as dead. So a death in a whole list only makes a live
+ * member suspect, as in HashiCorp's memberlist, and that member has time to refute it.
  */
 function credibleClaims({ members, self }: Detector, { type, claims }: Message): readonly Claim[] {
   if (type !== 'Join' && type !== 'News') return claims;
@@ -77,7 +79,8 @@ function answer(state: Detector, message: Message): SwimStep | undefined {
       return acknowledge(state, message.source, { node: self, ...message });
     case 'PingRequest':
       return sequence(state, [
-        // The helper acknowledges at once. So the requester knows that its own links work, even if the probed node is dead.
+        // The helper acknowledges at once. So the requester knows that its own links work, even if
+        // the probed node is dead.
         (next) =>
           acknowledge(next, message.source, { ...message, node: self, asker: message.source }),
         (next) => ping(next, message.node, { asker: message.source, number: message.number }),
@@ -102,7 +105,10 @@ function acknowledge(state: Detector, dest: NodeId, { node, asker, number }: Ans
   return { state: next, effects: [send(ack)] };
 }
 
-/** The announcement goes to every node, once. A node that misses it will probe this one, and learn it from the reply. */
+/**
+ * The announcement goes to every node, once. A node that misses it will probe this one, and learn
+ * it from the reply.
+ */
 function announceLeave(state: Detector): SwimStep {
   const { self: source, members, setting } = state;
   const others = new Set<NodeId>([...members.keys(), ...setting.seeds]);

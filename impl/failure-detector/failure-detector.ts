@@ -1,4 +1,7 @@
-/** Two failure detectors, configured: SWIM with Lifeguard's additions for slow observers, and heartbeats with phi accrual. */
+/**
+ * Two failure detectors, configured: SWIM with Lifeguard's additions for slow observers, and
+ * heartbeats with phi accrual.
+ */
 
 import { withOptions } from '../lib/option-classes.ts';
 import { checkNonNegative, checkPositive } from '../lib/validation/options.ts';
@@ -74,7 +77,10 @@ const heartbeatDefaults = {
   marginTicks: 10,
 } satisfies Omit<HeartbeatSetting, 'nodes'>;
 
-/** For a small, fixed group. Its one operation is `members`. Throws RangeError if an option is out of range. */
+/**
+ * For a small, fixed group. Its one operation is `members`. Throws RangeError if an option is out
+ * of range.
+ */
 export function heartbeatDetector(options: HeartbeatOptions): Protocol<HeartbeatProgram> {
   const { nodes } = options;
   const setting = { ...heartbeatDefaults, ...options, nodes: nodes.toSorted() };

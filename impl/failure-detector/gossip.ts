@@ -1,6 +1,7 @@
 /**
- * Chooses the claims that travel with a message: that the sender is alive, the sender's view of the receiver unless that is
- * "alive", and some recent updates. Each update is gossiped a few times, the least gossiped first.
+ * Chooses the claims that travel with a message: that the sender is alive, the sender's view of the
+ * receiver unless that is "alive", and some recent updates. Each update is gossiped a few times,
+ * the least gossiped first.
  */
 
 import { mapValues } from '../lib/collections/sorted-map.ts';

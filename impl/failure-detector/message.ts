@@ -1,6 +1,6 @@
 /**
- * The messages of SWIM. Every message piggybacks membership updates (claims): that its sender is alive, and its view of others. So
- * gossip needs no messages of its own.
+ * The messages of SWIM. Every message piggybacks membership updates (claims): that its sender is
+ * alive, and its view of others. So gossip needs no messages of its own.
  */
 import type { Effect, Envelope, NodeId } from '../protocol.ts';
 
@@ -45,9 +45,14 @@ export interface Setting {
   readonly seeds: readonly NodeId[];
   /** The length of a protocol period (a beat). A message should arrive within one. */
   readonly beatTicks: number;
-  /** How many beats a suspicion lasts in a group of two. Four are enough for a refutation, even if the observer is paused once. */
+  /**
+   * How many beats a suspicion lasts in a group of two. Four are enough for a refutation, even if
+   * the observer is paused once.
+   */
   readonly windowBeats: number;
-  /** The limit of the local health multiplier: a suspicion lasts up to `1 + doubtMax` times as long. */
+  /**
+   * The limit of the local health multiplier: a suspicion lasts up to `1 + doubtMax` times as long.
+   */
   readonly doubtMax: number;
   /** How many helpers are asked if a probe fails. */
   readonly helpers: number;

@@ -1,6 +1,7 @@
 /**
- * The phi accrual estimator (Hayashibara, Defago, Yared and Katayama, SRDS 2004). It fits a normal distribution to the recent
- * intervals between heartbeats. Phi is the level of suspicion: at phi = 3, one interval in 1,000 is as long as the current silence.
+ * The phi accrual estimator (Hayashibara, Defago, Yared and Katayama, SRDS 2004). It fits a normal
+ * distribution to the recent intervals between heartbeats. Phi is the level of suspicion: at phi =
+ * 3, one interval in 1,000 is as long as the current silence.
  */
 
 export interface Distribution {
@@ -17,7 +18,10 @@ export function distributionOf(intervals: readonly number[], deviationMin: numbe
   return { mean, deviation: Math.max(Math.sqrt(variance), deviationMin) };
 }
 
-/** -log10 of the probability that an interval is longer than `silence`. It is finite for any silence. */
+/**
+ * -log10 of the probability that an interval is longer than `silence`. It is finite for any
+ * silence.
+ */
 export function phiOf({ mean, deviation }: Distribution, silence: number): number {
   const z = (silence - mean) / deviation;
   const logTail = z >= 0 ? logUpperTail(z) : Math.log1p(-Math.exp(logUpperTail(-z)));
@@ -38,7 +42,10 @@ export function silenceAt(distribution: Distribution, threshold: number): number
 
 const terms = 30;
 
-/** ln P(Z > z) for z >= 0: by the power series near the mean, and by Laplace's continued fraction in the tail. */
+/**
+ * ln P(Z > z) for z >= 0: by the power series near the mean, and by Laplace's continued fraction in
+ * the tail.
+ */
 function logUpperTail(z: number): number {
   const logDensity = -(z * z + Math.log(2 * Math.PI)) / 2;
   if (z < 2) {

@@ -1,6 +1,7 @@
 /**
- * The exact blast radius of shuffle sharding, for shards that are drawn uniformly and independently. All arithmetic is on big
- * integers. Arguments are whole numbers, with `shardSize` from 1 to `workers`; others throw RangeError.
+ * The exact blast radius of shuffle sharding, for shards that are drawn uniformly and
+ * independently. All arithmetic is on big integers. Arguments are whole numbers, with `shardSize`
+ * from 1 to `workers`; others throw RangeError.
  */
 
 export interface Sharding {
@@ -30,10 +31,12 @@ function fraction(numerator: bigint, denominator: bigint): Fraction {
 }
 
 /**
- * For each number from 0 to `shardSize`, the probability that a tenant loses exactly that many workers to the poison tenants.
+ * For each number from 0 to `shardSize`, the probability that a tenant loses exactly that many
+ * workers to the poison tenants.
  *
- * A poison shard avoids `m` given workers with probability C(workers - m, shardSize) / C(workers, shardSize). Inclusion-exclusion
- * over the lost workers turns that into the probability that exactly the others are avoided by all poison shards.
+ * A poison shard avoids `m` given workers with probability C(workers - m, shardSize) / C(workers,
+ * shardSize). Inclusion-exclusion over the lost workers turns that into the probability that
+ * exactly the others are avoided by all poison shards.
  */
 export function lossDistribution(
   { workers, shardSize }: Sharding,
@@ -59,7 +62,10 @@ export function lossDistribution(
   });
 }
 
-/** The expected share of the other tenants that lose every worker. For one poison tenant it is 1 / C(workers, shardSize). */
+/**
+ * The expected share of the other tenants that lose every worker. For one poison tenant it is 1 /
+ * C(workers, shardSize).
+ */
 export function blastRadius(sharding: Sharding, poisonTenants: number): Fraction {
   return lossDistribution(sharding, poisonTenants)[sharding.shardSize] as Fraction;
 }

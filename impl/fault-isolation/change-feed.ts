@@ -1,6 +1,7 @@
 /**
- * A map that can list what has changed since any version. It keeps only the latest value of each name, so its size is that of the
- * data. Routers follow the route table with it, and a cell copies a tenant's data with it while the tenant writes.
+ * A map that can list what has changed since any version. It keeps only the latest value of each
+ * name, so its size is that of the data. Routers follow the route table with it, and a cell copies
+ * a tenant's data with it while the tenant writes.
  */
 import { entriesFrom, withEntry, without } from '../lib/collections/sorted-map.ts';
 
@@ -34,7 +35,10 @@ function withoutName<T>(feed: Feed<T>, name: string): Feed<T> {
   return { ...feed, versions: without(feed.versions, name), changes };
 }
 
-/** A deletion leaves a tombstone only with `isFollowed`, since only a follower in the middle of the feed needs it. */
+/**
+ * A deletion leaves a tombstone only with `isFollowed`, since only a follower in the middle of the
+ * feed needs it.
+ */
 export function withChange<T>(
   feed: Feed<T>,
   { version, entries }: Change<T>,

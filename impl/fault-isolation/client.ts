@@ -1,4 +1,7 @@
-/** A client numbers its attempts, so that a router sends each to another worker. After a whole shard it tries the next router. */
+/**
+ * A client numbers its attempts, so that a router sends each to another worker. After a whole shard
+ * it tries the next router.
+ */
 import {
   type ClientState,
   nextServer,

@@ -1,6 +1,7 @@
 /**
- * The controller is the control plane: it places tenants, drives migrations, and pushes the route table to the routers. No request
- * passes through it. It records each decision before it acts, and repeats its commands until they are acknowledged.
+ * The controller is the control plane: it places tenants, drives migrations, and pushes the route
+ * table to the routers. No request passes through it. It records each decision before it acts, and
+ * repeats its commands until they are acknowledged.
  */
 import { withEntry } from '../lib/collections/sorted-map.ts';
 import { cancelTimer, optionalTimer, persist, send } from '../lib/effects.ts';
@@ -62,7 +63,10 @@ function isBusy({ directory, learned }: Controller, { routers }: Config): boolea
   );
 }
 
-/** The timer runs while anything is unacknowledged. New work does not restart it, or steady work would starve a retransmission. */
+/**
+ * The timer runs while anything is unacknowledged. New work does not restart it, or steady work
+ * would starve a retransmission.
+ */
 function withTimer(
   before: Controller,
   { state, effects }: ControllerStep,

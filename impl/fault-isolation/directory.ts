@@ -1,4 +1,7 @@
-/** The controller's durable state: the workers and shards of each cell, the route table, and the placements in progress. */
+/**
+ * The controller's durable state: the workers and shards of each cell, the route table, and the
+ * placements in progress.
+ */
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
 import type { NodeId } from '../protocol.ts';
 import { type Change, changesAfter, emptyFeed, type Feed, withChange } from './change-feed.ts';

@@ -1,4 +1,7 @@
-/** A multi-tenant key-value service with two kinds of bulkheads: cells behind thin routers, and shuffle shards within each cell. */
+/**
+ * A multi-tenant key-value service with two kinds of bulkheads: cells behind thin routers, and
+ * shuffle shards within each cell.
+ */
 
 import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
@@ -12,7 +15,10 @@ import { isolationShapes } from './shapes.ts';
 import { storeProgram } from './store.ts';
 import { workerProgram } from './worker.ts';
 
-/** A tenant is served once the controller has had the input `place` for it. Throws RangeError if the options are invalid. */
+/**
+ * A tenant is served once the controller has had the input `place` for it. Throws RangeError if the
+ * options are invalid.
+ */
 export function faultIsolation(options: Nodes & Partial<Limits>): Protocol {
   const config = configOf(options);
   const { controller, routers, cells, clients } = config;

@@ -4,7 +4,10 @@ import type { NodeId } from '../protocol.ts';
 import type { Change } from './change-feed.ts';
 import type { Shard } from './shuffle-shard.ts';
 
-/** Each tenant has a key-value store. `isPoison` injects the fault: it marks a request that hits a fatal bug in a worker. */
+/**
+ * Each tenant has a key-value store. `isPoison` injects the fault: it marks a request that hits a
+ * fatal bug in a worker.
+ */
 export type Operation = KeyOperation & { readonly tenant: string; readonly isPoison?: boolean };
 
 export interface Request {
@@ -20,7 +23,10 @@ export interface Route {
   readonly shard: Shard;
 }
 
-/** A tenant's rows are its keys, and each client's last write with its answer. So duplicates are detected after a migration too. */
+/**
+ * A tenant's rows are its keys, and each client's last write with its answer. So duplicates are
+ * detected after a migration too.
+ */
 export type Row = Value | { readonly number: number; readonly answer: Answer };
 
 /** Every message of a placement has the epoch that the tenant is to get. */
@@ -30,7 +36,10 @@ export interface Placement {
 }
 
 interface Bodies {
-  /** The path of a request: client to router, router to worker, worker to store, and store to client. */
+  /**
+   * The path of a request: client to router, router to worker, worker to store, and store to
+   * client.
+   */
   Request: { request: Request; attempt: number };
   Forward: { request: Request };
   Execute: { request: Request };

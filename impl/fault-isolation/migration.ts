@@ -1,7 +1,8 @@
 /**
- * The stores' part of a migration. The target pulls the tenant's changes in batches while the source still serves. After one pass
- * the source fences itself, and the target takes over once it has the rest. Stores have no timers: the controller repeats its
- * command, and every step is idempotent.
+ * The stores' part of a migration. The target pulls the tenant's changes in batches while the
+ * source still serves. After one pass the source fences itself, and the target takes over once it
+ * has the rest. Stores have no timers: the controller repeats its command, and every step is
+ * idempotent.
  */
 import { send } from '../lib/effects.ts';
 import { sequence } from '../lib/steps.ts';
@@ -99,7 +100,10 @@ function activate(store: Store, { tenant, isLast }: MessageOf<'Batch'>): StoreSt
   return isLast ? staged(store, tenant, { status: 'active' }) : undefined;
 }
 
-/** Only the batch at the cursor causes another pull. Otherwise each duplicate would start a stream of its own. */
+/**
+ * Only the batch at the cursor causes another pull. Otherwise each duplicate would start a stream
+ * of its own.
+ */
 export function receiveBatch(
   store: Store,
   batch: MessageOf<'Batch'>,

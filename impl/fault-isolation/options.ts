@@ -21,7 +21,10 @@ export interface Nodes {
 export interface Limits {
   /** The workers of a tenant; default 2. */
   readonly shardSize: number;
-  /** How many workers two tenants may share; default 1. With `shardSize`, shards are independent and may coincide. */
+  /**
+   * How many workers two tenants may share; default 1. With `shardSize`, shards are independent and
+   * may coincide.
+   */
   readonly overlapMax: number;
   /** The tenants that a cell may hold; default 100. */
   readonly capacity: number;

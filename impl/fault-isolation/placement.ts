@@ -1,4 +1,7 @@
-/** The controller's decisions. Each returns the updates of one record, or undefined if it does not apply. */
+/**
+ * The controller's decisions. Each returns the updates of one record, or undefined if it does not
+ * apply.
+ */
 import type { NodeId } from '../protocol.ts';
 import { type Change, valueAt } from './change-feed.ts';
 import { type Directory, poolOf, type Update } from './directory.ts';
@@ -7,19 +10,25 @@ import type { Config } from './options.ts';
 import { drawShard, type Shard } from './shuffle-shard.ts';
 
 /**
- * Onboards a tenant, or migrates it. Without `cell` it goes to the emptiest other cell that has room. A secret `seed` keeps a
- * tenant from choosing its neighbours by its name.
+ * Onboards a tenant, or migrates it. Without `cell` it goes to the emptiest other cell that has
+ * room. A secret `seed` keeps a tenant from choosing its neighbours by its name.
  */
 export interface Place {
   readonly type: 'place';
   readonly tenant: string;
   readonly cell?: NodeId;
   readonly seed?: number;
-  /** The epoch that the tenant is to get, 1 for a new one. With it, a repeated or late command moves no tenant. */
+  /**
+   * The epoch that the tenant is to get, 1 for a new one. With it, a repeated or late command moves
+   * no tenant.
+   */
   readonly epoch?: number;
 }
 
-/** Takes a worker out of service, and puts another one of its cell that is not in service in its place. */
+/**
+ * Takes a worker out of service, and puts another one of its cell that is not in service in its
+ * place.
+ */
 export interface Replace {
   readonly type: 'replace';
   readonly worker: NodeId;

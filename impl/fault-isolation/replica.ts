@@ -7,7 +7,9 @@ import type { Message, Row } from './message.ts';
 
 interface Stage {
   readonly status: 'absent' | 'importing' | 'active' | 'exporting' | 'fenced';
-  /** The epoch in which the tenant came. It outlasts the data, so that a delayed import is refused. */
+  /**
+   * The epoch in which the tenant came. It outlasts the data, so that a delayed import is refused.
+   */
   readonly epoch: number;
   /** The version at which the export began, or 0. */
   readonly mark: number;
@@ -70,7 +72,8 @@ export function compacted(self: NodeId, records: readonly StoreRecord[]): readon
   return [...restore(self, records).replicas].flatMap(
     ([tenant, { rows, ...stage }]): StoreRecord[] => {
       const changes = changesAfter(rows, 0);
-      // An imported change may have consisted of a tombstone alone. Its version still is the cursor.
+      // An imported change may have consisted of a tombstone alone. Its version still is the
+      // cursor.
       const last =
         rows.version > (changes.at(-1)?.version ?? 0)
           ? [{ version: rows.version, entries: [] }]

@@ -1,6 +1,7 @@
 /**
- * A router is shared by all cells, so it does as little as possible. It looks the tenant up in its own durable copy of the route
- * table, and never reads the operation, so a poison pill passes through. It works and restarts while the controller is down.
+ * A router is shared by all cells, so it does as little as possible. It looks the tenant up in its
+ * own durable copy of the route table, and never reads the operation, so a poison pill passes
+ * through. It works and restarts while the controller is down.
  */
 import { persist, send } from '../lib/effects.ts';
 import type { Effect, NodeId, Program, Step } from '../protocol.ts';
@@ -21,9 +22,12 @@ export interface Router {
 
 type RouterStep = Step<Router, Effect<Message, Change<Route>, never>>;
 
-/** Requests take turns in the shard, and so do the attempts of one request. A retry never leaves the shard.
+/**
+ * Requests take turns in the shard, and so do the attempts of one request. A retry never leaves the
+ * shard.
  *  @spec Cells!Forward
- *  @spec ShuffleSharding!Forward */
+ *  @spec ShuffleSharding!Forward
+ */
 function forward(
   router: Router,
   { request, attempt }: MessageOf<'Request'>,

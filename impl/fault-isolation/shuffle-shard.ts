@@ -1,4 +1,7 @@
-/** The choice of a shard: a pseudo-random combination of workers that overlaps little with the existing ones. */
+/**
+ * The choice of a shard: a pseudo-random combination of workers that overlaps little with the
+ * existing ones.
+ */
 import { byRendezvous } from '../lib/hash/placements.ts';
 import type { NodeId } from '../protocol.ts';
 import type { Limits } from './options.ts';
@@ -14,8 +17,9 @@ export interface Pool {
 }
 
 /**
- * The first combination in the key's order of preference that shares at most `overlapMax` workers with every existing shard. The
- * search backtracks, so the result is undefined only if there is none.
+ * The first combination in the key's order of preference that shares at most `overlapMax` workers
+ * with every existing shard. The search backtracks, so the result is undefined only if there is
+ * none.
  */
 export function drawShard(
   { workers, shards }: Pool,

@@ -1,4 +1,7 @@
-/** A cell's store executes the requests of the tenants that it serves. It ignores all others, and their clients retry. */
+/**
+ * A cell's store executes the requests of the tenants that it serves. It ignores all others, and
+ * their clients retry.
+ */
 import { send } from '../lib/effects.ts';
 import type { Answer, Value } from '../lib/key-value.ts';
 import { andThen } from '../lib/steps.ts';

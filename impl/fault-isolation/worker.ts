@@ -1,4 +1,7 @@
-/** A worker stands for the application: it has no state, talks only to the store of its own cell, and dies of a poison pill. */
+/**
+ * A worker stands for the application: it has no state, talks only to the store of its own cell,
+ * and dies of a poison pill.
+ */
 import { send } from '../lib/effects.ts';
 import type { Effect, NodeId, Program, Step } from '../protocol.ts';
 import type { Message, Request } from './message.ts';

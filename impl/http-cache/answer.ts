@@ -1,11 +1,17 @@
-/** How a cache responds: to another node with a message, and to its own user with the outcome of the call. */
+/**
+ * How a cache responds: to another node with a message, and to its own user with the outcome of the
+ * call.
+ */
 import { complete, send } from '../lib/effects.ts';
 import type { NodeId } from '../protocol.ts';
 import { type HttpEffect, hasFailed, isSafe, type Request, type Response } from './message.ts';
 import { isNotModified } from './policy.ts';
 import { requestedPart } from './range.ts';
 
-/** A request that waits for its response, and its sender: another node, or this node for its own user. */
+/**
+ * A request that waits for its response, and its sender: another node, or this node for its own
+ * user.
+ */
 export interface Asker {
   readonly node: NodeId;
   readonly id: string;

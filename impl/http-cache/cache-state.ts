@@ -24,9 +24,15 @@ export interface Open {
   readonly request: Request;
   /** The cache's clock when the request was sent. */
   readonly at: number;
-  /** Whether the response may be stored and shared. An invalidation ends that, since the response may predate the write. */
+  /**
+   * Whether the response may be stored and shared. An invalidation ends that, since the response
+   * may predate the write.
+   */
   readonly good: boolean;
-  /** The first caused the request, and the others were collapsed into it. A background revalidation has none. */
+  /**
+   * The first caused the request, and the others were collapsed into it. A background revalidation
+   * has none.
+   */
   readonly askers: readonly Asker[];
   /** The stored response that the request revalidates. */
   readonly old: Stored | undefined;

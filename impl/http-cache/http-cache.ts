@@ -1,4 +1,7 @@
-/** HTTP caching (RFC 9111, RFC 5861): browsers with private caches, a shared reverse proxy, and the origin. */
+/**
+ * HTTP caching (RFC 9111, RFC 5861): browsers with private caches, a shared reverse proxy, and the
+ * origin.
+ */
 
 import { setTimer } from '../lib/effects.ts';
 import { type FallbackClock, withFallbackClock } from '../lib/fallback-clock.ts';
@@ -26,7 +29,10 @@ export interface HttpCacheOptions {
   readonly timeoutTicks?: number;
   /** Whether the caches answer HEAD from a fresh stored page. Default: they forward it. */
   readonly answersHead?: boolean;
-  /** Whether the origin generates `Last-Modified`. Default: a page has only the one that its PUT brought. */
+  /**
+   * Whether the origin generates `Last-Modified`. Default: a page has only the one that its PUT
+   * brought.
+   */
   readonly datesPages?: boolean;
   /** The origin's initial pages. */
   readonly site?: readonly Written[];
@@ -58,7 +64,8 @@ export function httpCache(options: HttpCacheOptions): Protocol<HttpCacheProgram>
   const setting = { capacity, answersHead, waitTicks: timeoutTicks, secondsMax: secondsMax.caches };
   const ofOrigin = originProgram(site, secondsMax.origin, datesPages);
   const ofProxy = cacheOf({ ...setting, upstream: origin, isShared: true });
-  // The proxy answers within two of its timeouts, perhaps with a stale page. A browser must still be waiting then.
+  // The proxy answers within two of its timeouts, perhaps with a stale page. A browser must still
+  // be waiting then.
   const waitTicks = proxy === undefined ? timeoutTicks : 2 * timeoutTicks + ticks.second;
   const ofClient = cacheOf({
     ...setting,

@@ -1,12 +1,15 @@
 /**
- * HTTP requests and responses as data; their syntax on a wire is not here. A response has the id of its request. On a wire the
- * connection matches them, as in impl/http.
+ * HTTP requests and responses as data; their syntax on a wire is not here. A response has the id of
+ * its request. On a wire the connection matches them, as in impl/http.
  */
 
 import type { Fields } from '../lib/http-fields/fields.ts';
 import type { Effect, Envelope } from '../protocol.ts';
 
-/** A request is also a client's operation. A PUT brings the header fields with which its page is served, as in object stores. */
+/**
+ * A request is also a client's operation. A PUT brings the header fields with which its page is
+ * served, as in object stores.
+ */
 export interface Request {
   readonly method: string;
   readonly uri: string;
@@ -45,8 +48,9 @@ export type StartRecord = 'started' | { readonly starts: number };
 export type HttpEffect = Effect<Message, Written | 'started', Response>;
 
 /**
- * A tick has ten milliseconds. A clock may be slow by a tenth, which would make stale responses look fresh, so a
- * `second` is a little short. `wait` is the default timeout of a request to the origin.
+ * A tick has ten milliseconds. A clock may be slow by a tenth, which would make stale responses
+ * look fresh, so a `second` is a little short. `wait` is the default timeout of a request to the
+ * origin.
  */
 export const ticks = { second: 90, wait: 1000 } as const;
 

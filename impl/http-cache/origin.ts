@@ -1,6 +1,7 @@
 /**
- * The origin: the origin server of impl/http, on pages that are written with PUT together with their header fields. A placeholder
- * such as `{accept-language}` in a page is replaced by that field of the request, so a page can differ between users.
+ * The origin: the origin server of impl/http, on pages that are written with PUT together with
+ * their header fields. A placeholder such as `{accept-language}` in a page is replaced by that
+ * field of the request, so a page can differ between users.
  */
 
 import { serveRequest } from '../http/origin.ts';
@@ -40,7 +41,10 @@ const nextSecond: HttpEffect = setTimer('second', ticks.second);
 
 const methods = ['GET', 'HEAD', 'PUT', 'DELETE'];
 
-/** The fields of a PUT that describe its page. The others, such as credentials, must not be served with it. */
+/**
+ * The fields of a PUT that describe its page. The others, such as credentials, must not be served
+ * with it.
+ */
 const isPageField = (name: string) =>
   /^(cache-control|content-type|expires|last-modified|vary)$/i.test(name);
 
@@ -84,7 +88,10 @@ function handle(state: Origin, message: MessageOf<'Request'>): OriginStep {
   });
 }
 
-/** The representation that this request selects, if the page exists. Its ETag is a hash of the content. */
+/**
+ * The representation that this request selects, if the page exists. Its ETag is a hash of the
+ * content.
+ */
 function representationFor(state: Origin, request: Request): Omit<Response, 'status'> | undefined {
   const page = state.pages.get(request.uri);
   if (page?.body === undefined) return undefined;
@@ -97,7 +104,10 @@ function representationFor(state: Origin, request: Request): Omit<Response, 'sta
   };
 }
 
-/** Further placeholders stay as they are. Otherwise a small request could produce a response of gigabytes. */
+/**
+ * Further placeholders stay as they are. Otherwise a small request could produce a response of
+ * gigabytes.
+ */
 const placeholdersMax = 16;
 
 /** The content of a page for a request with these fields. */
@@ -115,7 +125,10 @@ export function tickOrigin(state: Origin): OriginStep | undefined {
   return { state: { ...state, date: state.date + 1 }, effects: [nextSecond] };
 }
 
-/** Applies a record, in normal operation and in recovery. After a crash the clock continues from the last write. */
+/**
+ * Applies a record, in normal operation and in recovery. After a crash the clock continues from the
+ * last write.
+ */
 function withRecord(state: Origin, record: Written): Origin {
   const { uri, body, date } = record;
   const pages =
@@ -123,7 +136,10 @@ function withRecord(state: Origin, record: Written): Origin {
   return { ...state, pages, date };
 }
 
-/** The last record of each page. A deletion is kept only if it hides a page of the site, or is the last record and has the date. */
+/**
+ * The last record of each page. A deletion is kept only if it hides a page of the site, or is the
+ * last record and has the date.
+ */
 function compact(site: readonly Written[], records: readonly Written[]): readonly Written[] {
   const initial = new Set(site.map(({ uri }) => uri));
   const lastAt = new Map(records.map(({ uri }, index) => [uri, index]));

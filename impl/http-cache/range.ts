@@ -1,4 +1,7 @@
-/** Byte ranges of a whole response (RFC 9110, section 14). A request for several ranges gets the whole response. */
+/**
+ * Byte ranges of a whole response (RFC 9110, section 14). A request for several ranges gets the
+ * whole response.
+ */
 import { type Fields, fieldOf, withFields } from '../lib/http-fields/fields.ts';
 import type { Request, Response } from './message.ts';
 
@@ -22,7 +25,10 @@ export function requestedPart(request: Request, response: Response): Response {
   return { status: 206, fields: withFields(fields, range), body: body.slice(start, end) };
 }
 
-/** `If-Range` must name the response's strong ETag. A date could stand for two versions, so it never matches (section 13.1.5). */
+/**
+ * `If-Range` must name the response's strong ETag. A date could stand for two versions, so it never
+ * matches (section 13.1.5).
+ */
 function isCurrent(request: Request, fields: Fields): boolean {
   const validator = fieldOf(request.fields, 'if-range');
   return (

@@ -1,4 +1,7 @@
-/** How a cache handles a request: it serves a stored response, collapses the request into one in flight, or forwards it. */
+/**
+ * How a cache handles a request: it serves a stored response, collapses the request into one in
+ * flight, or forwards it.
+ */
 import { send, setTimer } from '../lib/effects.ts';
 import { fieldOf, withFields } from '../lib/http-fields/fields.ts';
 import { type Asker, answer } from './answer.ts';
@@ -26,7 +29,8 @@ export function serveFresh(state: Cache, asker: Asker): CacheStep | undefined {
 }
 
 /**
- * `stale-while-revalidate`: the stale response is served, and revalidated in the background unless that has begun already.
+ * `stale-while-revalidate`: the stale response is served, and revalidated in the background unless
+ * that has begun already.
  * @spec HttpCache!ServeStale
  */
 export function serveStale(state: Cache, asker: Asker): CacheStep | undefined {
@@ -63,7 +67,10 @@ export function forward(state: Cache, asker: Asker): CacheStep {
   return ask(state, asker.request, [asker]);
 }
 
-/** The client's preconditions and range are not forwarded: the cache needs the whole page, or a 304 for its own copy. */
+/**
+ * The client's preconditions and range are not forwarded: the cache needs the whole page, or a 304
+ * for its own copy.
+ */
 const isClientOnly = (name: string) => /^(if-|range$)/i.test(name);
 
 function ask(state: Cache, request: Request, askers: readonly Asker[]): CacheStep {

@@ -1,4 +1,7 @@
-/** The stored responses: for each URI, one for each variant that `Vary` distinguishes. Pages are evicted first in, first out. */
+/**
+ * The stored responses: for each URI, one for each variant that `Vary` distinguishes. Pages are
+ * evicted first in, first out.
+ */
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
 import { withFields } from '../lib/http-fields/fields.ts';
 import type { Request, Response } from './message.ts';
@@ -30,7 +33,10 @@ export function select(pages: Pages, request: Request): Stored | undefined {
   return pages.get(request.uri)?.find((stored) => matches(stored, request));
 }
 
-/** Responses may be reordered. `Date` cannot order two from the same second, so the first to arrive stays. */
+/**
+ * Responses may be reordered. `Date` cannot order two from the same second, so the first to arrive
+ * stays.
+ */
 function isNewer(one: Exchange, other: Exchange): boolean {
   return !(dateOf(one.response.fields) <= dateOf(other.response.fields));
 }
@@ -38,8 +44,9 @@ function isNewer(one: Exchange, other: Exchange): boolean {
 const varyKey = ({ response }: Exchange): string => varyOf(response.fields).join();
 
 /**
- * The response replaces the same variant, and all that have another `Vary`, unless one of them is newer. There are at most
- * `capacity` pages, and as many variants of each, because clients choose the URIs and the fields.
+ * The response replaces the same variant, and all that have another `Vary`, unless one of them is
+ * newer. There are at most `capacity` pages, and as many variants of each, because clients choose
+ * the URIs and the fields.
  */
 export function withResponse<State extends Store>(
   store: State,
@@ -75,7 +82,10 @@ export function withoutOldest<State extends Store>(store: State): State {
   return uri === undefined ? store : withoutPage(store, uri);
 }
 
-/** A stored response after a 304: the new fields, and the old content (RFC 9111, section 4.3.4). Its age starts again. */
+/**
+ * A stored response after a 304: the new fields, and the old content (RFC 9111, section 4.3.4). Its
+ * age starts again.
+ */
 export function freshened(old: Response, { fields }: Response): Response {
   const kept = old.fields.filter(([name]) => name.toLowerCase() !== 'age');
   return { ...old, fields: withFields(kept, fields) };

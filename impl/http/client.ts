@@ -1,8 +1,9 @@
 /**
- * A client with one persistent (keep-alive) connection. When the connection fails, the client retries the open request only if a
- * second copy is harmless; otherwise the caller learns that the outcome is unknown.
- * It does not use the shared retrying client, because that rule is what the protocol teaches: HTTP has no request numbers by which
- * a server could deduplicate a retry.
+ * A client with one persistent (keep-alive) connection. When the connection fails, the client
+ * retries the open request only if a second copy is harmless; otherwise the caller learns that the
+ * outcome is unknown.
+ * It does not use the shared retrying client, because that rule is what the protocol teaches: HTTP
+ * has no request numbers by which a server could deduplicate a retry.
  */
 
 import { type BlockTaken, lastNumber, takeBlock } from '../lib/client/request-numbers.ts';
@@ -16,9 +17,14 @@ import { isRead } from './origin.ts';
 export interface Client {
   readonly settings: HttpSettings;
   readonly self: NodeId;
-  /** The number of the current connection. It is never reused, so messages of an earlier connection are recognized. */
+  /**
+   * The number of the current connection. It is never reused, so messages of an earlier connection
+   * are recognized.
+   */
   readonly connection: number;
-  /** `leaving`: after a GOAWAY. Responses still arrive, but the next request needs a new connection. */
+  /**
+   * `leaving`: after a GOAWAY. Responses still arrive, but the next request needs a new connection.
+   */
   readonly phase: 'open' | 'leaving' | 'closed';
   /** The numbers of requests and responses on this connection. */
   readonly sent: number;
@@ -65,8 +71,8 @@ function sendRequest(state: Client, open: Attempt): ClientStep {
 }
 
 /**
- * The client abandons its connection. It retries the open request if that is idempotent, or if the server certainly has not
- * accepted it. A retry is not retried (RFC 9110, section 9.2.2).
+ * The client abandons its connection. It retries the open request if that is idempotent, or if the
+ * server certainly has not accepted it. A retry is not retried (RFC 9110, section 9.2.2).
  * @spec HttpConnection!Leave
  */
 export function leave(state: Client, mayBeAccepted: boolean): ClientStep {
@@ -78,8 +84,9 @@ export function leave(state: Client, mayBeAccepted: boolean): ClientStep {
 }
 
 /**
- * Whether two copies change a resource at most once. A PUT or DELETE that names one ETag does, and one without a precondition is
- * refused. With `*`, several ETags or a date, a late copy could match again and overwrite another client's change.
+ * Whether two copies change a resource at most once. A PUT or DELETE that names one ETag does, and
+ * one without a precondition is refused. With `*`, several ETags or a date, a late copy could match
+ * again and overwrite another client's change.
  */
 function appliesAtMostOnce({ method, ifMatch, ifNoneMatch, ifUnmodifiedSince }: Request): boolean {
   if (method !== 'PUT' && method !== 'DELETE') return isRead(method);
@@ -103,7 +110,10 @@ export function receive(before: Client, response: Response): ClientStep {
   return finish(state, outcomeOf(response, open));
 }
 
-/** A 5xx response does not say whether the request took effect. Nor does the refusal of a retried write: its first copy may have. */
+/**
+ * A 5xx response does not say whether the request took effect. Nor does the refusal of a retried
+ * write: its first copy may have.
+ */
 function outcomeOf(response: Response, { request, isRetry }: Attempt): Outcome<Response> {
   const { status } = response;
   const isRetriedWrite = isRetry && !isRead(request.method);

@@ -1,10 +1,16 @@
-/** The messages and records of HTTP. Requests and responses are data: their syntax and framing on a wire are not here. */
+/**
+ * The messages and records of HTTP. Requests and responses are data: their syntax and framing on a
+ * wire are not here.
+ */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import type { Effect, Envelope } from '../protocol.ts';
 import type { ConditionalRequest } from './origin.ts';
 
-/** A resource is a list of texts. GET reads it, HEAD reads its validators, POST appends `body`, and PUT replaces all with `body`. */
+/**
+ * A resource is a list of texts. GET reads it, HEAD reads its validators, POST appends `body`, and
+ * PUT replaces all with `body`.
+ */
 export interface Request extends ConditionalRequest {
   readonly path: string;
   readonly body?: string;
@@ -19,7 +25,10 @@ export interface Response {
   readonly body?: readonly string[];
 }
 
-/** `place` is the position of a request on its connection, from 1. Responses have none: they arrive in the order of the requests. */
+/**
+ * `place` is the position of a request on its connection, from 1. Responses have none: they arrive
+ * in the order of the requests.
+ */
 export type Message = Envelope & { readonly connection: number } & (
     | { readonly type: 'Request'; readonly place: number; readonly request: Request }
     | { readonly type: 'Response'; readonly response: Response }
@@ -31,10 +40,16 @@ export type Message = Envelope & { readonly connection: number } & (
 
 export interface Resource {
   readonly path: string;
-  /** The number of changes, which is the ETag. A deleted resource keeps it, so that an old ETag never matches again. */
+  /**
+   * The number of changes, which is the ETag. A deleted resource keeps it, so that an old ETag
+   * never matches again.
+   */
   readonly version: number;
   readonly texts: readonly string[];
-  /** The time of the last change, in seconds since 1970. It never goes back. Absent if the server had no clock. */
+  /**
+   * The time of the last change, in seconds since 1970. It never goes back. Absent if the server
+   * had no clock.
+   */
   readonly modified?: number;
   readonly isDeleted?: true;
 }

@@ -12,8 +12,8 @@ export interface Tuning {
   /** The keep-alive timeout, after which the server closes an idle connection. */
   readonly idleTicks: number;
   /**
-   * Whether resources are created and deleted. If not, every path exists from the start, empty and with the ETag `"0"`, and
-   * DELETE is not allowed.
+   * Whether resources are created and deleted. If not, every path exists from the start, empty and
+   * with the ETag `"0"`, and DELETE is not allowed.
    */
   readonly hasLifecycle: boolean;
 }

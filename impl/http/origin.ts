@@ -1,7 +1,8 @@
 /**
- * The origin server's handling of one request (RFC 9110): it checks the method, evaluates the preconditions in the order of
- * section 13.2.2, and then reads or writes. The server of this protocol and the origin of impl/http-cache both run it, each on
- * its own kind of resource. Ranges (step 5) are not served by the origin.
+ * The origin server's handling of one request (RFC 9110): it checks the method, evaluates the
+ * preconditions in the order of section 13.2.2, and then reads or writes. The server of this
+ * protocol and the origin of impl/http-cache both run it, each on its own kind of resource. Ranges
+ * (step 5) are not served by the origin.
  */
 import { matchesStrongly, matchesWeakly } from '../lib/http-fields/entity-tags.ts';
 import { listOf } from '../lib/http-fields/fields.ts';
@@ -48,7 +49,8 @@ export function serveRequest<Result>(
   const { current } = resource;
   if (!resource.methods.includes(method))
     return resource.refuse(knownMethod.test(method) ? 405 : 501);
-  // A request that would fail without its preconditions fails in the same way with them (section 13.2.1).
+  // A request that would fail without its preconditions fails in the same way with them (section
+  // 13.2.1).
   if (current === undefined && (isRead(method) || method === 'DELETE')) return resource.refuse(404);
   if (!isUnchanged(request, current)) return resource.refuse(412);
   const isKnown = current !== undefined && isKnownToClient(request, current);
@@ -60,7 +62,10 @@ export function serveRequest<Result>(
   return resource.write();
 }
 
-/** The seconds from `date` to the last change. NaN if either is absent or invalid, and then the condition is ignored. */
+/**
+ * The seconds from `date` to the last change. NaN if either is absent or invalid, and then the
+ * condition is ignored.
+ */
 function secondsAfter(date: string | undefined, current: Validators | undefined): number {
   return parseDate(current?.lastModified) - parseDate(date);
 }
@@ -72,14 +77,20 @@ function isUnchanged(request: ConditionalRequest, current: Validators | undefine
   return !(secondsAfter(ifUnmodifiedSince, current) > 0);
 }
 
-/** Steps 3 and 4: the client names this representation in `If-None-Match`, or else in the `If-Modified-Since` of a read. */
+/**
+ * Steps 3 and 4: the client names this representation in `If-None-Match`, or else in the
+ * `If-Modified-Since` of a read.
+ */
 export function isKnownToClient(request: ConditionalRequest, current: Validators): boolean {
   const { method, ifNoneMatch, ifModifiedSince } = request;
   if (ifNoneMatch !== undefined) return matchesWeakly(ifNoneMatch, current.etag);
   return isRead(method) && secondsAfter(ifModifiedSince, current) <= 0;
 }
 
-/** An empty `If-None-Match` or a date that is ignored protects nothing, so it does not make a write conditional. */
+/**
+ * An empty `If-None-Match` or a date that is ignored protects nothing, so it does not make a write
+ * conditional.
+ */
 function isConditional(request: ConditionalRequest, current: Validators | undefined): boolean {
   const { ifMatch, ifNoneMatch, ifUnmodifiedSince } = request;
   if (ifMatch !== undefined || listOf(ifNoneMatch).length > 0) return true;

@@ -34,7 +34,8 @@ export function respond(resources: Resources, request: Request, context: Context
     etag: `"${version}"`,
     ...(date !== undefined && { lastModified: formatDate(date) }),
   });
-  // Last-Modified must not be in the future, even if the clock was set back (RFC 9110, section 8.8.2.1).
+  // Last-Modified must not be in the future, even if the clock was set back (RFC 9110, section
+  // 8.8.2.1).
   const shown = validators(modified && Math.min(modified, seconds ?? modified));
   return serveRequest<Handled>(request, {
     methods: hasLifecycle ? [...methods, 'DELETE'] : methods,

@@ -1,6 +1,7 @@
 /**
- * A backend runs an echo service, and answers clients directly (direct server return). It recognizes its connections by their SYN
- * cookie (RFC 4987, section 3.6), so a SYN flood costs it no memory. A packet of another backend's connection is reset.
+ * A backend runs an echo service, and answers clients directly (direct server return). It
+ * recognizes its connections by their SYN cookie (RFC 4987, section 3.6), so a SYN flood costs it
+ * no memory. A packet of another backend's connection is reset.
  */
 import { send } from '../lib/effects.ts';
 import { murmur3 } from '../lib/hash/murmur3.ts';

@@ -1,6 +1,7 @@
 /**
- * A client of the virtual IP. It knows neither balancers nor backends. Its transport is the part of TCP that a balancer sees: a
- * handshake, retransmitted data, FIN and reset. A port is never used twice, not even after a crash.
+ * A client of the virtual IP. It knows neither balancers nor backends. Its transport is the part of
+ * TCP that a balancer sees: a handshake, retransmitted data, FIN and reset. A port is never used
+ * twice, not even after a crash.
  */
 import { type BlockTaken, lastNumber, takeBlock } from '../lib/client/request-numbers.ts';
 import { withEntry, without } from '../lib/collections/sorted-map.ts';

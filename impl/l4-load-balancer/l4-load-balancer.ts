@@ -1,6 +1,7 @@
 /**
- * A layer 4 load balancer after Maglev: a router spreads the packets for a virtual IP over several balancers, which tunnel them to
- * backends by connection tracking and consistent hashing. Backends answer clients directly.
+ * A layer 4 load balancer after Maglev: a router spreads the packets for a virtual IP over several
+ * balancers, which tunnel them to backends by connection tracking and consistent hashing. Backends
+ * answer clients directly.
  */
 
 import { Programs, protocolOf } from '../lib/define-protocol.ts';
@@ -20,8 +21,9 @@ import { routerProgram } from './router.ts';
 const dataBytesMax = 1460;
 
 /**
- * A client's `{ type: 'send', connection, data }` gives `{ port, backend, data }`, and `{ type: 'close', connection }` ends the
- * connection. The node `controller` takes the input `{ type: 'set', backend, status }`. Throws RangeError if an option is out of range.
+ * A client's `{ type: 'send', connection, data }` gives `{ port, backend, data }`, and
+ * `{ type: 'close', connection }` ends the connection. The node `controller` takes the input
+ * `{ type: 'set', backend, status }`. Throws RangeError if an option is out of range.
  */
 export function l4LoadBalancer(options: Options): Protocol {
   const settings = settingsOf(options);

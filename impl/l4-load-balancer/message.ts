@@ -1,7 +1,10 @@
 /** Packets, their encapsulation, and the messages of the control plane. */
 import type { Envelope, NodeId } from '../protocol.ts';
 
-/** The client's half of a 5-tuple. The other half, the virtual IP and its port, is the same for all packets. */
+/**
+ * The client's half of a 5-tuple. The other half, the virtual IP and its port, is the same for all
+ * packets.
+ */
 export interface Endpoint {
   readonly address: NodeId;
   readonly port: number;
@@ -16,10 +19,15 @@ interface Segment {
 export type Packet =
   | (Segment & { readonly kind: 'Syn' | 'Fin' })
   | (Segment & { readonly kind: 'Data'; readonly number: number; readonly data: string })
-  /** ICMP "packet too big". It comes from a router on the return path, and quotes the connection. */
+  /**
+   * ICMP "packet too big". It comes from a router on the return path, and quotes the connection.
+   */
   | (Segment & { readonly kind: 'TooBig'; readonly quoted: Endpoint });
 
-/** The key by which a packet is hashed and tracked. An ICMP error must follow the connection that it quotes (Maglev, section 4.3). */
+/**
+ * The key by which a packet is hashed and tracked. An ICMP error must follow the connection that it
+ * quotes (Maglev, section 4.3).
+ */
 export function flowOf(packet: Packet): string {
   const { address, port } = packet.kind === 'TooBig' ? packet.quoted : packet.from;
   return `${port} ${address}`;
@@ -32,7 +40,10 @@ export interface Pool {
   readonly active: readonly NodeId[];
   /** `active` of the generation before. */
   readonly previous: readonly NodeId[];
-  /** The active and the draining backends, each with the generation since which it has been a member without a break. */
+  /**
+   * The active and the draining backends, each with the generation since which it has been a member
+   * without a break.
+   */
   readonly members: readonly { readonly backend: NodeId; readonly joined: number }[];
 }
 
@@ -44,7 +55,10 @@ export function firstPool(backends: readonly NodeId[]): Pool {
 
 type Of<Type extends string, Content = unknown> = Envelope & { readonly type: Type } & Content;
 
-/** A packet inside a tunnel header, as with GRE. The client's address stays intact, so the backend can answer it directly. */
+/**
+ * A packet inside a tunnel header, as with GRE. The client's address stays intact, so the backend
+ * can answer it directly.
+ */
 export type Encapsulated = Of<
   'Encapsulated',
   {

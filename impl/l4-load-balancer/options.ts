@@ -5,7 +5,9 @@ import type { NodeId } from '../protocol.ts';
 interface Limits {
   /** The size of the Maglev table: a prime, and ideally 100 times the number of backends. */
   readonly slots: number;
-  /** The limit on a balancer's established connections. Further ones are forwarded by hash alone. */
+  /**
+   * The limit on a balancer's established connections. Further ones are forwarded by hash alone.
+   */
   readonly trackedMax: number;
   /** The limit on a balancer's connections that have sent only a SYN. The oldest is evicted. */
   readonly halfOpenMax: number;
@@ -17,7 +19,10 @@ interface Limits {
   readonly holdTicks: number;
   /** The period of health checks. */
   readonly probeTicks: number;
-  /** A backend that has passed no health check for this long, in whole rounds of probes, leaves the pool. */
+  /**
+   * A backend that has passed no health check for this long, in whole rounds of probes, leaves the
+   * pool.
+   */
   readonly unhealthyTicks: number;
   /** The period of a client's retransmissions. */
   readonly retryTicks: number;
@@ -31,7 +36,10 @@ export interface Options extends Partial<Limits> {
   readonly backends: readonly NodeId[];
   /** The backends of the first pool. Default: all. */
   readonly active?: readonly NodeId[];
-  /** Whether a backend passes a packet of an unknown connection to the previous owner, as in Beamer. Default: true. */
+  /**
+   * Whether a backend passes a packet of an unknown connection to the previous owner, as in Beamer.
+   * Default: true.
+   */
   readonly daisyChaining?: boolean;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The router in front of the virtual IP. It spreads flows over the balancers that announce a route (ECMP), and keeps nothing
- * about flows. So a change of the routes moves flows between balancers.
+ * The router in front of the virtual IP. It spreads flows over the balancers that announce a route
+ * (ECMP), and keeps nothing about flows. So a change of the routes moves flows between balancers.
  */
 import { send, setTimer } from '../lib/effects.ts';
 import { murmur3 } from '../lib/hash/murmur3.ts';

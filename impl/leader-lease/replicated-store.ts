@@ -1,7 +1,8 @@
 /**
- * The lease store on Raft. The leader runs store.ts, and proposes each of its records as a log entry. A reply waits until all earlier
- * records are committed; if its step has no record, as with a renewal, it also waits for a read index, so a deposed leader renews
- * nothing. To the clients a failover is a restart of the store: every running lease lasts its whole time again, as in etcd.
+ * The lease store on Raft. The leader runs store.ts, and proposes each of its records as a log
+ * entry. A reply waits until all earlier records are committed; if its step has no record, as with
+ * a renewal, it also waits for a read index, so a deposed leader renews nothing. To the clients a
+ * failover is a restart of the store: every running lease lasts its whole time again, as in etcd.
  */
 import { sortedMap, withEntry, without } from '../lib/collections/sorted-map.ts';
 import { controlFile } from '../lib/control-file.ts';
@@ -86,7 +87,10 @@ function release(state: Leader, ready: Held | undefined): LeaderStep {
   return { state: { ...state, held }, effects: sent.flatMap(({ replies }) => replies) };
 }
 
-/** Raft has no room for the last step's request, so the step is undone, as if its message had been lost. */
+/**
+ * Raft has no room for the last step's request, so the step is undone, as if its message had been
+ * lost.
+ */
 function undo(state: Leader, committed: Leases): LeaderStep {
   const held = state.held.slice(0, -1);
   const lock = state.held.at(-1)?.record?.lock;
@@ -144,8 +148,9 @@ function leaseHost(setting: Setting): Host<Leader, Leases, LeaseRecord, null, Me
 }
 
 /**
- * Only `setting.store` may win the first election. It may have the records of a store that was not replicated, which become the
- * group's first snapshot; two empty replicas that elected one of their own would give the same tokens again.
+ * Only `setting.store` may win the first election. It may have the records of a store that was not
+ * replicated, which become the group's first snapshot; two empty replicas that elected one of their
+ * own would give the same tokens again.
  */
 export function replicaProgram(setting: Setting, raft: EmbeddedOptions): ReplicaProgram {
   const machine = {

@@ -1,11 +1,13 @@
 /**
- * Copies a large map to another node in batches, while the map is in use. The receiver keeps a cursor: the first piece of the map
- * (collections/large-map.ts) that it lacks. It asks for the batch at its cursor, stores that batch and the new cursor atomically,
- * and asks again. The sender keeps no state, so either side may crash.
+ * Copies a large map to another node in batches, while the map is in use. The receiver keeps a
+ * cursor: the first piece of the map (collections/large-map.ts) that it lacks. It asks for the
+ * batch at its cursor, stores that batch and the new cursor atomically, and asks again. The sender
+ * keeps no state, so either side may crash.
  *
- * Flow control is stop-and-wait. Only the batch at the cursor is accepted, and only an accepted batch or a timeout causes a request.
- * If a duplicate caused one too, each retransmission would start another stream (the Sorcerer's Apprentice bug, RFC 1123 4.2.3.1).
- * Writes behind the cursor are not copied: the protocol must send them by other means.
+ * Flow control is stop-and-wait. Only the batch at the cursor is accepted, and only an accepted
+ * batch or a timeout causes a request. If a duplicate caused one too, each retransmission would
+ * start another stream (the Sorcerer's Apprentice bug, RFC 1123 4.2.3.1). Writes behind the cursor
+ * are not copied: the protocol must send them by other means.
  */
 import { type LargeMap, pieces } from './collections/large-map.ts';
 
@@ -37,7 +39,10 @@ export function readBatch<T>(
   return { from, to, entries };
 }
 
-/** The receiver's part: whether to store this batch. Any other is a duplicate or is late, and must cause no request. */
+/**
+ * The receiver's part: whether to store this batch. Any other is a duplicate or is late, and must
+ * cause no request.
+ */
 export function isNextBatch(cursor: number, { from }: Pick<Batch<unknown>, 'from'>): boolean {
   return from === cursor;
 }

@@ -1,7 +1,7 @@
 /**
- * The control file says where a node's log begins, and what was before it. It is replaced as a whole: written under another name,
- * synced, renamed, and durable when its directory is (Pillai et al., OSDI 2014). A crash finds either the old file or the new
- * one.
+ * The control file says where a node's log begins, and what was before it. It is replaced as a
+ * whole: written under another name, synced, renamed, and durable when its directory is (Pillai et
+ * al., OSDI 2014). A crash finds either the old file or the new one.
  */
 import type { Bytes, FileName, StorageEffect } from '../protocol.ts';
 

@@ -1,4 +1,7 @@
-/** Constructors for the effects of impl/protocol.ts. Each result fits every protocol's `Effect` type with that message or record. */
+/**
+ * Constructors for the effects of impl/protocol.ts. Each result fits every protocol's `Effect` type
+ * with that message or record.
+ */
 import type { Envelope, Outcome } from '../protocol.ts';
 
 export interface Send<Message extends Envelope> {

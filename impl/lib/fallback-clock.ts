@@ -1,6 +1,7 @@
 /**
- * Runs a program that reads the monotonic clock where it is given no time: in a protocol without `readsClock`, or in a unit test.
- * The program then counts its own timers, so a pause of its process goes unnoticed.
+ * Runs a program that reads the monotonic clock where it is given no time: in a protocol without
+ * `readsClock`, or in a unit test. The program then counts its own timers, so a pause of its
+ * process goes unnoticed.
  */
 import type { Protocol, Time } from '../protocol.ts';
 import type { SetTimer } from './effects.ts';

@@ -1,14 +1,20 @@
 /**
- * The idle timeout of a store whose transactions hold locks or snapshots for remote clients. A transaction is aborted when it
- * has made no progress for a while. A repeated request is no progress: a client that can send but cannot receive repeats its
- * request for ever.
+ * The idle timeout of a store whose transactions hold locks or snapshots for remote clients. A
+ * transaction is aborted when it has made no progress for a while. A repeated request is no
+ * progress: a client that can send but cannot receive repeats its request for ever.
  */
 import { type CancelTimer, cancelTimer, type SetTimer, setTimer } from './effects.ts';
 
-/** The transactions whose clients must send the next request, each with the number of requests that it has executed. */
+/**
+ * The transactions whose clients must send the next request, each with the number of requests that
+ * it has executed.
+ */
 export type Progress = ReadonlyMap<string, number>;
 
-/** The configured timeout, or the default: several of a client's retry intervals. Throws RangeError unless it is positive. */
+/**
+ * The configured timeout, or the default: several of a client's retry intervals. Throws RangeError
+ * unless it is positive.
+ */
 export function idleTicksOf(idleTicks = 100): number {
   if (!Number.isSafeInteger(idleTicks) || idleTicks < 1)
     throw new RangeError('idleTicks must be a whole number, and at least 1');

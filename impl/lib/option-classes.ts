@@ -1,4 +1,7 @@
-/** Declares a protocol's options, so that the runtime can refuse a change that would alter the meaning of stored data. */
+/**
+ * Declares a protocol's options, so that the runtime can refuse a change that would alter the
+ * meaning of stored data.
+ */
 import type { Protocol, ProtocolOptions } from '../protocol.ts';
 
 /** The names of the options: see `ProtocolOptions`. */
@@ -8,7 +11,10 @@ interface Classes<Fixed, Changeable> {
   readonly growing?: readonly NoInfer<Fixed>[];
 }
 
-/** Every fixed option must be present, with its default. A new option does not compile until it is classified. */
+/**
+ * Every fixed option must be present, with its default. A new option does not compile until it is
+ * classified.
+ */
 type Resolved<Values, Fixed extends string, Changeable> = Values & {
   readonly [Name in Fixed]: unknown;
 } & {
@@ -18,7 +24,10 @@ type Resolved<Values, Fixed extends string, Changeable> = Values & {
   > as `classify ${Name & string}`]: never;
 };
 
-/** Splits the options. Other properties are left out: a caller may pass its whole configuration, with a secret in it. */
+/**
+ * Splits the options. Other properties are left out: a caller may pass its whole configuration,
+ * with a secret in it.
+ */
 export function classified<
   Values extends object,
   Fixed extends keyof Values & string,

@@ -11,23 +11,28 @@ export function isMajority(count: number, total: number): boolean {
   return count >= majority(total);
 }
 
-/** Whether `nodes` include a majority of `members`. Duplicates and nodes that are not members do not count. */
+/**
+ * Whether `nodes` include a majority of `members`. Duplicates and nodes that are not members do not
+ * count.
+ */
 export function includesMajority(nodes: readonly NodeId[], members: readonly NodeId[]): boolean {
   return isMajority(members.filter((member) => nodes.includes(member)).length, members.length);
 }
 
 /**
- * The highest log index that a quorum has reached, given one index for each node: the commit rule of Raft and its relatives.
- * The default quorum is a majority. The result is 0 if there are fewer indexes than the quorum needs.
+ * The highest log index that a quorum has reached, given one index for each node: the commit rule
+ * of Raft and its relatives. The default quorum is a majority. The result is 0 if there are fewer
+ * indexes than the quorum needs.
  */
 export function quorumIndex(indexes: readonly number[], size = majority(indexes.length)): number {
   return indexes.toSorted((one, other) => other - one)[size - 1] ?? 0;
 }
 
 /**
- * Checks the sizes of two kinds of quorum, such as `{ readQuorum, writeQuorum }`. Throws a RangeError that names the option
- * unless each is from 1 to `total` and every quorum of one kind intersects every quorum of the other.
- * `totalName` is the option that sets `total`, if there is one.
+ * Checks the sizes of two kinds of quorum, such as `{ readQuorum, writeQuorum }`. Throws a
+ * RangeError that names the option unless each is from 1 to `total` and every quorum of one kind
+ * intersects every quorum of the other. `totalName` is the option that sets `total`, if there is
+ * one.
  */
 export function checkQuorums(sizes: NamedValues<number>, total: number, totalName?: string): void {
   const limit = totalName === undefined ? total : `${total} (${totalName})`;

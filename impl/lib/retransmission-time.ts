@@ -1,6 +1,6 @@
 /**
- * The retransmission timeout (RTO) of RFC 6298: the smoothed round-trip time (RTT) plus four times its variation. All times are in
- * the caller's unit.
+ * The retransmission timeout (RTO) of RFC 6298: the smoothed round-trip time (RTT) plus four times
+ * its variation. All times are in the caller's unit.
  */
 
 export interface RetransmissionTime {
@@ -19,7 +19,10 @@ export interface Limits {
   readonly most: number;
 }
 
-/** Takes an RTT sample (section 2). `granularity` is G, the resolution of the clock: on a steady path it is the only margin. */
+/**
+ * Takes an RTT sample (section 2). `granularity` is G, the resolution of the clock: on a steady
+ * path it is the only margin.
+ */
 export function afterRoundTrip(
   { smoothed }: RetransmissionTime,
   trip: number,
@@ -38,7 +41,10 @@ export function afterRoundTrip(
   return { timeout, smoothed: next };
 }
 
-/** Karn's rule (section 3): the acknowledgement of a retransmitted segment may be for either copy, so it gives no sample. */
+/**
+ * Karn's rule (section 3): the acknowledgement of a retransmitted segment may be for either copy,
+ * so it gives no sample.
+ */
 export function afterRetransmission({ smoothed, timeout }: RetransmissionTime): RetransmissionTime {
   return { timeout, ...(smoothed && { smoothed }) };
 }

@@ -1,6 +1,7 @@
 /**
- * The items that each peer has not acknowledged yet, for replication in the background. The owner sends an item once when it
- * queues it, and on a timer sends the first items of each queue again. The timer runs only while something is queued.
+ * The items that each peer has not acknowledged yet, for replication in the background. The owner
+ * sends an item once when it queues it, and on a timer sends the first items of each queue again.
+ * The timer runs only while something is queued.
  */
 import type { NodeId } from '../protocol.ts';
 import { entriesFrom, withEntry, without } from './collections/sorted-map.ts';

@@ -1,10 +1,15 @@
-/** Composition of steps. The state passes from one action to the next, and the effects are concatenated in order. */
+/**
+ * Composition of steps. The state passes from one action to the next, and the effects are
+ * concatenated in order.
+ */
 import type { Effect, Step } from '../protocol.ts';
 
 /** An action that needs only the state. Undefined means that it is not enabled. */
 export type Action<State, E extends Effect> = (state: State) => Step<State, E> | undefined;
 
-/** Takes `first`, and then `next` if that is enabled. If `first` is not enabled, neither is taken. */
+/**
+ * Takes `first`, and then `next` if that is enabled. If `first` is not enabled, neither is taken.
+ */
 export function andThen<State, E extends Effect>(
   first: Step<State, E>,
   next: Action<State, E>,
@@ -30,7 +35,10 @@ export function sequence<State, E extends Effect>(
   );
 }
 
-/** Takes `first`, and then the action for each item for which it is enabled. The time is linear in the number of effects. */
+/**
+ * Takes `first`, and then the action for each item for which it is enabled. The time is linear in
+ * the number of effects.
+ */
 export function forEachItem<State, E extends Effect, Item>(
   first: Step<State, E>,
   items: Iterable<Item>,

@@ -1,6 +1,7 @@
 /**
- * Version vectors (Parker et al., 1983): for each actor, how many of its events are known. They are plain data and can travel
- * in messages. An actor that is absent counts as 0, and may have any name, `constructor` included.
+ * Version vectors (Parker et al., 1983): for each actor, how many of its events are known. They are
+ * plain data and can travel in messages. An actor that is absent counts as 0, and may have any
+ * name, `constructor` included.
  *
  * For a fixed group, vector-clock.ts has the same operations on arrays.
  */
@@ -34,7 +35,10 @@ export function meetVectors(one: VersionVector, other: VersionVector): VersionVe
   );
 }
 
-/** Whether `other` has every event of `one`. If this holds in neither direction, the two are concurrent. */
+/**
+ * Whether `other` has every event of `one`. If this holds in neither direction, the two are
+ * concurrent.
+ */
 export function isWithin(one: VersionVector, other: VersionVector): boolean {
   return Object.entries(one).every(([actor, count]) => count <= countOf(other, actor));
 }

@@ -1,6 +1,7 @@
 /**
- * Each message carries a tag: a message authentication code (MAC) that only its sender and its receiver can compute. A message with
- * a wrong tag is dropped. An attacker can still replay messages, which the perfect link deduplicates.
+ * Each message carries a tag: a message authentication code (MAC) that only its sender and its
+ * receiver can compute. A message with a wrong tag is dropped. An attacker can still replay
+ * messages, which the perfect link deduplicates.
  */
 import { send } from '../lib/effects.ts';
 import type { Effect, Envelope, Program, Step } from '../protocol.ts';

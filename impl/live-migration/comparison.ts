@@ -1,7 +1,8 @@
 /**
- * The comparison of both stores before the cutover, while writes go on. X sends a fingerprint of each row in a batch, with its
- * position in the log. Y holds the batch until it has applied the log up to there, and skips the rows that the log has changed
- * since. So a write in flight is never taken for a difference. A batch that differs is reported, and copied again.
+ * The comparison of both stores before the cutover, while writes go on. X sends a fingerprint of
+ * each row in a batch, with its position in the log. Y holds the batch until it has applied the log
+ * up to there, and skips the rows that the log has changed since. So a write in flight is never
+ * taken for a difference. A batch that differs is reported, and copied again.
  */
 import { isNextBatch } from '../lib/batch-copier.ts';
 import { persist, send } from '../lib/effects.ts';

@@ -1,6 +1,7 @@
 /**
- * How one store follows the other. Two independent streams pass through the migrator: the backfill of rows, and the log of changes.
- * The follower stores its progress in the same record as the data, so the migrator may crash at any moment.
+ * How one store follows the other. Two independent streams pass through the migrator: the backfill
+ * of rows, and the log of changes. The follower stores its progress in the same record as the data,
+ * so the migrator may crash at any moment.
  */
 
 import { isNextBatch, readBatch } from '../lib/batch-copier.ts';
@@ -17,8 +18,9 @@ import {
 } from './store.ts';
 
 /**
- * This record is the fence: the phase decides whether the store serves. The service waits from the fence until the follower
- * has the whole log, so a store goes on serving while the follower is far behind. The migrator sends the phase again.
+ * This record is the fence: the phase decides whether the store serves. The service waits from the
+ * fence until the follower has the whole log, so a store goes on serving while the follower is far
+ * behind. The migrator sends the phase again.
  * @spec OrderedMigration!Hear
  */
 export function hear(state: Store, phase: Phase): StoreStep | undefined {
@@ -76,7 +78,10 @@ export function takeCopy(state: Store, { number, copy }: MessageOf<'Rows'>): Sto
   return { state: next, effects: [persist(record), rowsTaken(next)] };
 }
 
-/** The follower has all changes up to `after`, so they are truncated. Sends the next batch, or reports a closed and empty log. */
+/**
+ * The follower has all changes up to `after`, so they are truncated. Sends the next batch, or
+ * reports a closed and empty log.
+ */
 export function sendLog(state: Store, request: MessageOf<'ReadLog'>): StoreStep | undefined {
   const { self: source, setting, phase } = state;
   const { copy, after } = request;

@@ -1,6 +1,6 @@
 /**
- * An instance of the service. It needs no phase flag: it asks the store that answered last, and after a timeout the other one. So
- * it may miss the whole migration.
+ * An instance of the service. It needs no phase flag: it asks the store that answered last, and
+ * after a timeout the other one. So it may miss the whole migration.
  */
 import {
   type ClientState,

@@ -21,9 +21,14 @@ export interface LiveMigrationOptions extends Pick<Setting, 'x' | 'y' | 'migrato
   readonly batch?: number;
   /** The ticks after which a stalled cutover or rollback is aborted; default 100. */
   readonly giveUpAfter?: number;
-  /** The lag, in changes, at which a store may close. Default: four batches, which is about what a follower that keeps up lacks between two polls. */
+  /**
+   * The lag, in changes, at which a store may close. Default: four batches, which is about what a
+   * follower that keeps up lacks between two polls.
+   */
   readonly lagMax?: number;
-  /** Whether the phase `verify` compares fingerprints, or else copies every row again; default true. */
+  /**
+   * Whether the phase `verify` compares fingerprints, or else copies every row again; default true.
+   */
   readonly compare?: boolean;
   /** The initial phase; default `off`. */
   readonly first?: 'off' | 'ready';

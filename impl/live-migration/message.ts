@@ -9,8 +9,9 @@ import type { Phase } from './phase.ts';
 export type Operation = Exclude<AnyOperation, { type: 'cas' }>;
 
 /**
- * A row of the table. Beside the rows of users there is one for each instance, with the number of its last write. It moves like any
- * other row, so that a write which is repeated after the switch is not done twice.
+ * A row of the table. Beside the rows of users there is one for each instance, with the number of
+ * its last write. It moves like any other row, so that a write which is repeated after the switch
+ * is not done twice.
  */
 export type Row = readonly [name: string, value: Value];
 
@@ -21,7 +22,10 @@ export interface Change {
   readonly rows: readonly Row[];
 }
 
-/** All rows of some pieces of the table (impl/lib/collections/large-map.ts), as they were at the log position `at`. */
+/**
+ * All rows of some pieces of the table (impl/lib/collections/large-map.ts), as they were at the log
+ * position `at`.
+ */
 export interface Copy {
   readonly from: number;
   /** The first piece that is not in it. */
@@ -46,7 +50,10 @@ export type Message =
   /** The comparison takes the same path, with a fingerprint in place of each value. */
   | Of<'ReadFingerprints', { number: number; from: number }>
   | Of<'Fingerprints', { number: number; copy: Copy }>
-  /** Y's cursor. With `differs`, the batch at the cursor failed the comparison, and Y needs its rows. */
+  /**
+   * Y's cursor. With `differs`, the batch at the cursor failed the comparison, and Y needs its
+   * rows.
+   */
   | Of<'RowsTaken', { number: number; copied: number; differs?: true }>
   /** The log goes from the store that serves through the migrator to the other one. */
   | Of<'ReadLog', { copy: number; after: number }>
@@ -58,11 +65,17 @@ export type MessageOf<Type extends Message['type']> = Extract<Message, { type: T
 
 export type StoreRecord =
   | { readonly type: 'heard'; readonly phase: Phase }
-  /** `acknowledged`: the other store is known to have the changes up to this one, so a restart leaves them out of the log. */
+  /**
+   * `acknowledged`: the other store is known to have the changes up to this one, so a restart
+   * leaves them out of the log.
+   */
   | { readonly type: 'written'; readonly change: Change; readonly acknowledged?: number }
   | { readonly type: 'followed'; readonly changes: readonly Change[] }
   | { readonly type: 'copied'; readonly copy: Copy }
-  /** The result of comparing the pieces from the cursor up to `to`: the names of the rows that differ. */
+  /**
+   * The result of comparing the pieces from the cursor up to `to`: the names of the rows that
+   * differ.
+   */
   | { readonly type: 'compared'; readonly to: number; readonly differing: readonly string[] }
   | { readonly type: 'meddled'; readonly row: Row }
   /** The whole state, which replaces all earlier records. */
@@ -92,9 +105,14 @@ export interface Setting {
   readonly lagMax: number;
   /** The ticks after which the migrator aborts a switch that makes no progress. */
   readonly giveUpAfter: number;
-  /** Whether the phase `verify` compares fingerprints, unless the operator's command says otherwise. */
+  /**
+   * Whether the phase `verify` compares fingerprints, unless the operator's command says otherwise.
+   */
   readonly compare: boolean;
-  /** With `ready` nothing is copied: both stores are empty, or a backup of X was loaded into Y while there were no writes. */
+  /**
+   * With `ready` nothing is copied: both stores are empty, or a backup of X was loaded into Y while
+   * there were no writes.
+   */
   readonly first: Phase;
 }
 

@@ -1,6 +1,7 @@
 /**
- * The phases of a migration. Each is safe because of the one before it: the log starts before the first row is copied, the rows are
- * verified before the cutover, and the cutover waits until the old store has closed and the new one has its whole log.
+ * The phases of a migration. Each is safe because of the one before it: the log starts before the
+ * first row is copied, the rows are verified before the cutover, and the cutover waits until the
+ * old store has closed and the new one has its whole log.
  */
 
 /** The old store, and the new one. */

@@ -1,6 +1,7 @@
 /**
- * A backend, with a queue of requests. It drains before its removal: it is gone when every balancer has acknowledged that it leaves,
- * and its queue is empty. Health checks bypass the queue, so that a busy backend does not seem unhealthy.
+ * A backend, with a queue of requests. It drains before its removal: it is gone when every balancer
+ * has acknowledged that it leaves, and its queue is empty. Health checks bypass the queue, so that
+ * a busy backend does not seem unhealthy.
  */
 import { cancelTimer, optionalTimer, persist, send, setTimer } from '../lib/effects.ts';
 import { andThen } from '../lib/steps.ts';
@@ -28,19 +29,27 @@ export interface Backend {
   /** The balancers that have not acknowledged the change. */
   readonly unacknowledged: readonly NodeId[];
   readonly gone: boolean;
-  /** Balancers that an operator has declared dead. A removal does not wait for them, and their requests are refused. */
+  /**
+   * Balancers that an operator has declared dead. A removal does not wait for them, and their
+   * requests are refused.
+   */
   readonly deregistered: readonly NodeId[];
   readonly queue: readonly Job[];
   readonly fails: Health['fails'];
 }
 
-/** A fault of the application. Health checks can pass while requests fail, and the other way round. */
+/**
+ * A fault of the application. Health checks can pass while requests fail, and the other way round.
+ */
 export interface Health {
   readonly type: 'health';
   readonly fails: 'nothing' | 'requests' | 'checks';
 }
 
-/** An operator wants this backend to leave, has started it again, or declares that a balancer will never return. */
+/**
+ * An operator wants this backend to leave, has started it again, or declares that a balancer will
+ * never return.
+ */
 export type BackendInput =
   | Health
   | { readonly type: 'leave' | 'return' }
@@ -164,7 +173,10 @@ export function finish(before: Backend, setting: Setting): BackendStep {
   };
 }
 
-/** The result ignores the queue. Otherwise the busiest backend would be taken out, and then the next one. */
+/**
+ * The result ignores the queue. Otherwise the busiest backend would be taken out, and then the next
+ * one.
+ */
 function answerCheck(state: Backend, { source: dest }: MessageOf<'Check'>): BackendStep {
   const { self: source, queue, fails } = state;
   if (fails === 'checks') return undefined;
@@ -194,7 +206,8 @@ export function backendProgram(setting: Setting): BackendProgram {
       if (state.change === 0 || state.gone) return { state, effects: [] };
       return announceToAll(state, setting);
     },
-    // The records of requests stand for an application's writes. The backend itself needs none of them.
+    // The records of requests stand for an application's writes. The backend itself needs none of
+    // them.
     compacted(_self, records) {
       const { change, gone, deregistered } = membershipIn(records);
       return [

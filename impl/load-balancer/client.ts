@@ -1,4 +1,7 @@
-/** A client makes a single attempt at one balancer. Retries are left to the balancer, which knows the backends. */
+/**
+ * A client makes a single attempt at one balancer. Retries are left to the balancer, which knows
+ * the backends.
+ */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import {

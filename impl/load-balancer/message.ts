@@ -1,6 +1,7 @@
 /**
- * The messages, records and options of the load balancer. Requests and responses travel on connections: in order, at most once,
- * and lost if an end crashes. Each health check has its own connection, so its response may be late or reordered.
+ * The messages, records and options of the load balancer. Requests and responses travel on
+ * connections: in order, at most once, and lost if an end crashes. Each health check has its own
+ * connection, so its response may be late or reordered.
  */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
@@ -13,7 +14,10 @@ export interface Request {
   readonly body: string;
   /** The request is idempotent, so another backend may be tried if the first one fails. */
   readonly retry: boolean;
-  /** The cookie of a sticky session: the backend that served it before. It is used while it is a candidate. */
+  /**
+   * The cookie of a sticky session: the backend that served it before. It is used while it is a
+   * candidate.
+   */
   readonly sticky?: NodeId;
 }
 
@@ -23,7 +27,10 @@ export interface Caller {
   readonly number: number;
 }
 
-/** `failed`: it was not done, and never will be. `unknown`: a backend had it, and did not answer in time. */
+/**
+ * `failed`: it was not done, and never will be. `unknown`: a backend had it, and did not answer in
+ * time.
+ */
 export type Result =
   | { readonly type: 'done'; readonly backend: NodeId }
   | { readonly type: 'failed' | 'unknown' };
@@ -37,7 +44,10 @@ export type Message =
   | (Envelope & { readonly type: 'Reply'; readonly number: number; readonly result: Result })
   /** From a balancer to a backend. */
   | (Envelope & Caller & { readonly type: 'Request'; readonly body: string })
-  /** `full`: the queue is full, which is neither an error nor a success. `load`: the length of the queue. */
+  /**
+   * `full`: the queue is full, which is neither an error nor a success. `load`: the length of the
+   * queue.
+   */
   | (Envelope &
       Caller & {
         readonly type: 'Response';
@@ -54,7 +64,10 @@ export type Message =
 
 export type MessageOf<Type extends Message['type']> = Extract<Message, { readonly type: Type }>;
 
-/** The membership changes of a backend are numbered: it leaves with the odd ones, and returns with the even ones. */
+/**
+ * The membership changes of a backend are numbered: it leaves with the odd ones, and returns with
+ * the even ones.
+ */
 export const leaves = (change: number): boolean => change % 2 === 1;
 
 /** A balancer's record of a change. After a crash it must not route to a backend that has left. */
@@ -63,7 +76,10 @@ export interface ChangeHeard {
   readonly change: number;
 }
 
-/** A backend's records: its changes, the deregistered balancers, and the requests that it has executed. */
+/**
+ * A backend's records: its changes, the deregistered balancers, and the requests that it has
+ * executed.
+ */
 export type BackendRecord =
   | { readonly type: 'changed'; readonly change: number }
   | { readonly type: 'removed' }
@@ -76,9 +92,15 @@ export type BalancerEffect = Effect<Message, BlockTaken | ChangeHeard | BackendR
 export const ticks = { work: 4, attempt: 100, client: 250, ejection: 300 };
 
 export interface Limits {
-  /** The interval of health checks. Undefined disables them, and a backend's load is then the balancer's own open attempts. */
+  /**
+   * The interval of health checks. Undefined disables them, and a backend's load is then the
+   * balancer's own open attempts.
+   */
   readonly checkTicks: number | undefined;
-  /** The interval at which a backend repeats a change. Undefined: it is sent once, for links that lose nothing. */
+  /**
+   * The interval at which a backend repeats a change. Undefined: it is sent once, for links that
+   * lose nothing.
+   */
   readonly tellTicks: number | undefined;
   /** After this many unanswered health checks in a row, a backend is unhealthy. */
   readonly missesMax: number;
@@ -86,7 +108,10 @@ export interface Limits {
   readonly errorsMax: number;
   /** The most backends that one balancer ejects at the same time. */
   readonly ejectedMax: number;
-  /** Slow start: the health checks that a returning backend must pass to get its full share. It needs `checkTicks`. */
+  /**
+   * Slow start: the health checks that a returning backend must pass to get its full share. It
+   * needs `checkTicks`.
+   */
   readonly coldMax: number;
   /** A request goes to the least loaded of this many random backends; usually two. */
   readonly choices: number;

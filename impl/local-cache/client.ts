@@ -1,4 +1,7 @@
-/** A client of one process. It sends each request once, since the process does not deduplicate writes. */
+/**
+ * A client of one process. It sends each request once, since the process does not deduplicate
+ * writes.
+ */
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import {
   completeAttempt,

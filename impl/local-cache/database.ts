@@ -1,4 +1,7 @@
-/** The database behind the caches. It applies each batch once, and never after a later batch of the same process. */
+/**
+ * The database behind the caches. It applies each batch once, and never after a later batch of the
+ * same process.
+ */
 import { type RequestTable, recordRequest, requestStatus } from '../lib/client/request-table.ts';
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
 import { persist, send } from '../lib/effects.ts';

@@ -1,4 +1,7 @@
-/** Local caches, configured: application processes that each have a cache, their clients, and the database that they share. */
+/**
+ * Local caches, configured: application processes that each have a cache, their clients, and the
+ * database that they share.
+ */
 
 import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';

@@ -1,6 +1,7 @@
 /**
- * A store with LRU eviction and a TTL for each entry. It is a hash map whose entries form a doubly linked list, so every
- * operation takes constant time. An expired entry is removed when it is read or evicted: the capacity bounds the memory.
+ * A store with LRU eviction and a TTL for each entry. It is a hash map whose entries form a doubly
+ * linked list, so every operation takes constant time. An expired entry is removed when it is read
+ * or evicted: the capacity bounds the memory.
  */
 import { withSlot } from '../lib/collections/hash-map.ts';
 
@@ -39,7 +40,10 @@ export function touch<T>(lru: Lru<T>, key: string, now: number): Lru<T> {
   return entry === undefined ? remove(lru, key) : insert(lru, key, entry);
 }
 
-/** Adds or replaces the entry as the most recently used one. Beyond the capacity, the least recently used one is evicted. */
+/**
+ * Adds or replaces the entry as the most recently used one. Beyond the capacity, the least recently
+ * used one is evicted.
+ */
 export function insert<T>(lru: Lru<T>, key: string, { value, expires }: Entry<T>): Lru<T> {
   const rest = unlink(lru, key);
   const link = { value, expires, older: rest.newest, newer: null };

@@ -8,13 +8,19 @@ export type Operation =
   | { readonly type: 'get'; readonly key: string }
   | { readonly type: 'put'; readonly key: string; readonly value: string | number }
   | { readonly type: 'delete'; readonly key: string }
-  /** Drops the key from the cache of the client's process, for example after a write that bypassed it. */
+  /**
+   * Drops the key from the cache of the client's process, for example after a write that bypassed
+   * it.
+   */
   | { readonly type: 'invalidate'; readonly key: string }
   /** Succeeds when all writes that the process has accepted in its current epoch are durable. */
   | { readonly type: 'flush' };
 
 export interface Output {
-  /** The number of earlier starts of the process. A write that was not durable may be lost when the epoch changes. */
+  /**
+   * The number of earlier starts of the process. A write that was not durable may be lost when the
+   * epoch changes.
+   */
   readonly epoch: number;
   /** Of a `get`. */
   readonly value?: Value;
@@ -30,7 +36,9 @@ export type Write = readonly [key: string, value: Value];
 
 type Of<Type extends string, Content> = Envelope & { readonly type: Type } & Readonly<Content>;
 
-/** A read of a write in flight. It carries all that its reply needs, so the process keeps nothing. */
+/**
+ * A read of a write in flight. It carries all that its reply needs, so the process keeps nothing.
+ */
 interface PendingRead {
   value: Value;
   epoch: number;

@@ -27,7 +27,9 @@ export interface Tuning {
   readonly ttlTicks: number;
   /** Each key's lifetime is shorter by up to this much. It may be 0. */
   readonly jitterTicks: number;
-  /** A hit in this last part of a value's lifetime loads it again in the background. It may be 0. */
+  /**
+   * A hit in this last part of a value's lifetime loads it again in the background. It may be 0.
+   */
   readonly refreshTicks: number;
   /** The lifetime of an absent key. */
   readonly negativeTicks: number;

@@ -10,7 +10,10 @@ import type { CacheSettings } from './options.ts';
 /** What is cached for a key whose load has failed. */
 export const failed = false;
 
-/** The number of each waiting client's request. A client has one open call, so a later request replaces an earlier one. */
+/**
+ * The number of each waiting client's request. A client has one open call, so a later request
+ * replaces an earlier one.
+ */
 export type Waiters = ReadonlyMap<NodeId, number>;
 
 interface Load {
@@ -35,7 +38,10 @@ export interface Process {
   /** The number of the last load or batch. It increases across restarts. */
   readonly number: number;
   readonly cache: Lru<Value | typeof failed>;
-  /** The loads in flight, by number. They are outside the cache, so that eviction cannot remove them. */
+  /**
+   * The loads in flight, by number. They are outside the cache, so that eviction cannot remove
+   * them.
+   */
   readonly loads: ReadonlyMap<number, Load>;
   /** The one load of each key that requests may join, and whose result is stored. */
   readonly current: ReadonlyMap<string, number>;
@@ -71,7 +77,10 @@ export function replies(
   );
 }
 
-/** The jitter is a hash, so that keys that were loaded together expire apart, and one key does so in different processes. */
+/**
+ * The jitter is a hash, so that keys that were loaded together expire apart, and one key does so in
+ * different processes.
+ */
 export function lifetimeOf(
   settings: CacheSettings,
   self: NodeId,
@@ -81,7 +90,10 @@ export function lifetimeOf(
   return settings.ttlTicks - (murmur3(key, murmur3(self)) % (settings.jitterTicks + 1));
 }
 
-/** Removes the entry, and detaches the key's load. That load still answers its waiters, who asked earlier, but is not stored. */
+/**
+ * Removes the entry, and detaches the key's load. That load still answers its waiters, who asked
+ * earlier, but is not stored.
+ */
 export function forget(app: Process, key: string): Process {
   return { ...app, cache: remove(app.cache, key), current: without(app.current, key) };
 }

@@ -1,7 +1,7 @@
 /**
- * Hybrid logical clocks (Kulkarni et al., OPODIS 2014): the largest physical time that a process knows of, and a count of the
- * events with that same time. They are ordered like Lamport's clocks, and stay near to real time as long as no process accepts the
- * time of a faulty clock.
+ * Hybrid logical clocks (Kulkarni et al., OPODIS 2014): the largest physical time that a process
+ * knows of, and a count of the events with that same time. They are ordered like Lamport's clocks,
+ * and stay near to real time as long as no process accepts the time of a faulty clock.
  */
 export interface HybridTime {
   /** In milliseconds, as physical clocks show it. */
@@ -21,12 +21,18 @@ export interface PhysicalClock {
   readonly driftMax: number;
 }
 
-/** Whether the time is too far ahead for any correct clock. The caller decides what to do with the message. */
+/**
+ * Whether the time is too far ahead for any correct clock. The caller decides what to do with the
+ * message.
+ */
 export function isTooFar(heard: HybridTime, { now, driftMax }: PhysicalClock): boolean {
   return heard.time > now + driftMax;
 }
 
-/** The clock of the next event, if the physical clock shows `now`. `heard`: the clock of the received message, if any. */
+/**
+ * The clock of the next event, if the physical clock shows `now`. `heard`: the clock of the
+ * received message, if any.
+ */
 export function hybridAfter(last: HybridTime, now: number, heard = last): HybridTime {
   const latest = isEarlier(last, heard) ? heard : last;
   if (now > latest.time) return { time: now, count: 0 };

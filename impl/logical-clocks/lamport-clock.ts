@@ -1,6 +1,7 @@
 /**
- * Lamport's clocks (CACM 1978): an event that happened before another has an earlier time. The converse needs vector clocks. With
- * the name of its process a time is a ticket, and tickets are in one total order.
+ * Lamport's clocks (CACM 1978): an event that happened before another has an earlier time. The
+ * converse needs vector clocks. With the name of its process a time is a ticket, and tickets are in
+ * one total order.
  */
 import type { NodeId } from '../protocol.ts';
 

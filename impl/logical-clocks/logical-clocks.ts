@@ -14,7 +14,10 @@ export interface LogicalClocksOptions {
   readonly driftMax: number;
   /** New requests are refused while this many messages to one process are unacknowledged. */
   readonly waitingMax: number;
-  /** How many messages of one process are buffered when they overtake an earlier one. Default: `waitingMax`. */
+  /**
+   * How many messages of one process are buffered when they overtake an earlier one. Default:
+   * `waitingMax`.
+   */
   readonly reorderMax?: number;
 }
 

@@ -4,20 +4,26 @@ import type { Stamp } from './stamp.ts';
 
 export type Operation =
   /**
-   * Returns the ticket when this process holds the lock. Each holder of a lock has a later ticket than the one before, so the
-   * protected resource can use it as a fencing token.
+   * Returns the ticket when this process holds the lock. Each holder of a lock has a later ticket
+   * than the one before, so the protected resource can use it as a fencing token.
    */
   | { readonly type: 'acquire'; readonly lock: string }
   | { readonly type: 'release'; readonly lock: string };
 
 /** The inputs of a process. */
 export type ProcessInput =
-  /** The reading of the physical clock, in milliseconds. The driver of a process reads it now and then. */
+  /**
+   * The reading of the physical clock, in milliseconds. The driver of a process reads it now and
+   * then.
+   */
   | { readonly type: 'time'; readonly now: number }
   /** The caller no longer waits for the lock. */
   | { readonly type: 'give up' };
 
-/** The n-th message from its source to its destination, with a piggybacked acknowledgement for the other direction. */
+/**
+ * The n-th message from its source to its destination, with a piggybacked acknowledgement for the
+ * other direction.
+ */
 interface Numbered extends Envelope {
   readonly number: number;
   readonly taken: number;

@@ -1,6 +1,7 @@
 /**
- * The state of a process, and the five rules of Lamport's mutual exclusion. Each state is a function of the previous state and an
- * event, so a process that restarts recovers by replaying its events.
+ * The state of a process, and the five rules of Lamport's mutual exclusion. Each state is a
+ * function of the previous state and an event, so a process that restarts recovers by replaying its
+ * events.
  */
 
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
@@ -14,7 +15,10 @@ export interface Process {
   readonly self: NodeId;
   /** The timestamps of the last event. */
   readonly stamp: Stamp;
-  /** By lock and process, the time of each request that is known. Nothing is kept of locks without requests. */
+  /**
+   * By lock and process, the time of each request that is known. Nothing is kept of locks without
+   * requests.
+   */
   readonly queue: ReadonlyMap<string, ReadonlyMap<NodeId, number>>;
   /** The time of the last message of each other process. */
   readonly heard: ReadonlyMap<NodeId, number>;
@@ -42,7 +46,10 @@ export function ticketFor({ self, queue }: Process, lock: string): Ticket | unde
   return time === undefined ? undefined : { time, process: self };
 }
 
-/** The fifth rule: this process's request is before all others, and before the last message of every other process. */
+/**
+ * The fifth rule: this process's request is before all others, and before the last message of every
+ * other process.
+ */
 export function holdsLock(state: Process, lock: string): boolean {
   const own = ticketFor(state, lock);
   if (own === undefined) return false;

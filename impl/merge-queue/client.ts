@@ -1,4 +1,7 @@
-/** A developer's client. It repeats its request to the queue or the repository until it gets the answer. */
+/**
+ * A developer's client. It repeats its request to the queue or the repository until it gets the
+ * answer.
+ */
 import {
   type ClientState,
   type RetryingClient,

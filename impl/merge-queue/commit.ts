@@ -1,12 +1,21 @@
-/** Commits. As in Git, a commit's ID is a hash of its parent's ID and its content, so it identifies one exact tree. */
+/**
+ * Commits. As in Git, a commit's ID is a hash of its parent's ID and its content, so it identifies
+ * one exact tree.
+ */
 import { sha256 } from '../lib/hash/sha256.ts';
 import type { Edit } from './tree.ts';
 
-/** One revision of a pull request in the queue. A direct push has no pull request, and its numbers are 0. */
+/**
+ * One revision of a pull request in the queue. A direct push has no pull request, and its numbers
+ * are 0.
+ */
 export interface Change {
   readonly pull: string | null;
   readonly revision: number;
-  /** The serial number of the `enqueue`. A pull request that is enqueued again gets new commits, and so new builds. */
+  /**
+   * The serial number of the `enqueue`. A pull request that is enqueued again gets new commits, and
+   * so new builds.
+   */
   readonly ticket: number;
   readonly edits: readonly Edit[];
 }

@@ -1,4 +1,7 @@
-/** A merge queue, as in bors, Zuul and GitHub: main moves only to a commit whose exact tree has passed the tests. */
+/**
+ * A merge queue, as in bors, Zuul and GitHub: main moves only to a commit whose exact tree has
+ * passed the tests.
+ */
 
 import { sortedMap } from '../lib/collections/sorted-map.ts';
 import { Programs, protocolOf } from '../lib/define-protocol.ts';
@@ -37,7 +40,10 @@ export const defaultLimits = {
 
 type AnyProgram = QueueProgram | RepositoryProgram | RunnerProgram | ClientProgram;
 
-/** The nodes are `queue`, `repo`, the runners and the clients. Throws RangeError for invalid options. */
+/**
+ * The nodes are `queue`, `repo`, the runners and the clients. Throws RangeError for invalid
+ * options.
+ */
 export function mergeQueue(options: MergeQueueOptions): Protocol<AnyProgram> {
   const { runners, clients, files = {}, ...given } = options;
   const limits = { ...defaultLimits, ...given };

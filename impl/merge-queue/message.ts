@@ -9,7 +9,10 @@ export const repositoryNode = 'repo';
 export interface Limits {
   /** The most pull requests in one batch. */
   readonly batchMax: number;
-  /** The number of batches that are built at once, each on top of those before it. 1 turns speculation off. */
+  /**
+   * The number of batches that are built at once, each on top of those before it. 1 turns
+   * speculation off.
+   */
   readonly depth: number;
   /** A build is rerun until it has passed `passesMin` times or failed `failuresMin` times. */
   readonly passesMin: number;
@@ -42,14 +45,19 @@ export type Command =
   | { readonly type: 'cancel'; readonly pull: string }
   | { readonly type: 'close'; readonly pull: string };
 
-/** `push` and `log` go to the repository. They return the new commit, and a page of the commits after a height. */
+/**
+ * `push` and `log` go to the repository. They return the new commit, and a page of the commits
+ * after a height.
+ */
 export type Operation =
   | Command
   | { readonly type: 'status'; readonly pull: string }
   | { readonly type: 'push'; readonly edits: readonly Edit[] }
   | { readonly type: 'log'; readonly after: number };
 
-/** The result of `status`. It is null for a pull request that was merged or closed, or never opened. */
+/**
+ * The result of `status`. It is null for a pull request that was merged or closed, or never opened.
+ */
 export interface Status {
   readonly revision: number;
   readonly isApproved: boolean;
@@ -76,7 +84,10 @@ export interface Reply extends Envelope, Answer {
   readonly type: 'Reply';
 }
 
-/** Asks a runner to merge `commits` into `files`, and to test the result. Runs of a commit are numbered from 1. */
+/**
+ * Asks a runner to merge `commits` into `files`, and to test the result. Runs of a commit are
+ * numbered from 1.
+ */
 export interface Build extends Envelope {
   readonly type: 'Build';
   readonly id: string;
@@ -102,7 +113,10 @@ export interface Fetch extends Envelope {
   readonly after: number;
 }
 
-/** Consecutive commits of main, and its height. It answers `Push` and `Fetch`, and announces a direct push. */
+/**
+ * Consecutive commits of main, and its height. It answers `Push` and `Fetch`, and announces a
+ * direct push.
+ */
 export interface Commits extends Envelope {
   readonly type: 'Commits';
   readonly commits: readonly Commit[];

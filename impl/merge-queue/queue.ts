@@ -1,4 +1,7 @@
-/** The queue service. Only the first batch is ever decided: the result of a later one may be caused by those before it. */
+/**
+ * The queue service. Only the first batch is ever decided: the result of a later one may be caused
+ * by those before it.
+ */
 import { requestStatus } from '../lib/client/request-table.ts';
 import { cancelTimer, persist, send, setTimer } from '../lib/effects.ts';
 import { andThen, forEachItem } from '../lib/steps.ts';
@@ -53,7 +56,8 @@ function poll({ pollTicks }: Config, state: Queue): QueueStep {
 }
 
 /**
- * The decision is durable before the push is sent, so that no cancellation is accepted after it, not even after a crash.
+ * The decision is durable before the push is sent, so that no cancellation is accepted after it,
+ * not even after a crash.
  * @spec MergeQueue!Land
  */
 function land(config: Config, queue: Queue): QueueStep {
@@ -92,7 +96,8 @@ function fetchCommit(queue: Queue, commit: Commit): QueueStep | undefined {
 function receiveCommits(config: Config, queue: Queue, { commits, height }: Commits): QueueStep {
   const fetched = forEachItem({ state: queue, effects: [] }, commits, fetchCommit);
   const { state, effects } = andThen(fetched, (now) => speculate(config, now));
-  // The first copy of a page has asked for the next one. If every copy did, each poll would add a stream of fetches.
+  // The first copy of a page has asked for the next one. If every copy did, each poll would add a
+  // stream of fetches.
   const isNews = commits.some((commit) => commit.height > queue.head.height);
   const isBehind = isNews && state.head.height < height;
   return { state, effects: isBehind ? [...effects, fetchRequest(state)] : effects };

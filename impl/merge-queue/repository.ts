@@ -1,4 +1,7 @@
-/** The repository. Its main branch only grows: by a fast-forward push of the queue, or by a direct push that passes the tests. */
+/**
+ * The repository. Its main branch only grows: by a fast-forward push of the queue, or by a direct
+ * push that passes the tests.
+ */
 import { type RequestTable, recordRequest, requestStatus } from '../lib/client/request-table.ts';
 import { withEntry } from '../lib/collections/sorted-map.ts';
 import { persist, send } from '../lib/effects.ts';
@@ -25,7 +28,10 @@ export interface Repository {
   readonly requests: RequestTable<Answer>;
 }
 
-/** A direct push stores its commit and its answer in one record, so that a retry cannot push it again. */
+/**
+ * A direct push stores its commit and its answer in one record, so that a retry cannot push it
+ * again.
+ */
 export type RepositoryRecord =
   | { readonly type: 'commit'; readonly commit: Commit; readonly answer?: Answered }
   | { readonly type: 'answer'; readonly answer: Answered };
@@ -60,7 +66,8 @@ function commitsAfter(config: Config, repository: Repository, after: number): Co
 }
 
 /**
- * A compare-and-swap on main. A refused push gets the same kind of answer: the queue reads from main whether its commit is there.
+ * A compare-and-swap on main. A refused push gets the same kind of answer: the queue reads from
+ * main whether its commit is there.
  * @spec MergeQueue!Push
  */
 function push(config: Config, repository: Repository, commit: Commit): RepositoryStep {

@@ -1,4 +1,7 @@
-/** The commands of developers. Each action returns its entry for the journal, or the reason why it is refused. */
+/**
+ * The commands of developers. Each action returns its entry for the journal, or the reason why it
+ * is refused.
+ */
 import type { NodeId } from '../protocol.ts';
 import type { Batch, CommandEntry, Durable, Pull } from './journal.ts';
 import type { Command, Config, Status } from './message.ts';
@@ -50,7 +53,8 @@ function submit({ pullsMax }: Config, { pulls }: Durable, entry: CommandEntry): 
 }
 
 /**
- * A reviewer names the revision that they read, since the author may have replaced it in the meantime.
+ * A reviewer names the revision that they read, since the author may have replaced it in the
+ * meantime.
  * @spec MergeQueue!Approve
  */
 function approve(pull: Pull, reviewer: NodeId, review: Command & { type: 'approve' }): Decision {

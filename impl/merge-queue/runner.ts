@@ -1,4 +1,7 @@
-/** A continuous integration (CI) runner. It keeps nothing between builds, so the queue may send a run to any runner. */
+/**
+ * A continuous integration (CI) runner. It keeps nothing between builds, so the queue may send a
+ * run to any runner.
+ */
 import { send } from '../lib/effects.ts';
 import type { Program } from '../protocol.ts';
 import { editsOf } from './commit.ts';

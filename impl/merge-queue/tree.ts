@@ -1,12 +1,16 @@
 /**
- * Source trees, merging and the test suite. A file is text. Its lines `define x` and `use x` declare and use a name, and the
- * tests pass if every used name is defined. That is enough for two changes to pass alone and fail together.
+ * Source trees, merging and the test suite. A file is text. Its lines `define x` and `use x`
+ * declare and use a name, and the tests pass if every used name is defined. That is enough for two
+ * changes to pass alone and fail together.
  */
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
 
 export type Tree = ReadonlyMap<string, string>;
 
-/** The change of one file. `from` is the content that its author started from, and null is an absent file. */
+/**
+ * The change of one file. `from` is the content that its author started from, and null is an absent
+ * file.
+ */
 export interface Edit {
   readonly path: string;
   readonly from: string | null;

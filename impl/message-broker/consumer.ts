@@ -1,6 +1,7 @@
 /**
- * A queue's consumer works on one message at a time, and acknowledges it when the work is durable. If it crashes in between,
- * the message is delivered again: work can be done twice, but no message is lost.
+ * A queue's consumer works on one message at a time, and acknowledges it when the work is durable.
+ * If it crashes in between, the message is delivered again: work can be done twice, but no message
+ * is lost.
  */
 import { cancelTimer, persist, send, setTimer } from '../lib/effects.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
@@ -18,7 +19,9 @@ export interface Consumer {
   readonly setting: Setting;
   readonly self: NodeId;
   readonly queue: string;
-  /** The receipt of the last delivery that it accepted. It ignores duplicates and older deliveries. */
+  /**
+   * The receipt of the last delivery that it accepted. It ignores duplicates and older deliveries.
+   */
   readonly last: number;
   readonly work: Delivery | undefined;
 }

@@ -1,6 +1,7 @@
 /**
- * A member of a consumer group. It processes its partitions in offset order, and commits an offset only when the work
- * before it is durable. After a crash or a rebalance the next owner repeats what was not committed.
+ * A member of a consumer group. It processes its partitions in offset order, and commits an offset
+ * only when the work before it is durable. After a crash or a rebalance the next owner repeats what
+ * was not committed.
  */
 import { sortedMap, withEntry } from '../lib/collections/sorted-map.ts';
 import { persist, send, setTimer } from '../lib/effects.ts';
@@ -19,7 +20,10 @@ export interface Member {
   readonly setting: Setting;
   readonly self: NodeId;
   readonly group: string;
-  /** The last generation that it accepted. This is durable, so a delayed assignment cannot revive a revoked one. */
+  /**
+   * The last generation that it accepted. This is durable, so a delayed assignment cannot revive a
+   * revoked one.
+   */
   readonly generation: number;
   /** The next offset of each partition that it owns. Undefined while it waits for an assignment. */
   readonly offsets: ReadonlyMap<number, number> | undefined;
@@ -59,8 +63,11 @@ function revoke(state: Member, { generation }: MessageOf<'Rejoin'>): MemberStep 
   return heartbeat({ ...state, offsets: undefined });
 }
 
-/** A batch that does not begin at the member's position is a duplicate, or belongs to an earlier assignment.
- *  @spec ConsumerGroup!Consume */
+/**
+ * A batch that does not begin at the member's position is a duplicate, or belongs to an earlier
+ * assignment.
+ *  @spec ConsumerGroup!Consume
+ */
 function consume(state: Member, { partition, offset, bodies }: MessageOf<'Batch'>): MemberStep {
   const { offsets, generation } = state;
   if (offsets?.get(partition) !== offset) return undefined;

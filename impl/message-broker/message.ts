@@ -1,11 +1,15 @@
 /**
- * The messages, records and options of the broker. A queue hands out single messages, each delivery with a new receipt. A
- * topic is a partitioned log, which consumer groups read by offset. All names and bodies are any text.
+ * The messages, records and options of the broker. A queue hands out single messages, each delivery
+ * with a new receipt. A topic is a partitioned log, which consumer groups read by offset. All names
+ * and bodies are any text.
  */
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import type { Effect, Envelope, NodeId } from '../protocol.ts';
 
-/** What a producer sends to a queue. Messages of one tenant and message group are delivered in order. */
+/**
+ * What a producer sends to a queue. Messages of one tenant and message group are delivered in
+ * order.
+ */
 export interface QueueMessage {
   readonly queue: string;
   /** Tenants take turns, and each has its own quota. */
@@ -63,7 +67,10 @@ export interface Ticks {
   readonly ask: number;
   /** The producer's retry interval. */
   readonly retry: number;
-  /** How often a group member contacts the broker, and after how much silence it is removed from its group. */
+  /**
+   * How often a group member contacts the broker, and after how much silence it is removed from its
+   * group.
+   */
   readonly heartbeat: number;
   readonly session: number;
 }
@@ -78,7 +85,10 @@ const defaultTicks: Ticks = {
 };
 
 export interface TopicOptions {
-  /** The topic of each consumer group. Only these topics exist. A restart may add groups, but not remove or change one. */
+  /**
+   * The topic of each consumer group. Only these topics exist. A restart may add groups, but not
+   * remove or change one.
+   */
   readonly subscriptions: ReadonlyMap<string, string>;
   /** The number of partitions of each topic. */
   readonly partitions: number;
@@ -114,24 +124,36 @@ export function ticksOf({ ticks }: Setting): Ticks {
 type Of<Type extends string, Content> = Envelope & { readonly type: Type } & Readonly<Content>;
 
 export type Message =
-  /** Retried until they are confirmed. The broker does not reply while the tenant or the partition is full. */
+  /**
+   * Retried until they are confirmed. The broker does not reply while the tenant or the partition
+   * is full.
+   */
   | Of<'Send', { request: number; letter: QueueMessage }>
   | Of<'Append', TopicMessage & { request: number }>
   | Of<'Sent', { request: number }>
   | Of<'Appended', Position & { request: number }>
   | Of<'Peek', { request: number; queue: string; after: number }>
   | Of<'Peeked', { request: number; letter: DeadLetter | null }>
-  /** Repeated until there is a message. `after` is the last receipt that the consumer accepted, and makes the poll idempotent. */
+  /**
+   * Repeated until there is a message. `after` is the last receipt that the consumer accepted, and
+   * makes the poll idempotent.
+   */
   | Of<'Receive', { queue: string; after?: number }>
   | Of<'Deliver', { delivery: Delivery }>
-  /** `GiveBack` is a negative acknowledgement. These have no reply: if one is lost, the message is delivered again. */
+  /**
+   * `GiveBack` is a negative acknowledgement. These have no reply: if one is lost, the message is
+   * delivered again.
+   */
   | Of<'Acknowledge', { held: Receipt }>
   | Of<'GiveBack', { held: Receipt }>
   | Of<'Extend', { held: Receipt }>
   /** The member holds no partitions. `generation` is the last one that it accepted, or 0. */
   | Of<'Join', { group: string; generation: number }>
   | Of<'Assign', { generation: number; positions: readonly Position[] }>
-  /** A heartbeat, an offset commit and a read in one: everything before these positions is processed. */
+  /**
+   * A heartbeat, an offset commit and a read in one: everything before these positions is
+   * processed.
+   */
   | Of<'Fetch', { group: string; generation: number; positions: readonly Position[] }>
   | Of<'Batch', Position & { bodies: readonly string[] }>
   /** This generation has ended, or is about to. */

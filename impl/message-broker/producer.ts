@@ -1,4 +1,7 @@
-/** An idempotent producer: it retries under one request number until the broker confirms, or its caller gives up. */
+/**
+ * An idempotent producer: it retries under one request number until the broker confirms, or its
+ * caller gives up.
+ */
 import {
   type ClientState,
   type RetryingClient,

@@ -1,4 +1,7 @@
-/** The broker's actions on queues. Each is durable before anything is sent, so a restart knows which messages are in flight. */
+/**
+ * The broker's actions on queues. Each is durable before anything is sent, so a restart knows which
+ * messages are in flight.
+ */
 import { isNewRequest } from '../lib/client/request-table.ts';
 import { entriesFrom, withEntry } from '../lib/collections/sorted-map.ts';
 import { cancelTimer, send as sendMessage, setTimer } from '../lib/effects.ts';
@@ -44,7 +47,10 @@ export function receive(state: Broker, poll: MessageOf<'Receive'>): BrokerStep {
   );
 }
 
-/** A poll that has not seen the consumer's last delivery gets that one again, as with SQS's `ReceiveRequestAttemptId`. */
+/**
+ * A poll that has not seen the consumer's last delivery gets that one again, as with SQS's
+ * `ReceiveRequestAttemptId`.
+ */
 export function deliverAgain(state: Broker, poll: MessageOf<'Receive'>): BrokerStep {
   const { source: dest, dest: source, queue, after = Infinity } = poll;
   const held = state.delivered.get(dest);
@@ -55,8 +61,11 @@ export function deliverAgain(state: Broker, poll: MessageOf<'Receive'>): BrokerS
   return { state, effects: [sendMessage({ type: 'Deliver', source, dest, delivery })] };
 }
 
-/** The newest receipt is valid even after the timeout: the work is done, and no other consumer has the message.
- *  @spec MessageBroker!Acknowledge */
+/**
+ * The newest receipt is valid even after the timeout: the work is done, and no other consumer has
+ * the message.
+ *  @spec MessageBroker!Acknowledge
+ */
 export function acknowledge(state: Broker, held: Receipt): BrokerStep {
   const message = messageOf(state, held);
   if (message?.receipt !== held.receipt) return undefined;

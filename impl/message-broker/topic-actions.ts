@@ -1,6 +1,7 @@
 /**
- * The broker's actions on topics, and its role as group coordinator. Rebalancing is eager, as in Kafka's classic protocol:
- * the next generation begins when every member has given up its partitions, or its session has expired.
+ * The broker's actions on topics, and its role as group coordinator. Rebalancing is eager, as in
+ * Kafka's classic protocol: the next generation begins when every member has given up its
+ * partitions, or its session has expired.
  */
 import { requestStatus } from '../lib/client/request-table.ts';
 import { optionalTimer, send } from '../lib/effects.ts';
@@ -48,7 +49,8 @@ export function join(state: Broker, message: MessageOf<'Join'>): BrokerStep {
   const session = startSession(state, id);
   const proceed = (next: Broker): BrokerStep => rebalance(next, id.group);
   if (ready?.has(id.member)) return andThen({ state, effects: session }, proceed);
-  // Its assignment was lost, or this request is old. It does not show that the member has given up its partitions.
+  // Its assignment was lost, or this request is old. It does not show that the member has given up
+  // its partitions.
   if (members.has(id.member) && message.generation < generation)
     return { state, effects: [assignment(state, id)] };
   return andThen(write(state, { type: 'joined', ...id }, ...session), proceed);
@@ -84,7 +86,10 @@ function assignment(state: Broker, { group, member }: MemberId): BrokerEffect {
   return send({ type: 'Assign', source, dest: member, generation, positions });
 }
 
-/** During a rebalance a fetch still commits, but does not renew the session: a member cannot delay the rebalance for ever. */
+/**
+ * During a rebalance a fetch still commits, but does not renew the session: a member cannot delay
+ * the rebalance for ever.
+ */
 export function onFetch(state: Broker, message: MessageOf<'Fetch'>): BrokerStep {
   const { source: member, dest: source, group, generation, positions } = message;
   const id = { group, member };

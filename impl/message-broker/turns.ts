@@ -1,6 +1,7 @@
 /**
- * Weighted round robin between tenants, so that a tenant with a backlog delays only itself. In each round a tenant has as
- * many turns as its weight. The next round begins when no waiting tenant has a turn left.
+ * Weighted round robin between tenants, so that a tenant with a backlog delays only itself. In each
+ * round a tenant has as many turns as its weight. The next round begins when no waiting tenant has
+ * a turn left.
  */
 import { withEntry } from '../lib/collections/sorted-map.ts';
 import type { Setting } from './message.ts';

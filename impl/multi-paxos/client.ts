@@ -1,4 +1,7 @@
-/** A client sends its request to the server that it believes to be the leader. It follows redirects, and tries the next server after a timeout. */
+/**
+ * A client sends its request to the server that it believes to be the leader. It follows redirects,
+ * and tries the next server after a timeout.
+ */
 import {
   type ClientState,
   nextServer,

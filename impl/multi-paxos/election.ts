@@ -1,7 +1,8 @@
 /**
- * Phase 1, which elects a leader for all slots at once (Lamport, Paxos Made Simple, section 3). Two rules keep the leader stable.
- * A server with a live leader ignores `Prepare`. And a candidate promises its own ballot last, once it has the rest of a majority,
- * so a server that campaigns in vain does not refuse the leader's messages afterwards.
+ * Phase 1, which elects a leader for all slots at once (Lamport, Paxos Made Simple, section 3). Two
+ * rules keep the leader stable. A server with a live leader ignores `Prepare`. And a candidate
+ * promises its own ballot last, once it has the rest of a majority, so a server that campaigns in
+ * vain does not refuse the leader's messages afterwards.
  */
 import { withEntry } from '../lib/collections/sorted-map.ts';
 import { cancelTimer, optionalTimer, send, setTimer } from '../lib/effects.ts';
@@ -43,8 +44,11 @@ export function loseLeader(server: Server): ServerStep {
   return { state, effects: [...effects, setTimer('election', staggerTicks(server))] };
 }
 
-/** Phase 1a, with the server's lowest ballot above all that it knows. It may repeat a ballot that it has never led.
- *  @spec MultiPaxos!Campaign */
+/**
+ * Phase 1a, with the server's lowest ballot above all that it knows. It may repeat a ballot that it
+ * has never led.
+ *  @spec MultiPaxos!Campaign
+ */
 export function campaign(server: Server): ServerStep {
   const { self: source, setting, applied } = server;
   const { servers, ballotMax } = setting;
@@ -98,8 +102,9 @@ export function receivePromise(
 }
 
 /**
- * Ends phase 1. The new leader learns the longest chosen prefix of the majority. In each later slot it proposes the command of the
- * highest reported ballot, and a no-op where no server reports a vote.
+ * Ends phase 1. The new leader learns the longest chosen prefix of the majority. In each later slot
+ * it proposes the command of the highest reported ballot, and a no-op where no server reports a
+ * vote.
  * @spec MultiPaxos!Lead
  */
 export function lead(server: Server): ServerStep | undefined {
@@ -152,7 +157,10 @@ export function receiveRefused(
   return loseLeader({ ...server, outbidBy: promised });
 }
 
-/** Handles the timer `election`. A leader steps down unless a majority has answered since the last check, as with etcd's CheckQuorum. */
+/**
+ * Handles the timer `election`. A leader steps down unless a majority has answered since the last
+ * check, as with etcd's CheckQuorum.
+ */
 export function electionTimeout(server: Server): ServerStep {
   const { role, setting } = server;
   if (role.type === 'candidate') return campaign(server);

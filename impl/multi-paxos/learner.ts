@@ -1,9 +1,15 @@
-/** How a server learns chosen commands from its peers: by its own votes, from a peer's log, or from a snapshot. */
+/**
+ * How a server learns chosen commands from its peers: by its own votes, from a peer's log, or from
+ * a snapshot.
+ */
 import type { Prefix, Vote } from './message.ts';
 import { type Server, type ServerStep, write } from './server.ts';
 import { type Command, snapshotOf } from './store.ts';
 
-/** The commands or the snapshot for a peer that has applied this many slots. A snapshot is sent only if the retained commands do not reach back. */
+/**
+ * The commands or the snapshot for a peer that has applied this many slots. A snapshot is sent only
+ * if the retained commands do not reach back.
+ */
 export function prefixFor({ applied: through, log, store }: Server, applied: number): Prefix {
   if (through - applied > log.size) return { type: 'snapshot', through, store: snapshotOf(store) };
   const length = Math.max(0, through - applied);
@@ -11,8 +17,11 @@ export function prefixFor({ applied: through, log, store }: Server, applied: num
   return { type: 'commands', through, commands };
 }
 
-/** Applies the part of a chosen prefix that is new. The prefix was made for an `applied` that this server has had.
- *  @spec MultiPaxos!Learn */
+/**
+ * Applies the part of a chosen prefix that is new. The prefix was made for an `applied` that this
+ * server has had.
+ *  @spec MultiPaxos!Learn
+ */
 export function learn(server: Server, prefix: Prefix): ServerStep | undefined {
   const count = prefix.through - server.applied;
   if (count <= 0) return undefined;

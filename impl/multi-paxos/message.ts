@@ -21,7 +21,10 @@ export interface Vote {
   readonly command: Command;
 }
 
-/** A chosen prefix of the log, up to the slot `through`: its last commands, or the store that it has built. */
+/**
+ * A chosen prefix of the log, up to the slot `through`: its last commands, or the store that it has
+ * built.
+ */
 export type Prefix =
   | { readonly type: 'commands'; readonly through: number; readonly commands: readonly Command[] }
   | { readonly type: 'snapshot'; readonly through: number; readonly store: Snapshot };

@@ -1,6 +1,7 @@
 /**
- * Multi-Paxos with a stable leader (Lamport, Paxos Made Simple, section 3; Chandra, Griesemer and Redstone, Paxos Made Live): a
- * replicated key-value store with one instance of Paxos for each slot of a log. The set of servers is fixed.
+ * Multi-Paxos with a stable leader (Lamport, Paxos Made Simple, section 3; Chandra, Griesemer and
+ * Redstone, Paxos Made Live): a replicated key-value store with one instance of Paxos for each slot
+ * of a log. The set of servers is fixed.
  */
 
 import { operationShape } from '../lib/key-value.ts';
@@ -15,15 +16,28 @@ export interface MultiPaxosOptions {
   /** All nodes must list them in the same order, which assigns the ballots. */
   readonly servers: readonly NodeId[];
   readonly clients: readonly NodeId[];
-  /** The interval of the leader's heartbeats and retransmissions; default 5. Models disable them with `Infinity`. */
+  /**
+   * The interval of the leader's heartbeats and retransmissions; default 5. Models disable them
+   * with `Infinity`.
+   */
   readonly heartbeatTicks?: number;
-  /** The silence after which followers give up their leader, and the leader its followers; default 20. At least two heartbeats. */
+  /**
+   * The silence after which followers give up their leader, and the leader its followers;
+   * default 20. At least two heartbeats.
+   */
   readonly electionTicks?: number;
-  /** The time after which a client tries the next server; default 10. `Infinity` disables retries. */
+  /**
+   * The time after which a client tries the next server; default 10. `Infinity` disables retries.
+   */
   readonly retryTicks?: number;
-  /** The number of applied commands that a server keeps; default 256. A peer that lags further gets a snapshot. */
+  /**
+   * The number of applied commands that a server keeps; default 256. A peer that lags further gets
+   * a snapshot.
+   */
   readonly retained?: number;
-  /** A follower that lacks a chosen command stops voting when it holds this many votes; default 512. */
+  /**
+   * A follower that lacks a chosen command stops voting when it holds this many votes; default 512.
+   */
   readonly votesMax?: number;
   /** For models: no server campaigns with a higher ballot. */
   readonly ballotMax?: number;

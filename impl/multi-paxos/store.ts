@@ -1,4 +1,7 @@
-/** The replicated state machine: a key-value store, with each client's last answer so that a retry is applied only once. */
+/**
+ * The replicated state machine: a key-value store, with each client's last answer so that a retry
+ * is applied only once.
+ */
 import { isNewRequest, type RequestTable, recordRequest } from '../lib/client/request-table.ts';
 import { sortedMap, withEntry, without } from '../lib/collections/sorted-map.ts';
 import type { Answer, Operation, Value } from '../lib/key-value.ts';

@@ -1,7 +1,8 @@
 /**
- * A client, which drives its transactions as Spanner's does. A read-write transaction reads under locks, buffers its writes, and
- * then asks all its shards to prepare. A read-only one gets a timestamp from its first shard, and reads the others at that.
- * A transaction is executed again only after it has certainly aborted.
+ * A client, which drives its transactions as Spanner's does. A read-write transaction reads under
+ * locks, buffers its writes, and then asks all its shards to prepare. A read-only one gets a
+ * timestamp from its first shard, and reads the others at that. A transaction is executed again
+ * only after it has certainly aborted.
  */
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import {
@@ -116,7 +117,8 @@ function requestsOf(settings: Settings, client: Client): readonly Request[] {
   const unread = [...plan].filter(([shard, reads]) => reads.length > 0 && !replies.has(shard));
   if (!isReadOnly(operation))
     return unread.map(([shard, reads]) => ({ shard, body: { type: 'Read', tx, priority, reads } }));
-  // A shard with a hot key keeps only recent versions, and would refuse an equally old timestamp again.
+  // A shard with a hot key keeps only recent versions, and would refuse an equally old timestamp
+  // again.
   const staleTicks = client.attempts > 1 ? 0 : (operation.staleTicks ?? 0);
   return (timestamp === null ? unread.slice(0, 1) : unread).map(([shard, reads]) => ({
     shard,
@@ -194,7 +196,10 @@ function end(client: Client, outcome: Outcome<Output>): ClientStep {
   return endRequest<Client, Output>({ ...client, ...idle }, outcome) as ClientStep;
 }
 
-/** The attempt has certainly not committed. Its locks are released, and the next attempt begins if there is one. */
+/**
+ * The attempt has certainly not committed. Its locks are released, and the next attempt begins if
+ * there is one.
+ */
 function abandon(settings: Settings, client: Client, reason: string): ClientStep {
   const operation = client.open as Operation;
   const body = { type: 'Release', tx: txOf(client.self, client.number) } as const;
@@ -207,7 +212,9 @@ function abandon(settings: Settings, client: Client, reason: string): ClientStep
   return sentFirst(messagesOf(settings, client, releases), next);
 }
 
-/** After a request to prepare, the transaction may commit even though the client asks for an abort. */
+/**
+ * After a request to prepare, the transaction may commit even though the client asks for an abort.
+ */
 function giveUp(settings: Settings, client: Client): ClientStep {
   if (client.phase === 'reading') return abandon(settings, client, 'given up');
   const aborts = rulesOf(settings).request({ ...client, phase: 'aborting' });

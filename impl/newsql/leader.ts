@@ -1,6 +1,7 @@
 /**
- * The volatile state of a shard's leader, and what its parts share. It is lost when the leadership ends. No rule depends on being
- * the only leader: a deposed one can commit nothing to the log, so its locks protect nothing and harm nothing.
+ * The volatile state of a shard's leader, and what its parts share. It is lost when the leadership
+ * ends. No rule depends on being the only leader: a deposed one can commit nothing to the log, so
+ * its locks protect nothing and harm nothing.
  */
 import { type Clock, read } from '../clock-sync/clock.ts';
 import type { Interval } from '../clock-sync/marzullo.ts';
@@ -23,8 +24,9 @@ import type { Command, ShardState } from './shard-state.ts';
 /** A read-write transaction at a participant. */
 export interface Transaction {
   /**
-   * `reading` and `writing`: it takes its read or write locks. `read`: it holds the former. From `preparing` on, when the prepare
-   * record is proposed, only its coordinator can abort it. `resolving`: its outcome is proposed.
+   * `reading` and `writing`: it takes its read or write locks. `read`: it holds the former. From
+   * `preparing` on, when the prepare record is proposed, only its coordinator can abort it.
+   * `resolving`: its outcome is proposed.
    */
   readonly stage: 'reading' | 'read' | 'writing' | 'preparing' | 'prepared' | 'resolving';
   readonly work: Work;

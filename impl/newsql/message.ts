@@ -1,11 +1,14 @@
 /**
- * The messages between clients and shards, and between shards. All may be lost, duplicated and reordered. Shards are numbered
- * from 0 in the order of their keys. A transaction's coordinator is the first of its shards.
+ * The messages between clients and shards, and between shards. All may be lost, duplicated and
+ * reordered. Shards are numbered from 0 in the order of their keys. A transaction's coordinator is
+ * the first of its shards.
  */
 import type { Key, Range, Value } from '../lib/transactions/keys.ts';
 import type { Envelope, NodeId } from '../protocol.ts';
 
-/** One attempt at a transaction, named by its client and a number that only increases: `alice#7`. */
+/**
+ * One attempt at a transaction, named by its client and a number that only increases: `alice#7`.
+ */
 export type Tx = string;
 
 export const txOf = (client: NodeId, number: number): Tx => `${client}#${number}`;
@@ -62,7 +65,9 @@ export type Body = { readonly tx: Tx } & (
       readonly rows: readonly Row[];
       readonly isLeader: boolean;
     }
-  /** Not an outcome: after `Prepare`, only the coordinator can say that the transaction has aborted. */
+  /**
+   * Not an outcome: after `Prepare`, only the coordinator can say that the transaction has aborted.
+   */
   | { readonly type: 'Refused'; readonly reason: RefusalReason }
 );
 

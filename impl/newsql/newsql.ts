@@ -1,7 +1,8 @@
 /**
- * A strictly serializable, sharded store in the manner of Spanner (Corbett et al., OSDI 2012). Each shard is a group of
- * impl/raft. Transactions use the lock table of impl/two-phase-locking, the version chains of impl/snapshot-isolation, two-phase
- * commit, and commit wait on the clock of impl/clock-sync.
+ * A strictly serializable, sharded store in the manner of Spanner (Corbett et al., OSDI 2012). Each
+ * shard is a group of impl/raft. Transactions use the lock table of impl/two-phase-locking, the
+ * version chains of impl/snapshot-isolation, two-phase commit, and commit wait on the clock of
+ * impl/clock-sync.
  */
 
 import { calibration, timeServerProgram } from '../clock-sync/server.ts';
@@ -44,9 +45,10 @@ export type Replicate = (
 ) => AnyProgram;
 
 /**
- * An operation is `{ accesses }` with `read`, `scan`, `write` and `append`, and its output has one result for each access. It ends
- * as `ok`, as `fail` (it had no effect), or as `info` if its caller gives up during the commit. A shard's leader takes the input
- * `{ type: 'transfer', target }`. Throws RangeError if an option is out of range.
+ * An operation is `{ accesses }` with `read`, `scan`, `write` and `append`, and its output has one
+ * result for each access. It ends as `ok`, as `fail` (it had no effect), or as `info` if its caller
+ * gives up during the commit. A shard's leader takes the input `{ type: 'transfer', target }`.
+ * Throws RangeError if an option is out of range.
  */
 export function newsql(options: NewSqlOptions, replicate: Replicate = embeddedServer): Protocol {
   const settings = settingsOf(options);

@@ -17,11 +17,17 @@ interface Limits {
   readonly retryTicks: number;
   /** How often a leader repeats votes and outcomes, and looks for timeouts; default 20. */
   readonly resendTicks: number;
-  /** How long a transaction may take to prepare at a shard, and a coordinator waits for votes; default 200. */
+  /**
+   * How long a transaction may take to prepare at a shard, and a coordinator waits for votes;
+   * default 200.
+   */
   readonly timeoutTicks: number;
   /** How many versions of a key are kept; default 16. A read of an older snapshot starts again. */
   readonly versionsMax: number;
-  /** The size of a transaction's keys and values at one shard; default 256 KiB, or what fits into Raft's log. */
+  /**
+   * The size of a transaction's keys and values at one shard; default 256 KiB, or what fits into
+   * Raft's log.
+   */
   readonly workBytesMax: number;
   /** The size of the rows that one shard returns for a transaction; default 4 MiB. */
   readonly rowsBytesMax: number;

@@ -1,4 +1,7 @@
-/** What a client computes by itself: the shards and ranges that an operation needs, and its results and writes from the rows read. */
+/**
+ * What a client computes by itself: the shards and ranges that an operation needs, and its results
+ * and writes from the rows read.
+ */
 import { sortedMap, withEntry } from '../lib/collections/sorted-map.ts';
 import type { Output } from '../lib/transactions/client.ts';
 import { appended, entriesIn, type Key, type Range, type Value } from '../lib/transactions/keys.ts';
@@ -11,7 +14,10 @@ import { rangesIn, shardOfKey } from './routing.ts';
 /** One transaction. Without a `write` or an `append` it is read-only. */
 export interface Operation {
   readonly accesses: readonly Access[];
-  /** Lets a read-only transaction miss the commits of the last so many ticks, in return for less waiting. */
+  /**
+   * Lets a read-only transaction miss the commits of the last so many ticks, in return for less
+   * waiting.
+   */
   readonly staleTicks?: number;
 }
 

@@ -1,4 +1,7 @@
-/** Which shard has a key, and which of its servers gets a message. There are no redirects: a server that does not lead is silent. */
+/**
+ * Which shard has a key, and which of its servers gets a message. There are no redirects: a server
+ * that does not lead is silent.
+ */
 import { withEntry } from '../lib/collections/sorted-map.ts';
 import type { Key, Range } from '../lib/transactions/keys.ts';
 import type { NodeId } from '../protocol.ts';
@@ -28,7 +31,10 @@ export function rangesIn(
     .filter(({ from, to }) => from < to);
 }
 
-/** The presumed leader of each shard. A node clears it before it repeats a message, which then goes to all replicas. */
+/**
+ * The presumed leader of each shard. A node clears it before it repeats a message, which then goes
+ * to all replicas.
+ */
 export type Leaders = ReadonlyMap<number, NodeId>;
 
 export function withLeader(shards: readonly Shard[], leaders: Leaders, server: NodeId): Leaders {

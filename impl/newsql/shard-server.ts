@@ -1,6 +1,7 @@
 /**
- * A server of a shard: the host of an embedded Raft server. It dispatches messages, timers and Raft's events to the participant,
- * the coordinator and the snapshot reads. A follower only serves reads that are safe. A leader also runs a synchronized clock.
+ * A server of a shard: the host of an embedded Raft server. It dispatches messages, timers and
+ * Raft's events to the participant, the coordinator and the snapshot reads. A follower only serves
+ * reads that are safe. A leader also runs a synchronized clock.
  */
 import { newClock, poll, pollTimer, receiveReply } from '../clock-sync/clock.ts';
 import type { TimeReply } from '../clock-sync/message.ts';
@@ -81,7 +82,8 @@ export function shardHost(settings: Settings, shard: number): ShardHost {
       return leader === null ? undefined : withFollowUps(context, timeout(context, leader, timer));
     },
     onEvent(leader, event, replica) {
-      // The replica may have applied further entries. The lock table follows the log one entry at a time.
+      // The replica may have applied further entries. The lock table follows the log one entry at a
+      // time.
       const context = contextOf(event.type === 'applied' ? { ...replica, ...event } : replica);
       if (event.type === 'startedLeading')
         return withFollowUps(context, changeLeader(context, replica.self, event.term));
@@ -92,7 +94,8 @@ export function shardHost(settings: Settings, shard: number): ShardHost {
 }
 
 /**
- * The new leader has applied all that earlier ones committed, so it can finish what they left in doubt.
+ * The new leader has applied all that earlier ones committed, so it can finish what they left in
+ * doubt.
  * @spec NewSql!ChangeLeader
  */
 export function changeLeader(context: Context, self: NodeId, term: number): LeaderStep {
@@ -116,7 +119,10 @@ export function changeLeader(context: Context, self: NodeId, term: number): Lead
   ]);
 }
 
-/** Any step may have freed a lock or made a read safe. The timer runs only while there is something to repeat or to time out. */
+/**
+ * Any step may have freed a lock or made a read safe. The timer runs only while there is something
+ * to repeat or to time out.
+ */
 function withFollowUps(context: Context, step: LeaderStep | undefined): LeaderStep | undefined {
   if (step === undefined) return undefined;
   const { state, effects } = inTurn(step.state, [
@@ -203,7 +209,10 @@ function onEvent(context: Context, leader: Leader, event: Event): LeaderStep | u
   }
 }
 
-/** A commit or an abort is applied. The coordinator announces it, and any other shard acknowledges a commit. */
+/**
+ * A commit or an abort is applied. The coordinator announces it, and any other shard acknowledges a
+ * commit.
+ */
 function ended(
   context: Context,
   leader: Leader,
@@ -216,7 +225,10 @@ function ended(
   return { state: leader, effects: isDue ? toShard(context, leader, ack) : [] };
 }
 
-/** Raft has refused a command, for example because its log is full. Repeated messages will lead to it again. */
+/**
+ * Raft has refused a command, for example because its log is full. Repeated messages will lead to
+ * it again.
+ */
 function withdrawn(leader: Leader, command: Command): Leader {
   if (command.type === 'close') return { ...leader, waitingReads: new Map(), closing: 0 };
   const { type, tx } = command;

@@ -1,7 +1,7 @@
 /**
- * How Spanner orders transactions by timestamps (Corbett et al. 2012, sections 3, 4.1 and 4.2). Each
- * action of specs/newsql/TextbookSpanner.tla is a function here. It takes a node's state, and returns
- * the next state with a list of effects, or undefined if the action is not enabled.
+ * How Spanner orders transactions by timestamps (Corbett et al. 2012, sections 3, 4.1 and 4.2).
+ * Each action of specs/newsql/TextbookSpanner.tla is a function here. It takes a node's state, and
+ * returns the next state with a list of effects, or undefined if the action is not enabled.
  *
  * A shard holds one row, whose value is the name of its last writer. A coordinator runs one
  * transaction, which returns the values that it has found. No node crashes, and no message is lost.
@@ -180,8 +180,9 @@ export function endRead(coordinator: Coordinator): Next<Coordinator> {
   return { state: { ...coordinator, phase: 'read' }, effects: [answer(coordinator)] };
 }
 
-// When each action is taken. `andThen(step, action)` continues a step with a further action, if that
-// is enabled; without a first step it is undefined. `forEachItem` does so for each item of a list.
+// When each action is taken. `andThen(step, action)` continues a step with a further action, if
+// that is enabled; without a first step it is undefined. `forEachItem` does so for each item of a
+// list.
 
 const coordinatorProgram: Program<Coordinator, Reply, never, Transaction, never, Effect> = {
   start: (self) => ({

@@ -1,4 +1,7 @@
-/** A shard's rows, as the version chains of impl/snapshot-isolation. A version's timestamp is its commit timestamp. */
+/**
+ * A shard's rows, as the version chains of impl/snapshot-isolation. A version's timestamp is its
+ * commit timestamp.
+ */
 import { entriesFrom, withEntry } from '../lib/collections/sorted-map.ts';
 import type { Key, Range } from '../lib/transactions/keys.ts';
 import { sizeOf } from '../lib/validation/shape.ts';
@@ -26,7 +29,10 @@ export function versionsOf(chains: Chains, horizon: number): Versions {
 const rowName = (key: Key): string => `/${key}`;
 export const isRowName = (name: string): boolean => name.startsWith('/');
 
-/** Adds a version of each row. Where a key has too many, the horizon moves up, and the versions behind it are collected. */
+/**
+ * Adds a version of each row. Where a key has too many, the horizon moves up, and the versions
+ * behind it are collected.
+ */
 export function installed(
   versions: Versions,
   { writes, timestamp }: { readonly writes: readonly Row[]; readonly timestamp: number },
@@ -43,7 +49,10 @@ export function installed(
   return { chains, horizon, newest };
 }
 
-/** The rows of these ranges in the snapshot at `timestamp`. Undefined if they are larger than `bytesMax`. */
+/**
+ * The rows of these ranges in the snapshot at `timestamp`. Undefined if they are larger than
+ * `bytesMax`.
+ */
 export function rowsAt(
   { chains }: Versions,
   { reads, timestamp }: { readonly reads: readonly Range[]; readonly timestamp: number },

@@ -1,4 +1,7 @@
-/** The node between the relays and the warehouse: the broker of impl/message-broker, with the push gateway as an option. */
+/**
+ * The node between the relays and the warehouse: the broker of impl/message-broker, with the push
+ * gateway as an option.
+ */
 import { andThen } from '../lib/steps.ts';
 import { brokerProgram } from '../message-broker/broker.ts';
 import { type Broker, queueOf, type Snapshot } from '../message-broker/broker-state.ts';
@@ -11,7 +14,9 @@ import type { Effect, Program } from '../protocol.ts';
 import { type Message, type OrderEvent, type Setting, ticksOf } from './message.ts';
 import { acknowledge, gateway, gatewayMessageOf, redeliver, storeBatch } from './push-gateway.ts';
 
-/** The records of older data folders, which had a store of their own. They come before all others. */
+/**
+ * The records of older data folders, which had a store of their own. They come before all others.
+ */
 type OldRecord =
   | { readonly type: 'kept'; readonly event: OrderEvent }
   | { readonly type: 'acknowledged'; readonly number: number };
@@ -37,8 +42,8 @@ function migrated(records: readonly Durable[]): readonly (BrokerRecord | Snapsho
 }
 
 /**
- * An applied event stays applied, so the acknowledgement of any delivery counts. If a round trip takes longer than the
- * visibility timeout, every receipt is outdated on arrival.
+ * An applied event stays applied, so the acknowledgement of any delivery counts. If a round trip
+ * takes longer than the visibility timeout, every receipt is outdated on arrival.
  */
 function withCurrentReceipt(state: Broker, message: BrokerMessage): BrokerMessage {
   if (message.type !== 'Acknowledge') return message;

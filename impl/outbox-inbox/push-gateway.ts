@@ -1,6 +1,7 @@
 /**
- * A second interface to the broker's queue, like a push subscription with a prefetch limit in RabbitMQ. It has no state of
- * its own. The first `batch` messages are in flight, in any order, until they are acknowledged by their event's number.
+ * A second interface to the broker's queue, like a push subscription with a prefetch limit in
+ * RabbitMQ. It has no state of its own. The first `batch` messages are in flight, in any order,
+ * until they are acknowledged by their event's number.
  */
 import { send, setTimer } from '../lib/effects.ts';
 import { forEachItem } from '../lib/steps.ts';
@@ -39,7 +40,10 @@ function deliver(setting: Setting, state: Broker, from: number): readonly Effect
     .map((one) => send({ type: 'Deliver', source, dest, event: eventOf(one) }));
 }
 
-/** The record of the broker's step, without its replies and timers, and then the deliveries that it allows. */
+/**
+ * The record of the broker's step, without its replies and timers, and then the deliveries that it
+ * allows.
+ */
 function thenDeliver(setting: Setting, step: GatewayStep, from: number): GatewayStep {
   if (step === undefined) return undefined;
   const records = step.effects.filter(({ kind }) => kind === 'persist');
@@ -61,8 +65,9 @@ function store(setting: Setting, state: Broker, event: OrderEvent): GatewayStep 
 }
 
 /**
- * A batch is confirmed when all its events are durable. The queue's quota can refuse one if the broker has been changed to
- * `pull` and a relay still uses the gateway. The relay then publishes the batch again.
+ * A batch is confirmed when all its events are durable. The queue's quota can refuse one if the
+ * broker has been changed to `pull` and a relay still uses the gateway. The relay then publishes
+ * the batch again.
  */
 export function storeBatch(
   setting: Setting,

@@ -22,12 +22,18 @@ export interface Shop {
   readonly last: number;
   /** The open transactions, by the order that each has locked. A crash rolls them back. */
   readonly open: ReadonlyMap<string, Transaction>;
-  /** The requests that wait for the lock of their order, oldest first. At most one of each client. Volatile. */
+  /**
+   * The requests that wait for the lock of their order, oldest first. At most one of each client.
+   * Volatile.
+   */
   readonly waiting: readonly MessageOf<'Change'>[];
   readonly rows: ReadonlyMap<string, Row>;
   /** The last committed request of each client. */
   readonly requests: RequestTable;
-  /** The committed events after the cursor, by number: the outbox table, or the retained part of the log. */
+  /**
+   * The committed events after the cursor, by number: the outbox table, or the retained part of the
+   * log.
+   */
   readonly outbox: ReadonlyMap<number, OrderEvent>;
   /** The cursor: the broker has confirmed every event up to this number. */
   readonly done: number;

@@ -1,6 +1,7 @@
 /**
- * The load shedder's bounded queue, with priorities, a limit on queueing time and adaptive LIFO. One order decides everything: its
- * first request is admitted next, and its last is shed when the queue overflows. Time is counted in beats.
+ * The load shedder's bounded queue, with priorities, a limit on queueing time and adaptive LIFO.
+ * One order decides everything: its first request is admitted next, and its last is shed when the
+ * queue overflows. Time is counted in beats.
  */
 
 export interface Queued {
@@ -12,14 +13,20 @@ export interface Queued {
 export interface AdmissionQueue<Entry extends Queued> {
   /** Oldest first. */
   readonly waiting: readonly Entry[];
-  /** The beats since the queue was last empty, up to `longWait`. At that value it is a standing queue. */
+  /**
+   * The beats since the queue was last empty, up to `longWait`. At that value it is a standing
+   * queue.
+   */
   readonly standing: number;
 }
 
 export interface QueueLimits {
   /** The capacity of the queue. */
   readonly lineMax: number;
-  /** The longest queueing time, in beats. A queue that has not been empty for this long indicates overload. */
+  /**
+   * The longest queueing time, in beats. A queue that has not been empty for this long indicates
+   * overload.
+   */
   readonly longWait: number;
   /** The longest queueing time in a standing queue. */
   readonly shortWait: number;
@@ -32,7 +39,10 @@ interface Shed<Entry extends Queued> {
 
 export const emptyQueue = { waiting: [], standing: 0 } as const;
 
-/** Urgent requests come first. Within a class the order is FIFO, but LIFO in a standing queue, whose oldest clients are about to time out. */
+/**
+ * Urgent requests come first. Within a class the order is FIFO, but LIFO in a standing queue, whose
+ * oldest clients are about to time out.
+ */
 export function serviceOrder<Entry extends Queued>(
   { waiting, standing }: AdmissionQueue<Entry>,
   { longWait }: QueueLimits,
@@ -41,7 +51,10 @@ export function serviceOrder<Entry extends Queued>(
   return [...order.filter(({ urgent }) => urgent), ...order.filter(({ urgent }) => !urgent)];
 }
 
-/** Adds a request. If the queue overflows, the last one in the service order is refused, which may be the new one. */
+/**
+ * Adds a request. If the queue overflows, the last one in the service order is refused, which may
+ * be the new one.
+ */
 export function enqueue<Entry extends Queued>(
   queue: AdmissionQueue<Entry>,
   entry: Entry,

@@ -1,10 +1,14 @@
 /**
- * Credit-based flow control between a sender and the next stage. Each request costs a credit, and the receiver grants as many as it
- * has free capacity. Crashes and broken connections lose credits, so a sender that has had none for a while starts a new epoch.
- * Credits of older epochs are void, and the receiver grants new ones.
+ * Credit-based flow control between a sender and the next stage. Each request costs a credit, and
+ * the receiver grants as many as it has free capacity. Crashes and broken connections lose credits,
+ * so a sender that has had none for a while starts a new epoch. Credits of older epochs are void,
+ * and the receiver grants new ones.
  */
 
-/** The credits that a sender holds, or those that a receiver has granted and not yet got back with a request. */
+/**
+ * The credits that a sender holds, or those that a receiver has granted and not yet got back with a
+ * request.
+ */
 export interface Credits {
   /** The epoch. */
   readonly life: number;
@@ -38,14 +42,20 @@ export function greet(life: number): Credits {
   return { life, count: 0 };
 }
 
-/** The further credits that `capacity` allows. Returns undefined if there are none, or if no epoch is known.
- *  @spec Backpressure!Grant */
+/**
+ * The further credits that `capacity` allows. Returns undefined if there are none, or if no epoch
+ * is known.
+ *  @spec Backpressure!Grant
+ */
 export function grant({ life, count }: Credits, capacity: number): Credits | undefined {
   return life > 0 && capacity > count ? { life, count: capacity - count } : undefined;
 }
 
-/** A request returns a credit. After a crash the receiver may not know that credit, but the crash has freed its capacity.
- *  @spec Backpressure!Take */
+/**
+ * A request returns a credit. After a crash the receiver may not know that credit, but the crash
+ * has freed its capacity.
+ *  @spec Backpressure!Take
+ */
 export function take({ life, count }: Credits): Credits {
   return { life, count: Math.max(0, count - 1) };
 }

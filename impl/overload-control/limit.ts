@@ -1,13 +1,17 @@
 /**
- * An adaptive concurrency limit. If it is too low a stage idles, and if it is too high requests queue inside it. The limit follows
- * latency by additive increase and multiplicative decrease (AIMD; Chiu and Jain, 1989), as TCP's window follows loss.
+ * An adaptive concurrency limit. If it is too low a stage idles, and if it is too high requests
+ * queue inside it. The limit follows latency by additive increase and multiplicative decrease
+ * (AIMD; Chiu and Jain, 1989), as TCP's window follows loss.
  */
 
 export interface ConcurrencyLimit {
   readonly limit: number;
   /** The fast requests since the limit last changed. */
   readonly fast: number;
-  /** The requests that remain from before the last decrease. Their latency says nothing about the new limit. */
+  /**
+   * The requests that remain from before the last decrease. Their latency says nothing about the
+   * new limit.
+   */
   readonly stale: number;
 }
 

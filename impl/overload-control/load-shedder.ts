@@ -1,6 +1,7 @@
 /**
- * The load shedder at the entrance of the service. Clients do not obey backpressure, so excess requests are refused here, before any
- * work is done for them. It keeps no state for an admitted request: the last stage replies.
+ * The load shedder at the entrance of the service. Clients do not obey backpressure, so excess
+ * requests are refused here, before any work is done for them. It keeps no state for an admitted
+ * request: the last stage replies.
  */
 
 import { type BlockTaken, lastNumber } from '../lib/client/request-numbers.ts';

@@ -1,6 +1,6 @@
 /**
- * The messages and options of overload control. A client's request and its reply may be lost or reordered. Stages use FIFO
- * connections, which lose the messages in flight when they break.
+ * The messages and options of overload control. A client's request and its reply may be lost or
+ * reordered. Stages use FIFO connections, which lose the messages in flight when they break.
  */
 
 import { type BlockTaken, takeBlock } from '../lib/client/request-numbers.ts';
@@ -30,8 +30,8 @@ export interface Job extends Request, Caller {
 }
 
 /**
- * A refused request was not executed, and never will be. `comeBackTicks` is a Retry-After. Other clients get the same value, so
- * each should add jitter.
+ * A refused request was not executed, and never will be. `comeBackTicks` is a Retry-After. Other
+ * clients get the same value, so each should add jitter.
  */
 export type Result =
   | { readonly type: 'done' }
@@ -74,8 +74,8 @@ export interface Setting extends QueueLimits {
   /** The length of a beat, the unit of queueing time and latency. */
   readonly beatTicks: number;
   /**
-   * A sender that has had no credits for this long starts a new epoch. Without it, a lost message or a restart
-   * can stall the service.
+   * A sender that has had no credits for this long starts a new epoch. Without it, a lost message
+   * or a restart can stall the service.
    */
   readonly renewTicks?: number;
   /** The clients' timeout. */

@@ -1,4 +1,7 @@
-/** Timers that run exactly while a state needs them. A running timer is never restarted, so load cannot postpone it. */
+/**
+ * Timers that run exactly while a state needs them. A running timer is never restarted, so load
+ * cannot postpone it.
+ */
 import { type CancelTimer, cancelTimer, type SetTimer, setTimer } from '../lib/effects.ts';
 
 export interface TimerRule<State> {
@@ -10,7 +13,10 @@ export interface TimerRule<State> {
 
 type TimerEffect = SetTimer | CancelTimer;
 
-/** The timer effects of a step. `fired` caused the step, so it no longer runs. Without `before`, no timer runs. */
+/**
+ * The timer effects of a step. `fired` caused the step, so it no longer runs. Without `before`, no
+ * timer runs.
+ */
 export function timersFor<State>(
   rules: readonly TimerRule<State>[],
   { before, now, fired }: { readonly before?: State; readonly now: State; readonly fired?: string },

@@ -1,6 +1,6 @@
 /**
- * The client: asks one leader after another until one of them answers. It never guesses; an operation that gets no answer is
- * `info`, and a later query resolves it. The outcome is logged.
+ * The client: asks one leader after another until one of them answers. It never guesses; an
+ * operation that gets no answer is `info`, and a later query resolves it. The outcome is logged.
  */
 
 import { completeOperation } from '../lib/client/complete.ts';
@@ -62,7 +62,10 @@ function ask(state: Client): ClientStep | undefined {
   };
 }
 
-/** A query without an answer has not happened; a request may yet have its effect, so its outcome is unknown. */
+/**
+ * A query without an answer has not happened; a request may yet have its effect, so its outcome is
+ * unknown.
+ */
 function giveUp(state: Client): ClientStep | undefined {
   const type = state.open === 'commit' ? 'info' : 'fail';
   return completeOperation(state, { type, reason: 'no answer' });

@@ -25,7 +25,8 @@ export type LeaderProgram = Program<Leader, Message, LeaderRecord, never, TakeOv
 export function leaderProgram(transaction: Transaction): LeaderProgram {
   return {
     start: (self, records) => recover(transaction, self, records),
-    // Without a majority, a leader begins ballots forever. Only the last one for each participant matters.
+    // Without a majority, a leader begins ballots forever. Only the last one for each participant
+    // matters.
     compacted: (_, records) => [...new Map(records.map((record) => [record.rm, record])).values()],
     receive(state, message) {
       switch (message.type) {
@@ -49,7 +50,10 @@ export function leaderProgram(transaction: Transaction): LeaderProgram {
   };
 }
 
-/** Activates the leader if it was inactive, and then takes the step. An inactive leader has no state of the transaction. */
+/**
+ * Activates the leader if it was inactive, and then takes the step. An inactive leader has no state
+ * of the transaction.
+ */
 function whenActive(
   state: Leader,
   take: (state: Leader) => LeaderStep | undefined,

@@ -1,6 +1,7 @@
 /**
- * The node names, messages and records of one transaction in Paxos Commit. The vote of each participant is an instance of Paxos of
- * its own (Gray and Lamport 2006, section 4), so that messages of its phases name the participant. Fields are those of
+ * The node names, messages and records of one transaction in Paxos Commit. The vote of each
+ * participant is an instance of Paxos of its own (Gray and Lamport 2006, section 4), so that
+ * messages of its phases name the participant. Fields are those of
  * specs/paxos-commit/PaxosCommit.tla; the envelope is ours.
  */
 import type { Effect, Envelope, NodeId } from '../protocol.ts';
@@ -59,7 +60,10 @@ export type Message =
   | Nack
   | DecisionMessage;
 
-/** A participant's record: the earliest phase in which it may recover. `refused`: it aborted by itself, and voted so. */
+/**
+ * A participant's record: the earliest phase in which it may recover. `refused`: it aborted by
+ * itself, and voted so.
+ */
 export type ParticipantRecord = 'working' | 'prepared' | 'refused' | Decision;
 
 /** An acceptor's record: its promise and its accepted vote. */
@@ -73,7 +77,10 @@ export interface LeaderRecord {
   readonly ballot: number;
 }
 
-/** The result of an operation: the decision for the client, and the value for a read at a participant. */
+/**
+ * The result of an operation: the decision for the client, and the value for a read at a
+ * participant.
+ */
 export type Output = Decision | 'old' | 'new';
 
 export type CommitEffect = Effect<
@@ -91,7 +98,10 @@ export function decisionType(decision: Decision): 'Commit' | 'Abort' {
 export const ticks = {
   /** Between two sendings of the same message. */
   resend: 10,
-  /** How long the first leader waits for a vote before it begins a ballot; the second twice as long, and so on. */
+  /**
+   * How long the first leader waits for a vote before it begins a ballot; the second twice as long,
+   * and so on.
+   */
   voteTimeout: 30,
   /** The limit of the first leader's backoff. */
   voteTimeoutMax: 1920,

@@ -1,7 +1,8 @@
 /**
- * A participant. It votes once, by proposing its vote in ballot 0 of its own instance: no first phase, since no other node
- * proposes there, and no detour over a leader. From then on it waits, but not for any one node: any leader that has the replies of
- * a majority of the acceptors can send it the outcome. The data are one value that is `old` until the commit; while in doubt it is
+ * A participant. It votes once, by proposing its vote in ballot 0 of its own instance: no first
+ * phase, since no other node proposes there, and no detour over a leader. From then on it waits,
+ * but not for any one node: any leader that has the replies of a majority of the acceptors can send
+ * it the outcome. The data are one value that is `old` until the commit; while in doubt it is
  * locked.
  */
 import { cancelTimer, complete, persist, send, setTimer } from '../lib/effects.ts';
@@ -27,7 +28,10 @@ export interface Participant {
 
 type ParticipantStep = Step<Participant, CommitEffect>;
 
-/** First boot: the record makes the transaction known, so that work lost in a crash cannot be mistaken for no work. */
+/**
+ * First boot: the record makes the transaction known, so that work lost in a crash cannot be
+ * mistaken for no work.
+ */
 function join(transaction: Transaction, self: NodeId): ParticipantStep {
   return {
     state: { transaction, self, phase: 'working', leaderIndex: 0 },
@@ -36,7 +40,8 @@ function join(transaction: Transaction, self: NodeId): ParticipantStep {
 }
 
 /**
- * The vote is durable before it is sent: the acceptors remember the vote, but only its own disk has the work (VoteValidityInv).
+ * The vote is durable before it is sent: the acceptors remember the vote, but only its own disk has
+ * the work (VoteValidityInv).
  * @spec PaxosCommit!Prepare
  */
 export function prepare(state: Participant): ParticipantStep | undefined {
@@ -51,8 +56,11 @@ export function prepare(state: Participant): ParticipantStep | undefined {
   };
 }
 
-/** A unilateral abort, after a failure, a timeout or a crash. The vote is not retransmitted: a leader times out instead.
- *  @spec PaxosCommit!Refuse */
+/**
+ * A unilateral abort, after a failure, a timeout or a crash. The vote is not retransmitted: a
+ * leader times out instead.
+ *  @spec PaxosCommit!Refuse
+ */
 export function refuse(state: Participant): ParticipantStep | undefined {
   if (state.phase !== 'working') return undefined;
   return {
@@ -87,7 +95,10 @@ function castVote({ transaction, self }: Participant, vote: Vote): readonly Comm
   );
 }
 
-/** In doubt: the vote may be lost, or the decision. One leader after another is asked, since any may be down. */
+/**
+ * In doubt: the vote may be lost, or the decision. One leader after another is asked, since any may
+ * be down.
+ */
 function inquire(state: Participant): ParticipantStep | undefined {
   if (state.phase !== 'prepared') return undefined;
   const { self, leaderIndex, transaction } = state;
@@ -102,7 +113,10 @@ function inquire(state: Participant): ParticipantStep | undefined {
   };
 }
 
-/** Recovers from the log. Unprepared work is lost, so it refuses; a prepared participant stays prepared after any crash. */
+/**
+ * Recovers from the log. Unprepared work is lost, so it refuses; a prepared participant stays
+ * prepared after any crash.
+ */
 function recover(
   transaction: Transaction,
   self: NodeId,

@@ -1,7 +1,7 @@
 /**
- * Paxos Commit (Gray and Lamport, "Consensus on Transaction Commit", ACM TODS 31(1), 2006, section 4), configured: any
- * number of participants, acceptors and leaders, one client, one transaction. With one acceptor and one leader on one
- * site it is two-phase commit (section 5).
+ * Paxos Commit (Gray and Lamport, "Consensus on Transaction Commit", ACM TODS 31(1), 2006, section
+ * 4), configured: any number of participants, acceptors and leaders, one client, one transaction.
+ * With one acceptor and one leader on one site it is two-phase commit (section 5).
  */
 
 import { withOptions } from '../lib/option-classes.ts';
@@ -21,7 +21,10 @@ export type PaxosCommitProgram =
   | LeaderProgram
   | ClientProgram;
 
-/** Throws RangeError if there are no participants, acceptors or leaders, or if two nodes have one name. */
+/**
+ * Throws RangeError if there are no participants, acceptors or leaders, or if two nodes have one
+ * name.
+ */
 export function paxosCommit(transaction: Transaction): Protocol<PaxosCommitProgram> {
   const { participants, acceptors, leaders, client } = transaction;
   checkNonNegative({ ballotMax: transaction.ballotMax ?? Infinity });

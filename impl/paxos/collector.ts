@@ -1,7 +1,9 @@
 /**
- * Garbage collection of abandoned registers. A client removes the registers that it leaves empty (removal.ts), but it may crash or
- * give up first. So each acceptor also runs a proposer, the collector, which reads every register that has been empty and unused
- * here for `collectTicks`. That is an ordinary `get`: it removes the register if it is empty, and otherwise repairs this acceptor.
+ * Garbage collection of abandoned registers. A client removes the registers that it leaves empty
+ * (removal.ts), but it may crash or give up first. So each acceptor also runs a proposer, the
+ * collector, which reads every register that has been empty and unused here for `collectTicks`.
+ * That is an ordinary `get`: it removes the register if it is empty, and otherwise repairs this
+ * acceptor.
  */
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import { valueAt } from '../lib/collections/large-map.ts';
@@ -22,14 +24,20 @@ import type { AcceptorRecord, Message, PaxosEffect, Setting } from './message.ts
 
 export interface CollectingAcceptor extends Acceptor {
   readonly collector: Client;
-  /** For each cell without a value, how often the timer `collect` has fired since the cell changed, up to `abandonedAge`. */
+  /**
+   * For each cell without a value, how often the timer `collect` has fired since the cell changed,
+   * up to `abandonedAge`.
+   */
   readonly ages: ReadonlyMap<string, number>;
 }
 
 type NodeStep = Step<CollectingAcceptor, PaxosEffect>;
 type NodeRecord = AcceptorRecord | BlockTaken;
 
-/** The first timeout may follow a change at once, so only the second proves that a whole period has passed. */
+/**
+ * The first timeout may follow a change at once, so only the second proves that a whole period has
+ * passed.
+ */
 const abandonedAge = 2;
 
 /** The acceptors have different periods, so that their collectors rarely compete for a register. */
@@ -43,7 +51,9 @@ function isCollectable(cell: Cell | undefined, { collectTicks }: Setting): boole
   return Number.isFinite(collectTicks) && cell?.accepted.register.value === null;
 }
 
-/** Restarts the age of a cell that has changed. The timer runs exactly while any cell has an age. */
+/**
+ * Restarts the age of a cell that has changed. The timer runs exactly while any cell has an age.
+ */
 function touch(node: CollectingAcceptor, key: string): NodeStep {
   const ages = isCollectable(valueAt(node.cells, key), node.collector.setting)
     ? withEntry(node.ages, key, 0)
@@ -59,7 +69,10 @@ function age(node: CollectingAcceptor): NodeStep {
   return { state: { ...node, ages }, effects: [collectLater(node)] };
 }
 
-/** No removal ends while an acceptor is down, and each is retransmitted meanwhile. So a collector begins only a few. */
+/**
+ * No removal ends while an acceptor is down, and each is retransmitted meanwhile. So a collector
+ * begins only a few.
+ */
 const collectionsMax = 2;
 
 /** Reads one abandoned register at a time. */

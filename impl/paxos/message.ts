@@ -17,7 +17,10 @@ export interface Setting {
   readonly attemptsMax: number;
   /** The interval at which unfinished removals are retransmitted. */
   readonly removalTicks: number;
-  /** How many unfinished removals a client tracks, and how many of the oldest it retransmits at a time. */
+  /**
+   * How many unfinished removals a client tracks, and how many of the oldest it retransmits at a
+   * time.
+   */
   readonly removalsMax: number;
   readonly removalBatchMax: number;
   readonly skipFactor: number;
@@ -44,13 +47,19 @@ export type Message =
   | Of<'Accepted', unknown>
   /** The acceptor has promised a higher ballot. */
   | Of<'Refused', { promised: Ballot }>
-  /** The acceptor has refused an empty register, but holds nothing for the key and will accept no lower ballot. */
+  /**
+   * The acceptor has refused an empty register, but holds nothing for the key and will accept no
+   * lower ballot.
+   */
   | Of<'Absent', unknown>
   /** The register is empty in this ballot, and no acceptor holds an older state. */
   | Of<'Remove', unknown>
   /** Acknowledges `Remove`, also if the register stays because it is in use again. */
   | Of<'Removed', unknown>
-  /** Repeats the `Accept` of a chosen empty register. Unlike a duplicate `Accept`, it is always answered. */
+  /**
+   * Repeats the `Accept` of a chosen empty register. Unlike a duplicate `Accept`, it is always
+   * answered.
+   */
   | Of<'Confirm', { register: Register }>
   /** The answer to `Confirm` of an acceptor that holds the register for a higher ballot. */
   | Of<'Superseded', unknown>;

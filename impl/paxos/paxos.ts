@@ -1,4 +1,7 @@
-/** A key-value store on CASPaxos (Rystsov 2018). Single-decree Paxos is in single-decree/, and Multi-Paxos in impl/multi-paxos/. */
+/**
+ * A key-value store on CASPaxos (Rystsov 2018). Single-decree Paxos is in single-decree/, and
+ * Multi-Paxos in impl/multi-paxos/.
+ */
 
 import { withOptions } from '../lib/option-classes.ts';
 import { checkQuorums, majority } from '../lib/quorum.ts';
@@ -16,23 +19,43 @@ export { type SingleDecreeOptions, singleDecreePaxos };
 export interface PaxosOptions {
   readonly acceptors: readonly NodeId[];
   readonly clients: readonly NodeId[];
-  /** How many acceptors a client must have promises from before it proposes; default: a majority. */
+  /**
+   * How many acceptors a client must have promises from before it proposes; default: a majority.
+   */
   readonly prepareQuorum?: number;
-  /** How many must accept a proposal. The two quorums together must exceed the number of acceptors, so that they intersect. */
+  /**
+   * How many must accept a proposal. The two quorums together must exceed the number of acceptors,
+   * so that they intersect.
+   */
   readonly acceptQuorum?: number;
   /** How many requests a register remembers, so that none is executed twice; default 32. */
   readonly remembered?: number;
   /** How often a client tries before it gives up; default 12. */
   readonly attemptsMax?: number;
-  /** A ballot with priority skips 4, 8 or 16 times this many rounds; default 256, because a near rival uses many during one distant round trip. */
+  /**
+   * A ballot with priority skips 4, 8 or 16 times this many rounds; default 256, because a near
+   * rival uses many during one distant round trip.
+   */
   readonly skipFactor?: number;
-  /** The interval at which a client retransmits the removal of an empty register; default 20. `Infinity` disables it. */
+  /**
+   * The interval at which a client retransmits the removal of an empty register; default 20.
+   * `Infinity` disables it.
+   */
   readonly removalTicks?: number;
-  /** How many removals a client tracks while an acceptor is down; default 256. The acceptors collect the registers of older ones. */
+  /**
+   * How many removals a client tracks while an acceptor is down; default 256. The acceptors collect
+   * the registers of older ones.
+   */
   readonly removalsMax?: number;
-  /** How many removals are retransmitted at a time, which bounds the traffic to an acceptor that is down; default 16. */
+  /**
+   * How many removals are retransmitted at a time, which bounds the traffic to an acceptor that is
+   * down; default 16.
+   */
   readonly removalBatchMax?: number;
-  /** How long an empty register is unused before an acceptor collects it; default 200. `Infinity` disables that. */
+  /**
+   * How long an empty register is unused before an acceptor collects it; default 200. `Infinity`
+   * disables that.
+   */
   readonly collectTicks?: number;
 }
 

@@ -1,7 +1,8 @@
 /**
- * The state of one register, and the effect of a request on it. Beside the value, the register keeps the last executed requests. A
- * client that retries after a timeout finds there whether an earlier attempt has succeeded. Otherwise a successful compare-and-set
- * would see its own value, and report a failure.
+ * The state of one register, and the effect of a request on it. Beside the value, the register
+ * keeps the last executed requests. A client that retries after a timeout finds there whether an
+ * earlier attempt has succeeded. Otherwise a successful compare-and-set would see its own value,
+ * and report a failure.
  */
 import type { Answer, Operation, Value } from '../lib/key-value.ts';
 import { type Ballot, isBelow } from './ballot.ts';
@@ -24,7 +25,10 @@ export interface ExecutedRequest {
 
 export interface Register {
   readonly value: Value;
-  /** The last requests that were executed, reads included; oldest first, and so in the order of their ballots. */
+  /**
+   * The last requests that were executed, reads included; oldest first, and so in the order of
+   * their ballots.
+   */
   readonly recent: readonly ExecutedRequest[];
   /** Every request that was executed above this ballot is in `recent`. */
   readonly forgotten: Ballot;
@@ -40,8 +44,8 @@ export interface Execution {
 }
 
 /**
- * Executes a request at most once: a repeated one leaves the register unchanged. Returns undefined if an earlier attempt may have
- * succeeded, and the register has forgotten it since.
+ * Executes a request at most once: a repeated one leaves the register unchanged. Returns undefined
+ * if an earlier attempt may have succeeded, and the register has forgotten it since.
  */
 export function execute(
   register: Register,

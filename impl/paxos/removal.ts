@@ -1,7 +1,8 @@
 /**
- * The client's part in the garbage collection of an empty register. The client answers once a quorum has accepted. Any other
- * acceptor may still hold an older value, so no acceptor may drop the register until all have confirmed that they do not.
- * Both the confirmation and the removal are retransmitted until each acceptor has acknowledged them.
+ * The client's part in the garbage collection of an empty register. The client answers once a
+ * quorum has accepted. Any other acceptor may still hold an older value, so no acceptor may drop
+ * the register until all have confirmed that they do not. Both the confirmation and the removal are
+ * retransmitted until each acceptor has acknowledged them.
  */
 import { cancelTimer, optionalTimer, send } from '../lib/effects.ts';
 import type { NodeId, Step } from '../protocol.ts';
@@ -42,7 +43,10 @@ function track<State extends Remover>(
   return { state: next, effects: isFirst ? optionalTimer('removal', removalTicks) : [] };
 }
 
-/** Sends `Remove` once every acceptor has confirmed the empty register. This is Announce of Removal.tla. */
+/**
+ * Sends `Remove` once every acceptor has confirmed the empty register. This is Announce of
+ * Removal.tla.
+ */
 export function announce<State extends Remover>(
   state: State,
   removal: Removal,

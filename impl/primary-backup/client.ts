@@ -1,6 +1,6 @@
 /**
- * A client has one open request. It retries at the next server until the primary answers. If its caller gives up, the request may
- * still be executed, so the outcome is `info`.
+ * A client has one open request. It retries at the next server until the primary answers. If its
+ * caller gives up, the request may still be executed, so the outcome is `info`.
  */
 
 import {

@@ -7,7 +7,10 @@ import type { Effect, Envelope, NodeId, Step } from '../protocol.ts';
 /** Reads are log entries too, so a deposed primary cannot answer them. */
 export type Request = AnyRequest & { readonly operation: Operation };
 
-/** An entry is identified by its position and epoch, because an epoch has one primary, which only appends. */
+/**
+ * An entry is identified by its position and epoch, because an epoch has one primary, which only
+ * appends.
+ */
 export interface Entry {
   readonly epoch: number;
   /** `null` for the no-op with which a primary begins its epoch. */
@@ -32,7 +35,10 @@ export interface Suffix {
 /** The result of an operation. */
 export interface Answered {
   readonly value: Answer;
-  /** The replication lag: a failover now could lose this many entries, of which this one is the last. 0 means that it is safe. */
+  /**
+   * The replication lag: a failover now could lose this many entries, of which this one is the
+   * last. 0 means that it is safe.
+   */
   readonly lag: number;
 }
 
@@ -60,7 +66,10 @@ export type Message =
   | Of<'Append', { epoch: number } & Suffix>
   /** A backup confirms that the first `length` entries are durable. */
   | Of<'Have', { epoch: number; length: number }>
-  /** A backup's log has a gap or has diverged. It cannot truncate its snapshot, which covers the first `start` entries. */
+  /**
+   * A backup's log has a gap or has diverged. It cannot truncate its snapshot, which covers the
+   * first `start` entries.
+   */
   | Of<'Parted', { epoch: number; start: number; ends: Ends }>
   /** The coordinator starts an epoch, which deposes all earlier primaries. */
   | Of<'Fence', { epoch: number }>
@@ -69,20 +78,32 @@ export type Message =
   /** The primary asks the coordinator to change the in-sync set of this version. */
   | Of<'Propose', { epoch: number; version: number; inSync: readonly NodeId[] }>
   | Of<'Membership', { epoch: number; membership: Membership }>
-  /** The primary's heartbeat to the coordinator, with the version of its membership unless that is 0. */
+  /**
+   * The primary's heartbeat to the coordinator, with the version of its membership unless that
+   * is 0.
+   */
   | Of<'Alive', { epoch: number; version?: number }>
   /** From a primary with waiting requests to the coordinator: too few backups answer. */
   | Of<'Stalled', { epoch: number }>
   /** The coordinator finds out whether a failover could succeed without the primary. */
   | Of<'Ping', { epoch: number }>
   | Of<'Pong', { epoch: number }>
-  /** A replica without `startId` asks the coordinator for the ID of its empty disk. No ID is sent twice. */
+  /**
+   * A replica without `startId` asks the coordinator for the ID of its empty disk. No ID is sent
+   * twice.
+   */
   | Of<'RequestId', Record<never, never>>
   | Of<'DiskId', { recoveryId: string }>
-  /** A replica with an empty disk asks whether that is its first one. The coordinator admits it, or treats this as `Recover`. */
+  /**
+   * A replica with an empty disk asks whether that is its first one. The coordinator admits it, or
+   * treats this as `Recover`.
+   */
   | Of<'Register', { recoveryId: string }>
   | Of<'Admit', { recoveryId: string }>
-  /** From a replica with a new disk to the coordinator, from there to the primary, and back with the whole log. */
+  /**
+   * From a replica with a new disk to the coordinator, from there to the primary, and back with the
+   * whole log.
+   */
   | Of<'Recover', { recoveryId: string }>
   | Of<'SendState', { epoch: number; replica: NodeId; recoveryId: string }>
   | Of<'State', { epoch: number; recoveryId: string } & Suffix>;

@@ -1,7 +1,8 @@
 /**
- * Places the copies of many shards in three availability zones, so that the loss of one zone loses no majority and needs no new
- * capacity (static stability). A shard is one replica group, and its load is in the zone of its primary. The actions check a
- * decision, whether it comes from an operator or from `planShard` and `planTakeOver`.
+ * Places the copies of many shards in three availability zones, so that the loss of one zone loses
+ * no majority and needs no new capacity (static stability). A shard is one replica group, and its
+ * load is in the zone of its primary. The actions check a decision, whether it comes from an
+ * operator or from `planShard` and `planTakeOver`.
  */
 import { withEntry } from '../lib/collections/sorted-map.ts';
 
@@ -23,7 +24,10 @@ export interface Placement {
   readonly failed: Zone | null;
 }
 
-/** Throws RangeError unless there are three zones: with more, the spare capacity may be in a zone that has no copy. */
+/**
+ * Throws RangeError unless there are three zones: with more, the spare capacity may be in a zone
+ * that has no copy.
+ */
 export function emptyPlacement(options: Omit<Placement, 'shards' | 'failed'>): Placement {
   if (options.zones.length !== 3 || new Set(options.zones).size !== 3)
     throw new RangeError('placement needs exactly three zones');
@@ -32,7 +36,10 @@ export function emptyPlacement(options: Omit<Placement, 'shards' | 'failed'>): P
 
 const sumOf = (counts: readonly number[]): number => counts.reduce((sum, one) => sum + one, 0);
 
-/** Whether a majority of the copies is left after the loss of any zone, given the number of copies in each. */
+/**
+ * Whether a majority of the copies is left after the loss of any zone, given the number of copies
+ * in each.
+ */
 export function isSpread(counts: readonly number[]): boolean {
   return counts.every((count) => 2 * count < sumOf(counts));
 }
@@ -97,7 +104,8 @@ export function zoneReturn(placement: Placement, zone: Zone): Placement | undefi
 }
 
 /**
- * Moves the primary out of the failed zone. Every zone has a copy, because the copies are spread over three.
+ * Moves the primary out of the failed zone. Every zone has a copy, because the copies are spread
+ * over three.
  * @spec PlacementZones!TakeOver
  */
 export function takeOver(placement: Placement, name: string, zone: Zone): Placement | undefined {

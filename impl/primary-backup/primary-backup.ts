@@ -1,6 +1,7 @@
 /**
- * Primary-backup replication of a key-value store (Alsberg and Day, ICSE 1976; Oki and Liskov, PODC 1988). The primary ships its
- * log to the backups, and a coordinator fails over and owns the in-sync set.
+ * Primary-backup replication of a key-value store (Alsberg and Day, ICSE 1976; Oki and Liskov, PODC
+ * 1988). The primary ships its log to the backups, and a coordinator fails over and owns the
+ * in-sync set.
  */
 
 import { blockOf } from '../lib/client/request-numbers.ts';
@@ -17,47 +18,73 @@ import { assignmentProblem, primaryBackupShapes } from './shapes.ts';
 
 export interface PrimaryBackupOptions {
   /**
-   * The initial assignment and in-sync set. The first replica is the first primary. Use the input `assign` to change the replicas
-   * of an existing cluster, never this option.
+   * The initial assignment and in-sync set. The first replica is the first primary. Use the input
+   * `assign` to change the replicas of an existing cluster, never this option.
    */
   readonly replicas: readonly NodeId[];
   /** Servers that hold no data until they are assigned. */
   readonly standbys?: readonly NodeId[];
-  /** The availability zone of each server. With it, an assignment must keep a majority after the loss of any zone. */
+  /**
+   * The availability zone of each server. With it, an assignment must keep a majority after the
+   * loss of any zone.
+   */
   readonly zones?: ReadonlyMap<NodeId, string>;
-  /** In the synchronous mode, silent backups leave the in-sync set down to this size. Default: they never leave. */
+  /**
+   * In the synchronous mode, silent backups leave the in-sync set down to this size. Default: they
+   * never leave.
+   */
   readonly minInSync?: number;
   readonly clients: readonly NodeId[];
   /** Default: `coordinator`. */
   readonly coordinator?: NodeId;
   /** When writes are acknowledged; see setting.ts. Default: `semi-synchronous`. */
   readonly mode?: Mode;
-  /** In the asynchronous mode, the largest replication lag at which writes are acknowledged. Default: no limit. */
+  /**
+   * In the asynchronous mode, the largest replication lag at which writes are acknowledged.
+   * Default: no limit.
+   */
   readonly lagMax?: number;
-  /** The number of log entries that a replica retains. A backup that lacks more gets a snapshot. Default: 1000. */
+  /**
+   * The number of log entries that a replica retains. A backup that lacks more gets a snapshot.
+   * Default: 1000.
+   */
   readonly logMax?: number;
-  /** A backup that lacks more entries than this gets them like a snapshot: one message at a time. Default: 32. */
+  /**
+   * A backup that lacks more entries than this gets them like a snapshot: one message at a time.
+   * Default: 32.
+   */
   readonly resendMax?: number;
-  /** For how many heartbeats acknowledgements may wait for a replica that joins. With 0, a distant one joins only when the load pauses. Default: 3. */
+  /**
+   * For how many heartbeats acknowledgements may wait for a replica that joins. With 0, a distant
+   * one joins only when the load pauses. Default: 3.
+   */
   readonly catchUpBeats?: number;
   /** Default: no limit. */
   readonly epochMax?: number;
   /** Whether a client tries one server after another, or sends to all at once. Default: `one`. */
   readonly asks?: 'one' | 'everybody';
   readonly numbersAtOnce?: number;
-  /** Whether a primary that cannot reach enough backups asks to be replaced, as with etcd's CheckQuorum; default: true. */
+  /**
+   * Whether a primary that cannot reach enough backups asks to be replaced, as with etcd's
+   * CheckQuorum; default: true.
+   */
   readonly checksQuorum?: boolean;
   /**
-   * Whether a replica with an empty disk asks the coordinator if that is its first disk, and otherwise copies the primary's log before
-   * it takes part; default: true. Without it and without `startId`, an empty disk means that the cluster is new.
+   * Whether a replica with an empty disk asks the coordinator if that is its first disk, and
+   * otherwise copies the primary's log before it takes part; default: true. Without it and without
+   * `startId`, an empty disk means that the cluster is new.
    */
   readonly registersDisks?: boolean;
   /**
-   * Any text that no earlier start of this replica had, such as a UUID. It becomes the ID of an empty disk. By default the coordinator
-   * issues that ID, which is unsafe if the network can deliver a duplicate of its answer after the disk was replaced.
+   * Any text that no earlier start of this replica had, such as a UUID. It becomes the ID of an
+   * empty disk. By default the coordinator issues that ID, which is unsafe if the network can
+   * deliver a duplicate of its answer after the disk was replaced.
    */
   readonly startId?: string;
-  /** Like `startId`, for a replica that is known to replace a lost one. It works in a cluster whose disks were never registered too. */
+  /**
+   * Like `startId`, for a replica that is known to replace a lost one. It works in a cluster whose
+   * disks were never registered too.
+   */
   readonly recoveryId?: string;
 }
 

@@ -1,10 +1,13 @@
 /**
- * A replica that replaces a lost one has forgotten its promises and its confirmed entries. It takes no part until it has the log of the
- * current primary, which covers both (Liskov and Cowling, Viewstamped Replication Revisited, 2012, section 4.3). The request goes through
- * the coordinator, which knows the latest epoch. The `recoveryId` tells the answer from one that was meant for an earlier disk.
+ * A replica that replaces a lost one has forgotten its promises and its confirmed entries. It takes
+ * no part until it has the log of the current primary, which covers both (Liskov and Cowling,
+ * Viewstamped Replication Revisited, 2012, section 4.3). The request goes through the coordinator,
+ * which knows the latest epoch. The `recoveryId` tells the answer from one that was meant for an
+ * earlier disk.
  *
- * A replica cannot tell a lost disk from its first start. Unless the operator knows, it registers the disk's ID with the coordinator,
- * which admits only the first disk of each replica without a recovery. The ID is `startId`, or one that the coordinator issues.
+ * A replica cannot tell a lost disk from its first start. Unless the operator knows, it registers
+ * the disk's ID with the coordinator, which admits only the first disk of each replica without a
+ * recovery. The ID is `startId`, or one that the coordinator issues.
  */
 import { withEntry } from '../lib/collections/sorted-map.ts';
 import { cancelTimer, persist, send, setTimer } from '../lib/effects.ts';
@@ -51,7 +54,9 @@ export function receiveWhileEmpty(replica: Replica, message: Message): ReplicaSt
   }
 }
 
-/** Otherwise the first clients of a new cluster would try every other server before they come back. */
+/**
+ * Otherwise the first clients of a new cluster would try every other server before they come back.
+ */
 function defer(replica: Replica, request: Request): ReplicaStep | undefined {
   if (replica.self !== replica.setting.founder) return undefined;
   const deferred = withEntry(replica.deferred ?? new Map(), request.client, request);
@@ -59,7 +64,8 @@ function defer(replica: Replica, request: Request): ReplicaStep | undefined {
 }
 
 /**
- * The replica starts as in a new cluster. If epochs have passed meanwhile, it is merely slow. It sends the deferred requests to itself.
+ * The replica starts as in a new cluster. If epochs have passed meanwhile, it is merely slow. It
+ * sends the deferred requests to itself.
  * @spec LostDisk!Admit
  */
 export function admit(

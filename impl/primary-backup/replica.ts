@@ -1,6 +1,6 @@
 /**
- * A replica's state, and its actions as a backup: it follows only the primary of the latest epoch that it knows. The primary's
- * actions are in primary.ts and in-sync.ts.
+ * A replica's state, and its actions as a backup: it follows only the primary of the latest epoch
+ * that it knows. The primary's actions are in primary.ts and in-sync.ts.
  */
 
 import { send } from '../lib/effects.ts';
@@ -19,7 +19,10 @@ export interface Replica extends Configuration {
   readonly log: Log;
   /** Set while the replica believes that it is the primary. */
   readonly serving: Serving | null;
-  /** The ID of an empty disk, or `null` while it has none. Present until the replica is admitted or has recovered: see recovery.ts. */
+  /**
+   * The ID of an empty disk, or `null` while it has none. Present until the replica is admitted or
+   * has recovered: see recovery.ts.
+   */
   readonly recoveryId?: string | null;
   /** The last request of each client that reached the first primary before its admission. */
   readonly deferred?: ReadonlyMap<NodeId, Request>;
@@ -50,7 +53,8 @@ function recoveryIdOf(
 }
 
 /**
- * Enters a later epoch, which deposes a primary. The epoch is durable before the coordinator gets an answer.
+ * Enters a later epoch, which deposes a primary. The epoch is durable before the coordinator gets
+ * an answer.
  * @spec PrimaryBackup!Fence
  */
 export function fence(
@@ -68,7 +72,8 @@ export function fence(
 }
 
 /**
- * Appends the primary's entries after a position at which both logs agree, and truncates any that diverge.
+ * Appends the primary's entries after a position at which both logs agree, and truncates any that
+ * diverge.
  * @spec PrimaryBackup!Replicate
  */
 export function replicate(
@@ -81,8 +86,8 @@ export function replicate(
   if (hasAll(log, message)) return undefined;
   const suffix = { position, after, store, entries };
   const next = shortened(joined(log, suffix), setting.logMax);
-  // A former primary may hold more than `logMax` entries. Compaction has then moved some into the snapshot on disk, where the
-  // suffix could not replace them, so the record holds the whole log.
+  // A former primary may hold more than `logMax` entries. Compaction has then moved some into the
+  // snapshot on disk, where the suffix could not replace them, so the record holds the whole log.
   const written = log.entries.length > setting.logMax ? suffixOf(next, 0) : suffix;
   return {
     state: { ...replica, log: next },
@@ -90,7 +95,9 @@ export function replicate(
   };
 }
 
-/** Whether the log already has the message's entries. A late message must not truncate newer ones. */
+/**
+ * Whether the log already has the message's entries. A late message must not truncate newer ones.
+ */
 function hasAll(log: Log, { epoch, position, entries }: MessageOf<'Append'>): boolean {
   const { last, length } = endOf(log);
   return last === epoch && length >= position + entries.length;

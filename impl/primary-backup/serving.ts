@@ -1,4 +1,7 @@
-/** A primary's volatile state. After a restart it is rebuilt from the log and from the backups' answers. */
+/**
+ * A primary's volatile state. After a restart it is rebuilt from the log and from the backups'
+ * answers.
+ */
 import type { Store } from '../chain-replication/store.ts';
 import { mapValues, withEntry } from '../lib/collections/sorted-map.ts';
 import type { NodeId } from '../protocol.ts';
@@ -12,7 +15,10 @@ export interface Serving {
   /** The number of acknowledged entries. `store` is their result. */
   readonly acked: number;
   readonly store: Store;
-  /** No later entry has been safe. It starts at the end of the log, because earlier confirmations are forgotten. */
+  /**
+   * No later entry has been safe. It starts at the end of the log, because earlier confirmations
+   * are forgotten.
+   */
   readonly highWatermark: number;
   /** For each backup, the heartbeats since its last answer, up to a limit. Absent means 0. */
   readonly silentBeats: ReadonlyMap<NodeId, number>;
@@ -40,7 +46,10 @@ interface Transfer {
 
 const [timeoutBeatsMin, timeoutBeatsMax] = [3, 24];
 
-/** Records a large message to a backup. Returns undefined while an earlier one may be in flight. The timeout doubles each time. */
+/**
+ * Records a large message to a backup. Returns undefined while an earlier one may be in flight. The
+ * timeout doubles each time.
+ */
 export function transferTo(serving: Serving, backup: NodeId): Serving | undefined {
   const last = serving.transfers.get(backup);
   if (last !== undefined && last.left > 0) return undefined;

@@ -4,8 +4,9 @@ import type { NodeId } from '../protocol.ts';
 import type { Membership } from './message.ts';
 
 /**
- * When the primary acknowledges a write. `synchronous`: when the whole in-sync set has it. `semi-synchronous`: when a majority of
- * that set has it. `asynchronous`: up to `lagMax` entries earlier.
+ * When the primary acknowledges a write. `synchronous`: when the whole in-sync set has it.
+ * `semi-synchronous`: when a majority of that set has it. `asynchronous`: up to `lagMax` entries
+ * earlier.
  */
 export type Mode = 'synchronous' | 'semi-synchronous' | 'asynchronous';
 

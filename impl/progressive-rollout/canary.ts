@@ -1,7 +1,8 @@
 /**
- * Canary analysis: compares the error rate of a host that has the new version with that of the baseline, the hosts that still have
- * the old one, over the same period. A fixed limit either misses a small regression, or blames the release for an outage that affects
- * all hosts (The Site Reliability Workbook, chapter 16).
+ * Canary analysis: compares the error rate of a host that has the new version with that of the
+ * baseline, the hosts that still have the old one, over the same period. A fixed limit either
+ * misses a small regression, or blames the release for an outage that affects all hosts (The Site
+ * Reliability Workbook, chapter 16).
  */
 
 export interface Counts {
@@ -10,17 +11,28 @@ export interface Counts {
 }
 
 export interface CanaryOptions {
-  /** The number of pages that each canary, and the baseline as a whole, must have served before a verdict. */
+  /**
+   * The number of pages that each canary, and the baseline as a whole, must have served before a
+   * verdict.
+   */
   readonly pagesMin: number;
-  /** The effect size: by how many percentage points a canary's error rate may exceed the baseline's. */
+  /**
+   * The effect size: by how many percentage points a canary's error rate may exceed the baseline's.
+   */
   readonly marginPercent: number;
-  /** The critical value of a one-sided two-proportion z-test. With 2, about 2 % of the comparisons of equal hosts are significant. */
+  /**
+   * The critical value of a one-sided two-proportion z-test. With 2, about 2 % of the comparisons
+   * of equal hosts are significant.
+   */
   readonly z: number;
 }
 
 export type Verdict = 'pass' | 'fail' | 'inconclusive';
 
-/** A canary fails if the difference is both larger than the margin and significant. Both tests are written without divisions. */
+/**
+ * A canary fails if the difference is both larger than the margin and significant. Both tests are
+ * written without divisions.
+ */
 export function compare(canary: Counts, baseline: Counts, options: CanaryOptions): Verdict {
   const { pagesMin, marginPercent, z } = options;
   if (canary.served < pagesMin || baseline.served < pagesMin) return 'inconclusive';

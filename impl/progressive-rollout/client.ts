@@ -1,4 +1,7 @@
-/** Users open pages through a client, such as a browser. After a timeout it fails over to the next host. */
+/**
+ * Users open pages through a client, such as a browser. After a timeout it fails over to the next
+ * host.
+ */
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import { type ClientState, retryingClient } from '../lib/client/retrying-client.ts';
 import type { GiveUp, NodeId, Program } from '../protocol.ts';

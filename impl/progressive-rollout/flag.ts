@@ -1,6 +1,7 @@
 /**
- * Percentage rollout of a feature flag. A hash assigns each user to one of 100 buckets, and a flag at n % is on for the first n.
- * So a user's variant is sticky, and a larger percentage only adds users.
+ * Percentage rollout of a feature flag. A hash assigns each user to one of 100 buckets, and a flag
+ * at n % is on for the first n. So a user's variant is sticky, and a larger percentage only adds
+ * users.
  */
 import { murmur3 } from '../lib/hash/murmur3.ts';
 
@@ -17,7 +18,10 @@ export interface Decision {
   readonly shown: boolean;
 }
 
-/** From 0 to 99. The flag's name is hashed too, so that the same users do not get every feature first. */
+/**
+ * From 0 to 99. The flag's name is hashed too, so that the same users do not get every feature
+ * first.
+ */
 export function bucketOf(flag: string, user: string): number {
   return murmur3(user, murmur3(flag)) % 100;
 }
@@ -31,7 +35,10 @@ export function decide(
   return { share, switch: off, shown: off === 0 && bucketOf(flag, user) < share };
 }
 
-/** For each flag the larger number wins, whichever arrives first. Returns the same table if nothing changes. */
+/**
+ * For each flag the larger number wins, whichever arrives first. Returns the same table if nothing
+ * changes.
+ */
 export function merged(table: Table, flags: readonly Flag[]): Table {
   const newer = flags.filter(([name, value]) => value > (table.get(name) ?? 0));
   return newer.length === 0 ? table : new Map([...table, ...newer]);

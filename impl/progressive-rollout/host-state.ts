@@ -18,7 +18,9 @@ export interface Host {
   readonly isRejoining: boolean;
   /** The requests in progress, by client. */
   readonly work: ReadonlyMap<NodeId, Work>;
-  /** The pages served since the last upgrade, restart or baseline window, and the errors among them. */
+  /**
+   * The pages served since the last upgrade, restart or baseline window, and the errors among them.
+   */
   readonly served: number;
   readonly failed: number;
   /** The latest window for which the host was part of the baseline, or 0. */

@@ -1,4 +1,7 @@
-/** A host serves pages, and upgrades when it is ordered to. It drains its requests first, and ignores outdated orders. */
+/**
+ * A host serves pages, and upgrades when it is ordered to. It drains its requests first, and
+ * ignores outdated orders.
+ */
 
 import { persist, send, setTimer } from '../lib/effects.ts';
 import { timerParts } from '../lib/timer-name.ts';
@@ -70,7 +73,10 @@ export function report(
   };
 }
 
-/** The first probe of a window resets the counts, so that the baseline covers the same period as the canary. */
+/**
+ * The first probe of a window resets the counts, so that the baseline covers the same period as the
+ * canary.
+ */
 function reportBaseline(before: Host, probe: MessageOf<'ProbeBaseline'>, works: boolean): HostStep {
   const { source: dest, step, window, version } = probe;
   if (before.memory.runs.version.number !== version) return undefined;

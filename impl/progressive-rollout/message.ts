@@ -43,7 +43,10 @@ export type Message =
   | Of<'Obeyed', { number: number }>
   /** A host has restarted. It serves when it has learned its last order, or after a timeout. */
   | Of<'Hello'>
-  /** Asks for the health signal. `step` identifies the phase, so that an earlier report is not mistaken for a current one. */
+  /**
+   * Asks for the health signal. `step` identifies the phase, so that an earlier report is not
+   * mistaken for a current one.
+   */
   | Of<'Probe', { step: number }>
   /** `isCrashing`: the host has restarted too often with this version. */
   | Of<'Report', { step: number; served: number; failed: number; isCrashing?: true }>
@@ -62,7 +65,10 @@ export type MessageOf<Type extends Message['type']> = Extract<Message, { type: T
 
 export type BoardName = 'share' | 'switch';
 
-/** `steady`: no rollout is in progress. `judge`: the gate evaluates the wave. `back`: the newest version is being rolled back. */
+/**
+ * `steady`: no rollout is in progress. `judge`: the gate evaluates the wave. `back`: the newest
+ * version is being rolled back.
+ */
 export type Phase = 'steady' | 'install' | 'bake' | 'judge' | 'back';
 
 /** The orchestrator's durable state. */
@@ -83,7 +89,10 @@ export interface Plan {
 /** A host's durable state. */
 export interface HostRecord {
   readonly runs: Order;
-  /** The latest order. While it differs from `runs`, the host drains or installs, and does not serve. */
+  /**
+   * The latest order. While it differs from `runs`, the host drains or installs, and does not
+   * serve.
+   */
   readonly told: Order;
   readonly share: Table;
   readonly switch: Table;

@@ -1,4 +1,7 @@
-/** The orchestrator's state, and what follows from it: the version that each host should run, and the gate's verdict. */
+/**
+ * The orchestrator's state, and what follows from it: the version that each host should run, and
+ * the gate's verdict.
+ */
 import type { NodeId } from '../protocol.ts';
 import { type Counts, compare, pooled, type Verdict } from './canary.ts';
 import type { Plan, Version } from './message.ts';
@@ -11,7 +14,9 @@ export interface RolloutSetting {
   readonly spare: number;
   /** The absolute limit on the error rate of a host with the new version. */
   readonly errorPercentMax: number;
-  /** The errors that a host needs to exceed that limit before the bake time has ended; default 1. */
+  /**
+   * The errors that a host needs to exceed that limit before the bake time has ended; default 1.
+   */
   readonly errorsMin?: number;
   /** The bake time: how long a wave runs the new version before the gate evaluates it. */
   readonly bakeTicks: number;
@@ -32,7 +37,10 @@ export interface Orchestrator {
   readonly healthy: ReadonlySet<NodeId>;
   /** For canary analysis: the last counts that each host has reported since the bake time ended. */
   readonly samples: ReadonlyMap<NodeId, Counts>;
-  /** The hosts that have answered a health check, with the number of timer periods for which that still counts. */
+  /**
+   * The hosts that have answered a health check, with the number of timer periods for which that
+   * still counts.
+   */
   readonly serving: ReadonlyMap<NodeId, number>;
 }
 
@@ -41,7 +49,10 @@ export const hostsOf = ({ setting }: Orchestrator): readonly NodeId[] => setting
 export const isBusy = ({ plan, done }: Orchestrator, host: NodeId): boolean =>
   plan.orders.has(host) && !done.has(host);
 
-/** A rollback checks no health: a host that is down and has no open order must not keep a bad version on the others. */
+/**
+ * A rollback checks no health: a host that is down and has no open order must not keep a bad
+ * version on the others.
+ */
 export const checksHealth = ({ setting, plan }: Orchestrator): boolean =>
   setting.checksHealth !== false && plan.phase === 'install';
 
@@ -53,12 +64,18 @@ export function reachedBy({ setting, plan }: Orchestrator): readonly NodeId[] {
   return setting.waves.slice(0, plan.wave).flat();
 }
 
-/** The hosts of the later waves, if the release is compared with them. The last wave has no baseline. */
+/**
+ * The hosts of the later waves, if the release is compared with them. The last wave has no
+ * baseline.
+ */
 export function baselineOf({ setting, plan }: Orchestrator): readonly NodeId[] {
   return plan.canary === undefined ? [] : setting.waves.slice(plan.wave).flat();
 }
 
-/** Each canary is compared on its own, so that healthy hosts cannot hide it. A silent host adds nothing to the baseline. */
+/**
+ * Each canary is compared on its own, so that healthy hosts cannot hide it. A silent host adds
+ * nothing to the baseline.
+ */
 export function canaryVerdict(state: Orchestrator): Verdict {
   const [{ canary }, hosts] = [state.plan, baselineOf(state)];
   if (canary === undefined || hosts.length === 0) return 'pass';

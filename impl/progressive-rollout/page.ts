@@ -1,4 +1,7 @@
-/** Serving a page takes time. The host evaluates the flag once, at the start, and uses that decision for the whole page. */
+/**
+ * Serving a page takes time. The host evaluates the flag once, at the start, and uses that decision
+ * for the whole page.
+ */
 
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
 import { send, setTimer } from '../lib/effects.ts';

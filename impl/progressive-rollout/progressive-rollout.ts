@@ -1,4 +1,7 @@
-/** Progressive rollout: an orchestrator upgrades hosts in waves, and two flag services control features at run time. */
+/**
+ * Progressive rollout: an orchestrator upgrades hosts in waves, and two flag services control
+ * features at run time.
+ */
 
 import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';

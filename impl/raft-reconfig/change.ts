@@ -11,7 +11,10 @@ export type Change =
   | { readonly type: 'promote'; readonly server: NodeId }
   /** Removes a voter or a learner. */
   | { readonly type: 'remove'; readonly server: NodeId }
-  /** Replaces all voters by joint consensus. The new voters must be members; the other old voters are removed. */
+  /**
+   * Replaces all voters by joint consensus. The new voters must be members; the other old voters
+   * are removed.
+   */
   | { readonly type: 'voters'; readonly servers: readonly NodeId[] };
 
 /** `members` is a linearizable read. */
@@ -71,7 +74,10 @@ export function without(servers: readonly NodeId[], ...removed: readonly NodeId[
   return servers.filter((server) => !removed.includes(server));
 }
 
-/** Clients see a change by joint consensus when it is complete, so a joint configuration reads as the old one. */
+/**
+ * Clients see a change by joint consensus when it is complete, so a joint configuration reads as
+ * the old one.
+ */
 export function membersOf(configuration: Configuration): Members {
   const { voters, learners, outgoing } = configuration;
   if (!isJoint(configuration)) return { voters: voters.toSorted(), learners: learners.toSorted() };

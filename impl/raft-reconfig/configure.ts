@@ -14,8 +14,9 @@ interface OneServer {
 }
 
 /**
- * The previous configuration is committed, and so is an entry of the leader's own term. Without the second condition, an
- * uncommitted configuration of an earlier leader could still win an election (Ongaro, raft-dev, July 2015).
+ * The previous configuration is committed, and so is an entry of the leader's own term. Without the
+ * second condition, an uncommitted configuration of an earlier leader could still win an election
+ * (Ongaro, raft-dev, July 2015).
  */
 export function isSettled(server: Server): boolean {
   const { commitIndex, configurationIndex, currentTerm } = server;
@@ -62,7 +63,8 @@ export function removeServer(server: Server, { peer, request }: OneServer): Serv
 }
 
 /**
- * The client is answered only when joint consensus has ended, because the old voters are needed until then.
+ * The client is answered only when joint consensus has ended, because the old voters are needed
+ * until then.
  * @spec RaftReconfig!EnterJoint
  */
 export function enterJoint(

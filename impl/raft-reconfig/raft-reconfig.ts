@@ -1,7 +1,7 @@
 /**
- * Raft with membership changes (Ongaro's thesis, chapter 4): learners, single-server changes and joint consensus. The servers
- * are those of impl/raft, which keep configurations in their logs and snapshots. This folder adds the leader's decisions and
- * the clients' operations.
+ * Raft with membership changes (Ongaro's thesis, chapter 4): learners, single-server changes and
+ * joint consensus. The servers are those of impl/raft, which keep configurations in their logs and
+ * snapshots. This folder adds the leader's decisions and the clients' operations.
  */
 import type { Shape } from '../lib/validation/shape.ts';
 import type { Protocol } from '../protocol.ts';
@@ -19,21 +19,24 @@ import { decideNext, enqueue, type LoggedChange, nextRound, refuseOverdue } from
 import { chooseSuccessor, notifyRemoved, resign, stillLeaving } from './removal.ts';
 
 export interface RaftReconfigOptions extends Omit<RaftOptions, 'reconfiguration'> {
-  /** After how many election timeouts the leader refuses a change that still has to wait; default 10, at least 2. */
+  /**
+   * After how many election timeouts the leader refuses a change that still has to wait; default
+   * 10, at least 2.
+   */
   readonly roundsMax?: number;
 }
 
 /**
- * A key-value store whose members change. `servers` lists all servers that may ever be members, and `voters` the first
- * members. Throws RangeError if an option is out of range.
+ * A key-value store whose members change. `servers` lists all servers that may ever be members, and
+ * `voters` the first members. Throws RangeError if an option is out of range.
  */
 export function raftReconfig(options: RaftReconfigOptions): Protocol {
   return reconfigurable(store(options), options);
 }
 
 /**
- * As `replicatedStateMachine`, with the further operations of change.ts. The state machine must not use their types: `add`,
- * `promote`, `remove`, `voters` and `members`.
+ * As `replicatedStateMachine`, with the further operations of change.ts. The state machine must not
+ * use their types: `add`, `promote`, `remove`, `voters` and `members`.
  */
 export function reconfigurable(machine: StateMachine, options: RaftReconfigOptions): Protocol {
   return replicatedStateMachine(withMembership(machine, options), withReconfiguration(options));

@@ -1,11 +1,17 @@
 /** Requests, and the log entries that hold them. */
 import type { NodeId } from '../protocol.ts';
 
-/** A state, operation or output of the state machine. Raft stores and sends it without interpreting it. */
+/**
+ * A state, operation or output of the state machine. Raft stores and sends it without interpreting
+ * it.
+ */
 // biome-ignore lint/suspicious/noExplicitAny: a type parameter would have to be passed through every message and action.
 export type Opaque = any;
 
-/** The values, operations and answers of the key-value store, which the specification has too. A number is an integer from 0 on. */
+/**
+ * The values, operations and answers of the key-value store, which the specification has too. A
+ * number is an integer from 0 on.
+ */
 export type Value = string | number | null;
 
 /** An absent key reads as `null`, and an append to it acts as a put. */
@@ -41,7 +47,10 @@ export interface Configuration {
   readonly learners: readonly NodeId[];
   /** In joint consensus, the old voters. Otherwise empty. */
   readonly outgoing: readonly NodeId[];
-  /** In joint consensus, the request that asked for it. The entry that ends joint consensus carries it as its command. */
+  /**
+   * In joint consensus, the request that asked for it. The entry that ends joint consensus carries
+   * it as its command.
+   */
   readonly request: SessionRequest | null;
 }
 

@@ -1,9 +1,11 @@
 /**
- * A Raft server inside another program, the host. The host proposes commands and asks for read indexes through effects, and
- * receives events: a command was applied, a read index is confirmed, leadership began or ended. It has its own messages, timers
- * and records beside Raft's. Raft sees the host as an ordinary client with the server's name, so its specification covers this use.
+ * A Raft server inside another program, the host. The host proposes commands and asks for read
+ * indexes through effects, and receives events: a command was applied, a read index is confirmed,
+ * leadership began or ended. It has its own messages, timers and records beside Raft's. Raft sees
+ * the host as an ordinary client with the server's name, so its specification covers this use.
  *
- * The host only sees the stable server (node.ts), so a crash takes back nothing that an event has reported.
+ * The host only sees the stable server (node.ts), so a crash takes back nothing that an event has
+ * reported.
  */
 import { json } from '../lib/validation/shape.ts';
 import type { Effect, Envelope, NodeId, Program, Step, Time } from '../protocol.ts';
@@ -18,7 +20,10 @@ import { type RaftOptions, serverOptions } from './options.ts';
 import { entryAt, lastIndex, type Read, type Server, termAt } from './server.ts';
 import type { StateMachine } from './state-machine.ts';
 
-/** Commands are JSON values. The optional parts are needed only if Raft's own clients (client.ts) use the group too. */
+/**
+ * Commands are JSON values. The optional parts are needed only if Raft's own clients (client.ts)
+ * use the group too.
+ */
 export type EmbeddedMachine<State, Command, Output> = Pick<
   StateMachine<State, Command, Output>,
   'initial' | 'apply' | 'snapshot'
@@ -26,15 +31,19 @@ export type EmbeddedMachine<State, Command, Output> = Pick<
   Partial<StateMachine<State, Command, Output>>;
 
 /**
- * Effects that the host addresses to Raft. If `refused` does not follow, `applied` or `readIndex` does, unless `stoppedLeading`
- * comes first. After that a command may or may not be applied. A command that is proposed twice is applied twice.
+ * Effects that the host addresses to Raft. If `refused` does not follow, `applied` or `readIndex`
+ * does, unless `stoppedLeading` comes first. After that a command may or may not be applied. A
+ * command that is proposed twice is applied twice.
  */
 export type RaftRequest<Command> =
   | { readonly kind: 'propose'; readonly command: Command }
   | { readonly kind: 'readIndex'; readonly id: number | string };
 
 export type RaftEvent<State, Command, Output> =
-  /** On every replica, in log order, and again after a restart. `state` is the state just after this command. */
+  /**
+   * On every replica, in log order, and again after a restart. `state` is the state just after this
+   * command.
+   */
   | {
       readonly type: 'applied';
       readonly index: number;
@@ -45,21 +54,36 @@ export type RaftEvent<State, Command, Output> =
     }
   /** The leader's snapshot has replaced the state. The commands that it covers are not reported. */
   | { readonly type: 'restored'; readonly index: number }
-  /** An entry of this term is applied, so the state has every command that any earlier leader committed. */
+  /**
+   * An entry of this term is applied, so the state has every command that any earlier leader
+   * committed.
+   */
   | { readonly type: 'startedLeading'; readonly term: number }
   | { readonly type: 'stoppedLeading'; readonly term: number }
-  /** A quorum has confirmed the leader after the request, and `index` is applied: a read of the state is now linearizable. */
+  /**
+   * A quorum has confirmed the leader after the request, and `index` is applied: a read of the
+   * state is now linearizable.
+   */
   | { readonly type: 'readIndex'; readonly id: number | string; readonly index: number }
-  /** The server does not lead, is transferring leadership, or has no room in its log. The request had no effect. */
+  /**
+   * The server does not lead, is transferring leadership, or has no room in its log. The request
+   * had no effect.
+   */
   | { readonly type: 'refused'; readonly request: RaftRequest<Command> };
 
-/** What a host's handler sees beside its own state. Its events may lag behind: one input can apply several commands. */
+/**
+ * What a host's handler sees beside its own state. Its events may lag behind: one input can apply
+ * several commands.
+ */
 export interface Replica<State> {
   readonly self: NodeId;
   readonly state: State;
   /** The log index up to which `state` is applied. */
   readonly applied: number;
-  /** The term, from `startedLeading` until `stoppedLeading`; otherwise null. A deposed leader may not know it yet. */
+  /**
+   * The term, from `startedLeading` until `stoppedLeading`; otherwise null. A deposed leader may
+   * not know it yet.
+   */
   readonly leadingTerm: number | null;
   /** The presumed leader, for redirects. */
   readonly leader: NodeId | null;
@@ -81,7 +105,10 @@ type Handler<Own, State, Command, Argument> = (
 export interface Host<Own, State, Command, Output, OwnMessage extends Envelope = Envelope> {
   /** The types of the host's messages. All others go to Raft. */
   readonly messageTypes: readonly OwnMessage['type'][];
-  /** `replica.state` is the last snapshot. Later commands are applied again once they are known to be committed. */
+  /**
+   * `replica.state` is the last snapshot. Later commands are applied again once they are known to
+   * be committed.
+   */
   start(replica: Replica<State>, records: readonly Opaque[]): HostStep<Own, Command>;
   readonly receive: Handler<Own, State, Command, OwnMessage>;
   readonly onEvent: Handler<Own, State, Command, RaftEvent<State, Command, Output>>;
@@ -120,8 +147,9 @@ function leadingTerm({ server, stable }: Node): number | null {
 const raftTimers = ['election', 'heartbeat', 'quorum'];
 
 /**
- * The program of one server of the group `options.servers`. A host that repeats a request whenever it is refused never returns:
- * it should wait for a timer. Throws RangeError if a size in `options` is out of range.
+ * The program of one server of the group `options.servers`. A host that repeats a request whenever
+ * it is refused never returns: it should wait for a timer. Throws RangeError if a size in `options`
+ * is out of range.
  */
 export function embeddedServer<Own, State, Command, Output, OwnMessage extends Envelope>(
   machine: EmbeddedMachine<State, Command, Output>,
@@ -225,7 +253,10 @@ function settled<Own>(
   return { state, effects };
 }
 
-/** A command's request number is its log index, so the numbers of one server increase in every log, also after a restart. */
+/**
+ * A command's request number is its log index, so the numbers of one server increase in every log,
+ * also after a restart.
+ */
 function requested(
   options: NodeOptions,
   state: Hosted<unknown>,

@@ -89,9 +89,10 @@ function withValue(store: Values, key: string, value: Value): Values {
 }
 
 /**
- * The operation that a committed command stands for. Undefined: it changes nothing, and its answer is `false`. That holds for
- * an append beyond its limit, and for malformed operations, which version 0.1.0 let into the log. Those that it gave a
- * meaning keep it: a key that is no string, or a value that is absent or of another type.
+ * The operation that a committed command stands for. Undefined: it changes nothing, and its answer
+ * is `false`. That holds for an append beyond its limit, and for malformed operations, which
+ * version 0.1.0 let into the log. Those that it gave a meaning keep it: a key that is no string, or
+ * a value that is absent or of another type.
  */
 function parseOperation(
   store: Values,

@@ -1,6 +1,6 @@
 /**
- * The messages of servers and clients, with the fields of specs/raft. Raft.tla lacks three kinds: the chunks of a snapshot
- * before the last, `Redirect`, and `SessionExpired`.
+ * The messages of servers and clients, with the fields of specs/raft. Raft.tla lacks three kinds:
+ * the chunks of a snapshot before the last, `Redirect`, and `SessionExpired`.
  */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
@@ -41,7 +41,10 @@ export type AppendEntriesRequest = InTerm & {
   readonly prevLogTerm: number;
   readonly entries: readonly Entry[];
   readonly leaderCommit: number;
-  /** How many reads the leader has accepted in this term; comes back in the response, and confirms them. */
+  /**
+   * How many reads the leader has accepted in this term; comes back in the response, and confirms
+   * them.
+   */
   readonly round: number;
 };
 

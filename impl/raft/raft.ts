@@ -1,8 +1,10 @@
 /**
- * Raft (Ongaro and Ousterhout, ATC 2014; Ongaro's thesis, 2014), configured as a key-value store. For another state machine, see
- * replicated-state-machine.ts. For membership changes, see impl/raft-reconfig.
+ * Raft (Ongaro and Ousterhout, ATC 2014; Ongaro's thesis, 2014), configured as a key-value store.
+ * For another state machine, see replicated-state-machine.ts. For membership changes, see
+ * impl/raft-reconfig.
  *
- * The core of the paper is in server.ts, message.ts, election.ts and replication.ts. Each folder adds one mechanism to it.
+ * The core of the paper is in server.ts, message.ts, election.ts and replication.ts. Each folder
+ * adds one mechanism to it.
  */
 
 import { nameBytesMax, textBytesMax } from '../lib/validation/shape.ts';

@@ -1,7 +1,7 @@
 /**
- * Replicates any deterministic state machine (state-machine.ts) with Raft. The result is a whole protocol: servers with a
- * write-ahead log, snapshots and linearizable reads, and clients with sessions, retries and redirects. Other protocols build on
- * this file; raft.ts is its first user.
+ * Replicates any deterministic state machine (state-machine.ts) with Raft. The result is a whole
+ * protocol: servers with a write-ahead log, snapshots and linearizable reads, and clients with
+ * sessions, retries and redirects. Other protocols build on this file; raft.ts is its first user.
  */
 import { type Data, encodeJson } from '../lib/codec/cbor.ts';
 import { json, oneOf, refined, validator, variants } from '../lib/validation/shape.ts';
@@ -13,9 +13,9 @@ import type { StateMachine } from './state-machine.ts';
 import type { Transfer } from './transfer.ts';
 
 /**
- * All servers must have the same `stateMachine`. A client's operation ends as `ok`, as `fail` (a read without a reply), or as
- * `info` (it may have been executed, at most once). A leader takes the input `{ type: 'transfer', target }`.
- * Throws RangeError if a size in `options` is out of range.
+ * All servers must have the same `stateMachine`. A client's operation ends as `ok`, as `fail` (a
+ * read without a reply), or as `info` (it may have been executed, at most once). A leader takes the
+ * input `{ type: 'transfer', target }`. Throws RangeError if a size in `options` is out of range.
  *
  * @example
  * const counter = replicatedStateMachine<number, 'next' | 'last', number>(

@@ -76,7 +76,9 @@ export interface Append {
 }
 
 type Next = Step<Server> | undefined;
-/** A server's state, messages, records and calls. It has no other input, and may have any effect. */
+/**
+ * A server's state, messages, records and calls. It has no other input, and may have any effect.
+ */
 type Handlers = Program<Server, Message, Durable, Append, never, Effect>;
 
 const heartbeatTicks = 10;
@@ -279,8 +281,9 @@ export function restart(self: NodeId, servers: readonly NodeId[], saved?: Durabl
   return { state, effects: [resetElectionTimer(state)] };
 }
 
-// When each action is taken. `andThen(step, action)` continues a step with a further action, if that
-// is enabled; without a first step it is undefined. `forEachItem` does so for each item of a list.
+// When each action is taken. `andThen(step, action)` continues a step with a further action, if
+// that is enabled; without a first step it is undefined. `forEachItem` does so for each item of a
+// list.
 
 export function textbookRaft(servers: readonly NodeId[]): Protocol {
   const program: Handlers = {

@@ -1,8 +1,8 @@
 /**
- * Leadership transfer (thesis, section 3.10), for example before the leader is shut down. The leader stops accepting
- * requests, answers the open ones, and sends the target TimeoutNow. If it still leads after an election timeout, it aborts
- * the transfer (`checkQuorum` in reaction.ts). Each tagged function is the action of specs/raft/RaftElection.tla of its
- * name.
+ * Leadership transfer (thesis, section 3.10), for example before the leader is shut down. The
+ * leader stops accepting requests, answers the open ones, and sends the target TimeoutNow. If it
+ * still leads after an election timeout, it aborts the transfer (`checkQuorum` in reaction.ts).
+ * Each tagged function is the action of specs/raft/RaftElection.tla of its name.
  */
 import { send } from '../lib/effects.ts';
 import type { Actions, NodeId } from '../protocol.ts';
@@ -23,7 +23,10 @@ export interface TransferInputs {
   HandleTimeoutNowRequest: { readonly message: TimeoutNowRequest };
 }
 
-/** Undefined: this server does not lead, or the target is not a voter. A transfer to the leader itself aborts the open one. */
+/**
+ * Undefined: this server does not lead, or the target is not a voter. A transfer to the leader
+ * itself aborts the open one.
+ */
 function beginTransfer(server: Server, { target }: Transfer): ServerStep | undefined {
   if (server.role !== 'Leader') return undefined;
   if (!server.configuration.voters.includes(target)) return undefined;
@@ -60,7 +63,8 @@ export function transferLeadership(
 }
 
 /**
- * The target campaigns at once, without a PreVote. A duplicate of the message has an old term, and is ignored.
+ * The target campaigns at once, without a PreVote. A duplicate of the message has an old term, and
+ * is ignored.
  * @spec RaftElection!HandleTimeoutNowRequest
  */
 export function handleTimeoutNowRequest(
@@ -80,7 +84,9 @@ export function handleTransfer(server: Server, transfer: Transfer): readonly Nam
   ]);
 }
 
-/** Sends TimeoutNow. It is repeated at each response of the target, because the message may be lost. */
+/**
+ * Sends TimeoutNow. It is repeated at each response of the target, because the message may be lost.
+ */
 export function sendTimeoutNow(server: Server): readonly NamedStep[] {
   const { self, transferee: peer } = server;
   if (peer === null || !hasAnsweredAll(server)) return [];

@@ -1,6 +1,7 @@
 /**
- * A client routes each request by its cached shard map, and retries until it is answered. If a server refuses, the client
- * refreshes the map. After a restart it begins with the first map, however old that is.
+ * A client routes each request by its cached shard map, and retries until it is answered. If a
+ * server refuses, the client refreshes the map. After a restart it begins with the first map,
+ * however old that is.
  */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
@@ -29,7 +30,10 @@ import {
 } from './message.ts';
 import { rangeAt, type ShardMap } from './shard-map.ts';
 
-/** A scan in progress: `from` is its cursor, `limit` the number of rows still wanted, and `rows` what it has so far. */
+/**
+ * A scan in progress: `from` is its cursor, `limit` the number of rows still wanted, and `rows`
+ * what it has so far.
+ */
 export interface OpenScan extends Scan {
   readonly rows: readonly Row[];
 }

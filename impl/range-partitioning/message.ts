@@ -1,11 +1,16 @@
-/** The operations, messages, durable records and settings of clients, servers and the map service. */
+/**
+ * The operations, messages, durable records and settings of clients, servers and the map service.
+ */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import type { Answer, Operation as KeyOperation } from '../lib/key-value.ts';
 import type { Effect, Envelope, NodeId } from '../protocol.ts';
 import type { ShardMap } from './shard-map.ts';
 
-/** Reads the first `limit` keys from `from` up to, but without, `to`. `null` is the end of the key space. */
+/**
+ * Reads the first `limit` keys from `from` up to, but without, `to`. `null` is the end of the key
+ * space.
+ */
 export interface Scan {
   readonly type: 'scan';
   readonly from: string;
@@ -18,8 +23,9 @@ export type Operation = KeyOperation | Scan;
 export type Row = readonly [key: string, value: Answer];
 
 /**
- * A server's entry under a name. `key x` is the value of x, and its version counts the writes. `client c` is the last
- * write of c, which a retry is answered with, and its version is the number of the request. A larger version is newer.
+ * A server's entry under a name. `key x` is the value of x, and its version counts the writes.
+ * `client c` is the last write of c, which a retry is answered with, and its version is the number
+ * of the request. A larger version is newer.
  */
 export interface Entry {
   readonly version: number;
@@ -48,7 +54,10 @@ export type Message =
   | Of<'Answer', { number: number; answer: Answer }>
   /** From a client to the owner of the range that contains `from`, the cursor of its scan. */
   | Of<'Scan', { epoch: number; number: number } & Omit<Scan, 'type'>>
-  /** All rows from `from` up to `next`, the new cursor. `next` is null if the scan has reached its end. */
+  /**
+   * All rows from `from` up to `next`, the new cursor. `next` is null if the scan has reached its
+   * end.
+   */
   | Of<'Page', { number: number; from: string; rows: readonly Row[]; next: string | null }>
   /** The server does not answer for a range of this epoch: its map or the client's is old. */
   | Of<'Refused', { number: number }>
@@ -59,7 +68,10 @@ export type Message =
   | Of<'Copy', { epoch: number; entries: readonly NamedEntry[] }>
   /** The acknowledgement: the destination has at least these versions. */
   | Of<'Copied', { epoch: number; versions: readonly NamedVersion[] }>
-  /** From the old owner to the map service: it has fenced the range, and the new owner has all of it. */
+  /**
+   * From the old owner to the map service: it has fenced the range, and the new owner has all of
+   * it.
+   */
   | Of<'Ready', { epoch: number }>;
 
 export type MessageOf<Type extends Message['type']> = Extract<Message, { type: Type }>;
@@ -89,5 +101,8 @@ export interface Setting {
   readonly lookAfter: number;
 }
 
-/** The intervals of the timers. `tell` repeats the announcement of a move; for `fence`, see fenceIfDue. */
+/**
+ * The intervals of the timers. `tell` repeats the announcement of a move; for `fence`, see
+ * fenceIfDue.
+ */
 export const ticks = { retry: 5, copy: 5, tell: 10, fence: 50 } as const;

@@ -19,15 +19,21 @@ export interface RangePartitioningOptions {
   readonly service: NodeId;
   readonly servers: readonly NodeId[];
   readonly clients: readonly NodeId[];
-  /** Where the first ranges begin, in order, and which server has each; default: the first server has everything. */
+  /**
+   * Where the first ranges begin, in order, and which server has each; default: the first server
+   * has everything.
+   */
   readonly ranges?: readonly (readonly [from: string, owner: NodeId])[];
   /** The limit of the entries in a copy, and of the rows in a page of a scan; default 100. */
   readonly batch?: number;
   /**
-   * The ticks after which a move is aborted, or Infinity. It must allow for copying the largest range; default 1000.
+   * The ticks after which a move is aborted, or Infinity. It must allow for copying the largest
+   * range; default 1000.
    */
   readonly giveUpAfter?: number;
-  /** The ticks without an answer after which a client refreshes its map, or Infinity; default 20. */
+  /**
+   * The ticks without an answer after which a client refreshes its map, or Infinity; default 20.
+   */
   readonly lookAfter?: number;
 }
 

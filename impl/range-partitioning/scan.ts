@@ -1,6 +1,7 @@
 /**
- * Range scans. A scan is a series of pages, each read atomically from one range. The client holds the cursor, which is a key, so
- * a server keeps nothing between pages, and ranges may split, merge and move during a scan.
+ * Range scans. A scan is a series of pages, each read atomically from one range. The client holds
+ * the cursor, which is a key, so a server keeps nothing between pages, and ranges may split, merge
+ * and move during a scan.
  */
 import { entriesFrom } from '../lib/collections/sorted-map.ts';
 import { send } from '../lib/effects.ts';
@@ -12,7 +13,8 @@ import { currentOf, type Server, type ServerStep, serves } from './shards.ts';
 const isBefore = (key: string, end: string | null): boolean => end === null || key < end;
 
 /**
- * At most one batch of rows, up to the end of the range. The time is logarithmic in the number of keys, plus the rows.
+ * At most one batch of rows, up to the end of the range. The time is logarithmic in the number of
+ * keys, plus the rows.
  * @spec RangeScan!ReadPage
  */
 export function readPage(state: Server, request: MessageOf<'Scan'>): ServerStep | undefined {

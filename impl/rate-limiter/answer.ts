@@ -7,7 +7,10 @@ export function answer(output: Answer): LimitEffect {
   return complete({ type: 'ok', output });
 }
 
-/** Fails a request with an invalid amount, or with a new key when the table is full. Returns undefined for any other. */
+/**
+ * Fails a request with an invalid amount, or with a new key when the table is full. Returns
+ * undefined for any other.
+ */
 export function refuse<State>(
   state: State,
   { key, tokens }: Take,

@@ -1,6 +1,7 @@
 /**
- * The arithmetic of token buckets. A bucket is one number, the time at which it will be full again (GCRA, ITU-T I.371), and a full
- * one need not be stored. Integers prevent drift: a tick has `rate.tokens` parts, and a token costs `rate.ticks` parts.
+ * The arithmetic of token buckets. A bucket is one number, the time at which it will be full again
+ * (GCRA, ITU-T I.371), and a full one need not be stored. Integers prevent drift: a tick has
+ * `rate.tokens` parts, and a token costs `rate.ticks` parts.
  */
 
 /** `tokens` in every `ticks`, and at most `burst` at once. */

@@ -1,4 +1,7 @@
-/** Sweeps tables whose entries expire. The timer stops while a table is empty. It does not measure time, because timers fire late. */
+/**
+ * Sweeps tables whose entries expire. The timer stops while a table is empty. It does not measure
+ * time, because timers fire late.
+ */
 import { sortedMap } from '../lib/collections/sorted-map.ts';
 import { setTimer } from '../lib/effects.ts';
 import type { LimitEffect } from './message.ts';

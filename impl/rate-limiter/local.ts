@@ -1,6 +1,6 @@
 /**
- * A limiter on one node, for a single process or a gateway that sees all requests. It sends no messages. After a crash, every key
- * has its whole allowance.
+ * A limiter on one node, for a single process or a gateway that sees all requests. It sends no
+ * messages. After a crash, every key has its whole allowance.
  */
 import { withEntry } from '../lib/collections/sorted-map.ts';
 import { withFallbackClock } from '../lib/fallback-clock.ts';
@@ -12,7 +12,9 @@ import type { Answer, LimitEffect, Setting, Take } from './message.ts';
 import { isOver, take as takeFromWindow, unused } from './sliding-window.ts';
 import { take as takeFromBucket, ticksUntil } from './token-bucket.ts';
 
-/** A limiting algorithm with its state for one key. `isOver` says that the state can be forgotten. */
+/**
+ * A limiting algorithm with its state for one key. `isOver` says that the state can be forgotten.
+ */
 interface Algorithm<Count> {
   readonly most: number;
   take(count: Count | undefined, now: number, wanted: number): Count | undefined;

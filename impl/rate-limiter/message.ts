@@ -1,10 +1,16 @@
-/** The operations, messages, records and options of rate limiters. One report covers all keys of a limiter. */
+/**
+ * The operations, messages, records and options of rate limiters. One report covers all keys of a
+ * limiter.
+ */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import type { Effect, Envelope, NodeId } from '../protocol.ts';
 import type { Rate } from './bucket.ts';
 
-/** Asks whether a request of this cost may pass. `key` is any text, such as a customer, an address or a route. */
+/**
+ * Asks whether a request of this cost may pass. `key` is any text, such as a customer, an address
+ * or a route.
+ */
 export interface Take {
   readonly type: 'take';
   readonly key: string;
@@ -17,7 +23,9 @@ export type Answer = 'passed' | 'denied' | { readonly wait: number };
 /** Amounts by key. These are pairs, because any text may be a key. */
 export type Tokens = readonly (readonly [key: string, tokens: number])[];
 
-/** A `Report` says what a limiter has spent, and its `Refill` how much of that the store replaces. */
+/**
+ * A `Report` says what a limiter has spent, and its `Refill` how much of that the store replaces.
+ */
 export interface Message extends Envelope {
   readonly type: 'Report' | 'Refill';
   readonly number: number;

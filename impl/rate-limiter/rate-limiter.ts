@@ -1,4 +1,6 @@
-/** The protocol: limiters that share a limit, their store, and limiters with a limit of their own. */
+/**
+ * The protocol: limiters that share a limit, their store, and limiters with a limit of their own.
+ */
 
 import { blockOf } from '../lib/client/request-numbers.ts';
 import { Programs, protocolOf } from '../lib/define-protocol.ts';

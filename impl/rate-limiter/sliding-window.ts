@@ -1,7 +1,8 @@
 /**
- * A sliding window counter: for each key, what passed in this window and in the previous one. The previous count is weighted by
- * its overlap with a window that ends now, as if its requests had been even. So nearly twice the limit can pass within one window
- * length, but never more than through a token bucket of the same size.
+ * A sliding window counter: for each key, what passed in this window and in the previous one. The
+ * previous count is weighted by its overlap with a window that ends now, as if its requests had
+ * been even. So nearly twice the limit can pass within one window length, but never more than
+ * through a token bucket of the same size.
  */
 import type { Rate } from './bucket.ts';
 

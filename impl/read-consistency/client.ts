@@ -1,6 +1,7 @@
 /**
- * A client: one operation at a time, retried at one replica after another. Its session token is the highest revision that it has
- * seen. Writes are requests of Raft's sessions, which execute each at most once.
+ * A client: one operation at a time, retried at one replica after another. Its session token is the
+ * highest revision that it has seen. Writes are requests of Raft's sessions, which execute each at
+ * most once.
  */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
@@ -24,7 +25,10 @@ export interface Client extends ClientState<OpenRequest> {
   readonly opened: number;
   /** The presumed leader. */
   readonly leader: NodeId;
-  /** The replica for follower reads: the nearest one, until a read times out there and another one answers. */
+  /**
+   * The replica for follower reads: the nearest one, until a read times out there and another one
+   * answers.
+   */
   readonly follower: NodeId;
 }
 
@@ -69,7 +73,9 @@ function completeAt(client: Client, at: number, output: Output): ClientStep {
   return endRequest({ ...client, seen }, { type: 'ok', output }, untimed);
 }
 
-/** The client stays with the replica that answered, or every read would wait for a failed one first. */
+/**
+ * The client stays with the replica that answered, or every read would wait for a failed one first.
+ */
 function withResponder(client: Client, { operation }: OpenRequest, source: NodeId): Client {
   if (operation.at !== undefined) return client;
   return isFollowerRead(operation)

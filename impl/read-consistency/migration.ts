@@ -1,7 +1,8 @@
 /**
- * Opens the data folders of version 0.1.0, whose replicas kept a log of their own in records. That log is a valid Raft log: an
- * epoch is a term, its owner is the vote, and the committed entries are a snapshot. Each replica converts its own records, and Raft's
- * first checkpoint makes the result durable. The next start lets the old records go. All replicas must be upgraded together.
+ * Opens the data folders of version 0.1.0, whose replicas kept a log of their own in records. That
+ * log is a valid Raft log: an epoch is a term, its owner is the vote, and the committed entries are
+ * a snapshot. Each replica converts its own records, and Raft's first checkpoint makes the result
+ * durable. The next start lets the old records go. All replicas must be upgraded together.
  */
 import { type Data, decode, encode } from '../lib/codec/cbor.ts';
 import { mapValues, sortedMap } from '../lib/collections/sorted-map.ts';
@@ -105,7 +106,10 @@ function taken(before: Log, record: OldRecord & { type: 'taken' }, sessionsMax: 
   return { snapshot, log };
 }
 
-/** The revision is the index of the last write, which every replica finds alike whatever it had committed. */
+/**
+ * The revision is the index of the last write, which every replica finds alike whatever it had
+ * committed.
+ */
 function withRevisions({ store, sessions, ended }: Machine): Machine {
   const revision = [...sessions.values()].reduce((last, { used }) => Math.max(last, used), 1);
   const slots = sortedMap([...store].map(([key, value]) => [slotOf(key), value] as const));
@@ -116,7 +120,10 @@ function withRevisions({ store, sessions, ended }: Machine): Machine {
   };
 }
 
-/** Entries written before operations were validated may hold a value that no old snapshot could, such as 0.5. It becomes text. */
+/**
+ * Entries written before operations were validated may hold a value that no old snapshot could,
+ * such as 0.5. It becomes text.
+ */
 function storable(command: Command): Command {
   if (command === 'NoOp' || command.operation.type !== 'put') return command;
   const { operation } = command;

@@ -1,10 +1,11 @@
 /**
- * What makes a lease safe on Raft (Ongaro 2014, section 6.4.1). A follower that accepts an AppendEntries promises neither to vote nor to
- * campaign for `promiseTicks`. So once a majority has confirmed a read index, no other leader is elected during the lease. Raft's own
- * leader stickiness is not enough: a restart or a message of a later term ends it.
+ * What makes a lease safe on Raft (Ongaro 2014, section 6.4.1). A follower that accepts an
+ * AppendEntries promises neither to vote nor to campaign for `promiseTicks`. So once a majority has
+ * confirmed a read index, no other leader is elected during the lease. Raft's own leader stickiness
+ * is not enough: a restart or a message of a later term ends it.
  *
- * A leadership transfer overrides the promises. Its message may arrive at any later time, so a leader that begins one gives up leases
- * for the rest of its term.
+ * A leadership transfer overrides the promises. Its message may arrive at any later time, so a
+ * leader that begins one gives up leases for the rest of its term.
  */
 import { send, setTimer } from '../lib/effects.ts';
 import { andThen } from '../lib/steps.ts';
@@ -79,7 +80,10 @@ export function keepingPromises(server: ReplicaProgram): ReplicaProgram {
         return { state: withHost(state, { hasPromised: false }), effects: [] };
       return timer === 'election' ? campaign(state, now) : server.timeout?.(state, timer, now);
     },
-    /** `Elected`: asks the leader to transfer leadership, or starts an election if no leader is known. */
+    /**
+     * `Elected`: asks the leader to transfer leadership, or starts an election if no leader is
+     * known.
+     */
     input(state, _elected, now) {
       const { self: source, leader: dest, currentTerm: term } = state.raft.server;
       if (dest === source || state.raft.mode !== 'running') return undefined;

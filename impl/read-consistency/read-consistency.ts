@@ -1,4 +1,7 @@
-/** A key-value store on Raft that is read at five consistency levels, from its leader and from its followers, configured. */
+/**
+ * A key-value store on Raft that is read at five consistency levels, from its leader and from its
+ * followers, configured.
+ */
 
 import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';

@@ -1,6 +1,7 @@
 /**
- * The state machine: Raft's key-value store with a revision, as in etcd. The revision starts at 1, and each write raises it.
- * One sorted map holds both, so that a snapshot writes only what has changed.
+ * The state machine: Raft's key-value store with a revision, as in etcd. The revision starts at 1,
+ * and each write raises it. One sorted map holds both, so that a snapshot writes only what has
+ * changed.
  */
 import { withEntry } from '../lib/collections/sorted-map.ts';
 import type { Value } from '../raft/command.ts';

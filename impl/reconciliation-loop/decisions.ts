@@ -1,6 +1,7 @@
 /**
- * What controllers decide. Each function looks only at the cached objects of one name, and gives the next write that brings them
- * closer to the desired state. It remembers no event and no progress, so a crash between two writes loses nothing.
+ * What controllers decide. Each function looks only at the cached objects of one name, and gives
+ * the next write that brings them closer to the desired state. It remembers no event and no
+ * progress, so a crash between two writes loses nothing.
  */
 import type { Decision, Mutation } from './message.ts';
 import { type Group, isAvailable, type Pod } from './objects.ts';
@@ -46,7 +47,10 @@ function lowestFreeOrdinal(pods: readonly Pod[]): number {
   return pods.filter(({ ordinal }, index) => ordinal === index).length;
 }
 
-/** The kubelet's decision. It runs no process here, so a pod is ready as soon as the kubelet sees it. */
+/**
+ * The kubelet's decision. It runs no process here, so a pod is ready as soon as the kubelet sees
+ * it.
+ */
 export function startPod({ pods }: Group): Mutation | undefined {
   const starting = pods.find(({ ready }) => !ready);
   return starting && { kind: 'ready', ordinal: starting.ordinal, uid: starting.uid };

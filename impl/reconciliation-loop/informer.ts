@@ -1,6 +1,7 @@
 /**
- * An informer keeps a cache of the store in memory, from a watch. The cache always equals the store at some revision, but may be
- * arbitrarily old. After a restart it begins empty, so it may even be older than before.
+ * An informer keeps a cache of the store in memory, from a watch. The cache always equals the store
+ * at some revision, but may be arbitrarily old. After a restart it begins empty, so it may even be
+ * older than before.
  */
 import { sortedMap } from '../lib/collections/sorted-map.ts';
 import { type Send, type SetTimer, send, setTimer } from '../lib/effects.ts';
@@ -15,7 +16,10 @@ export interface Informer {
   readonly cache: Objects;
 }
 
-/** A later cache, and the names that may have changed. The changes themselves are not passed on: handlers are level-triggered. */
+/**
+ * A later cache, and the names that may have changed. The changes themselves are not passed on:
+ * handlers are level-triggered.
+ */
 interface Update {
   readonly cache: Objects;
   readonly names: readonly string[];
@@ -27,7 +31,10 @@ function watch({ api }: LoopSettings, { self, cache }: Informer): Send<Watch> {
   return send({ type: 'Watch', source: self, dest: api, after: cache.revision });
 }
 
-/** Asks for missed events, at the start and periodically. Only this repairs the loss of the latest event. */
+/**
+ * Asks for missed events, at the start and periodically. Only this repairs the loss of the latest
+ * event.
+ */
 export function renewWatch<State extends Informer>(
   settings: LoopSettings,
   state: State,
@@ -53,7 +60,10 @@ export function resync(cache: Objects, { revision, groups }: Listing): Update {
   return { cache: { revision, groups: sortedMap(groups) }, names };
 }
 
-/** Updates the cache, and calls `handle` once for each name that may have changed. After a gap it asks for the missing events. */
+/**
+ * Updates the cache, and calls `handle` once for each name that may have changed. After a gap it
+ * asks for the missing events.
+ */
 export function observe<State extends Informer, E extends Effect>(
   settings: LoopSettings,
   { state, message }: { readonly state: State; readonly message: Events | Listing },

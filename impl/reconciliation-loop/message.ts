@@ -1,4 +1,7 @@
-/** The messages and operations of the reconciliation loop. All of them go to or come from the API server. */
+/**
+ * The messages and operations of the reconciliation loop. All of them go to or come from the API
+ * server.
+ */
 import type { Envelope, Outcome } from '../protocol.ts';
 import type { Change, Group } from './objects.ts';
 
@@ -10,7 +13,9 @@ export type Operation =
       readonly replicas: number;
       readonly image: string;
     }
-  /** In the `foreground` the set stays until its pods are gone. In the `background` it goes first. */
+  /**
+   * In the `foreground` the set stays until its pods are gone. In the `background` it goes first.
+   */
   | {
       readonly type: 'delete';
       readonly name: string;
@@ -36,7 +41,9 @@ export type Decision =
   | { readonly kind: 'finalize' }
   | { readonly kind: 'scale'; readonly replicas: number };
 
-/** `resourceVersion` is a precondition: that of the set which the writer saw, or 0 if it saw none. */
+/**
+ * `resourceVersion` is a precondition: that of the set which the writer saw, or 0 if it saw none.
+ */
 export type Mutation =
   | (Decision & { readonly resourceVersion: number })
   | ({ readonly kind: 'ready' } & PodReference);
@@ -87,6 +94,9 @@ export interface Metrics {
   readonly type: 'metrics';
   readonly name: string;
   readonly usage: readonly number[];
-  /** When it was measured, in any unit of the source's clock. Without it, a repeated or late sample counts as a new one. */
+  /**
+   * When it was measured, in any unit of the source's clock. Without it, a repeated or late sample
+   * counts as a new one.
+   */
   readonly timestamp?: number;
 }

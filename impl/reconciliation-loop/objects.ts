@@ -1,6 +1,7 @@
 /**
- * The objects of the API: sets of pods, like the StatefulSets of Kubernetes. Every change has the next revision of the whole
- * store. An object's `uid` is the revision that created it, so an object that is created again under its name has another one.
+ * The objects of the API: sets of pods, like the StatefulSets of Kubernetes. Every change has the
+ * next revision of the whole store. An object's `uid` is the revision that created it, so an object
+ * that is created again under its name has another one.
  */
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
 
@@ -29,7 +30,9 @@ export interface Pod {
   readonly ready: boolean;
 }
 
-/** The objects under one name. Pods may outlive their set. They are in the order of their ordinals. */
+/**
+ * The objects under one name. Pods may outlive their set. They are in the order of their ordinals.
+ */
 export interface Group {
   readonly set: PodSet | null;
   readonly pods: readonly Pod[];
@@ -61,7 +64,10 @@ export function withChange({ revision, groups }: Objects, { name, group }: Chang
   };
 }
 
-/** Whether the disruption budget allows an eviction: every desired pod is ready, so at most one will be unavailable. */
+/**
+ * Whether the disruption budget allows an eviction: every desired pod is ready, so at most one will
+ * be unavailable.
+ */
 export function isAvailable({ set, pods }: Group): boolean {
   return pods.filter(({ ready }) => ready).length === set?.replicas;
 }

@@ -18,11 +18,16 @@ export interface LoopOptions {
   readonly clients: readonly NodeId[];
   /** The number of names that may have a set or pods. Default and at most: 256. */
   readonly namesMax?: number;
-  /** The events that the API server keeps for watchers that fall behind; default 32, at most 256. */
+  /**
+   * The events that the API server keeps for watchers that fall behind; default 32, at most 256.
+   */
   readonly eventsMax?: number;
   /** The time after which a watcher asks whether it has missed events; default 50. */
   readonly resyncTicks?: number;
-  /** The time until a write without effect is repeated; default 10. It doubles each time, up to `requeueTicksMax`, default 80. */
+  /**
+   * The time until a write without effect is repeated; default 10. It doubles each time, up to
+   * `requeueTicksMax`, default 80.
+   */
   readonly requeueTicks?: number;
   readonly requeueTicksMax?: number;
   /** The time between a client's attempts; default 20. */
@@ -32,7 +37,10 @@ export interface LoopOptions {
   /** The range within which it scales; default 1 to 10. */
   readonly minReplicas?: number;
   readonly maxReplicas?: number;
-  /** The stabilization window: a set shrinks only if this many samples in a row recommend it. Default: 20. */
+  /**
+   * The stabilization window: a set shrinks only if this many samples in a row recommend it.
+   * Default: 20.
+   */
   readonly windowSamples?: number;
 }
 

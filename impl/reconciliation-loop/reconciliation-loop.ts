@@ -1,6 +1,7 @@
 /**
- * Level-triggered control loops in the style of Kubernetes. Users store a desired state in the API server. Controllers watch it,
- * and create and delete pods until the actual state equals it. An autoscaler adjusts the desired state to the load.
+ * Level-triggered control loops in the style of Kubernetes. Users store a desired state in the API
+ * server. Controllers watch it, and create and delete pods until the actual state equals it. An
+ * autoscaler adjusts the desired state to the load.
  */
 
 import { type ClientState, retryingClient } from '../lib/client/retrying-client.ts';
@@ -17,8 +18,8 @@ import { type LoopOptions, type LoopSettings, loopSettings } from './options.ts'
 import { metrics, operations } from './shapes.ts';
 
 /**
- * Clients take `apply`, `delete`, `kill` and `get` (message.ts). The autoscaler takes the input `{ type: 'metrics', name, usage, timestamp }`.
- * Throws RangeError if an option is out of range.
+ * Clients take `apply`, `delete`, `kill` and `get` (message.ts). The autoscaler takes the input
+ * `{ type: 'metrics', name, usage, timestamp }`. Throws RangeError if an option is out of range.
  */
 export function reconciliationLoop(options: LoopOptions): Protocol {
   const settings = loopSettings(options);

@@ -1,4 +1,7 @@
-/** What the operations of users do to a group. They change the desired state, and leave the rest to the controllers. */
+/**
+ * What the operations of users do to a group. They change the desired state, and leave the rest to
+ * the controllers.
+ */
 import type { Outcome } from '../protocol.ts';
 import type { Operation, Output } from './message.ts';
 import type { Group, PodSet } from './objects.ts';

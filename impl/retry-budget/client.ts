@@ -39,7 +39,9 @@ function outcomeOf(result: Result): Outcome<Output> {
     : { type: 'info', reason: 'no answer in time' };
 }
 
-/** At the deadline the client cancels its call, so that downstream services can stop working on it. */
+/**
+ * At the deadline the client cancels its call, so that downstream services can stop working on it.
+ */
 function cancelCall(state: SingleAttemptClient, { fronts: [{ node: dest }] }: Setting): ClientStep {
   const { self: source, number } = state;
   const step = tell(state, { type: 'unknown' });

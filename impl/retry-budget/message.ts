@@ -1,6 +1,6 @@
 /**
- * The messages and options of clients, fronts and servers. Each call has its own connection, so a message may be lost, late or
- * reordered, but is never duplicated.
+ * The messages and options of clients, fronts and servers. Each call has its own connection, so a
+ * message may be lost, late or reordered, but is never duplicated.
  */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
@@ -20,7 +20,10 @@ export interface Call {
   readonly left: number;
 }
 
-/** The server's sequence number for an execution. If a hedge won, `replica` is the server that issued it. */
+/**
+ * The server's sequence number for an execution. If a hedge won, `replica` is the server that
+ * issued it.
+ */
 export interface Receipt {
   readonly receipt: number;
   readonly replica?: NodeId;
@@ -60,9 +63,15 @@ export interface Front {
 
 /** Hedged requests (Dean and Barroso, The Tail at Scale, 2013). */
 export interface Hedging {
-  /** An idempotent attempt without a response after this time is also sent to a replica. Choose about the 95th percentile of latency. */
+  /**
+   * An idempotent attempt without a response after this time is also sent to a replica. Choose
+   * about the 95th percentile of latency.
+   */
   readonly delayTicks: number;
-  /** Servers that can execute each other's idempotent calls. A hedge goes to the next server of the group, cyclically. */
+  /**
+   * Servers that can execute each other's idempotent calls. A hedge goes to the next server of the
+   * group, cyclically.
+   */
   readonly replicaGroups: readonly (readonly NodeId[])[];
 }
 

@@ -1,24 +1,37 @@
 /**
- * The retry policy as pure functions, for use as a library: timeouts, backoff and the retry budget. Durations are in ticks, and the
- * caller supplies randomness. Only one layer of a call tree should retry: the last one before the server.
+ * The retry policy as pure functions, for use as a library: timeouts, backoff and the retry budget.
+ * Durations are in ticks, and the caller supplies randomness. Only one layer of a call tree should
+ * retry: the last one before the server.
  */
 
 export interface Policy {
-  /** The timeout of one attempt. With `Infinity`, the only attempt gets all the remaining time, so the layer never retries. */
+  /**
+   * The timeout of one attempt. With `Infinity`, the only attempt gets all the remaining time, so
+   * the layer never retries.
+   */
   readonly tryTicks: number;
-  /** The longest expected round trip. The callee's deadline is this much shorter than the attempt's timeout. */
+  /**
+   * The longest expected round trip. The callee's deadline is this much shorter than the attempt's
+   * timeout.
+   */
   readonly wayTicks: number;
   /** The first backoff is shorter than this. The limit doubles with each attempt. */
   readonly pauseTicks: number;
   /** The cap of that limit. */
   readonly pauseTicksMax: number;
-  /** The tokens that a retry or a hedge costs. Each call deposits one, so 10 allows 10 % extra load. 0 disables the budget. */
+  /**
+   * The tokens that a retry or a hedge costs. Each call deposits one, so 10 allows 10 % extra load.
+   * 0 disables the budget.
+   */
   readonly retryCost: number;
   /** The capacity of the token bucket, which limits a burst of retries. */
   readonly budgetMax: number;
 }
 
-/** How an attempt failed. `refused`: it was not executed and never will be; `after` is the server's Retry-After. */
+/**
+ * How an attempt failed. `refused`: it was not executed and never will be; `after` is the server's
+ * Retry-After.
+ */
 export type Failure =
   | { readonly type: 'refused'; readonly after: number }
   | { readonly type: 'unknown' };
@@ -47,8 +60,8 @@ export function attemptTimes(left: number, policy: Policy): AttemptTimes | undef
 }
 
 /**
- * Capped exponential backoff with full jitter, on top of the server's Retry-After. `random` is in [0, 1). Returns undefined if a
- * retry is unsafe, or if no time would remain for it.
+ * Capped exponential backoff with full jitter, on top of the server's Retry-After. `random` is in
+ * [0, 1). Returns undefined if a retry is unsafe, or if no time would remain for it.
  */
 export function backoffAfter(
   { again, attempts, left }: Progress,
@@ -65,7 +78,10 @@ export function backoffAfter(
   return attemptTimes(left - ticks, policy) && ticks;
 }
 
-/** Each call deposits a token. The bucket starts empty, so a restart during an outage cannot add retries. */
+/**
+ * Each call deposits a token. The bucket starts empty, so a restart during an outage cannot add
+ * retries.
+ */
 export function deposit(budget: number, { budgetMax }: Policy): number {
   return Math.min(budget + 1, budgetMax);
 }

@@ -1,7 +1,8 @@
 /**
- * A server with a bounded FIFO queue, which executes one call at a time. It drops calls that it cannot finish by their deadline.
- * Otherwise an overload would outlast its cause (specs/retry-budget/MetastableQueue.tla). A busy process fires its timers late, so the
- * server also reads its clock before it starts a call, and before it commits one.
+ * A server with a bounded FIFO queue, which executes one call at a time. It drops calls that it
+ * cannot finish by their deadline. Otherwise an overload would outlast its cause
+ * (specs/retry-budget/MetastableQueue.tla). A busy process fires its timers late, so the server
+ * also reads its clock before it starts a call, and before it commits one.
  */
 
 import { cancelTimer, persist, setTimer } from '../lib/effects.ts';
@@ -33,7 +34,9 @@ export interface Server {
   readonly receipts: number;
   /** When the current call began. */
   readonly startedAt: number;
-  /** The most by which recent calls took longer than `workTicks`, since the queue was last empty. */
+  /**
+   * The most by which recent calls took longer than `workTicks`, since the queue was last empty.
+   */
   readonly overrunTicks: number;
 }
 
@@ -68,15 +71,18 @@ export function accept(
   return { state: next, effects: queue.length > 0 ? [late] : work(next, workTicks) };
 }
 
-/** Starts the first call of the queue. It starts in time, so its deadline needs no timer any more. */
+/**
+ * Starts the first call of the queue. It starts in time, so its deadline needs no timer any more.
+ */
 function work({ queue: [job] }: Server, ticks: number): readonly CallEffect[] {
   if (job === undefined) return [cancelTimer('work')];
   return [cancelTimer(`late ${job.key}`), setTimer('work', ticks)];
 }
 
 /**
- * Refuses the calls that would end too late, and starts the first of the others. Under overload that call has no time to spare,
- * so without the expected overrun every call would be worked on and then refused.
+ * Refuses the calls that would end too late, and starts the first of the others. Under overload
+ * that call has no time to spare, so without the expected overrun every call would be worked on and
+ * then refused.
  */
 function startNext(before: Server, workTicks: number, now: number): Step<Server, CallEffect> {
   const isLate = ({ deadline }: Job): boolean => now + workTicks + before.overrunTicks > deadline;

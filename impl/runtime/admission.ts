@@ -1,6 +1,7 @@
 /**
- * Decides which peers a node communicates with. A peer must be listed, have the same fixed options and the disk that it had
- * before, have lost nothing that it had announced as durable, and run from one folder only.
+ * Decides which peers a node communicates with. A peer must be listed, have the same fixed options
+ * and the disk that it had before, have lost nothing that it had announced as durable, and run from
+ * one folder only.
  */
 import type { NodeId } from '../protocol.ts';
 import { type FixedOptions, optionChanges } from './fixed-options.ts';
@@ -36,7 +37,8 @@ export class Admission {
       onWarning(`refuses ${JSON.stringify(peer.slice(0, 100))}, which is not in its list of nodes`);
       return { cause: 'unlisted' };
     }
-    // This comes before the disk is recorded, so a misconfigured new node can start again with an empty folder.
+    // This comes before the disk is recorded, so a misconfigured new node can start again with an
+    // empty folder.
     if (!this.hasSameOptions(peer, options)) return { cause: 'options' };
     if (!this.hasSameDisk(peer, disk)) return { cause: 'new disk' };
     // In such a cluster no positions are announced, so the last one will mean nothing later.
@@ -112,7 +114,9 @@ export class Admission {
     return mayLoseDisk?.(peer) !== true && (storage.diskOf(peer) ?? disk) !== disk;
   }
 
-  /** The connection of a process that has just died may still be open, but it has the same place. */
+  /**
+   * The connection of a process that has just died may still be open, but it has the same place.
+   */
   #runsElsewhere(peer: NodeId, timeline: Timeline | undefined): boolean {
     const place = timeline?.at(-1)?.place;
     const others = [...(this.#connected.get(peer) ?? [])];

@@ -34,7 +34,10 @@ export function merged(ranges: readonly Range[]): Range[] {
   return all;
 }
 
-/** Checksums that cover exactly these ranges. The bytes of a `known` one are not read again if it begins a new one. */
+/**
+ * Checksums that cover exactly these ranges. The bytes of a `known` one are not read again if it
+ * begins a new one.
+ */
 export function checksumsOf(
   ranges: readonly Range[],
   known: readonly Checksum[],

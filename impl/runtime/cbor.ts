@@ -1,9 +1,11 @@
 /**
- * Messages and records as bytes: CBOR (RFC 8949) with the deterministic encoding of its section 4.2, so that equal data has
- * equal bytes. `fromBytes(toBytes(v))` equals `v`, or `toBytes` throws. Plain data is null, undefined, booleans, numbers,
- * bigints, strings, Uint8Arrays, arrays, objects, and Maps and Sets (tags 259 and 258). A string with an unpaired surrogate,
- * which UTF-8 cannot hold, is WTF-8 (tag 273). Two things are not kept: a field that is undefined is left out, as in JSON,
- * and fields, entries and elements are sorted by their bytes. The simulator imports this file, so it must run in a browser.
+ * Messages and records as bytes: CBOR (RFC 8949) with the deterministic encoding of its section
+ * 4.2, so that equal data has equal bytes. `fromBytes(toBytes(v))` equals `v`, or `toBytes` throws.
+ * Plain data is null, undefined, booleans, numbers, bigints, strings, Uint8Arrays, arrays, objects,
+ * and Maps and Sets (tags 259 and 258). A string with an unpaired surrogate, which UTF-8 cannot
+ * hold, is WTF-8 (tag 273). Two things are not kept: a field that is undefined is left out, as in
+ * JSON, and fields, entries and elements are sorted by their bytes. The simulator imports this
+ * file, so it must run in a browser.
  */
 import { decode, encode, Tagged, Token, Tokenizer, Type } from 'cborg';
 import {
@@ -28,7 +30,9 @@ const depthMax = 1000;
 /** The library converts a bigint in quadratic time. */
 const bigintBytesMax = 1024;
 
-/** Throws TypeError for what is not plain data, and RangeError for what is too large or too deep. */
+/**
+ * Throws TypeError for what is not plain data, and RangeError for what is too large or too deep.
+ */
 export function toBytes(value: unknown): Uint8Array {
   const bytes = encode(ordered(value, 0), encoding);
   if (bytes.length <= encodedBytesMax) return bytes;
@@ -86,7 +90,8 @@ function mapOf(entries: Iterable<Entry>, depth: number): ReadonlyMap<unknown, un
 /** The entries with their keys ready to be encoded, in the order of the keys' bytes. */
 function sorted(entries: Iterable<Entry>, depth: number): readonly Entry[] {
   const ready = [...entries].map(([key, item]): Entry => [ordered(key, depth + 1), item]);
-  // The bytes of ASCII strings sort by length first. Most keys are field names, and need not be encoded twice.
+  // The bytes of ASCII strings sort by length first. Most keys are field names, and need not be
+  // encoded twice.
   if (ready.every((entry): entry is readonly [string, unknown] => isAscii(entry[0])))
     return ready.sort(([a], [b]) => a.length - b.length || (a < b ? -1 : 1));
   return ready
@@ -126,7 +131,10 @@ function bounded(decoder: typeof bigIntDecoder): typeof bigIntDecoder {
   };
 }
 
-/** The library's TextDecoder takes U+FEFF at the start of a string for a byte order mark, and drops it. This puts it back. */
+/**
+ * The library's TextDecoder takes U+FEFF at the start of a string for a byte order mark, and drops
+ * it. This puts it back.
+ */
 class ExactTokenizer extends Tokenizer {
   override next(): Token {
     const start = this.pos();

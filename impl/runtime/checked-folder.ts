@@ -1,7 +1,8 @@
 /**
- * Keeps checksums of the bytes in a program's files that no crash can change: they were synced, the file's name was synced, and
- * nothing has overwritten them. A program cannot tell a damaged end of its log from a torn one, but these checksums can.
- * A checksum is durable before the program learns of the sync, and is withdrawn durably before its bytes change.
+ * Keeps checksums of the bytes in a program's files that no crash can change: they were synced, the
+ * file's name was synced, and nothing has overwritten them. A program cannot tell a damaged end of
+ * its log from a torn one, but these checksums can. A checksum is durable before the program learns
+ * of the sync, and is withdrawn durably before its bytes change.
  */
 import type { Bytes, FileName, SyncOutcome } from '../protocol.ts';
 import {
@@ -17,7 +18,10 @@ import type { Change, Folder } from './folder.ts';
 
 interface Tracked {
   name: FileName;
-  /** A new object for each name that the file gets. Only the checksums of a durable name are in the log. */
+  /**
+   * A new object for each name that the file gets. Only the checksums of a durable name are in the
+   * log.
+   */
   entry: { isDurable: boolean };
   sums: readonly Checksum[];
   /** Written since the last sync began. */
@@ -28,7 +32,10 @@ interface Tracked {
   streak: { readonly count: number; readonly end: number };
 }
 
-/** A withdrawal waits for the disk. So a long streak, as in a ring, also withdraws up to this many bytes ahead of itself. */
+/**
+ * A withdrawal waits for the disk. So a long streak, as in a ring, also withdraws up to this many
+ * bytes ahead of itself.
+ */
 const aheadBytesMax = 2 ** 18;
 const streakMin = 4;
 
@@ -151,7 +158,8 @@ export class CheckedFolder {
     return (isOk) => {
       file.syncing.delete(sync);
       if (!isOk) {
-        // The error may concern any write that is not yet durable, and no other sync reports it again.
+        // The error may concern any write that is not yet durable, and no other sync reports it
+        // again.
         file.unsynced = [];
         for (const other of file.syncing) other.ranges = [];
       } else if (this.#files.get(file.name) === file) {

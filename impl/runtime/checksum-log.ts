@@ -1,6 +1,7 @@
 /**
- * The file `checksums` logs which bytes in `files/` are durable, and counts the completed syncs. Each frame replaces the checksums
- * of one file. A torn tail is ignored: nothing depends on a frame before it is synced.
+ * The file `checksums` logs which bytes in `files/` are durable, and counts the completed syncs.
+ * Each frame replaces the checksums of one file. A torn tail is ignored: nothing depends on a frame
+ * before it is synced.
  */
 import { join } from 'node:path';
 import type { FileName } from '../protocol.ts';
@@ -32,7 +33,10 @@ const compactedBytesMin = 2 ** 20;
 
 const frameOfEntry = (entry: Entry): Buffer => frameOf(Buffer.from(JSON.stringify(entry)));
 
-/** Undefined if there is no log. Throws DataFolderError if its beginning, which was written atomically, is damaged. */
+/**
+ * Undefined if there is no log. Throws DataFolderError if its beginning, which was written
+ * atomically, is damaged.
+ */
 export function readChecksums(folder: string, calls: FileCalls): Checksums | undefined {
   const path = join(folder, checksumFileName);
   const bytes = readIfThere(calls, path);

@@ -1,6 +1,7 @@
 /**
- * Connections between nodes: plain TCP on this machine, and TLS with a pre-shared key (RFC 5489) between machines. A
- * connection without the secret is closed before the first message, and traffic is encrypted.
+ * Connections between nodes: plain TCP on this machine, and TLS with a pre-shared key (RFC 5489)
+ * between machines. A connection without the secret is closed before the first message, and traffic
+ * is encrypted.
  */
 import { createHash } from 'node:crypto';
 import { connect, createServer, type Server, type Socket } from 'node:net';
@@ -32,7 +33,10 @@ function keyOf(secret: string): Buffer {
 /** The time limit for the TLS handshake, and again for the greeting. */
 export const handshakeMillis = 5_000;
 
-/** TCP keep-alive probes begin after this much silence. They find a peer whose machine has gone without closing the connection. */
+/**
+ * TCP keep-alive probes begin after this much silence. They find a peer whose machine has gone
+ * without closing the connection.
+ */
 const keepAliveMillis = 10_000;
 
 function tuned(socket: Socket): Socket {
@@ -49,7 +53,10 @@ export function dial({ host, port }: Address, secret: string | undefined): Socke
   return tuned(connectWithTls(options));
 }
 
-/** With different keys the server cannot decrypt the client's Finished message, and answers with one of these alerts. */
+/**
+ * With different keys the server cannot decrypt the client's Finished message, and answers with one
+ * of these alerts.
+ */
 export function isWrongSecret(error: Error): boolean {
   return /alert (bad record mac|decrypt error)/.test(error.message);
 }

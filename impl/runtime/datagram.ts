@@ -1,6 +1,6 @@
 /**
- * UDP transport between processes on this machine, for messages that may be lost. A datagram has two frames: the
- * cluster name and one message. Any error silently loses the message.
+ * UDP transport between processes on this machine, for messages that may be lost. A datagram has
+ * two frames: the cluster name and one message. Any error silently loses the message.
  */
 import { createSocket } from 'node:dgram';
 import { toBytes } from './cbor.ts';
@@ -18,7 +18,10 @@ export interface Datagrams {
   close(): void;
 }
 
-/** `onFrame` receives this cluster's frames, which may be corrupt. Resolves to undefined if no port can be bound. */
+/**
+ * `onFrame` receives this cluster's frames, which may be corrupt. Resolves to undefined if no port
+ * can be bound.
+ */
 export function openDatagrams(
   cluster: string,
   onFrame: (frame: Buffer) => void,

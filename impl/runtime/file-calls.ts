@@ -1,6 +1,6 @@
 /**
- * File system calls, with helpers for short writes and interrupted calls. Tests inject their own calls to simulate full
- * disks and short writes.
+ * File system calls, with helpers for short writes and interrupted calls. Tests inject their own
+ * calls to simulate full disks and short writes.
  */
 import * as fs from 'node:fs';
 import { dirname } from 'node:path';
@@ -49,7 +49,10 @@ export function wordsOf(error: unknown): string {
   return error instanceof Error ? `${error.name}: ${error.message}` : String(error);
 }
 
-/** Writes all bytes at this offset. Throws the system's error, after which a part may have been written. */
+/**
+ * Writes all bytes at this offset. Throws the system's error, after which a part may have been
+ * written.
+ */
 export function writeAll(calls: FileCalls, file: number, bytes: Buffer, offset: number): void {
   for (let done = 0; done < bytes.length; ) {
     const left = bytes.length - done;
@@ -112,7 +115,10 @@ export function replaceDurably(calls: FileCalls, path: string, bytes: Buffer): v
   syncFolder(calls, dirname(path));
 }
 
-/** Windows refuses to sync a folder, with EPERM. There the file system's own journal has to keep the names. */
+/**
+ * Windows refuses to sync a folder, with EPERM. There the file system's own journal has to keep the
+ * names.
+ */
 export function canSyncFolders(): boolean {
   return process.platform !== 'win32';
 }

@@ -1,6 +1,7 @@
 /**
- * The options that must not change, in the form in which a node records them in its folder and sends them to its peers.
- * Only options that both sides know are compared, so a later version may add one, or make one changeable.
+ * The options that must not change, in the form in which a node records them in its folder and
+ * sends them to its peers. Only options that both sides know are compared, so a later version may
+ * add one, or make one changeable.
  */
 import { createHash } from 'node:crypto';
 import type { NamedValues, Protocol } from '../protocol.ts';
@@ -37,8 +38,8 @@ export function fixedOptionsOf(sources: OptionSources): FixedOptions {
 }
 
 /**
- * Other recorded names are dropped, because version 0.2.0 recorded every property that a protocol was given, even a secret. The
- * clock's stay, since stored times outlast a start without a clock.
+ * Other recorded names are dropped, because version 0.2.0 recorded every property that a protocol
+ * was given, even a secret. The clock's stay, since stored times outlast a start without a clock.
  */
 export function optionsToRecord(
   recorded: FixedOptions = {},
@@ -61,8 +62,8 @@ export function isFixedOptions(value: unknown): value is FixedOptions {
 }
 
 /**
- * The options that differ, as in `copies 2, not 3`, or undefined if there are none. The lists named in `growing` may be
- * longer in `ours`.
+ * The options that differ, as in `copies 2, not 3`, or undefined if there are none. The lists named
+ * in `growing` may be longer in `ours`.
  */
 export function optionChanges(
   theirs: FixedOptions,

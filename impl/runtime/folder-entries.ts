@@ -18,7 +18,10 @@ interface EntryOptions {
 
 export const seeBackups = 'see "Backup and restore" in docs/running.md';
 
-/** Whether a version up to 0.2.0 has opened the folder last. It leaves `checksums` and `peers` stale. */
+/**
+ * Whether a version up to 0.2.0 has opened the folder last. It leaves `checksums` and `peers`
+ * stale.
+ */
 export function isOutdated(folder: string, calls: FileCalls, found: Identity | undefined): boolean {
   return (found?.format ?? 1) === 1 && wasOpenedByOlderVersion(folder, calls);
 }

@@ -1,6 +1,7 @@
 /**
- * The lock on a node's folder. The operating system holds it, so it ends with the process, however that ends. Node has no
- * `flock`: Linux gets an abstract socket named after the folder's inode, and the other systems open a file exclusively.
+ * The lock on a node's folder. The operating system holds it, so it ends with the process, however
+ * that ends. Node has no `flock`: Linux gets an abstract socket named after the folder's inode, and
+ * the other systems open a file exclusively.
  */
 import { constants } from 'node:fs';
 import { createServer } from 'node:net';

@@ -1,7 +1,8 @@
 /**
- * The files of one node, confined to one folder. `write`, `truncate`, `rename` and `remove` take effect when they
- * return, and are durable after a later successful `sync`. A failed write does not stop the node. The next sync of the
- * file reports it, as the operating system does for a failed writeback.
+ * The files of one node, confined to one folder. `write`, `truncate`, `rename` and `remove` take
+ * effect when they return, and are durable after a later successful `sync`. A failed write does not
+ * stop the node. The next sync of the file reports it, as the operating system does for a failed
+ * writeback.
  */
 
 import { readdirSync } from 'node:fs';
@@ -22,7 +23,10 @@ import { checkInPlace, DisplacedError } from './folder-place.ts';
 
 export type Change = Exclude<StorageEffect, { readonly kind: 'sync' | 'halt' }>;
 
-/** A file stays open, because the system reports a writeback error only on descriptors that were open at the time. */
+/**
+ * A file stays open, because the system reports a writeback error only on descriptors that were
+ * open at the time.
+ */
 interface OpenFile {
   readonly file: number;
   /** The number of syncs in progress. */
@@ -109,7 +113,10 @@ export class Folder {
     });
   }
 
-  /** Throws DisplacedError if another program has deleted, replaced or cut the file, or the directory for `/`. */
+  /**
+   * Throws DisplacedError if another program has deleted, replaced or cut the file, or the
+   * directory for `/`.
+   */
   checkInPlace(name: FileName): void {
     if (name === '/') return checkInPlace(this.#calls, this.#names.file, this.#path);
     const open = this.#fileOf(name);
@@ -199,8 +206,9 @@ function outcomeOf(error: unknown): SyncOutcome {
 }
 
 /**
- * Encodes any string as a distinct file name. Lower-case letters, digits and `-_.` are kept, and everything else is
- * escaped. That includes capitals, because some file systems are case-insensitive.
+ * Encodes any string as a distinct file name. Lower-case letters, digits and `-_.` are kept, and
+ * everything else is escaped. That includes capitals, because some file systems are
+ * case-insensitive.
  */
 export function entryOf(name: string): string {
   if (name === '') return '%';

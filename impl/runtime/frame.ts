@@ -1,6 +1,6 @@
 /**
- * A frame is a length, a checksum of length and content, and the content. Connections and the record file use the same
- * format, so that both detect truncated and corrupt frames.
+ * A frame is a length, a checksum of length and content, and the content. Connections and the
+ * record file use the same format, so that both detect truncated and corrupt frames.
  */
 import { crc32 } from 'node:zlib';
 
@@ -28,7 +28,10 @@ function checksum(frame: Buffer): number {
   return crc32(frame.subarray(headBytes), crc32(frame.subarray(0, 4)));
 }
 
-/** The content of the frame at this offset; `short` if it is truncated, and `damaged` if it is corrupt. */
+/**
+ * The content of the frame at this offset; `short` if it is truncated, and `damaged` if it is
+ * corrupt.
+ */
 export function frameAt(bytes: Buffer, at: number): Buffer | 'short' | 'damaged' {
   if (bytes.length - at < headBytes) return 'short';
   const length = bytes.readUInt32BE(at);
@@ -51,8 +54,8 @@ export class FrameReader {
   #wanted = headBytes;
 
   /**
-   * Returns the contents of the frames that this chunk completes. Throws FrameError, after which the stream is
-   * unusable.
+   * Returns the contents of the frames that this chunk completes. Throws FrameError, after which
+   * the stream is unusable.
    */
   read(piece: Buffer): readonly Buffer[] {
     this.#pieces.push(piece);

@@ -1,8 +1,9 @@
 /**
- * The handshake between two nodes. Ports are reused, so the greeting names the cluster and both ends. The welcome says
- * when the node started listening: on the clock that the processes of one machine share, and as an age for other
- * machines. Both carry the sender's credentials, which admission.ts checks. If the options differ, a node sends the welcome, so
- * that both ends can name them, and closes. For any other cause it sends a refusal instead, which has its credentials too.
+ * The handshake between two nodes. Ports are reused, so the greeting names the cluster and both
+ * ends. The welcome says when the node started listening: on the clock that the processes of one
+ * machine share, and as an age for other machines. Both carry the sender's credentials, which
+ * admission.ts checks. If the options differ, a node sends the welcome, so that both ends can name
+ * them, and closes. For any other cause it sends a refusal instead, which has its credentials too.
  */
 import type { NodeId } from '../protocol.ts';
 import { fromBytes, toBytes } from './cbor.ts';
@@ -15,7 +16,10 @@ export interface Credentials {
   readonly disk?: string | undefined;
   /** Nodes of version 0.1 send none. */
   readonly options?: FixedOptions | undefined;
-  /** Nodes up to version 0.2.0 send none, and are sent no `progress`. Neither are those that tolerate an older copy. */
+  /**
+   * Nodes up to version 0.2.0 send none, and are sent no `progress`. Neither are those that
+   * tolerate an older copy.
+   */
   readonly timeline?: Timeline | undefined;
 }
 
@@ -29,7 +33,10 @@ export function greet({ cluster, source, dest, ...credentials }: Greeting): Buff
   return frameOf(toBytes({ type: 'Greeting', cluster, source, dest, ...fieldsOf(credentials) }));
 }
 
-/** Undefined unless this is a greeting from a node of this cluster to this node. Throws if it is malformed. */
+/**
+ * Undefined unless this is a greeting from a node of this cluster to this node. Throws if it is
+ * malformed.
+ */
 export function greetingIn(
   bytes: Uint8Array,
   { cluster, dest }: Pick<Greeting, 'cluster' | 'dest'>,
@@ -114,8 +121,9 @@ export function welcome({ since, datagramPort, ...credentials }: Welcome): Buffe
 }
 
 /**
- * Parses a welcome; undefined for any other message. For a peer on another machine, `greeted` is the time of the
- * greeting: its clock differs, and datagrams do not reach it. Throws if it is malformed.
+ * Parses a welcome; undefined for any other message. For a peer on another machine, `greeted` is
+ * the time of the greeting: its clock differs, and datagrams do not reach it. Throws if it is
+ * malformed.
  */
 export function welcomeIn(bytes: Uint8Array, greeted?: number): Welcome | undefined {
   const said = fromBytes(bytes) as Partial<Record<keyof Welcome | 'type' | 'age', unknown>> | null;

@@ -1,12 +1,15 @@
 /**
- * Message authentication: HMAC-SHA-256 (RFC 2104) with a key for each pair of nodes. Equal messages have equal bytes,
- * regardless of the order of their fields.
+ * Message authentication: HMAC-SHA-256 (RFC 2104) with a key for each pair of nodes. Equal messages
+ * have equal bytes, regardless of the order of their fields.
  */
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import { type Data, encode } from '../lib/codec/cbor.ts';
 import type { Envelope, NodeId } from '../protocol.ts';
 
-/** The key that two nodes share, in either order, or undefined if they have none. It should be 32 random bytes. */
+/**
+ * The key that two nodes share, in either order, or undefined if they have none. It should be 32
+ * random bytes.
+ */
 export type KeyOf = (one: NodeId, other: NodeId) => Uint8Array | undefined;
 
 /** Messages hold what impl/lib/codec/cbor.ts can write. A message with anything else has no tag. */

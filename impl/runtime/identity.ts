@@ -1,7 +1,8 @@
 /**
- * The file `node.json` says whose folder this is: the format version, the protocol, the node, the other nodes and the fixed
- * options. It also gives the folder a random disk ID and remembers the IDs of the peers, so that a peer that comes back with an
- * empty disk is recognised. Every start adds to its timeline.
+ * The file `node.json` says whose folder this is: the format version, the protocol, the node, the
+ * other nodes and the fixed options. It also gives the folder a random disk ID and remembers the
+ * IDs of the peers, so that a peer that comes back with an empty disk is recognised. Every start
+ * adds to its timeline.
  * A folder without the file is new, or was written before the file existed.
  */
 import { randomUUID } from 'node:crypto';
@@ -11,7 +12,10 @@ import { type FileCalls, readIfThere, replaceDurably } from './file-calls.ts';
 import { type FixedOptions, isFixedOptions } from './fixed-options.ts';
 import { isTimeline, type Timeline } from './timeline.ts';
 
-/** The folder is locked, damaged, or belongs to another node, protocol, version or set of fixed options. It has not been changed. */
+/**
+ * The folder is locked, damaged, or belongs to another node, protocol, version or set of fixed
+ * options. It has not been changed.
+ */
 export class DataFolderError extends Error {
   override readonly name: string = 'DataFolderError';
 }
@@ -33,15 +37,19 @@ export interface Identity extends Owner {
   readonly firstNodes: readonly NodeId[];
   /** The disk ID that each peer had when it was first seen. */
   readonly peerDisks: ReadonlyMap<NodeId, string>;
-  /** The last start has the number of writes with which it began. Versions up to 0.2.0 recorded none. */
+  /**
+   * The last start has the number of writes with which it began. Versions up to 0.2.0 recorded
+   * none.
+   */
   readonly timeline: Timeline;
   /** How many records compactions have removed, or were about to. They still count as writes. */
   readonly compacted: number;
 }
 
 /**
- * Raise this whenever the last release would misread a new folder, also for a protocol's new record.
- * Format 2 always has `checksums` and `peers`, and keeps out the versions that leave them stale.
+ * Raise this whenever the last release would misread a new folder, also for a protocol's new
+ * record. Format 2 always has `checksums` and `peers`, and keeps out the versions that leave them
+ * stale.
  */
 const format = 2;
 export const identityFileName = 'node.json';
@@ -51,7 +59,9 @@ export function newIdentity(owner: Owner): Identity {
   return { format, ...owner, disk: randomUUID(), firstNodes: owner.nodes, ...blank };
 }
 
-/** Undefined if the folder has none. Throws DataFolderError for a damaged file or an unknown format. */
+/**
+ * Undefined if the folder has none. Throws DataFolderError for a damaged file or an unknown format.
+ */
 export function readIdentity(folder: string, calls: FileCalls): Identity | undefined {
   const path = join(folder, identityFileName);
   const bytes = readIfThere(calls, path);

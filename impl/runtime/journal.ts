@@ -1,7 +1,8 @@
 /**
- * A journal of a node's steps, from which its run can be replayed. Each accepted input has a line, with the time on the
- * clock that all processes of a machine share. A digit is appended for each executed effect, and `;` after the last. So
- * the last line before a crash shows how far the step got.
+ * A journal of a node's steps, from which its run can be replayed. Each accepted input has a line,
+ * with the time on the clock that all processes of a machine share. A digit is appended for each
+ * executed effect, and `;` after the last. So the last line before a crash shows how far the step
+ * got.
  */
 import { closeSync, fstatSync, openSync, readFileSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
@@ -65,12 +66,16 @@ export class Journal {
 
 export class JournalError extends Error {}
 
-/** Oldest first. Throws JournalError if a line is damaged, because a replay without it would check another run. */
+/**
+ * Oldest first. Throws JournalError if a line is damaged, because a replay without it would check
+ * another run.
+ */
 export function readJournal(folder: string): readonly Entry[] {
   const file = join(folder, 'journal');
   const lines = readFileSync(file, 'utf8').split('\n');
   const entries: Entry[] = [];
-  // A line that was cut off by a crash has no tab. None of its effects had begun, and only a restart can follow it.
+  // A line that was cut off by a crash has no tab. None of its effects had begun, and only a
+  // restart can follow it.
   let cutOff: number | undefined;
   for (const [index, line] of lines.entries()) {
     if (!line.includes('\t')) {

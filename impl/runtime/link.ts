@@ -1,7 +1,7 @@
 /**
- * The outgoing connection to one peer, which reconnects with exponential backoff. As on the simulator's FIFO links,
- * messages are lost if they are in flight when the peer crashes, or are sent while it is down. The send queue is
- * bounded, and overflow is lost too.
+ * The outgoing connection to one peer, which reconnects with exponential backoff. As on the
+ * simulator's FIFO links, messages are lost if they are in flight when the peer crashes, or are
+ * sent while it is down. The send queue is bounded, and overflow is lost too.
  */
 import type { Socket } from 'node:net';
 import { type Address, dial, handshakeMillis, isWrongSecret, thisMachine } from './connection.ts';
@@ -42,9 +42,14 @@ export interface LinkOptions {
   /** Whether the other end may be sent to. Default: yes. */
   readonly admits?: (credentials: Credentials) => boolean;
   readonly onRefused?: (refusal: Refusal) => void;
-  /** This node's number of durable writes. The peer learns it before any message that may depend on them. */
+  /**
+   * This node's number of durable writes. The peer learns it before any message that may depend on
+   * them.
+   */
   readonly writes?: () => number;
-  /** The other end has another secret. Called once, and again only after a connection has succeeded. */
+  /**
+   * The other end has another secret. Called once, and again only after a connection has succeeded.
+   */
   readonly onWrongSecret?: () => void;
   /** From dialling to the welcome. */
   readonly timeoutMillis?: number;

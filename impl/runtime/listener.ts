@@ -1,6 +1,7 @@
 /**
- * Accepts connections from the other nodes, on 127.0.0.1 unless another address and a secret are given. A connection is
- * closed if it does not greet as a node of this cluster, or sends anything but messages. The node itself keeps running.
+ * Accepts connections from the other nodes, on 127.0.0.1 unless another address and a secret are
+ * given. A connection is closed if it does not greet as a node of this cluster, or sends anything
+ * but messages. The node itself keeps running.
  */
 import type { Server, Socket } from 'node:net';
 import type { Envelope, NodeId } from '../protocol.ts';
@@ -35,7 +36,10 @@ export interface ListenerOptions {
   readonly refusalOf?: (greeting: Greeting) => Refusal | undefined;
   /** A peer was admitted. Returns what to call when its connection has closed. */
   readonly onAdmitted?: (greeting: Greeting) => (() => void) | undefined;
-  /** An admitted peer has announced its number of durable writes. If this throws, the connection closes. */
+  /**
+   * An admitted peer has announced its number of durable writes. If this throws, the connection
+   * closes.
+   */
   readonly onProgress?: (greeting: Greeting, writes: number) => void;
   /** For the handshake, and again for the greeting. */
   readonly timeoutMillis?: number;

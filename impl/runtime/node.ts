@@ -1,8 +1,9 @@
 /**
- * The driver that runs one node of any protocol on a real disk, network and clock. It passes inputs to the program one
- * at a time, and executes the effects of each step in order, as impl/protocol.ts guarantees. If a record cannot be
- * written or the program throws, the node stops as in a crash. Everything that it has sent by then rests on durable
- * records. A message that cannot be sent or handled is only lost, because its sender would repeat it after a restart.
+ * The driver that runs one node of any protocol on a real disk, network and clock. It passes inputs
+ * to the program one at a time, and executes the effects of each step in order, as impl/protocol.ts
+ * guarantees. If a record cannot be written or the program throws, the node stops as in a crash.
+ * Everything that it has sent by then rests on durable records. A message that cannot be sent or
+ * handled is only lost, because its sender would repeat it after a restart.
  */
 import type { Effect, Envelope, NodeId, Outcome, Program, Step, Time } from '../protocol.ts';
 import { undeclaredTime } from '../protocol.ts';
@@ -35,11 +36,12 @@ type Answer = Step<unknown> | undefined;
 const internals = new WeakMap<RealNode, { readonly peers: Peers; halt(reason: string): void }>();
 
 /**
- * Locks and reads a node's data folder, and starts listening. The node takes its first step with `start`. If this
- * fails, nothing is left open.
+ * Locks and reads a node's data folder, and starts listening. The node takes its first step with
+ * `start`. If this fails, nothing is left open.
  *
  * @param options The protocol, the node's name and folder, and its network settings.
- * @throws DataFolderError if the folder is locked, damaged, known to be an older copy, belongs to another node, or was written with other fixed options.
+ * @throws DataFolderError if the folder is locked, damaged, known to be an older copy, belongs to
+ * another node, or was written with other fixed options.
  * @throws The system's error if a file cannot be opened or the port cannot be bound.
  */
 export async function openNode(options: NodeOptions): Promise<RealNode> {
@@ -60,7 +62,8 @@ export async function openNode(options: NodeOptions): Promise<RealNode> {
     onWarning: (text) => warn(options, text),
     onFailure: (error) => node && internals.get(node)?.halt(reasonOf('sync', error)),
   });
-  // A welcome may arrive after later announcements of the same start, so it must not claim fewer writes than any of them.
+  // A welcome may arrive after later announcements of the same start, so it must not claim fewer
+  // writes than any of them.
   const timeline = withWrites(storage.timeline, Number.MAX_SAFE_INTEGER);
   const admission = () => node && internals.get(node)?.peers.admission;
   let listener: Listener | undefined;
@@ -122,7 +125,8 @@ function compactionOf({ protocol, self, keepsRecords }: NodeOptions): Compaction
 }
 
 /**
- * A node on a real disk, network and clock. Create it with `openNode`, run it with `start`, and stop it with `close`.
+ * A node on a real disk, network and clock. Create it with `openNode`, run it with `start`, and
+ * stop it with `close`.
  */
 export class RealNode {
   readonly port: number;
@@ -192,14 +196,17 @@ export class RealNode {
     this.#peers.lead(ports);
   }
 
-  /** Whether this peer has the same fixed options. Either side may be wrong, so both warn and neither stops. */
+  /**
+   * Whether this peer has the same fixed options. Either side may be wrong, so both warn and
+   * neither stops.
+   */
   agrees(peer: NodeId, theirs: FixedOptions = {}): boolean {
     return this.#peers.admission.hasSameOptions(peer, theirs);
   }
 
   /**
-   * Whether to communicate with this peer, given its disk ID. If the ID cannot be recorded, the node stops and this
-   * throws.
+   * Whether to communicate with this peer, given its disk ID. If the ID cannot be recorded, the
+   * node stops and this throws.
    */
   admits(peer: NodeId, disk: string | undefined): boolean {
     return (
@@ -214,9 +221,10 @@ export class RealNode {
   }
 
   /**
-   * The operation fails at once, with the cause, if it is invalid or the node has stopped. Undefined: the program does not
-   * take this operation now. In these cases nothing has happened. If the node stops later, the outcome is `info`.
-   * The operation is not copied, so the caller must not change it afterwards.
+   * The operation fails at once, with the cause, if it is invalid or the node has stopped.
+   * Undefined: the program does not take this operation now. In these cases nothing has happened.
+   * If the node stops later, the outcome is `info`. The operation is not copied, so the caller must
+   * not change it afterwards.
    */
   call(operation: unknown): Promise<Outcome> | undefined {
     const { protocol, self } = this.#options;
@@ -235,7 +243,10 @@ export class RealNode {
     return undefined;
   }
 
-  /** Returns false if the program ignores the input, or if it is invalid. A warning then gives the cause. */
+  /**
+   * Returns false if the program ignores the input, or if it is invalid. A warning then gives the
+   * cause.
+   */
   input(input: unknown): boolean {
     const reason = this.#options.protocol.validateInput?.(input, this.#options.self);
     if (reason !== undefined) {
@@ -310,7 +321,10 @@ export class RealNode {
     return type === 'restart' && this.#journal?.isEmpty === true ? { ...time, wall: 0 } : time;
   }
 
-  /** Journals an input. A restart is dated to when listening began, because messages were accepted from then on. */
+  /**
+   * Journals an input. A restart is dated to when listening began, because messages were accepted
+   * from then on.
+   */
   #note(input: Input, at: number, time: Time | undefined): void {
     const isStart = input.type === 'restart';
     const started = { at: this.#listener.since, records: this.#disk.records.records.length };

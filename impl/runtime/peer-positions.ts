@@ -1,6 +1,7 @@
 /**
- * The file `peers` holds the latest position that each peer has announced (timeline.ts). It is not synced: if a power failure
- * leaves older positions or none, fewer peers are refused, never more. It also records that a peer has refused this folder.
+ * The file `peers` holds the latest position that each peer has announced (timeline.ts). It is not
+ * synced: if a power failure leaves older positions or none, fewer peers are refused, never more.
+ * It also records that a peer has refused this folder.
  */
 import { join } from 'node:path';
 import type { NodeId } from '../protocol.ts';

@@ -1,4 +1,7 @@
-/** A node's links to its peers: it sends messages, announces its durable writes, and reacts when a peer refuses it. */
+/**
+ * A node's links to its peers: it sends messages, announces its durable writes, and reacts when a
+ * peer refuses it.
+ */
 import type { Envelope, NodeId } from '../protocol.ts';
 import { Admission } from './admission.ts';
 import { toBytes } from './cbor.ts';
@@ -23,10 +26,16 @@ interface PeersOptions extends Configuration {
   readonly onWarning: (text: string) => void;
 }
 
-/** Peers that are sent no message learn of a write after this time, so that they can refuse an older copy too. */
+/**
+ * Peers that are sent no message learn of a write after this time, so that they can refuse an older
+ * copy too.
+ */
 const announceMillis = 200;
 
-/** Peers repeat what is refused or dropped, so a warning is not repeated while it is among this many last ones. */
+/**
+ * Peers repeat what is refused or dropped, so a warning is not repeated while it is among this many
+ * last ones.
+ */
 const warningsMax = 100;
 
 export class Peers {

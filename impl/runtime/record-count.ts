@@ -1,7 +1,8 @@
 /**
- * The file `records.count` holds a lower bound on the number of durable records. It is raised after a record's sync and is not
- * synced itself, so it costs no wait for the disk and is never too high. Fewer intact records than that cannot come from a crash.
- * A zero byte follows the number. Versions up to 0.2.0 write none, which shows that one of them has opened the folder last.
+ * The file `records.count` holds a lower bound on the number of durable records. It is raised after
+ * a record's sync and is not synced itself, so it costs no wait for the disk and is never too high.
+ * Fewer intact records than that cannot come from a crash. A zero byte follows the number. Versions
+ * up to 0.2.0 write none, which shows that one of them has opened the folder last.
  */
 import { join } from 'node:path';
 import { type FileCalls, openOrMake, readIfThere, uninterrupted, writeAll } from './file-calls.ts';
@@ -28,7 +29,10 @@ export function wasOpenedByOlderVersion(folder: string, calls: FileCalls): boole
 export interface RecordCount {
   /** Never throws: if the write fails, the earlier bound still holds. */
   raise(count: number): void;
-  /** Sets the bound durably: at a start, and before a file with fewer records replaces the present one. */
+  /**
+   * Sets the bound durably: at a start, and before a file with fewer records replaces the present
+   * one.
+   */
   set(count: number): void;
   close(): void;
 }

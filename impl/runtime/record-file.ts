@@ -1,9 +1,11 @@
 /**
- * The records of `persist`. A record is durable when `append` returns. When the file is opened, a torn last record is moved to a
- * file of its own and reported; any other damage is refused before anything is written.
+ * The records of `persist`. A record is durable when `append` returns. When the file is opened, a
+ * torn last record is moved to a file of its own and reported; any other damage is refused before
+ * anything is written.
  *
- * When the file has doubled in size, the program's compacted records replace it. They are written beside it and renamed when they
- * are durable, so a crash leaves one file or the other. If a compaction fails, the old file stays in use.
+ * When the file has doubled in size, the program's compacted records replace it. They are written
+ * beside it and renamed when they are durable, so a crash leaves one file or the other. If a
+ * compaction fails, the old file stays in use.
  */
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
@@ -45,7 +47,10 @@ export interface RecordFile {
   readonly records: readonly unknown[];
   /** The number of records in the file now. */
   count(): number;
-  /** Throws DisplacedError or the system's error; then the record may be durable or not, and nothing can be appended any more. */
+  /**
+   * Throws DisplacedError or the system's error; then the record may be durable or not, and nothing
+   * can be appended any more.
+   */
   append(record: unknown): void;
   close(): void;
 }
@@ -147,7 +152,8 @@ class RecordWriter {
   recover({ contents, end }: IntactFrames): void {
     const { calls, folder } = this.#options;
     calls.ftruncateSync(this.#opened(), end);
-    // If the sync of the last record had failed, it can be read but no later sync makes it durable. So it is written again.
+    // If the sync of the last record had failed, it can be read but no later sync makes it durable.
+    // So it is written again.
     const last = contents.at(-1);
     const frame = last === undefined ? Buffer.alloc(0) : frameOf(last);
     this.#write(frame, end - frame.length);
@@ -167,7 +173,10 @@ class RecordWriter {
     this.#isBroken = false;
   }
 
-  /** Returns the new records if they have replaced the old ones. Throws only if the old file is damaged or no longer in place. */
+  /**
+   * Returns the new records if they have replaced the old ones. Throws only if the old file is
+   * damaged or no longer in place.
+   */
   compactIfDue(read: () => readonly unknown[]): readonly unknown[] | undefined {
     const { compaction, calls, folder, onWarning } = this.#options;
     if (compaction === undefined || this.#end < this.#compactAt) return undefined;

@@ -1,6 +1,7 @@
 /**
- * The format of the file `records`: a numbered frame for each record. A record is not begun before the one before it is durable,
- * so a crash leaves at most one torn record, the last. This file tells such a tail from damage.
+ * The format of the file `records`: a numbered frame for each record. A record is not begun before
+ * the one before it is durable, so a crash leaves at most one torn record, the last. This file
+ * tells such a tail from damage.
  */
 import { fromBytes, toBytes } from './cbor.ts';
 import { contentBytesMax, frameAt, frameEnd, frameOf, headBytes } from './frame.ts';
@@ -9,7 +10,10 @@ const numberBytes = 4;
 const prefixBytes = headBytes + numberBytes;
 const sectorBytes = 512;
 
-/** Records are numbered from 1. Throws for a record that is not plain data or does not fit into a frame. */
+/**
+ * Records are numbered from 1. Throws for a record that is not plain data or does not fit into a
+ * frame.
+ */
 export function frameOfRecord(number: number, record: unknown): Buffer {
   const bytes = toBytes(record);
   const content = Buffer.allocUnsafe(numberBytes + bytes.length);

@@ -1,4 +1,7 @@
-/** A node's folder while the node runs: locked, checked against its identity before any write, with its records and files open. */
+/**
+ * A node's folder while the node runs: locked, checked against its identity before any write, with
+ * its records and files open.
+ */
 import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { NodeId } from '../protocol.ts';
@@ -43,7 +46,10 @@ export interface StorageOptions {
   /** See `Program.repairsFiles`. */
   readonly repairsFiles: boolean;
   readonly onWarning: (text: string) => void;
-  /** The checksums of a completed sync could not be written, or its file is gone. The storage must be closed. */
+  /**
+   * The checksums of a completed sync could not be written, or its file is gone. The storage must
+   * be closed.
+   */
   readonly onFailure: (error: unknown) => void;
 }
 
@@ -182,7 +188,10 @@ function withRemovals(
   return { ...compaction, compacted };
 }
 
-/** The checksums that the files match. Throws DataFolderError for a damaged file, unless the program repairs it. */
+/**
+ * The checksums that the files match. Throws DataFolderError for a damaged file, unless the program
+ * repairs it.
+ */
 function verifiedChecksums(options: StorageOptions): Checksums | undefined {
   const { folder, calls, repairsFiles, onWarning } = options;
   const found = readChecksums(folder, calls);
@@ -198,7 +207,10 @@ function verifiedChecksums(options: StorageOptions): Checksums | undefined {
   return { ...found, files: new Map(intact) };
 }
 
-/** The timeline of a folder that is not open. Records that were durable count even if they are damaged now. */
+/**
+ * The timeline of a folder that is not open. Records that were durable count even if they are
+ * damaged now.
+ */
 export function storedTimeline(folder: string, calls: FileCalls, identity: Identity): Timeline {
   const { contents } = intactFrames(readIfThere(calls, join(folder, 'records')) ?? Buffer.alloc(0));
   const records = Math.max(contents.length, readRecordCount(folder, calls));

@@ -1,7 +1,9 @@
 /**
- * A folder's timeline lists the node's starts, and how many durable writes the folder held at the end of each. Peers remember the
- * latest position that the node has announced. A node announces only what is durable, so that position is on its timeline after any
- * crash. It is not on the timeline of an older copy, however often the copy starts or writes, because each start has a random ID.
+ * A folder's timeline lists the node's starts, and how many durable writes the folder held at the
+ * end of each. Peers remember the latest position that the node has announced. A node announces
+ * only what is durable, so that position is on its timeline after any crash. It is not on the
+ * timeline of an older copy, however often the copy starts or writes, because each start has a
+ * random ID.
  */
 import { randomBytes } from 'node:crypto';
 
@@ -32,7 +34,10 @@ export function withNewStart(timeline: Timeline, writes: number, place?: string)
   return [...withWrites(timeline, writes), next].slice(-startsMax);
 }
 
-/** Whether the folder has been at this position. Before the recent starts, only the number of writes can be compared. */
+/**
+ * Whether the folder has been at this position. Before the recent starts, only the number of writes
+ * can be compared.
+ */
 export function hasReached(timeline: Timeline, { start, id, writes }: Position): boolean {
   const own = timeline.find((each) => each.start >= start);
   return own !== undefined && own.writes >= writes && (own.start > start || own.id === id);

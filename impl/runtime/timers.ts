@@ -1,6 +1,6 @@
 /**
- * Named timers, in ticks of real time. Each gets up to 10 % of random jitter. Otherwise nodes that were started
- * together would act in step, and split the vote in one election after another.
+ * Named timers, in ticks of real time. Each gets up to 10 % of random jitter. Otherwise nodes that
+ * were started together would act in step, and split the vote in one election after another.
  */
 
 export interface Timers {
@@ -13,7 +13,9 @@ export interface Timers {
 /** The longest delay that setTimeout supports. */
 const millisMax = 2 ** 31 - 1;
 
-/** A timer of 0 does not use setTimeout, whose least delay would allow only 1,000 in a row a second. */
+/**
+ * A timer of 0 does not use setTimeout, whose least delay would allow only 1,000 in a row a second.
+ */
 function after(millis: number, fire: () => void): () => void {
   if (millis === 0) {
     const immediate = setImmediate(fire);

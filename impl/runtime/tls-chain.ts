@@ -3,7 +3,10 @@ import { X509Certificate } from 'node:crypto';
 import type { Bytes } from '../protocol.ts';
 import type { Certified } from '../tls/cipher-suite.ts';
 
-/** The server's certificate comes first. The others may be in any order, and need not be used (RFC 8446, section 4.4.2). */
+/**
+ * The server's certificate comes first. The others may be in any order, and need not be used (RFC
+ * 8446, section 4.4.2).
+ */
 export function inspect(
   chain: readonly Bytes[],
   name: string,
@@ -38,7 +41,10 @@ function hasStrongSignature({ raw }: X509Certificate): boolean {
 const [integerTag, extensionsTag] = [0x02, 0xa3];
 const serverAuth = '2b06010505070301';
 
-/** By identifier: whether an extension's value allows this place in the path, where the server's certificate is at 0. */
+/**
+ * By identifier: whether an extension's value allows this place in the path, where the server's
+ * certificate is at 0.
+ */
 const extensions = new Map(
   Object.entries<(value: Buffer, place: number) => boolean>({
     // Key usage: the first bit is digitalSignature. `checkIssued` covers that of issuers.
@@ -72,7 +78,10 @@ function permitsUse({ raw }: X509Certificate, place: number): boolean {
 const none = Buffer.alloc(0);
 const hexOf = (bytes: Buffer): string => bytes.toString('hex');
 
-/** The DER items in these bytes. Node parses a certificate, but shows neither its extensions nor its signature algorithm. */
+/**
+ * The DER items in these bytes. Node parses a certificate, but shows neither its extensions nor its
+ * signature algorithm.
+ */
 function itemsOf(der: Buffer): readonly { readonly tag: number; readonly content: Buffer }[] {
   const items = [];
   for (let at = 0; at + 1 < der.length; ) {

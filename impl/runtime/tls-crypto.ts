@@ -1,7 +1,7 @@
 /**
- * The cryptography for impl/tls on real nodes, from node:crypto: X25519 and P-256, HKDF and HMAC with SHA-256,
- * AES-128-GCM, and signatures with Ed25519, ECDSA or RSA-PSS. The cipher suite is TLS_AES_128_GCM_SHA256. The caller
- * supplies the wire encoding of messages (RFC 8446, section 4).
+ * The cryptography for impl/tls on real nodes, from node:crypto: X25519 and P-256, HKDF and HMAC
+ * with SHA-256, AES-128-GCM, and signatures with Ed25519, ECDSA or RSA-PSS. The cipher suite is
+ * TLS_AES_128_GCM_SHA256. The caller supplies the wire encoding of messages (RFC 8446, section 4).
  */
 import {
   constants,
@@ -38,7 +38,10 @@ interface Options {
   readonly encoding: Encoding;
   /** The trusted certificate authorities. */
   readonly authorities: readonly X509Certificate[];
-  /** Returns 32 random bytes. The name lets tests make them reproducible. ECDSA draws its own random numbers. */
+  /**
+   * Returns 32 random bytes. The name lets tests make them reproducible. ECDSA draws its own random
+   * numbers.
+   */
   readonly random?: (name: string) => Uint8Array;
 }
 

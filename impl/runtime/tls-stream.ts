@@ -1,6 +1,6 @@
 /**
- * TLS 1.3 over a socket, using the state machines of impl/tls. It interoperates with node:tls. It is for study, not for
- * production: it has not been tested against timing or memory side channels.
+ * TLS 1.3 over a socket, using the state machines of impl/tls. It interoperates with node:tls. It
+ * is for study, not for production: it has not been tested against timing or memory side channels.
  */
 import { createPrivateKey, randomBytes, X509Certificate } from 'node:crypto';
 import type { Socket } from 'node:net';
@@ -36,7 +36,10 @@ const secret = (size: number) => toBytes(randomBytes(size));
 /** Certificates count whole seconds, and include their last one. */
 const today = () => Math.floor(Date.now() / 1_000) / 86_400;
 
-/** Connections of one node share their tickets. Throws RangeError for an unsupported key, or certificates that do not fit into a record. */
+/**
+ * Connections of one node share their tickets. Throws RangeError for an unsupported key, or
+ * certificates that do not fit into a record.
+ */
 export function tlsNode({ cert, key, ca = [] }: TlsOptions): TlsNode {
   const suiteOf = suiteWith({ authorities: ca.map((one) => new X509Certificate(one)) });
   const credentials = cert === undefined || key === undefined ? [] : [credentialOf(cert, key)];

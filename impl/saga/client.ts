@@ -13,7 +13,10 @@ function outcome({ number }: Client, message: Message): Outcome<Ending | Availab
   return { type: 'ok', output: message.type === 'Ended' ? message.ending : message.seen };
 }
 
-/** An invalid request would never get a reply. A retriable step cannot be refused, so its item must exist. */
+/**
+ * An invalid request would never get a reply. A retriable step cannot be refused, so its item must
+ * exist.
+ */
 function isValid(operation: Operation, { companies }: Setting): boolean {
   if (operation.type === 'look') return companies.has(operation.company);
   const { trip, afterPivot = [] } = operation;

@@ -1,13 +1,16 @@
 /**
- * The messages of servers, the store and the runner. Every reply of the store carries the newest schema version, so a busy server
- * learns of a change without polling.
+ * The messages of servers, the store and the runner. Every reply of the store carries the newest
+ * schema version, so a busy server learns of a change without polling.
  */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import type { SetTimer } from '../lib/effects.ts';
 import type { Effect, Envelope, NodeId } from '../protocol.ts';
 
-/** What a version of the schema says of the index. A change takes one step at a time, in either direction. */
+/**
+ * What a version of the schema says of the index. A change takes one step at a time, in either
+ * direction.
+ */
 export const stages = ['absent', 'delete-only', 'write-only', 'public'] as const;
 export type Stage = (typeof stages)[number];
 
@@ -64,8 +67,9 @@ export type Message =
   | Of<'Read', Versioned & { key: string }>
   | Of<'Find', Versioned & { value: string; by: 'index' | 'table' }>
   /**
-   * One transaction: change the row, with `drops` delete the entry of its old value, and add these entries. The store reads the old
-   * value, because a distant server that had to name it would always be overtaken on a busy row.
+   * One transaction: change the row, with `drops` delete the entry of its old value, and add these
+   * entries. The store reads the old value, because a distant server that had to name it would
+   * always be overtaken on a busy row.
    */
   | Of<'Change', Versioned & { key: string; value: Value; drops: boolean; add: readonly Entry[] }>
   | Of<'Row', WithSchema & { value: Value }>
@@ -82,5 +86,8 @@ export type MessageOf<Type extends Message['type']> = Extract<Message, { readonl
 
 export type SchemaEffect<Durable = BlockTaken> = Effect<Message, Durable, Output>;
 
-/** `lease`: how long a version is accepted after the next one is published. A short lease causes more refusals, but is safe. */
+/**
+ * `lease`: how long a version is accepted after the next one is published. A short lease causes
+ * more refusals, but is safe.
+ */
 export const ticks = { retry: 10, next: 5, lease: 20 } as const;

@@ -1,6 +1,6 @@
 /**
- * The runner drives a schema change: it keeps asking for the next step, and backfills the rows that it gets. It is stateless, so
- * it may crash at any time, and several may run.
+ * The runner drives a schema change: it keeps asking for the next step, and backfills the rows that
+ * it gets. It is stateless, so it may crash at any time, and several may run.
  */
 import { send, setTimer } from '../lib/effects.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';

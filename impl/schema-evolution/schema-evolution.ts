@@ -1,6 +1,6 @@
 /**
- * Online schema change: a table gains or loses an index while servers use it (Rae et al., "Online, Asynchronous Schema Change in
- * F1", VLDB 2013).
+ * Online schema change: a table gains or loses an index while servers use it (Rae et al., "Online,
+ * Asynchronous Schema Change in F1", VLDB 2013).
  */
 
 import { blockOf } from '../lib/client/request-numbers.ts';

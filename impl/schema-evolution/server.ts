@@ -1,6 +1,6 @@
 /**
- * A server maintains the index as far as its schema version requires. It may use an old version until the store refuses that. Then
- * it adopts the newest one and retries, unnoticed by its caller.
+ * A server maintains the index as far as its schema version requires. It may use an old version
+ * until the store refuses that. Then it adopts the newest one and retries, unnoticed by its caller.
  */
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import {
@@ -66,7 +66,10 @@ function requestOf(state: Server, operation: Operation): Message {
   }
 }
 
-/** Adopts the schema of every reply. A delayed reply may bring an old version, which the store will refuse. */
+/**
+ * Adopts the schema of every reply. A delayed reply may bring an old version, which the store will
+ * refuse.
+ */
 function receive(
   before: Server,
   message: Message,

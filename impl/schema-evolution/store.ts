@@ -1,6 +1,7 @@
 /**
- * The store accepts transactions of at most two adjacent schema versions. It executes their index updates as given, because
- * maintaining the index is the servers' job. One node stands for F1's distributed database.
+ * The store accepts transactions of at most two adjacent schema versions. It executes their index
+ * updates as given, because maintaining the index is the servers' job. One node stands for F1's
+ * distributed database.
  */
 
 import { isNewRequest } from '../lib/client/request-table.ts';

@@ -1,4 +1,7 @@
-/** The store's data: a table, an index and the schema. It changes in atomic batches, each of which is one durable record. */
+/**
+ * The store's data: a table, an index and the schema. It changes in atomic batches, each of which
+ * is one durable record.
+ */
 import {
   type LargeMap,
   pieces,
@@ -59,7 +62,10 @@ export function withBatch(table: Table, batch: Batch): Table {
   };
 }
 
-/** Batches written before inputs were validated may have an unknown goal, which acted as `absent`, and then no stage. */
+/**
+ * Batches written before inputs were validated may have an unknown goal, which acted as `absent`,
+ * and then no stage.
+ */
 function validSchema(next: Schema, current: Schema): Schema {
   if (!stages.includes(next.newest)) return current;
   return next.goal === 'public' ? next : { ...next, goal: 'absent' };
@@ -103,7 +109,10 @@ function entriesAt([value, keys]: readonly [string, ReadonlySet<string>]): reado
   return [...keys].map((key) => [key, value] as const);
 }
 
-/** The rows of the first piece that there is, from this one on; `to`: where the next one begins, or the end. */
+/**
+ * The rows of the first piece that there is, from this one on; `to`: where the next one begins, or
+ * the end.
+ */
 export function nextRows({ rows }: Table, from: number) {
   const ahead = [...rows].filter(([at]) => at >= from).sort(([one], [other]) => one - other);
   const [first, next] = ahead;

@@ -1,6 +1,6 @@
 /**
- * An on-call engineer's client. It queries the collector and receives pages. If a page is repeated after it was acknowledged, the
- * acknowledgement was lost and is sent again.
+ * An on-call engineer's client. It queries the collector and receives pages. If a page is repeated
+ * after it was acknowledged, the acknowledgement was lost and is sent again.
  */
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import { type ClientState, retryingClient } from '../lib/client/retrying-client.ts';

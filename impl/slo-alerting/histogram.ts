@@ -1,7 +1,8 @@
 /**
- * A latency histogram whose buckets grow by a constant factor (Masson, Rim and Lee, "DDSketch", VLDB 2019). Every quantile has the
- * same relative error, and merging the histograms of many hosts adds none. Latencies are non-negative integers, so an error of 1 %
- * needs at most 1,839 buckets, and none are collapsed.
+ * A latency histogram whose buckets grow by a constant factor (Masson, Rim and Lee, "DDSketch",
+ * VLDB 2019). Every quantile has the same relative error, and merging the histograms of many hosts
+ * adds none. Latencies are non-negative integers, so an error of 1 % needs at most 1,839 buckets,
+ * and none are collapsed.
  */
 
 /** The non-empty buckets, in ascending order. */

@@ -1,6 +1,7 @@
 /**
- * A host counts requests in memory, and periodically pushes the new counts as a delta. It retransmits one delta until the
- * collector acknowledges it, while the next one accumulates. So it never holds more than two.
+ * A host counts requests in memory, and periodically pushes the new counts as a delta. It
+ * retransmits one delta until the collector acknowledges it, while the next one accumulates. So it
+ * never holds more than two.
  */
 import { complete, persist, send, setTimer } from '../lib/effects.ts';
 import type { GiveUp, NodeId, Program, Step } from '../protocol.ts';

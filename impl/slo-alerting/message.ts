@@ -1,4 +1,7 @@
-/** The options, operations and messages. Any message may be lost or duplicated, so deltas, incidents and queries are numbered. */
+/**
+ * The options, operations and messages. Any message may be lost or duplicated, so deltas, incidents
+ * and queries are numbered.
+ */
 import type { Effect, Envelope, NodeId } from '../protocol.ts';
 import type { Objective } from './burn-rate.ts';
 import type { Tally } from './counts.ts';
@@ -18,7 +21,10 @@ export interface Setting {
   readonly beatTicks: number;
 }
 
-/** Identifies a host's delta. Every restart begins a new epoch, in which sequence numbers start at 1. */
+/**
+ * Identifies a host's delta. Every restart begins a new epoch, in which sequence numbers start
+ * at 1.
+ */
 export interface DeltaId {
   readonly epoch: number;
   readonly number: number;
@@ -35,8 +41,8 @@ export interface Count {
 }
 
 /**
- * Completes when the collector has acknowledged everything that the host counted since it started, and returns the number of those
- * requests. Counts from before a crash may be lost.
+ * Completes when the collector has acknowledged everything that the host counted since it started,
+ * and returns the number of those requests. Counts from before a crash may be lost.
  */
 export interface Flush {
   readonly type: 'flush';

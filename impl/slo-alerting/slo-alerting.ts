@@ -1,6 +1,6 @@
 /**
- * A metrics pipeline with SLO-based alerting: hosts push counts to a collector, which pages engineers when the error budget burns
- * too fast.
+ * A metrics pipeline with SLO-based alerting: hosts push counts to a collector, which pages
+ * engineers when the error budget burns too fast.
  */
 
 import { withOptions } from '../lib/option-classes.ts';

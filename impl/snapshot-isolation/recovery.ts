@@ -7,8 +7,8 @@ import type { Chain, Version } from './versions.ts';
 const noCheckpoint: Checkpoint = { type: 'checkpoint', clock: 0, versions: [], sessions: [] };
 
 /**
- * There are no snapshots: of each key the last version is enough. A session remembers its last commit, so that a repeated
- * `Commit` gets the right answer.
+ * There are no snapshots: of each key the last version is enough. A session remembers its last
+ * commit, so that a repeated `Commit` gets the right answer.
  * @spec SnapshotIsolation!Restart
  */
 export function restart(records: readonly LogRecord[]): StoreStep {

@@ -1,4 +1,7 @@
-/** A multi-version store and its clients. The operator chooses the isolation mode once, with the input `configure`. */
+/**
+ * A multi-version store and its clients. The operator chooses the isolation mode once, with the
+ * input `configure`.
+ */
 
 import { blockOf } from '../lib/client/request-numbers.ts';
 import { idleTicksOf } from '../lib/idle-timeout.ts';
@@ -21,11 +24,14 @@ export interface SnapshotIsolationOptions {
   /** The store aborts a client's transaction that makes no progress for this long. Default: 100. */
   readonly idleTicks?: number;
   /**
-   * How many numbers a client reserves with one durable write, 1,000,000 by default: a crash skips the unused ones
-   * (impl/lib/client/request-numbers.ts).
+   * How many numbers a client reserves with one durable write, 1,000,000 by default: a crash skips
+   * the unused ones (impl/lib/client/request-numbers.ts).
    */
   readonly numbersAtOnce?: number;
-  /** Whether the store rejects requests from before its last restart; default: true. Ordered links without duplicates need not. */
+  /**
+   * Whether the store rejects requests from before its last restart; default: true. Ordered links
+   * without duplicates need not.
+   */
   readonly checksIncarnation?: boolean;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The actions of running transactions: they begin, read, and buffer their writes. Other transactions see none of it before the
- * commit, and no step blocks.
+ * The actions of running transactions: they begin, read, and buffer their writes. Other
+ * transactions see none of it before the commit, and no step blocks.
  */
 
 import { sortedMap, withEntry } from '../lib/collections/sorted-map.ts';
@@ -100,7 +100,10 @@ export function readRange(
   return { state: withTransaction(store, tx, after), effects: [] };
 }
 
-/** A read returns the version of the snapshot. Under OCC it returns the current one, which validation checks again. */
+/**
+ * A read returns the version of the snapshot. Under OCC it returns the current one, which
+ * validation checks again.
+ */
 function visible({ mode, chains }: Store, { snapshot }: Transaction, key: Key): Seen {
   return mode === 'OCC' ? latest(chains, key) : versionAt(chains, key, snapshot);
 }

@@ -1,4 +1,6 @@
-/** Deletes versions that no snapshot can see. The oldest snapshot decides, not the oldest writer. */
+/**
+ * Deletes versions that no snapshot can see. The oldest snapshot decides, not the oldest writer.
+ */
 import { changesBetween, entriesFrom } from '../lib/collections/sorted-map.ts';
 import type { Key } from '../lib/transactions/keys.ts';
 import { horizon, type Store, type StoreStep, withChain } from './store.ts';

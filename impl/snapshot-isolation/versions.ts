@@ -1,6 +1,7 @@
 /**
- * Chains of versions, one for each key, the oldest first. A version is known by the commit that installed it; 0 is no
- * version at all. A version also carries what is left of its writer for SSI: the first commit among its out-conflicts.
+ * Chains of versions, one for each key, the oldest first. A version is known by the commit that
+ * installed it; 0 is no version at all. A version also carries what is left of its writer for SSI:
+ * the first commit among its out-conflicts.
  */
 import type { Key, Value } from '../lib/transactions/keys.ts';
 
@@ -39,7 +40,10 @@ function seen(version: Version | undefined): Seen {
   return version === undefined ? nothing : { ts: version.ts, value: version.value };
 }
 
-/** The versions of a chain that vacuum keeps if no snapshot is older than the horizon: those whose successor is newer. */
+/**
+ * The versions of a chain that vacuum keeps if no snapshot is older than the horizon: those whose
+ * successor is newer.
+ */
 export function retained(chain: Chain, horizon: Timestamp): Chain {
   return chain.filter((_, index) => {
     const next = chain[index + 1];

@@ -1,4 +1,7 @@
-/** Processing of an arriving segment (RFC 9293, section 3.10.7): its sequence number, a reset, its acknowledgement and its data. */
+/**
+ * Processing of an arriving segment (RFC 9293, section 3.10.7): its sequence number, a reset, its
+ * acknowledgement and its data.
+ */
 import type { Connection, Context, State, Transition } from './connection.ts';
 import { arriveInSynSent, establish } from './handshake.ts';
 import { isAcceptable, receive } from './receiver.ts';
@@ -25,7 +28,8 @@ export function arrive(
     return receiveReset(connection, context.setting);
   }
   if (type === 'Syn') return challenge(connection);
-  // RFC 9293 checks the sequence number first. Two ends that each took an old SYN would then exchange ACKs for ever.
+  // RFC 9293 checks the sequence number first. Two ends that each took an old SYN would then
+  // exchange ACKs for ever.
   if (state === 'SYN-RECEIVED' && arrived.ack !== connection.next)
     return { connection, sends: [refuse(arrived)] };
   if (!isAcceptable(connection, arrived, context.setting)) return challenge(connection);
@@ -40,7 +44,8 @@ export function arrive(
 }
 
 /**
- * Drops the segment, and sends an ACK with the current numbers. A peer that has lost the connection answers with a valid reset.
+ * Drops the segment, and sends an ACK with the current numbers. A peer that has lost the connection
+ * answers with a valid reset.
  *
  * @spec TcpConnection!Challenge
  */

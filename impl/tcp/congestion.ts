@@ -1,7 +1,8 @@
 /**
- * Congestion control for a byte stream: RFC 5681, with the fast recovery of RFC 6582. This file decides when the congestion window
- * changes, and a controller of impl/congestion-control decides by how much. Fast recovery does not inflate the window. It counts
- * duplicate ACKs instead, which admits the same segments and includes limited transmit (RFC 3042).
+ * Congestion control for a byte stream: RFC 5681, with the fast recovery of RFC 6582. This file
+ * decides when the congestion window changes, and a controller of impl/congestion-control decides
+ * by how much. Fast recovery does not inflate the window. It counts duplicate ACKs instead, which
+ * admits the same segments and includes limited transmit (RFC 3042).
  */
 import { afterIdle, type Controller, initialWindow } from '../congestion-control/controller.ts';
 import { cubic } from '../congestion-control/cubic.ts';
@@ -30,7 +31,8 @@ const segmentsIn = (bytes: number, { segmentBytes }: Setting): number =>
   Math.ceil(bytes / segmentBytes);
 
 /**
- * The state after the handshake. If the SYN timed out, the initial window is one segment (RFC 5681, section 3.1).
+ * The state after the handshake. If the SYN timed out, the initial window is one segment (RFC 5681,
+ * section 3.1).
  *
  * @spec TcpCongestion!Open
  */
@@ -62,7 +64,8 @@ export function ack(connection: Controlled, count: number, context: Context): Co
     const left = duplicates + 1 - segmentsIn(count, context.setting);
     return { ...after, duplicates: Math.max(0, left) };
   }
-  // Needless retransmissions after a timeout cause duplicate ACKs of `recover` itself (RFC 6582, section 4).
+  // Needless retransmissions after a timeout cause duplicate ACKs of `recover` itself (RFC 6582,
+  // section 4).
   return {
     ...after,
     ...grown(connection, count, context),
@@ -70,7 +73,10 @@ export function ack(connection: Controlled, count: number, context: Context): Co
   };
 }
 
-/** A window grows only while it is full, and only for whole segments, so that a receiver gains nothing by dividing its ACKs. */
+/**
+ * A window grows only while it is full, and only for whole segments, so that a receiver gains
+ * nothing by dividing its ACKs.
+ */
 function grown(connection: Controlled, count: number, context: Context): Partial<Congestion> {
   const { segmentBytes, tickMillis = 1 } = context.setting;
   const { window, lost, ackedBytes } = connection.congestion;
@@ -124,8 +130,9 @@ export function fastRetransmit(connection: Controlled, setting: Setting): Connec
 }
 
 /**
- * All bytes in flight count as lost, and are retransmitted in slow start. The threshold is reduced once for each window, and
- * again if a retransmission of fast recovery is lost (RFC 5681, section 4.3).
+ * All bytes in flight count as lost, and are retransmitted in slow start. The threshold is reduced
+ * once for each window, and again if a retransmission of fast recovery is lost (RFC 5681, section
+ * 4.3).
  *
  * @spec TcpCongestion!Timeout
  */
@@ -143,7 +150,8 @@ export function timeout(connection: Controlled, setting: Setting): Congestion {
 }
 
 /**
- * After more than an RTO with nothing in flight, the window is out of date and would be sent as one burst.
+ * After more than an RTO with nothing in flight, the window is out of date and would be sent as one
+ * burst.
  *
  * @spec TcpCongestion!IdleRestart
  */

@@ -1,6 +1,7 @@
 /**
- * One end of a connection: the transmission control block of RFC 9293. The right edge of the send window replaces SND.WND, SND.WL1
- * and SND.WL2. These receivers never shrink their window, so the furthest edge is the newest.
+ * One end of a connection: the transmission control block of RFC 9293. The right edge of the send
+ * window replaces SND.WND, SND.WL1 and SND.WL2. These receivers never shrink their window, so the
+ * furthest edge is the newest.
  */
 import type { Window } from '../congestion-control/controller.ts';
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
@@ -70,7 +71,10 @@ export interface Congestion {
   readonly phase: 'open' | 'recovery' | 'timeout';
   /** Duplicate ACKs. Each shows that a segment has left the network, and so admits another. */
   readonly duplicates: number;
-  /** The number of bytes before SND.NXT that a timeout declared lost, and that are not yet retransmitted. */
+  /**
+   * The number of bytes before SND.NXT that a timeout declared lost, and that are not yet
+   * retransmitted.
+   */
   readonly lost: number;
   /** Acknowledged bytes that do not yet make a full segment (RFC 3465). */
   readonly ackedBytes: number;

@@ -1,6 +1,7 @@
 /**
- * The three-way handshake (RFC 9293, sections 3.5 and 3.10). An end is established only when the peer has acknowledged its initial
- * sequence number, so an old duplicate SYN cannot open a connection.
+ * The three-way handshake (RFC 9293, sections 3.5 and 3.10). An end is established only when the
+ * peer has acknowledged its initial sequence number, so an old duplicate SYN cannot open a
+ * connection.
  */
 import { open } from './congestion.ts';
 import {
@@ -33,7 +34,8 @@ export function listen(socket: Socket, setting: Setting): Connection {
 }
 
 /**
- * A SYN arrives in LISTEN, or in SYN-SENT for a simultaneous open. The connection has its ISN by now.
+ * A SYN arrives in LISTEN, or in SYN-SENT for a simultaneous open. The connection has its ISN by
+ * now.
  *
  * @spec TcpConnection!ReceiveSyn
  */
@@ -57,7 +59,10 @@ function receiveSynAck(before: Connection, synAck: Segment, context: Context): T
   return { connection, needsAck: true };
 }
 
-/** The peer has acknowledged the SYN. If that timed out, data starts with three times the initial RTO (RFC 6298, section 5.7). */
+/**
+ * The peer has acknowledged the SYN. If that timed out, data starts with three times the initial
+ * RTO (RFC 6298, section 5.7).
+ */
 export function establish(before: Connection, arrived: Segment, context: Context): Connection {
   const { least, most } = context.setting.timeout;
   const wasSynLost = before.recover !== undefined;

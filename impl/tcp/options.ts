@@ -25,7 +25,10 @@ export interface Setting {
   readonly timeout: Limits;
   /** Twice the maximum segment lifetime (2 MSL). */
   readonly timeWait: number;
-  /** The controller of a connection that names none. Without one, there is no congestion window and no fast retransmit. */
+  /**
+   * The controller of a connection that names none. Without one, there is no congestion window and
+   * no fast retransmit.
+   */
   readonly congestionControl?: ControllerName;
   /** The initial congestion window, in segments. Default: that of RFC 6928. */
   readonly initialWindow?: number;

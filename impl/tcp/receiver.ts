@@ -11,7 +11,10 @@ import {
 import type { Setting } from './options.ts';
 import { distance, endOf, plus, type Segment } from './segment.ts';
 
-/** Whether the segment overlaps or touches the receive window. Those of earlier connections rarely do. */
+/**
+ * Whether the segment overlaps or touches the receive window. Those of earlier connections rarely
+ * do.
+ */
 export function isAcceptable(connection: Connection, arrived: Segment, setting: Setting): boolean {
   return (
     distance(connection.expected, endOf(arrived)) >= 0 &&
@@ -26,7 +29,8 @@ const afterFin: { readonly [S in State]?: State } = {
 };
 
 /**
- * Each out-of-order byte has its own entry, so overlapping segments need no care, and the window bounds the memory.
+ * Each out-of-order byte has its own entry, so overlapping segments need no care, and the window
+ * bounds the memory.
  *
  * @spec TcpStream!Receive
  * @spec TcpConnection!Receive
@@ -55,7 +59,8 @@ export function receive(connection: Connection, arrived: Segment, setting: Setti
 }
 
 /**
- * After a zero-window probe, SND.NXT is beyond the peer's window. The ACK then carries the edge, which the peer accepts.
+ * After a zero-window probe, SND.NXT is beyond the peer's window. The ACK then carries the edge,
+ * which the peer accepts.
  *
  * @spec TcpStream!Acknowledge
  */

@@ -10,7 +10,8 @@ import type { Setting } from './options.ts';
 import { endOf, type Segment } from './segment.ts';
 
 /**
- * The reset for a segment that belongs to no connection. It has the sequence number that the segment's sender expects.
+ * The reset for a segment that belongs to no connection. It has the sequence number that the
+ * segment's sender expects.
  *
  * @spec TcpConnection!Refuse
  */
@@ -28,7 +29,8 @@ export function refuse(stray: Segment): Segment {
 }
 
 /**
- * Discards both buffers. The user's open or next call reports the reset. A passive open that is not established listens again.
+ * Discards both buffers. The user's open or next call reports the reset. A passive open that is not
+ * established listens again.
  *
  * @spec TcpConnection!ReceiveReset
  */

@@ -1,7 +1,8 @@
 /**
- * The sending half of a connection. It sends at once what the receive window and the congestion window admit. A loss is repaired by
- * fast retransmit or by the retransmission timer. Either repairs a whole window: otherwise every lost segment would cost a timeout
- * of its own, each twice as long as the last.
+ * The sending half of a connection. It sends at once what the receive window and the congestion
+ * window admit. A loss is repaired by fast retransmit or by the retransmission timer. Either
+ * repairs a whole window: otherwise every lost segment would cost a timeout of its own, each twice
+ * as long as the last.
  */
 import { afterRetransmission, afterRoundTrip, afterTimeout } from '../lib/retransmission-time.ts';
 import type { Bytes } from '../protocol.ts';
@@ -122,7 +123,8 @@ function retransmit(connection: Connection, context: Context): Transition {
 }
 
 /**
- * A zero-window probe: one byte beyond the window makes the peer repeat a window update that may have been lost.
+ * A zero-window probe: one byte beyond the window makes the peer repeat a window update that may
+ * have been lost.
  *
  * @spec TcpStream!Probe
  */
@@ -132,7 +134,10 @@ function probe(connection: Connection, context: Context): Transition {
 
 const isZeroWindow = ({ acked, edge }: Connection): boolean => distance(acked, edge) <= 0;
 
-/** The retransmission timer has expired. With a zero window it serves as the persist timer, and is no sign of congestion. */
+/**
+ * The retransmission timer has expired. With a zero window it serves as the persist timer, and is
+ * no sign of congestion.
+ */
 export function expire(before: Connection, context: Context): Transition {
   const connection = { ...before, time: afterTimeout(before.time, context.setting.timeout) };
   if (isZeroWindow(connection)) return probe(connection, context);
@@ -142,7 +147,8 @@ export function expire(before: Connection, context: Context): Transition {
 }
 
 /**
- * Processes the acknowledgement and the window of an acceptable segment. A stale one changes nothing.
+ * Processes the acknowledgement and the window of an acceptable segment. A stale one changes
+ * nothing.
  *
  * @spec TcpStream!Learn
  */
@@ -159,13 +165,17 @@ export function learn(before: Connection, arrived: Segment, context: Context): T
   };
   // The peer discarded the probe, and now has room for it.
   const isReopened = isZeroWindow(before) && !isZeroWindow(connection) && flightOf(connection) > 0;
-  // A partial ACK shows the next loss (RFC 6582). In slow start after a timeout, `send` retransmits instead.
+  // A partial ACK shows the next loss (RFC 6582). In slow start after a timeout, `send` retransmits
+  // instead.
   const isPartial =
     count > 0 && connection.recover !== undefined && connection.congestion?.phase !== 'timeout';
   return isReopened || isPartial ? retransmit(connection, context) : { connection };
 }
 
-/** RFC 5681, section 2. Data, a window update and the answer to a probe are no sign of a gap at the receiver. */
+/**
+ * RFC 5681, section 2. Data, a window update and the answer to a probe are no sign of a gap at the
+ * receiver.
+ */
 function isDuplicate(connection: Connection, arrived: Segment): boolean {
   if (arrived.type !== 'Ack' || arrived.ack !== connection.acked) return false;
   const isSameWindow = plus(arrived.ack, arrived.window) === connection.edge;

@@ -1,6 +1,7 @@
 /**
- * TCP hosts. A crash ends all connections of a host, and its peers get a reset when they next send. Only the count of initial
- * sequence numbers is durable, so that no later connection starts with an old one.
+ * TCP hosts. A crash ends all connections of a host, and its peers get a reset when they next send.
+ * Only the count of initial sequence numbers is durable, so that no later connection starts with an
+ * old one.
  */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
@@ -21,7 +22,9 @@ import { expire } from './sender.ts';
 import { tcpShapes } from './shapes.ts';
 import type { Operation } from './user.ts';
 
-/** The host's time in ticks, for RTT samples and congestion control. Safety does not depend on it. */
+/**
+ * The host's time in ticks, for RTT samples and congestion control. Safety does not depend on it.
+ */
 export interface Clock {
   readonly type: 'clock';
   readonly now: number;

@@ -3,8 +3,8 @@
  * specs/tcp/TextbookTcp.tla is a function here. It takes a host's state, and returns the next state
  * with a list of effects, or undefined if the action is not enabled.
  *
- * The client's application calls `connect`, `write` and `close`, and the server's calls `read`. A call
- * whose action is not enabled is not accepted, and the application must make it again later.
+ * The client's application calls `connect`, `write` and `close`, and the server's calls `read`. A
+ * call whose action is not enabled is not accepted, and the application must make it again later.
  */
 import { complete, send, setTimer } from '../lib/effects.ts';
 import { andThen } from '../lib/steps.ts';
@@ -14,7 +14,9 @@ export interface Client {
   readonly clientPhase: 'CLOSED' | 'SYN-SENT' | 'ESTABLISHED' | 'FIN-WAIT';
   /** Only the properties read this record of all that was written. */
   readonly written: readonly string[];
-  /** The send buffer. Its first byte has the number `sndUna`, and those before `sndNxt` are sent. */
+  /**
+   * The send buffer. Its first byte has the number `sndUna`, and those before `sndNxt` are sent.
+   */
   readonly queue: readonly string[];
   readonly sndUna: number;
   readonly sndNxt: number;
@@ -249,8 +251,8 @@ export function receiveProbe(server: Server): Next<Server> {
   return { state: server, effects: [acknowledge(server)] };
 }
 
-// When each action is taken. `andThen(step, action)` continues a step with a further action, if that
-// is enabled; without a first step it is undefined.
+// When each action is taken. `andThen(step, action)` continues a step with a further action, if
+// that is enabled; without a first step it is undefined.
 
 /** A host's handlers. It has no disk, and no input but segments, calls and its timer. */
 type Handlers<Host, Segment extends Envelope> = Program<Host, Segment, never, Call, never, Effect>;

@@ -44,7 +44,10 @@ function isDone({ type }: Operation, { state, queue, isFinPending }: Connection)
   return type === 'close' ? !isFinPending : !isOpening[state];
 }
 
-/** The outcome of an interrupted write or close is unknown, because its segments may have arrived, or may still. */
+/**
+ * The outcome of an interrupted write or close is unknown, because its segments may have arrived,
+ * or may still.
+ */
 export function interrupted({ type }: Operation, reason: string): Result {
   return { type: type === 'write' || type === 'close' ? 'info' : 'fail', reason };
 }

@@ -1,6 +1,6 @@
 /**
- * Certificate rotation. A new certificate is not presented at once, because a client with a slow clock would find it not yet
- * valid. Ordering it is the operator's job; TlsRotation.tla says when.
+ * Certificate rotation. A new certificate is not presented at once, because a client with a slow
+ * clock would find it not yet valid. Ordering it is the operator's job; TlsRotation.tla says when.
  */
 
 import type { CipherSuite } from './cipher-suite.ts';
@@ -10,8 +10,8 @@ import type { Credential } from './connection.ts';
 const skewDays = 1;
 
 /**
- * Beside the new certificate, keeps the one that is presented today, and pending ones that become valid before the new one. Undefined
- * if the new one is untrusted, misnamed or expired.
+ * Beside the new certificate, keeps the one that is presented today, and pending ones that become
+ * valid before the new one. Undefined if the new one is untrusted, misnamed or expired.
  * @spec TlsRotation!Install
  */
 export function install(
@@ -31,7 +31,8 @@ export function install(
 }
 
 /**
- * The certificate for a server name (SNI). For an unknown name it is the first one, and the client decides.
+ * The certificate for a server name (SNI). For an unknown name it is the first one, and the client
+ * decides.
  * @spec TlsRotation!Chosen
  */
 export function chosen(

@@ -1,6 +1,6 @@
 /**
- * The cryptography that TLS needs. Real nodes use impl/runtime/tls-crypto.ts. In simulations keys are symbolic terms (Dolev and
- * Yao).
+ * The cryptography that TLS needs. Real nodes use impl/runtime/tls-crypto.ts. In simulations keys
+ * are symbolic terms (Dolev and Yao).
  */
 import type { Bytes } from '../protocol.ts';
 import type { Content, Group, Handshake } from './message.ts';

@@ -1,4 +1,7 @@
-/** The messages of TLS, with the names of RFC 8446. impl/tls/wire encodes them, and adds versions and random values. */
+/**
+ * The messages of TLS, with the names of RFC 8446. impl/tls/wire encodes them, and adds versions
+ * and random values.
+ */
 import type { Bytes, Envelope } from '../protocol.ts';
 
 /** A key exchange group, such as `x25519`. */

@@ -1,6 +1,7 @@
 /**
- * The record layer (RFC 8446, section 5). The AEAD nonce is a sequence number that both sides count and neither sends. So a record
- * that is replayed, dropped or reordered fails to decrypt, and the connection ends.
+ * The record layer (RFC 8446, section 5). The AEAD nonce is a sequence number that both sides count
+ * and neither sends. So a record that is replayed, dropped or reordered fails to decrypt, and the
+ * connection ends.
  */
 import type { Bytes } from '../protocol.ts';
 import type { CipherSuite } from './cipher-suite.ts';

@@ -1,6 +1,6 @@
 /**
- * The server's side of the handshake. It answers any ClientHello at once. Only the client's Finished confirms that the peer has
- * the keys.
+ * The server's side of the handshake. It answers any ClientHello at once. Only the client's
+ * Finished confirms that the peer has the keys.
  */
 import type { Bytes, NodeId } from '../protocol.ts';
 import type { CipherSuite } from './cipher-suite.ts';
@@ -107,7 +107,9 @@ function canBind(hello: ClientHello, ticket: Ticket, suite: CipherSuite): boolea
   return suite.isMac(binderKey(suite, ticket.key), hash, binder);
 }
 
-/** The encrypted flight: the certificate and signature unless the session is resumed, and Finished. */
+/**
+ * The encrypted flight: the certificate and signature unless the session is resumed, and Finished.
+ */
 function withProofs(
   hellos: readonly Handshake[],
   { hello, ticket, credential }: HelloContext,

@@ -1,7 +1,13 @@
-/** Builds the tree of a trace from parent IDs. Clocks of different services disagree, so times never decide the structure. */
+/**
+ * Builds the tree of a trace from parent IDs. Clocks of different services disagree, so times never
+ * decide the structure.
+ */
 import type { Span, Trace } from './message.ts';
 
-/** A child cannot start before its parent, and a call ends before it. One that seems to is centred in its parent, as in Jaeger. */
+/**
+ * A child cannot start before its parent, and a call ends before it. One that seems to is centred
+ * in its parent, as in Jaeger.
+ */
 function correctedStart(span: Span, parent: Span): number {
   if (span.via === 'queue') return Math.max(span.start, parent.start);
   const slack = Math.max(0, parent.ticks - span.ticks);
@@ -9,7 +15,10 @@ function correctedStart(span: Span, parent: Span): number {
   return fits ? span.start : parent.start + Math.floor(slack / 2);
 }
 
-/** A span whose parent is missing is shown at the top, with its subtree. A trace is complete if no parent or child is missing. */
+/**
+ * A span whose parent is missing is shown at the top, with its subtree. A trace is complete if no
+ * parent or child is missing.
+ */
 export function assemble(spans: readonly Span[]): Trace {
   const childrenOf = new Map<string | null, Span[]>(spans.map(({ id }) => [id, []]));
   const tops: Span[] = [];

@@ -1,4 +1,7 @@
-/** A message queue in memory. It delivers each service's jobs in order, one at a time and until each is acknowledged. */
+/**
+ * A message queue in memory. It delivers each service's jobs in order, one at a time and until each
+ * is acknowledged.
+ */
 import { timerParts } from '../lib/timer-name.ts';
 import type { Program } from '../protocol.ts';
 import type { Call, Config, Job, Message } from './message.ts';

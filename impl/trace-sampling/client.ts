@@ -1,4 +1,7 @@
-/** A client sends each request once, as over HTTP: to the gateway, or to the store if it reads a trace. */
+/**
+ * A client sends each request once, as over HTTP: to the gateway, or to the store if it reads a
+ * trace.
+ */
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import {
   completeAttempt,

@@ -1,4 +1,7 @@
-/** An immutable map that knows its oldest key. Updating a value does not change its age. Every operation takes O(log n). */
+/**
+ * An immutable map that knows its oldest key. Updating a value does not change its age. Every
+ * operation takes O(log n).
+ */
 import { entriesFrom, withEntry, without } from '../lib/collections/sorted-map.ts';
 
 export interface FifoMap<T> {

@@ -1,6 +1,7 @@
 /**
- * The gateway opens the root span of each request. It makes the head sampling decision, and picks the trace's collector from the
- * ring. Both travel in the context, so a collector that joins or leaves splits no trace.
+ * The gateway opens the root span of each request. It makes the head sampling decision, and picks
+ * the trace's collector from the ring. Both travel in the context, so a collector that joins or
+ * leaves splits no trace.
  */
 import { ownersOnRing } from '../consistent-hashing/ring.ts';
 import { persist, send } from '../lib/effects.ts';
@@ -25,7 +26,8 @@ function newTrace({ headPercent }: Config, request: string): Omit<TraceContext, 
 }
 
 /**
- * A valid `traceparent` is continued, with its sampling decision. The caller's choice of a collector is not trusted.
+ * A valid `traceparent` is continued, with its sampling decision. The caller's choice of a
+ * collector is not trusted.
  * @spec TraceContext!StartTrace
  */
 function startTrace(

@@ -40,7 +40,10 @@ export interface Config extends Limits {
   readonly ring: readonly Place[];
 }
 
-/** What a service does for a request. This stands for the application, which the tracing only observes. */
+/**
+ * What a service does for a request. This stands for the application, which the tracing only
+ * observes.
+ */
 export interface Work {
   readonly service: NodeId;
   readonly name: string;
@@ -105,7 +108,10 @@ export interface Reply extends Envelope {
   readonly outcome: Outcome<Output>;
 }
 
-/** Work for another service. The trace context travels only in the headers. `id` becomes the ID of the span. */
+/**
+ * Work for another service. The trace context travels only in the headers. `id` becomes the ID of
+ * the span.
+ */
 export interface Job {
   readonly id: string;
   readonly headers: Fields;

@@ -1,6 +1,7 @@
 /**
- * Bounded send queues, one for each destination, so that a dead collector delays no other. One batch is in flight, and the
- * items that arrive meanwhile form the next. A full queue drops new items: telemetry must never block the application.
+ * Bounded send queues, one for each destination, so that a dead collector delays no other. One
+ * batch is in flight, and the items that arrive meanwhile form the next. A full queue drops new
+ * items: telemetry must never block the application.
  */
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
 import { cancelTimer, send, setTimer } from '../lib/effects.ts';
@@ -12,7 +13,10 @@ interface Item {
 }
 
 export interface Outbox<T> {
-  /** Never empty. The first `sent` items are the batch in flight, which has been sent `attempts` times. */
+  /**
+   * Never empty. The first `sent` items are the batch in flight, which has been sent `attempts`
+   * times.
+   */
   readonly items: readonly T[];
   readonly sent: number;
   readonly attempts: number;
@@ -76,7 +80,10 @@ export function ackOf({ source, dest, items }: Batch<string, Item>): Ack {
   return { type: 'Ack', source: dest, dest: source, ids: items.map(({ id }) => id) };
 }
 
-/** An acknowledgement names its items, so one for an earlier batch, or from before a crash, releases nothing else. */
+/**
+ * An acknowledgement names its items, so one for an earlier batch, or from before a crash, releases
+ * nothing else.
+ */
 export function acknowledged<S extends Sender>(
   rules: OutboxRules,
   sender: S,

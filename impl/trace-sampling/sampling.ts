@@ -1,4 +1,7 @@
-/** IDs and sampling decisions. All are hashes, so a run replays exactly, and every node that decides for a trace decides alike. */
+/**
+ * IDs and sampling decisions. All are hashes, so a run replays exactly, and every node that decides
+ * for a trace decides alike.
+ */
 import { murmur3 } from '../lib/hash/murmur3.ts';
 import type { Limits, Span } from './message.ts';
 
@@ -19,12 +22,17 @@ export function spanIdOf(caller: string, index: number): string {
   return idOf(`${caller}/${index}`, 2);
 }
 
-/** The stages hash different texts, so their decisions are independent of each other and of the ring. */
+/**
+ * The stages hash different texts, so their decisions are independent of each other and of the
+ * ring.
+ */
 export function isInShare(stage: 'head' | 'tail', traceId: string, percent: number): boolean {
   return murmur3(`${stage} ${traceId}`) % 100 < percent;
 }
 
-/** The tail sampling policy: every trace with an error or a slow span, and a share of the others. */
+/**
+ * The tail sampling policy: every trace with an error or a slow span, and a share of the others.
+ */
 export function isKept(
   { slowTicks, tailPercent }: Limits,
   traceId: string,

@@ -1,11 +1,16 @@
-/** The headers `traceparent` and `tracestate` of W3C Trace Context, level 2. An invalid header is ignored, never repaired. */
+/**
+ * The headers `traceparent` and `tracestate` of W3C Trace Context, level 2. An invalid header is
+ * ignored, never repaired.
+ */
 import { type Fields, fieldOf } from '../lib/http-fields/fields.ts';
 
 export type Member = readonly [key: string, value: string];
 
 /** What a span passes to its children. */
 export interface TraceContext {
-  /** 32 and 16 lower-case hexadecimal digits, not all zero. `spanId` is the header's `parent-id`. */
+  /**
+   * 32 and 16 lower-case hexadecimal digits, not all zero. `spanId` is the header's `parent-id`.
+   */
   readonly traceId: string;
   readonly spanId: string;
   /** The head sampling decision. */
@@ -47,7 +52,10 @@ export function parseTraceparent(header: string): Omit<TraceContext, 'state'> | 
   return { traceId, spanId, isSampled: (bits & 1) !== 0, isRandom: (bits & 2) !== 0 };
 }
 
-/** One invalid member, or too many, discards the whole header. Of members with the same key, the first counts. */
+/**
+ * One invalid member, or too many, discards the whole header. Of members with the same key, the
+ * first counts.
+ */
 export function parseTracestate(header: string): readonly Member[] {
   const texts = header
     .split(',')
@@ -68,7 +76,9 @@ export function withMember(state: readonly Member[], member: Member): readonly M
   return [member, ...state.filter(([key]) => key !== member[0])].slice(0, membersMax);
 }
 
-/** A header that is too long loses whole members: first the long ones, and then those at the end. */
+/**
+ * A header that is too long loses whole members: first the long ones, and then those at the end.
+ */
 export function formatTracestate(state: readonly Member[]): string {
   const texts = state.map(([key, value]) => `${key}=${value}`);
   while (texts.join(',').length > stateLengthMax) {
@@ -81,7 +91,10 @@ export function formatTracestate(state: readonly Member[]): string {
   return texts.join(',');
 }
 
-/** The context in these headers. Several `tracestate` headers are one list, but several `traceparent` headers are invalid. */
+/**
+ * The context in these headers. Several `tracestate` headers are one list, but several
+ * `traceparent` headers are invalid.
+ */
 export function extract(headers: Fields): TraceContext | undefined {
   const [first, second] = headers.filter(([name]) => name.toLowerCase() === 'traceparent');
   const parent =

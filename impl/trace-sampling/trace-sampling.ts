@@ -1,4 +1,7 @@
-/** Distributed tracing with head and tail sampling, as in Dapper and OpenTelemetry: a trace is kept whole, dropped whole, or marked incomplete. */
+/**
+ * Distributed tracing with head and tail sampling, as in Dapper and OpenTelemetry: a trace is kept
+ * whole, dropped whole, or marked incomplete.
+ */
 
 import { ringOf } from '../consistent-hashing/ring.ts';
 import { Programs, protocolOf } from '../lib/define-protocol.ts';
@@ -26,7 +29,8 @@ export const defaultLimits = {
   headPercent: 75,
   tailPercent: 25,
   slowTicks: 25,
-  // The span of a call that times out ends `callTicks` after the first spans, and its export may be repeated.
+  // The span of a call that times out ends `callTicks` after the first spans, and its export may be
+  // repeated.
   waitTicks: 50,
   callTicks: 30,
   resendTicks: 8,
@@ -52,7 +56,10 @@ type AnyProgram =
   | StoreProgram
   | ClientProgram;
 
-/** The nodes are `gateway`, `broker`, `store`, and those in the options. Throws RangeError for invalid options. */
+/**
+ * The nodes are `gateway`, `broker`, `store`, and those in the options. Throws RangeError for
+ * invalid options.
+ */
 export function traceSampling(options: TraceSamplingOptions): Protocol<AnyProgram> {
   const { services, collectors, clients, ...given } = options;
   const { headPercent, tailPercent, ...limits } = { ...defaultLimits, ...given };

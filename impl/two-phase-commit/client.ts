@@ -1,7 +1,8 @@
 /**
- * The client: asks the coordinator to commit, asks how it ended when an answer is lost, and confirms what it has learned. It is in
- * doubt as a participant can be, so it logs the answer before it confirms it: then the coordinator may forget. It never guesses;
- * an operation that gets no answer is `info`, and a later query resolves it.
+ * The client: asks the coordinator to commit, asks how it ended when an answer is lost, and
+ * confirms what it has learned. It is in doubt as a participant can be, so it logs the answer
+ * before it confirms it: then the coordinator may forget. It never guesses; an operation that gets
+ * no answer is `info`, and a later query resolves it.
  */
 
 import { completeOperation } from '../lib/client/complete.ts';
@@ -31,7 +32,10 @@ export interface ClientOperation {
 
 type ClientStep = Step<Client, TransactionEffect>;
 
-/** First boot: the record makes the transaction known, so that the client still knows what to ask after a crash. */
+/**
+ * First boot: the record makes the transaction known, so that the client still knows what to ask
+ * after a crash.
+ */
 export function openTransaction(transaction: Transaction, self: NodeId): ClientStep {
   return {
     state: { transaction, self, phase: 'waiting', open: undefined },
@@ -56,8 +60,8 @@ function ask({ self, transaction }: Client, type: 'Request' | 'Inquiry'): Transa
 }
 
 /**
- * Durable before it is confirmed: the confirmation lets the coordinator forget, and a client that had to ask again would get the
- * presumed abort (ClientOutcomeInv).
+ * Durable before it is confirmed: the confirmation lets the coordinator forget, and a client that
+ * had to ask again would get the presumed abort (ClientOutcomeInv).
  * @spec TwoPhaseCommit!LearnOutcome
  */
 export function learnOutcome(
@@ -116,8 +120,8 @@ export function retry(state: Client): ClientStep | undefined {
 }
 
 /**
- * The operation has timed out. A query without an answer has not happened; a request may still take effect, so its outcome
- * is unknown.
+ * The operation has timed out. A query without an answer has not happened; a request may still take
+ * effect, so its outcome is unknown.
  */
 export function giveUp(state: Client): ClientStep | undefined {
   const type = state.open === 'commit' ? 'info' : 'fail';

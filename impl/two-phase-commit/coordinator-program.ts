@@ -1,4 +1,6 @@
-/** The program of the coordinator, which maps events to actions. The guards are in coordinator.ts. */
+/**
+ * The program of the coordinator, which maps events to actions. The guards are in coordinator.ts.
+ */
 import { timerParts } from '../lib/timer-name.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
 import {

@@ -7,7 +7,10 @@ import type { Effect, Envelope, NodeId } from '../protocol.ts';
 /** The constants RM, Reader, TM, Client and Cooperative of the spec. */
 export interface Transaction {
   readonly participants: readonly NodeId[];
-  /** The read-only participants. Each knows that itself, and the coordinator learns it from the vote. */
+  /**
+   * The read-only participants. Each knows that itself, and the coordinator learns it from the
+   * vote.
+   */
   readonly readers: readonly NodeId[];
   readonly coordinator: NodeId;
   readonly client: NodeId;
@@ -25,7 +28,10 @@ export interface Message extends Envelope {
   readonly type: 'Request' | 'Prepare' | Vote | 'No' | 'Commit' | 'Abort' | 'Ack' | 'Inquiry';
 }
 
-/** A record is the phase that its node must be in, or beyond, after a crash. The first says that it takes part. */
+/**
+ * A record is the phase that its node must be in, or beyond, after a crash. The first says that it
+ * takes part.
+ */
 export type LogRecord =
   | 'working'
   | 'reading'
@@ -41,12 +47,18 @@ export interface CommitRecord {
   readonly readers: readonly NodeId[];
 }
 
-/** The result of an operation: the decision for the client, and the value for a read at a participant. */
+/**
+ * The result of an operation: the decision for the client, and the value for a read at a
+ * participant.
+ */
 export type Output = Decision | 'old' | 'new';
 
 export type TransactionEffect = Effect<Message, LogRecord, Output>;
 
-/** The nodes that must learn the decision. The client is one of them: it can be in doubt as a participant can. */
+/**
+ * The nodes that must learn the decision. The client is one of them: it can be in doubt as a
+ * participant can.
+ */
 export function partiesOf({ participants, client }: Transaction): readonly NodeId[] {
   return [...participants, client];
 }
@@ -61,9 +73,10 @@ export function send(type: Message['type'], source: NodeId, dest: NodeId): Trans
 }
 
 /**
- * Every message is sent by a timer, never by the step that makes it true, and again until it is answered. So a crash
- * can fall between writing and sending, as in the spec, and at-least-once delivery needs no second mechanism. Timers do
- * nothing else: how long to wait before giving up is policy, and comes in from outside.
+ * Every message is sent by a timer, never by the step that makes it true, and again until it is
+ * answered. So a crash can fall between writing and sending, as in the spec, and at-least-once
+ * delivery needs no second mechanism. Timers do nothing else: how long to wait before giving up is
+ * policy, and comes in from outside.
  */
 export const ticks = {
   /** Sent as soon as the step is over. */
@@ -72,7 +85,10 @@ export const ticks = {
   resend: 10,
   /** The time that a prepared participant waits before each inquiry. */
   inquiry: 30,
-  /** The time for which the coordinator remembers an abort. Later inquiries are answered by presumed abort. */
+  /**
+   * The time for which the coordinator remembers an abort. Later inquiries are answered by presumed
+   * abort.
+   */
   abortRetention: 100,
 } as const;
 

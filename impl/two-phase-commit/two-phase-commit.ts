@@ -1,6 +1,7 @@
 /**
- * Two-phase commit with presumed abort (Gray 1978; Mohan, Lindsay and Obermarck 1986), configured: one coordinator, one
- * client, any number of participants, one transaction. The participants' values can be read by operations of their own.
+ * Two-phase commit with presumed abort (Gray 1978; Mohan, Lindsay and Obermarck 1986), configured:
+ * one coordinator, one client, any number of participants, one transaction. The participants'
+ * values can be read by operations of their own.
  */
 
 import { withOptions } from '../lib/option-classes.ts';
@@ -14,7 +15,10 @@ import type { Transaction } from './transaction.ts';
 
 export type TwoPhaseCommitProgram = CoordinatorProgram | ParticipantProgram | ClientProgram;
 
-/** Throws RangeError if there are no participants, if a reader is not a participant, or if two nodes have one name. */
+/**
+ * Throws RangeError if there are no participants, if a reader is not a participant, or if two nodes
+ * have one name.
+ */
 export function twoPhaseCommit(transaction: Transaction): Protocol<TwoPhaseCommitProgram> {
   const { participants, readers, coordinator, client } = transaction;
   const nodes = [coordinator, ...participants, client];

@@ -1,6 +1,7 @@
 /**
- * Reads and writes. Each access needs one lock, and waits in the queue if it is blocked. An append also reads, but takes the
- * exclusive lock at once: two transactions that both upgrade a shared lock on one key would deadlock.
+ * Reads and writes. Each access needs one lock, and waits in the queue if it is blocked. An append
+ * also reads, but takes the exclusive lock at once: two transactions that both upgrade a shared
+ * lock on one key would deadlock.
  */
 
 import { sortedMap, withEntry } from '../lib/collections/sorted-map.ts';

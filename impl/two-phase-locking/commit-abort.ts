@@ -1,4 +1,7 @@
-/** How transactions end. All locks are released at once, and the requests that they blocked are granted in the same step. */
+/**
+ * How transactions end. All locks are released at once, and the requests that they blocked are
+ * granted in the same step.
+ */
 
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
 import { forEachItem } from '../lib/steps.ts';

@@ -1,6 +1,7 @@
 /**
- * Maps the requests of clients to actions of the store. A session has one transaction at a time, and each request is executed
- * at most once. A client whose transaction waits for a lock is answered when it has the lock.
+ * Maps the requests of clients to actions of the store. A session has one transaction at a time,
+ * and each request is executed at most once. A client whose transaction waits for a lock is
+ * answered when it has the lock.
  */
 import { withEntry } from '../lib/collections/sorted-map.ts';
 import { type Request, type Result, replyTo } from '../lib/transactions/message.ts';
@@ -37,14 +38,19 @@ export function serve(store: Store, request: Request): StoreStep | undefined {
   }
 }
 
-/** The transaction of a request. An abort also ends an earlier one, because a restarted client no longer knows its number. */
+/**
+ * The transaction of a request. An abort also ends an earlier one, because a restarted client no
+ * longer knows its number.
+ */
 export function transactionOf({ sessions }: Store, { type, source, number }: Request): Tx {
   const session = sessions.get(source);
   const isAbort = type === 'Abort' && session?.end === 'open';
   return txOf(source, isAbort ? Math.min(session.number, number) : number);
 }
 
-/** A higher number first aborts the session's open transaction. The client then repeats the request. */
+/**
+ * A higher number first aborts the session's open transaction. The client then repeats the request.
+ */
 function begin(store: Store, request: Request): StoreStep | undefined {
   const { source, number } = request;
   const tx = txOf(source, number);

@@ -1,4 +1,7 @@
-/** The state of a store: the committed data, the locks, and the running transactions. Only the log is durable. */
+/**
+ * The state of a store: the committed data, the locks, and the running transactions. Only the log
+ * is durable.
+ */
 
 import { withEntry } from '../lib/collections/sorted-map.ts';
 import type { Key, Value } from '../lib/transactions/keys.ts';
@@ -7,10 +10,16 @@ import type { Tx } from '../lib/transactions/names.ts';
 import type { Effect } from '../protocol.ts';
 import type { Locks } from './locks.ts';
 
-/** `read committed`: read locks are released after the read. This allows lost updates and write skew. */
+/**
+ * `read committed`: read locks are released after the read. This allows lost updates and write
+ * skew.
+ */
 export type Isolation = 'serializable' | 'read committed';
 
-/** `detection` aborts a transaction that would close a cycle in the wait-for graph. `wound-wait` prevents cycles. */
+/**
+ * `detection` aborts a transaction that would close a cycle in the wait-for graph. `wound-wait`
+ * prevents cycles.
+ */
 export type DeadlockHandling = 'detection' | 'wound-wait';
 
 export interface StoreOptions {

@@ -23,14 +23,20 @@ export interface TwoPhaseLockingOptions {
   readonly isolation?: Isolation;
   /** Default: detection. */
   readonly deadlocks?: DeadlockHandling;
-  /** The store aborts a transaction that makes no progress for this long, unless it waits for a lock. Default: 100. */
+  /**
+   * The store aborts a transaction that makes no progress for this long, unless it waits for a
+   * lock. Default: 100.
+   */
   readonly idleTicks?: number;
   /**
-   * How many numbers a client reserves with one durable write, 1,000,000 by default: a crash skips the unused ones
-   * (impl/lib/client/request-numbers.ts).
+   * How many numbers a client reserves with one durable write, 1,000,000 by default: a crash skips
+   * the unused ones (impl/lib/client/request-numbers.ts).
    */
   readonly numbersAtOnce?: number;
-  /** Whether the store rejects requests from before its last restart; default: true. Ordered links without duplicates need not. */
+  /**
+   * Whether the store rejects requests from before its last restart; default: true. Ordered links
+   * without duplicates need not.
+   */
   readonly checksIncarnation?: boolean;
 }
 

@@ -1,6 +1,7 @@
 /**
- * Wound-wait in the store. A transaction gets its timestamp when it begins. After a wound, the next transaction of the session
- * keeps that timestamp, as in Spanner, so a client that retries cannot starve.
+ * Wound-wait in the store. A transaction gets its timestamp when it begins. After a wound, the next
+ * transaction of the session keeps that timestamp, as in Spanner, so a client that retries cannot
+ * starve.
  */
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
 import { sessionOf, type Tx } from '../lib/transactions/names.ts';
@@ -17,8 +18,11 @@ export function withPriority(store: Store, tx: Tx): Store {
   return { ...store, locks, lastTimestamp, wounded: without(store.wounded, sessionOf(tx)) };
 }
 
-/** Aborts the younger transactions that block the access. It is executed at once, unless an older one blocks it too.
- *  @spec WoundWait!Acquire */
+/**
+ * Aborts the younger transactions that block the access. It is executed at once, unless an older
+ * one blocks it too.
+ *  @spec WoundWait!Acquire
+ */
 export function acquire(store: Store, { tx, access }: AccessInputs['Wait']): StoreStep {
   const { locks, wounded } = woundAndEnqueue(store.locks, lockFor(tx, access));
   const transaction = store.transactions.get(tx) as Transaction;

@@ -1,10 +1,14 @@
 /**
- * Numbers and blocks as bytes, and the checksum over them. Bytes are strings of characters 0 to 255 (impl/protocol.ts), so
- * that disks are plain data. Nothing here throws: what cannot be decoded is undefined.
+ * Numbers and blocks as bytes, and the checksum over them. Bytes are strings of characters 0 to 255
+ * (impl/protocol.ts), so that disks are plain data. Nothing here throws: what cannot be decoded is
+ * undefined.
  */
 import type { Bytes } from '../protocol.ts';
 
-/** CRC-32C (Castagnoli), reflected, as in iSCSI (RFC 3720, appendix B.4) and most logs since: 0 to 2^32 - 1. */
+/**
+ * CRC-32C (Castagnoli), reflected, as in iSCSI (RFC 3720, appendix B.4) and most logs since: 0 to
+ * 2^32 - 1.
+ */
 export function crc32c(bytes: Bytes): number {
   let crc = -1;
   for (let i = 0; i < bytes.length; i++) {
@@ -19,7 +23,10 @@ const table = Int32Array.from({ length: 256 }, (_, byte) => {
   return crc >>> 0;
 });
 
-/** Big-endian, in `size` bytes (at most 6). Throws RangeError if it does not fit: nothing is ever cut off. */
+/**
+ * Big-endian, in `size` bytes (at most 6). Throws RangeError if it does not fit: nothing is ever
+ * cut off.
+ */
 export function fromNumber(number: number, size: number): Bytes {
   if (!Number.isInteger(number) || number < 0 || number >= 256 ** size) {
     throw new RangeError(`${number} does not fit into ${size} bytes`);
@@ -42,9 +49,9 @@ export function zeros(size: number): Bytes {
 }
 
 /**
- * A block that is found whole or not at all: length, content, zeros, and at the end the checksum of everything before
- * it. It stands at the end so that every write of a block changes its last bytes, whatever its length.
- * Throws RangeError if the content does not fit: `capacityOf` tells what does.
+ * A block that is found whole or not at all: length, content, zeros, and at the end the checksum of
+ * everything before it. It stands at the end so that every write of a block changes its last bytes,
+ * whatever its length. Throws RangeError if the content does not fit: `capacityOf` tells what does.
  */
 export function sealed(content: Bytes, size: number): Bytes {
   if (content.length > capacityOf(size)) {

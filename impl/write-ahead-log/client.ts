@@ -1,7 +1,8 @@
 /**
- * A client whose operations are transactions of several puts, or reads. It repeats each request until it is answered. If the
- * store lost the puts or rolled them back, the client repeats them under the same number, so the transaction commits at most
- * once. An operation can fail only as long as `Commit` was never sent.
+ * A client whose operations are transactions of several puts, or reads. It repeats each request
+ * until it is answered. If the store lost the puts or rolled them back, the client repeats them
+ * under the same number, so the transaction commits at most once. An operation can fail only as
+ * long as `Commit` was never sent.
  *
  * A restarted client asks the store to roll back its open transaction.
  */
@@ -26,7 +27,10 @@ export type Operation =
 
 export interface Client extends ClientState<Operation> {
   readonly store: NodeId;
-  /** The highest number that the client may have used before its last crash; 0 if it has not crashed. */
+  /**
+   * The highest number that the client may have used before its last crash; 0 if it has not
+   * crashed.
+   */
   readonly old: number;
   /** How many of its puts are made. */
   readonly step: number;
@@ -68,7 +72,10 @@ export function clientProgram(
 
 const abortTimer = 'abort';
 
-/** Releases the locks of the transaction from before the crash, sooner than the store's idle timeout. */
+/**
+ * Releases the locks of the transaction from before the crash, sooner than the store's idle
+ * timeout.
+ */
 function abortOld(client: Client): ClientStep {
   const { self: source, store: dest, old: number } = client;
   const request = send({ type: 'AbortOld', source, dest, number, step: 0 });
@@ -118,12 +125,16 @@ function receiveReply(client: Client, { number, step, result }: Reply): ClientSt
     case 'refused':
       return abandon(client, result.reason);
     case 'locked':
-      // An earlier `Commit` may still arrive, so the operation cannot fail. It releases its locks and retries later.
+      // An earlier `Commit` may still arrive, so the operation cannot fail. It releases its locks
+      // and retries later.
       return client.askedToCommit ? requestAbort(client, number) : abandon(client, 'locked');
   }
 }
 
-/** Asks the store to roll the transaction back. If the request is lost, the store's idle timeout does it. */
+/**
+ * Asks the store to roll the transaction back. If the request is lost, the store's idle timeout
+ * does it.
+ */
 function requestAbort(client: Client, number: number): ClientStep {
   const { self: source, store: dest, step } = client;
   return { state: client, effects: [send({ type: 'Abort', source, dest, number, step })] };

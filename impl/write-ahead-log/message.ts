@@ -1,6 +1,7 @@
 /**
- * The messages between clients and the store. A request carries the number of its transaction and the step within it; its answer
- * carries both back, so that late and duplicated replies are recognised.
+ * The messages between clients and the store. A request carries the number of its transaction and
+ * the step within it; its answer carries both back, so that late and duplicated replies are
+ * recognised.
  */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
@@ -16,7 +17,10 @@ interface Numbered extends Envelope {
 
 export type Request =
   | (Numbered & { readonly type: 'Put'; readonly page: Page; readonly value: Value })
-  /** `writes`: how many puts the transaction consists of. With fewer there is nothing to commit: a crash has lost them. */
+  /**
+   * `writes`: how many puts the transaction consists of. With fewer there is nothing to commit: a
+   * crash has lost them.
+   */
   | (Numbered & { readonly type: 'Commit'; readonly writes: number })
   | (Numbered & { readonly type: 'Abort' })
   /** From a restarted client: rolls back its session's open transaction, up to this number. */
@@ -24,9 +28,10 @@ export type Request =
   | (Numbered & { readonly type: 'Read'; readonly pages: readonly Page[] });
 
 /**
- * `done`: the put is made. `committed`: durably. `locked`: another transaction has changed the page. `gone`: the store
- * does not know of the puts that came before. `ended`: no old transaction of the session is open. `values`: of the pages
- * that were asked for. `refused`: no such put will ever be made.
+ * `done`: the put is made. `committed`: durably. `locked`: another transaction has changed the
+ * page. `gone`: the store does not know of the puts that came before. `ended`: no old transaction
+ * of the session is open. `values`: of the pages that were asked for. `refused`: no such put will
+ * ever be made.
  */
 export type Result =
   | { readonly type: 'done' | 'committed' | 'locked' | 'gone' | 'ended' }

@@ -1,6 +1,6 @@
 /**
- * The codecs of log records, page images and the control file. Unreadable bytes decode to undefined or `torn`, and recovery
- * decides how to handle that.
+ * The codecs of log records, page images and the control file. Unreadable bytes decode to undefined
+ * or `torn`, and recovery decides how to handle that.
  */
 import { decode, encode } from '../lib/codec/cbor.ts';
 import { sortedMap } from '../lib/collections/sorted-map.ts';
@@ -27,7 +27,10 @@ export function numberOf(tx: Tx): number {
   return Number(tx.slice(sessionOf(tx).length));
 }
 
-/** Physical: the whole content of the page, before and after (ARIES, section 3). An undo is never undone. */
+/**
+ * Physical: the whole content of the page, before and after (ARIES, section 3). An undo is never
+ * undone.
+ */
 export type LogRecord =
   | {
       readonly type: 'update';
@@ -59,7 +62,10 @@ export function encodeRecord(record: LogRecord): Bytes {
 
 const letters = { update: 'u', undo: 'c', commit: 'k', abort: 'a' } as const;
 
-/** Returns undefined for an unknown type. The checksum was verified before, so a record of a known type was written by `encodeRecord`. */
+/**
+ * Returns undefined for an unknown type. The checksum was verified before, so a record of a known
+ * type was written by `encodeRecord`.
+ */
 export function decodeRecord(bytes: Bytes): LogRecord | undefined {
   const [letter, tx, page, ...rest] = (decode(bytes) ?? []) as [string, Tx, Page, Value, never];
   const [after, last] = rest;
@@ -96,15 +102,23 @@ export function decodeImage(bytes: Bytes, size: number): Image | 'torn' {
   return { value, lsn };
 }
 
-/** The LSN at which recovery begins, and the last number of each session that had committed before it. */
+/**
+ * The LSN at which recovery begins, and the last number of each session that had committed before
+ * it.
+ */
 export interface Control {
   readonly start: Lsn;
   readonly ended: ReadonlyMap<string, number>;
-  /** The file of pages is durable up to this many pages. Absent if none are, and in files of version 0.1.0. */
+  /**
+   * The file of pages is durable up to this many pages. Absent if none are, and in files of version
+   * 0.1.0.
+   */
   readonly pageCount?: number;
 }
 
-/** As long as it needs to be: it is durable before it gets its name, so that it is never found torn. */
+/**
+ * As long as it needs to be: it is durable before it gets its name, so that it is never found torn.
+ */
 export function encodeControl({ start, ended, pageCount }: Control): Bytes {
   // Maps are in the order of their keys, so equal files have equal bytes.
   const content = encode([start, ...[...ended].flat(), ...(pageCount ? [pageCount] : [])]);
@@ -112,7 +126,10 @@ export function encodeControl({ start, ended, pageCount }: Control): Bytes {
   return fromNumber(content.length, 2) + sealed(content, content.length + 6);
 }
 
-/** For more sessions than a block holds: the length 0, the real length, the content and its checksum. */
+/**
+ * For more sessions than a block holds: the length 0, the real length, the content and its
+ * checksum.
+ */
 function longForm(content: Bytes): Bytes {
   return (
     fromNumber(0, 2) + fromNumber(content.length, 4) + content + fromNumber(crc32c(content), 4)

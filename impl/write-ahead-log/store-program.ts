@@ -1,6 +1,6 @@
 /**
- * The program of the store: it maps messages, timers and completed syncs to actions. A timer is set exactly while its action
- * is enabled. The guards are in the actions.
+ * The program of the store: it maps messages, timers and completed syncs to actions. A timer is set
+ * exactly while its action is enabled. The guards are in the actions.
  */
 
 import { controlFileSync, controlNameSync } from '../lib/control-file.ts';
@@ -39,7 +39,10 @@ export type StoreInput =
 
 type ProgramStep = Step<Store, WalEffect>;
 
-/** In ticks: a commit waits for others to share its sync, but not long; flushes and checkpoints can wait. */
+/**
+ * In ticks: a commit waits for others to share its sync, but not long; flushes and checkpoints can
+ * wait.
+ */
 const ticks = { sync: 2, undo: 1, flush: 12, checkpoint: 20 } as const;
 
 export function storeProgram(
@@ -72,7 +75,10 @@ export function storeProgram(
   };
 }
 
-/** The active transactions of remote clients. An `Abort` may be lost, and a late `Put` may start one that no client knows of. */
+/**
+ * The active transactions of remote clients. An `Abort` may be lost, and a late `Put` may start one
+ * that no client knows of.
+ */
 function progressOf(store: Store, clients: readonly NodeId[]): Progress {
   const idle = [...store.st].filter(
     ([tx, phase]) => phase === 'active' && clients.includes(sessionOf(tx)),
@@ -97,8 +103,8 @@ function timeout(options: StoreOptions, store: Store, timer: string) {
 }
 
 /**
- * After a failed sync the process halts and does not retry: the next fsync could succeed although the data
- * was discarded (PostgreSQL's fsyncgate, 2018; Rebello et al., ATC 2020).
+ * After a failed sync the process halts and does not retry: the next fsync could succeed although
+ * the data was discarded (PostgreSQL's fsyncgate, 2018; Rebello et al., ATC 2020).
  */
 function syncEnded(
   options: StoreOptions,
@@ -160,7 +166,8 @@ function retime(
 ): readonly WalEffect[] {
   const was = due(options, before).filter((timer) => timer !== fired);
   const is = due(options, after);
-  // Every update of a page cancels its timer, so a hot page would not be flushed until the log is full.
+  // Every update of a page cancels its timer, so a hot page would not be flushed until the log is
+  // full.
   const isHalfFull = 2 * after.log.entries.length > capacity(options.log);
   const isBehind = loggedPages(after.log).length > options.backlogMax;
   const sets = is

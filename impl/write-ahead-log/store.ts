@@ -1,7 +1,7 @@
 /**
- * The state of a store: pages that transactions change, behind a write-ahead log. One field for each variable of
- * specs/write-ahead-log/LogProcess.tla; the records of the log are the tables of ARIES, looked through when they are
- * needed, since a checkpoint keeps the log short.
+ * The state of a store: pages that transactions change, behind a write-ahead log. One field for
+ * each variable of specs/write-ahead-log/LogProcess.tla; the records of the log are the tables of
+ * ARIES, looked through when they are needed, since a checkpoint keeps the log short.
  */
 
 import { toUtf8 } from '../lib/codec/utf8.ts';
@@ -55,7 +55,9 @@ export interface Store {
   readonly mem: ReadonlyMap<Page, Image>;
   /** The LSN of each page's image that is known to be durable. */
   readonly home: ReadonlyMap<Page, Lsn>;
-  /** The number of pages up to which the file is durable: up to the last one whose `home` is not 0. */
+  /**
+   * The number of pages up to which the file is durable: up to the last one whose `home` is not 0.
+   */
   readonly pageCount: number;
   readonly flushing: { readonly page: Page; readonly image: Image } | null;
   /** The checkpoint in progress: the control file that is being written. */
@@ -99,7 +101,9 @@ export function toUndo(store: Store, tx: Tx): readonly (readonly [Lsn, Update])[
   return updatesOf(store, tx).filter(([lsn]) => !undone.has(lsn));
 }
 
-/** Is the page changed by another transaction that has not ended, or whose commit is not durable? */
+/**
+ * Is the page changed by another transaction that has not ended, or whose commit is not durable?
+ */
 export function isLocked(store: Store, page: Page, tx?: Tx): boolean {
   return [...store.st.keys()].some((other) => {
     if (other === tx) return false;
@@ -107,7 +111,10 @@ export function isLocked(store: Store, page: Page, tx?: Tx): boolean {
   });
 }
 
-/** The last number that has committed, for each session, as far as the log goes; before an LSN, if one is given. */
+/**
+ * The last number that has committed, for each session, as far as the log goes; before an LSN, if
+ * one is given.
+ */
 export function committedNumbers(
   { ended, log }: Pick<Store, 'ended' | 'log'>,
   before = Number.POSITIVE_INFINITY,
@@ -121,7 +128,10 @@ export function committedNumbers(
   return sortedMap(numbers);
 }
 
-/** Whether this transaction or a later one of its session has committed. It is then never executed again. */
+/**
+ * Whether this transaction or a later one of its session has committed. It is then never executed
+ * again.
+ */
 export function hasCommitted(store: Store, tx: Tx): boolean {
   return numberOf(tx) <= (committedNumbers(store).get(sessionOf(tx)) ?? 0);
 }
@@ -131,8 +141,9 @@ export function canAppend({ log: ring, lsnMax }: StoreOptions, { mode, log }: St
 }
 
 /**
- * Whether the log has room to roll back all open transactions: an undo record for each update, and an abort record. Without that
- * room a full log could not be truncated, since open transactions need their records, and none of them could end.
+ * Whether the log has room to roll back all open transactions: an undo record for each update, and
+ * an abort record. Without that room a full log could not be truncated, since open transactions
+ * need their records, and none of them could end.
  */
 export function canEnd({ log: ring, lsnMax }: StoreOptions, store: Store): boolean {
   let records = store.log.entries.length;

@@ -1,6 +1,7 @@
 /**
- * The actions of transactions. Every change is logged before it is applied, and so is every undo. Each function is the action of
- * the same name in specs/write-ahead-log/LogProcess.tla, with its guards in the same order.
+ * The actions of transactions. Every change is logged before it is applied, and so is every undo.
+ * Each function is the action of the same name in specs/write-ahead-log/LogProcess.tla, with its
+ * guards in the same order.
  */
 
 import { withEntry } from '../lib/collections/sorted-map.ts';
@@ -72,7 +73,8 @@ export function abort(store: Store, { tx }: TransactionInputs['Abort']): StoreSt
 }
 
 /**
- * The last update first, each with a compensation record: a crash on the way finds out from the log how far this got.
+ * The last update first, each with a compensation record: a crash on the way finds out from the log
+ * how far this got.
  * @spec LogProcess!Undo
  */
 export function undo(
@@ -99,7 +101,10 @@ export function endAbort(
   return logged({ ...store, st }, options, { type: 'abort', tx });
 }
 
-/** Appends the record, and applies it to the page in memory. The page is flushed only after the record is durable. */
+/**
+ * Appends the record, and applies it to the page in memory. The page is flushed only after the
+ * record is durable.
+ */
 function logged(store: Store, { log: ring }: StoreOptions, record: LogRecord): StoreStep {
   const step = append(ring, store.log, record);
   if (step === undefined) throw new Error('unreachable: the guard has seen that there is room');

@@ -1,5 +1,6 @@
 /**
- * A store of pages behind a write-ahead log, and its clients, configured. The log by itself is log.ts.
+ * A store of pages behind a write-ahead log, and its clients, configured. The log by itself is
+ * log.ts.
  */
 
 import { blockOf } from '../lib/client/request-numbers.ts';
@@ -22,17 +23,25 @@ export interface WalOptions {
   readonly clients: readonly string[];
   readonly segments: number;
   readonly segmentFrames: number;
-  /** The size of a frame and of a page, 512 by default. Two values must fit into a frame, since the old one is logged too. */
+  /**
+   * The size of a frame and of a page, 512 by default. Two values must fit into a frame, since the
+   * old one is logged too.
+   */
   readonly blockBytes?: number;
   /** The largest LSN. Default: no limit. */
   readonly lsnMax?: number;
-  /** The store rolls back a client's transaction that makes no progress for this long. Default: 100. */
+  /**
+   * The store rolls back a client's transaction that makes no progress for this long. Default: 100.
+   */
   readonly idleTicks?: number;
-  /** With more pages than this in the log, pages are flushed without delay, so that the log does not grow with the write rate. Default: 8. */
+  /**
+   * With more pages than this in the log, pages are flushed without delay, so that the log does not
+   * grow with the write rate. Default: 8.
+   */
   readonly backlogMax?: number;
   /**
-   * How many numbers a client reserves with one durable write, 1,000,000 by default: a crash skips the unused ones
-   * (impl/lib/client/request-numbers.ts).
+   * How many numbers a client reserves with one durable write, 1,000,000 by default: a crash skips
+   * the unused ones (impl/lib/client/request-numbers.ts).
    */
   readonly numbersAtOnce?: number;
 }
@@ -100,7 +109,10 @@ export function storeOptions(wal: WalOptions): StoreOptions {
   };
 }
 
-/** Two values fit into a frame, with the longest names that there can be: a later update logs the old value, too. */
+/**
+ * Two values fit into a frame, with the longest names that there can be: a later update logs the
+ * old value, too.
+ */
 function valueBytesMax({ clients, pages }: WalOptions, blockBytes: number): number {
   const longest = (names: readonly string[]) =>
     'x'.repeat(names.reduce((most, name) => Math.max(most, toUtf8(name).length), 0));

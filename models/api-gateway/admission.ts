@@ -1,4 +1,7 @@
-/** Every decision of a gateway, judged by the true time and the ledger: each admission and each refusal must have its reason. */
+/**
+ * Every decision of a gateway, judged by the true time and the ledger: each admission and each
+ * refusal must have its reason.
+ */
 import type { TimedProperty, TimedStep } from 'lockstep/model';
 import { callOf } from '../../impl/api-gateway/composition.ts';
 import type { Gateway } from '../../impl/api-gateway/gateway.ts';
@@ -20,7 +23,10 @@ interface Arrival {
   user?: string;
 }
 
-/** What is known of one gateway since its last start. A user's credit is in ticks, of which a call costs `refillTicks`. */
+/**
+ * What is known of one gateway since its last start. A user's credit is in ticks, of which a call
+ * costs `refillTicks`.
+ */
 interface Run {
   /** How long the last view was in transit. */
   viewDelay: number;
@@ -103,7 +109,10 @@ function judgeDecision(
   );
 }
 
-/** A call may wait for the authorization server only if the table has room, and the gateway cannot decide by itself. */
+/**
+ * A call may wait for the authorization server only if the table has room, and the gateway cannot
+ * decide by itself.
+ */
 function judgeWait(
   { settings, ledger, run, step, wall }: Moment,
   { operation }: Arrival,

@@ -1,4 +1,7 @@
-/** The mapping to specs/api-gateway/Composition.tla. The routes of messages come from the model's own routing. */
+/**
+ * The mapping to specs/api-gateway/Composition.tla. The routes of messages come from the model's
+ * own routing.
+ */
 import {
   type ActionOf,
   defineSignature,

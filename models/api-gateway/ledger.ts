@@ -1,4 +1,7 @@
-/** A reference for sessions, which follows the authorization server's requests and responses and shares no code with it. */
+/**
+ * A reference for sessions, which follows the authorization server's requests and responses and
+ * shares no code with it.
+ */
 import type { TimedStep } from 'lockstep/model';
 import type { AuthOperation, Message, Result } from '../../impl/api-gateway/message.ts';
 import type { Settings } from '../../impl/api-gateway/options.ts';
@@ -36,7 +39,10 @@ export class Ledger {
     this.skew = skew;
   }
 
-  /** Records a step, and judges its response if it is the authorization server's. `wall` is the node's clock. */
+  /**
+   * Records a step, and judges its response if it is the authorization server's. `wall` is the
+   * node's clock.
+   */
   follow(step: TimedStep, wall: number): true | string | undefined {
     const operation = received(step, 'Auth')?.operation;
     if (operation === undefined) return undefined;

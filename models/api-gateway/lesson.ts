@@ -1,4 +1,7 @@
-/** The study site's picture of the API gateway: the sessions, what each gateway knows of them, and the calls that it composes. */
+/**
+ * The study site's picture of the API gateway: the sessions, what each gateway knows of them, and
+ * the calls that it composes.
+ */
 import type { Cell, Lesson, Widget, World } from 'lockstep/model';
 import type { Gateway } from '../../impl/api-gateway/gateway.ts';
 import {

@@ -1,4 +1,7 @@
-/** The HTTP API of `lockstep run api-gateway --listen`, with real signatures. The token endpoints follow OAuth 2.0 (RFC 6749). */
+/**
+ * The HTTP API of `lockstep run api-gateway --listen`, with real signatures. The token endpoints
+ * follow OAuth 2.0 (RFC 6749).
+ */
 import type {
   AdapterCall,
   HttpRequest,
@@ -98,7 +101,10 @@ function refused(
 
 const object = (...required: string[]) => ({ type: 'object', required });
 
-/** The gateway routes the call again by itself. This route describes it, and turns HTTP into an operation. */
+/**
+ * The gateway routes the call again by itself. This route describes it, and turns HTTP into an
+ * operation.
+ */
 function apiRoute({ method, path, required, optional }: Route): HttpRoute {
   return {
     method,

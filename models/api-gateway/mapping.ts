@@ -1,4 +1,7 @@
-/** The mapping to specs/api-gateway/GatewaySessions.tla. `accepted` is what the code would accept, at every instant. */
+/**
+ * The mapping to specs/api-gateway/GatewaySessions.tla. `accepted` is what the code would accept,
+ * at every instant.
+ */
 import {
   type ActionOf,
   defineSignature,
@@ -74,7 +77,10 @@ export const tokensIn = (world: World): readonly Tokens[] =>
 /** For each view, the results so far by time and token. Most events change neither. */
 const verdictsOf = cached((_: KnownView) => new Map<string, Map<Tokens, readonly unknown[]>>());
 
-/** Forgeries of a token are tried while the token itself is accepted. The workload presents the others. */
+/**
+ * Forgeries of a token are tried while the token itself is accepted. The workload presents the
+ * others.
+ */
 function acceptedBy(world: World, gateway: string): ReadonlySet<unknown> {
   const view = stateOf<Gateway>(world, gateway)?.view;
   if (!view) return new Set();

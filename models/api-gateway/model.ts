@@ -1,4 +1,7 @@
-/** The API gateway: what is checked, the expected results, and how much must happen to count as evidence. */
+/**
+ * The API gateway: what is checked, the expected results, and how much must happen to count as
+ * evidence.
+ */
 import { defineModel, usualFaults, type WorldOptions } from 'lockstep/model';
 import type { Gateway } from '../../impl/api-gateway/gateway.ts';
 import { settingsOf } from '../../impl/api-gateway/options.ts';

@@ -1,4 +1,7 @@
-/** What clients can check in their histories without a clock, and the steps that the specifications do not see. */
+/**
+ * What clients can check in their histories without a clock, and the steps that the specifications
+ * do not see.
+ */
 import {
   type Condition,
   notBefore,
@@ -27,7 +30,10 @@ interface Family {
   revoked: number;
 }
 
-/** Operations are taken in the order of their returns. A token is used only after the operation that issued it has returned. */
+/**
+ * Operations are taken in the order of their returns. A token is used only after the operation that
+ * issued it has returned.
+ */
 function firstViolation(history: readonly RecordedOperation[]) {
   const [access, refresh] = [new Map<string, Family>(), new Map<string, Family>()];
   const used = new Set<string>();
@@ -70,8 +76,8 @@ function firstViolation(history: readonly RecordedOperation[]) {
 }
 
 /**
- * Only issued tokens work, a refresh token works once, and every part is for the caller's own user and request. After a
- * revocation, no refresh token works, and no opaque access token.
+ * Only issued tokens work, a refresh token works once, and every part is for the caller's own user
+ * and request. After a revocation, no refresh token works, and no opaque access token.
  */
 export const authorized: Condition = {
   name: 'token authorization with refresh rotation and revocation',

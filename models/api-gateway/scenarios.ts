@@ -1,4 +1,7 @@
-/** Scenarios of the API gateway. A result `users v1, no orders` is a response with one part of version 1. */
+/**
+ * Scenarios of the API gateway. A result `users v1, no orders` is a response with one part of
+ * version 1.
+ */
 import {
   arrive,
   call,

@@ -60,7 +60,10 @@ const small: Settings = {
 const messageIn = (effect: Effect) =>
   effect.kind === 'send' ? (effect.message as Message) : undefined;
 
-/** The server takes operations as inputs, and sends only tokens, so request numbers and refusals do not multiply the states. */
+/**
+ * The server takes operations as inputs, and sends only tokens, so request numbers and refusals do
+ * not multiply the states.
+ */
 function withDirectOperations(own: Settings): Protocol {
   const protocol = build(own);
   const program = protocol.program('auth');
@@ -122,7 +125,10 @@ export function sessionScope(config: string, bounds: SessionBounds) {
   } as const;
 }
 
-/** One call with an API key, which needs no view. It has either two rounds and a crash, or two versions. */
+/**
+ * One call with an API key, which needs no view. It has either two rounds and a crash, or two
+ * versions.
+ */
 export function compositionScope(options: World['options'], variant: 'Retry' | 'Versions') {
   const own = { ...small, triesMax: variant === 'Retry' ? 2 : 1 };
   const protocol = build(own);

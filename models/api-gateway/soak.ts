@@ -1,4 +1,7 @@
-/** The soak: clients log in, call, refresh and revoke without end, and keys are rotated. Old and forged tokens are tried too. */
+/**
+ * The soak: clients log in, call, refresh and revoke without end, and keys are rotated. Old and
+ * forged tokens are tried too.
+ */
 import { defineSoak, type SoakClientView } from 'lockstep/model';
 import type { Operation, Result, Tokens } from '../../impl/api-gateway/message.ts';
 import { build, type Drawn, drawSetting, settingsFor } from './cluster.ts';

@@ -1,6 +1,6 @@
 /**
- * Symbolic cryptography: a MAC or a signature is the term that describes it. An attacker builds terms only from public
- * values and keys of its own, and never takes one apart.
+ * Symbolic cryptography: a MAC or a signature is the term that describes it. An attacker builds
+ * terms only from public values and keys of its own, and never takes one apart.
  */
 import type { Cryptography } from 'lockstep/model';
 import { decodePart, encodePart, type Payload, seedOf } from '../../impl/api-gateway/jwt.ts';
@@ -43,7 +43,10 @@ export const grantOf = cached(({ accessToken, refreshToken }: Tokens) => {
   };
 });
 
-/** Tokens that resemble a genuine JWT. The last three have the server's signature, but are not meant for this API. */
+/**
+ * Tokens that resemble a genuine JWT. The last three have the server's signature, but are not meant
+ * for this API.
+ */
 export function forgeriesOf(settings: Settings, token: string) {
   const { cryptography } = settings;
   const { key, payload, signature } = partsOf(token);

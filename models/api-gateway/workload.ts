@@ -1,4 +1,7 @@
-/** Clients log in, call, refresh and revoke with any token of the history, so every token is also a stolen one. Some forge. */
+/**
+ * Clients log in, call, refresh and revoke with any token of the history, so every token is also a
+ * stolen one. Some forge.
+ */
 import { call, type Event, freeClients, input, type World } from 'lockstep/model';
 import { requestSignature } from '../../impl/api-gateway/authenticate.ts';
 import type {

@@ -1,4 +1,7 @@
-/** The clusters of the model. Node names tell the role: `m1` and `manager`, `e1`, `custodian`, and the front ends. */
+/**
+ * The clusters of the model. Node names tell the role: `m1` and `manager`, `e1`, `custodian`, and
+ * the front ends.
+ */
 import { nodeNames, type Protocol, withSetup } from 'lockstep/model';
 import { blobStore } from '../../impl/blob-store/blob-store.ts';
 import type { Limits } from '../../impl/blob-store/limits.ts';
@@ -22,7 +25,10 @@ export const isCustodian = (node: string): boolean => node.startsWith('custodian
 
 export const { sent, received } = messageReaders<Message | RaftMessage>();
 
-/** A value of a few characters has several blocks, and spans extents. Scans happen on request, so that runs come to rest. */
+/**
+ * A value of a few characters has several blocks, and spans extents. Scans happen on request, so
+ * that runs come to rest.
+ */
 export const fixed: Cluster = {
   raftServers: 0,
   nodeCount: 4,

@@ -1,4 +1,7 @@
-/** The mapping to specs/blob-store/BlobIndex.tla. It reads the single server's state, and stays in the initial state with Raft. */
+/**
+ * The mapping to specs/blob-store/BlobIndex.tla. It reads the single server's state, and stays in
+ * the initial state with Raft.
+ */
 import {
   type ActionOf,
   defineSignature,

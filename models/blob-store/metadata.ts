@@ -1,4 +1,7 @@
-/** The manager's metadata as the checks read it: straight from its map, on the single server and on Raft. */
+/**
+ * The manager's metadata as the checks read it: straight from its map, on the single server and on
+ * Raft.
+ */
 import type { World } from 'lockstep/model';
 import type { Blob } from '../../impl/blob-store/blob-index.ts';
 import type { Extent } from '../../impl/blob-store/stream-manager.ts';

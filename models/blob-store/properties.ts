@@ -1,4 +1,7 @@
-/** The requirements that the specifications leave out. They cover every extent, and hold on Raft too. */
+/**
+ * The requirements that the specifications leave out. They cover every extent, and hold on Raft
+ * too.
+ */
 import {
   crashDisk,
   durableBeforeSent,
@@ -123,7 +126,9 @@ const ofExtentNodes: readonly StepProperty[] = [
   ),
 ];
 
-/** The simulated network changes no message, so the node is offered a changed copy of each block. */
+/**
+ * The simulated network changes no message, so the node is offered a changed copy of each block.
+ */
 const verifiesChecksums = stepProperty<Partial<FrontEnd>>(
   'a block that was changed in transit is neither stored nor returned',
   (step) => typeof blockIn(step)?.bytes === 'string',

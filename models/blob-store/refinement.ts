@@ -1,4 +1,7 @@
-/** The scopes of exhaustive refinement: three for one extent, and one for the manager's state machine. */
+/**
+ * The scopes of exhaustive refinement: three for one extent, and one for the manager's state
+ * machine.
+ */
 import {
   callsOf,
   type Effect,
@@ -29,14 +32,23 @@ const scan: CustodianInput = { type: 'scan' };
 interface ExtentScope {
   /** The custodian gets them in turn, once the put has its extent. */
   readonly inputs: readonly CustodianInput[];
-  /** For each of the first surveys, the number of reports that the next input waits for. Later reports are lost. */
+  /**
+   * For each of the first surveys, the number of reports that the next input waits for. Later
+   * reports are lost.
+   */
   readonly reportsMin: readonly number[];
   readonly copies?: number;
-  /** This node gets no survey until the extent is sealed, so the custodian takes it for dead. No block is then copied. */
+  /**
+   * This node gets no survey until the extent is sealed, so the custodian takes it for dead. No
+   * block is then copied.
+   */
   readonly failed?: string;
 }
 
-/** Besides the failure, these messages decide nothing in the scopes, and would only multiply their states. */
+/**
+ * Besides the failure, these messages decide nothing in the scopes, and would only multiply their
+ * states.
+ */
 function isLost(message: Message, { reportsMin, failed }: ExtentScope): boolean {
   if (message.type === 'Report') return message.round > reportsMin.length;
   if (message.type === 'Read') return failed !== undefined;
@@ -45,7 +57,9 @@ function isLost(message: Message, { reportsMin, failed }: ExtentScope): boolean 
   return message.type === 'Refused' || (message.type === 'Block' && message.bytes === null);
 }
 
-/** No timer fires, some messages are lost, and so is the commit, which lets the extent be collected. */
+/**
+ * No timer fires, some messages are lost, and so is the commit, which lets the extent be collected.
+ */
 function reduced(protocol: Protocol, scope: ExtentScope): Protocol {
   const isDropped = (effect: Effect): boolean =>
     effect.kind === 'setTimer' ||
@@ -79,13 +93,18 @@ function extentScope(config: string, scope: ExtentScope) {
   return { config, protocol, options, workload, faults: [], crashesMax: 0, worldsMax: 12_000 };
 }
 
-/** The append races with the seal, a short replica copies the block, and the extent is collected. */
+/**
+ * The append races with the seal, a short replica copies the block, and the extent is collected.
+ */
 export const sealScope = extentScope('MCExtentStreamRefine.cfg', {
   inputs: [close, scan, scan],
   reportsMin: [1],
 });
 
-/** One of three replicas fails during the append. The custodian notices, seals the extent with the others, and the replica returns. */
+/**
+ * One of three replicas fails during the append. The custodian notices, seals the extent with the
+ * others, and the replica returns.
+ */
 export const failureScope = {
   ...extentScope('MCExtentStreamRefineThree.cfg', {
     inputs: [scan, scan, scan],
@@ -126,7 +145,10 @@ const bareManager: Program<{ readonly store: Store }, never, never, never, Submi
   }),
 };
 
-/** Every command about two extents, however stale, as slow uploads and several custodians may send them. */
+/**
+ * Every command about two extents, however stale, as slow uploads and several custodians may send
+ * them.
+ */
 function anyCommand(world: World): readonly Event[] {
   const store = newestStore(world);
   const ids = [1, 2].filter((id) => id < nextId(store));

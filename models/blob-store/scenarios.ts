@@ -1,4 +1,7 @@
-/** Scenarios of the blob store. Extent 1 is on e1, e2 and e3. A block has three bytes, and an extent two blocks. */
+/**
+ * Scenarios of the blob store. Extent 1 is on e1, e2 and e3. A block has three bytes, and an extent
+ * two blocks.
+ */
 import {
   crash,
   type FinishedRun,

@@ -1,8 +1,14 @@
-/** The settings of random histories: the manager is Raft or the single server, and every limit varies. */
+/**
+ * The settings of random histories: the manager is Raft or the single server, and every limit
+ * varies.
+ */
 import { defineSettings, nodeNames, similarNames, usualFaults, type World } from 'lockstep/model';
 import { fixed, protocolFor } from './cluster.ts';
 
-/** Raft needs more events for a command, and a clock to keep its leader. A server with a rotten log halts, which Raft's model covers. */
+/**
+ * Raft needs more events for a command, and a clock to keep its leader. A server with a rotten log
+ * halts, which Raft's model covers.
+ */
 const onRaft = {
   faults: [...usualFaults, 'torn write'],
   clock: { share: 1 },

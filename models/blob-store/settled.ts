@@ -95,7 +95,10 @@ function readBack(world: World): string | undefined {
   return verdict === 'violation' ? 'the final reads do not match the history' : undefined;
 }
 
-/** No timer fires here, so the manager must answer a scan at once. Raft may still be electing, and the soak covers that. */
+/**
+ * No timer fires here, so the manager must answer a scan at once. Raft may still be electing, and
+ * the soak covers that.
+ */
 function isServed(world: World): boolean {
   const custodian = world.nodes.get('custodian')?.state as Custodian | undefined;
   return custodian !== undefined && custodian.manager.open === undefined;

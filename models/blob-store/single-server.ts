@@ -1,6 +1,7 @@
 /**
- * One durable server that speaks the client protocol of Raft. It is the linearizable manager that the specifications assume, and
- * takes two messages for a command, so that searches spend their steps on the layers above.
+ * One durable server that speaks the client protocol of Raft. It is the linearizable manager that
+ * the specifications assume, and takes two messages for a command, so that searches spend their
+ * steps on the layers above.
  */
 import type { Program, Protocol } from 'lockstep/model';
 import { withEntry } from '../../impl/lib/collections/sorted-map.ts';

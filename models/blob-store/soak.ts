@@ -1,4 +1,7 @@
-/** The soak, always on Raft: blobs are overwritten without end while extent nodes, managers and the custodian fail. */
+/**
+ * The soak, always on Raft: blobs are overwritten without end while extent nodes, managers and the
+ * custodian fail.
+ */
 import { crash, defineSoak, nodeNames, restart, usualFaults } from 'lockstep/model';
 import { blobStore } from '../../impl/blob-store/blob-store.ts';
 import { nextId } from '../../impl/blob-store/stream-manager.ts';
@@ -32,7 +35,10 @@ const clusterFor = (setting: Setting): Cluster => ({
 /** Raft's longest election timeout, and the retry interval of its client. */
 const [electionTicks, retryTicks] = [40, 60];
 
-/** A command takes four messages and two syncs of up to two steps, and an append two messages and two syncs. */
+/**
+ * A command takes four messages and two syncs of up to two steps, and an append two messages and
+ * two syncs.
+ */
 const [commandTicks, appendTicks] = [8, 4];
 
 /** A pause, and a put of two blocks that needs a new extent. */

@@ -1,6 +1,7 @@
 /**
- * The mapping of one extent to specs/blob-store/ExtentStream.tla. The nodes' variables come from their records and durable files,
- * and the others from the messages that were ever sent. So it does not look into the manager, and holds with Raft too.
+ * The mapping of one extent to specs/blob-store/ExtentStream.tla. The nodes' variables come from
+ * their records and durable files, and the others from the messages that were ever sent. So it does
+ * not look into the manager, and holds with Raft too.
  */
 import {
   type ActionOf,
@@ -101,7 +102,10 @@ function withExtent(facts: Announced, extent: Extent): Announced {
 const withoutLowestBits = (bytes: string): string =>
   [...bytes].map((byte) => byte.charCodeAt(0) >> 1).join();
 
-/** What a node has on its disk. A block is damaged if the durable file differs from what the writer sent. */
+/**
+ * What a node has on its disk. A block is damaged if the durable file differs from what the writer
+ * sent.
+ */
 function durable(world: World, node: string, id: number, { blocks, isCollected }: Announced) {
   const { records = [], disk } = world.nodes.get(node) ?? {};
   let [length, isFenced, isAdopted] = [0, false, false];
@@ -120,7 +124,8 @@ function durable(world: World, node: string, id: number, { blocks, isCollected }
     offset += bytes.length;
     if (found === bytes) continue;
     damaged.push(index + 1);
-    // The simulator flips only the lowest bit of a byte. Other damage is a lost write, which no action allows.
+    // The simulator flips only the lowest bit of a byte. Other damage is a lost write, which no
+    // action allows.
     if (withoutLowestBits(found) === withoutLowestBits(bytes)) rotten.push(index + 1);
   }
   return { node, length, isFenced, isAdopted, damaged, rotten };
@@ -146,7 +151,9 @@ function viewsOf(id: number): (world: World) => View {
   };
 }
 
-/** Names the actions by what has changed. The specification then decides whether they were allowed. */
+/**
+ * Names the actions by what has changed. The specification then decides whether they were allowed.
+ */
 function actionsBetween(before: View, after: View): readonly Action[] {
   if (after.isCollected) return before.isCollected ? [] : [['Collect']];
   const actions: Action[] = [];

@@ -1,4 +1,7 @@
-/** The workloads of the blob store: clients' operations, and an operator who starts scans and closes extents. */
+/**
+ * The workloads of the blob store: clients' operations, and an operator who starts scans and closes
+ * extents.
+ */
 import { call, type Event, freeClients, input, type World } from 'lockstep/model';
 import type { Custodian } from '../../impl/blob-store/custodian.ts';
 import type { Operation } from '../../impl/blob-store/message.ts';
@@ -12,7 +15,10 @@ export const get = (client: string, key = 'photo'): Event => call(client, { type
 export const scan = input('custodian', { type: 'scan' });
 export const close = (extent: number): Event => input('custodian', { type: 'close', extent });
 
-/** The first key is hot. Values are distinct, except an empty and a repeated one. A character of two bytes may lie across two blocks. */
+/**
+ * The first key is hot. Values are distinct, except an empty and a repeated one. A character of two
+ * bytes may lie across two blocks.
+ */
 function operationsAt(world: World): readonly Operation[] {
   const turn = world.history.length;
   const keys = keysOf(world);

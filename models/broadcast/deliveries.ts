@@ -1,6 +1,7 @@
 /**
- * The guarantees of broadcast, checked on the broadcasts and deliveries of each node. No vector clock is used: the causal past of
- * a message is what its sender had broadcast or delivered before it.
+ * The guarantees of broadcast, checked on the broadcasts and deliveries of each node. No vector
+ * clock is used: the causal past of a message is what its sender had broadcast or delivered before
+ * it.
  */
 import {
   type Condition,
@@ -70,7 +71,10 @@ function ofEachNode(
   };
 }
 
-/** Every message that was delivered was broadcast by its origin's client, and that call has not failed. */
+/**
+ * Every message that was delivered was broadcast by its origin's client, and that call has not
+ * failed.
+ */
 const noCreation: Guarantee = (byNode, { history }) =>
   ofEachNode((given) => {
     const isAsked = ({ origin, value }: NodeEvent) =>
@@ -150,7 +154,9 @@ function isPresent(world: World, node: NodeId): boolean {
   return world.nodes.get(node)?.up === true && !isGone(world, node);
 }
 
-/** At the end of a run, all remaining nodes have delivered each message that one of these nodes has. */
+/**
+ * At the end of a run, all remaining nodes have delivered each message that one of these nodes has.
+ */
 function agreement(isGiver: (world: World, node: NodeId) => boolean): Guarantee {
   return (byNode, world) => {
     const there = [...byNode.keys()].filter((node) => isPresent(world, node));
@@ -167,7 +173,9 @@ function agreement(isGiver: (world: World, node: NodeId) => boolean): Guarantee 
   };
 }
 
-/** The properties, by their names in the literature. Agreement applies to runs that have settled. */
+/**
+ * The properties, by their names in the literature. Agreement applies to runs that have settled.
+ */
 const guarantees = {
   'no creation': noCreation,
   'no duplication': noDuplication,
@@ -213,7 +221,10 @@ export const causalBroadcast: Condition = {
   },
 };
 
-/** When the faults have stopped and a majority is left, each of its nodes has delivered everything, and every call is answered. */
+/**
+ * When the faults have stopped and a majority is left, each of its nodes has delivered everything,
+ * and every call is answered.
+ */
 export function settled(world: World, run: FinishedRun): string | undefined {
   const { nodes } = world.protocol;
   if (!isMajority(nodes.filter((node) => isPresent(world, node)).length, nodes.length))

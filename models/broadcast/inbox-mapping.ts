@@ -1,4 +1,7 @@
-/** Maps the inboxes and the replies to polls to specs/broadcast/Inbox.tla. The delivery order comes from the records. */
+/**
+ * Maps the inboxes and the replies to polls to specs/broadcast/Inbox.tla. The delivery order comes
+ * from the records.
+ */
 import {
   type ActionOf,
   defineSignature,

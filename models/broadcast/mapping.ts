@@ -1,6 +1,7 @@
 /**
- * Maps worlds of impl/broadcast to states of specs/broadcast/CausalBroadcast.tla. A node's records are its state in the
- * specification, and each record is one action. The matrix clocks are in the second mapping, `removal`.
+ * Maps worlds of impl/broadcast to states of specs/broadcast/CausalBroadcast.tla. A node's records
+ * are its state in the specification, and each record is one action. The matrix clocks are in the
+ * second mapping, `removal`.
  */
 import {
   type ActionOf,
@@ -83,7 +84,8 @@ function actionsOf(node: NodeId, record: DiskRecord): readonly Action[] {
     case 'forgotten':
       return [['Forget', node, record.origin]];
     case 'removed':
-      // A node is gone when it gets the removal input itself. The same input at other nodes is a stuttering step.
+      // A node is gone when it gets the removal input itself. The same input at other nodes is a
+      // stuttering step.
       return record.node === node ? [['Remove', node]] : [];
     case 'acknowledged': // See inbox-mapping.ts.
     case 'so far': // Only compaction writes it.
@@ -138,7 +140,9 @@ const removalSpec = defineSignature({
 });
 type RemovalAction = ActionOf<typeof removalSpec>;
 
-/** The nodes' knowledge of each other, as in MemberRemoval.tla, for the messages of the first node. */
+/**
+ * The nodes' knowledge of each other, as in MemberRemoval.tla, for the messages of the first node.
+ */
 export const removal = removalSpec.mapping({
   strict: true,
   abstraction(world) {

@@ -1,4 +1,7 @@
-/** Checks of the mechanisms below the specifications: flow control, the reorder buffer, gossip and anti-entropy. */
+/**
+ * Checks of the mechanisms below the specifications: flow control, the reorder buffer, gossip and
+ * anti-entropy.
+ */
 import {
   type NodeId,
   type NodeStep,

@@ -25,7 +25,10 @@ export const running = {
     `has delivered ${delivered.reduce((all, count) => all + count, 0)}, and keeps ${kept.flat().length}`,
 } as const;
 
-/** Without anti-entropy, which these scopes do not need: every copy that was sent can arrive at any time. */
+/**
+ * Without anti-entropy, which these scopes do not need: every copy that was sent can arrive at any
+ * time.
+ */
 function silent(protocol: Protocol): Protocol {
   const program: Protocol['program'] = (node) => ({
     ...protocol.program(node),

@@ -1,4 +1,6 @@
-/** The drawn settings of random histories: every option, larger groups, and the removal of nodes. */
+/**
+ * The drawn settings of random histories: every option, larger groups, and the removal of nodes.
+ */
 import { defineSettings, minoritiesOf } from 'lockstep/model';
 import { broadcastGroup } from '../../impl/broadcast/broadcast.ts';
 import { majority } from '../../impl/lib/quorum.ts';
@@ -23,7 +25,8 @@ export const settings = defineSettings({
     }),
   scope({ size, removes, ...options }) {
     const nodes = names.slice(0, size);
-    // Only the uniform kind guarantees anything about a sender that is lost permanently. The others need no majority.
+    // Only the uniform kind guarantees anything about a sender that is lost permanently. The others
+    // need no majority.
     const isUniform = options.kind === 'uniform';
     const removalsMax = isUniform ? Math.floor(size / 2) : size - 2;
     const mayFail = removes ? nodes.slice(isUniform ? 1 : 2) : [];

@@ -1,4 +1,7 @@
-/** The soak: all nodes broadcast all the time. Some runs add gossip, applications that poll, or the removal of a further node. */
+/**
+ * The soak: all nodes broadcast all the time. Some runs add gossip, applications that poll, or the
+ * removal of a further node.
+ */
 import {
   defineSoak,
   type Event,
@@ -20,7 +23,9 @@ interface Setting {
   readonly window: number;
   /** Whether the group has one more node, which broadcasts until it is removed amid the faults. */
   readonly removes?: boolean;
-  /** Whether every second call is a poll. Then the messages are large during the transient faults. */
+  /**
+   * Whether every second call is a poll. Then the messages are large during the transient faults.
+   */
   readonly polls?: boolean;
   /** If given, the group gossips, and its broadcast is reliable and FIFO. */
   readonly fanout?: number;
@@ -33,9 +38,15 @@ const retired = 'retired';
 const thinkTicks = 8;
 const roundTripTicks = 2;
 const gossipTicks = 10;
-/** A sender stops when it keeps a window of messages for a node that is down. This window does not fill in a run. */
+/**
+ * A sender stops when it keeps a window of messages for a node that is down. This window does not
+ * fill in a run.
+ */
 const largeWindow = 1_000;
-/** A comparison begins within one period. It, the copies and their acknowledgements take two round trips. */
+/**
+ * A comparison begins within one period. It, the copies and their acknowledgements take two round
+ * trips.
+ */
 const repairTicks = gossipTicks + 2 * roundTripTicks;
 
 /** Four deliveries of this value fill a reply exactly. */
@@ -80,7 +91,10 @@ function removals({ setting, state, phase, random }: SoakView<Setting>): readonl
     : [];
 }
 
-/** Every node relays a message to every other, or to `fanout` of them and one more in a repair. Each copy is acknowledged. */
+/**
+ * Every node relays a message to every other, or to `fanout` of them and one more in a repair. Each
+ * copy is acknowledged.
+ */
 function messagesPerOperation(setting: Setting): number {
   const { fanout, polls } = setting;
   const nodes = nodesOf(setting).length;
@@ -109,7 +123,8 @@ export const soak = defineSoak({
   load,
   thinkTicks: [thinkTicks / 2, thinkTicks],
   operator: removals,
-  // Refusing a call while the window or the inbox is full is the specified service. The checks say for how long.
+  // Refusing a call while the window or the inbox is full is the specified service. The checks say
+  // for how long.
   isSuccess: (outcome) =>
     outcome.type === 'ok' ||
     (outcome.type === 'fail' && /catch up|poll first|removed/.test(outcome.reason)),

@@ -1,4 +1,7 @@
-/** The workload of the group: applications broadcast and poll, and an operator removes nodes that have failed permanently. */
+/**
+ * The workload of the group: applications broadcast and poll, and an operator removes nodes that
+ * have failed permanently.
+ */
 import { type Event, type NodeId, type NodeWorld, openOperation, type World } from 'lockstep/model';
 import { deliveredCount, isRemoved, type Member } from '../../impl/broadcast/member.ts';
 import type { Broadcast, Operation, Poll, Remove } from '../../impl/broadcast/member-program.ts';
@@ -57,7 +60,10 @@ function callCount({ history }: World, node: NodeId, type: Operation['type']): n
   ).length;
 }
 
-/** An application acknowledges all that it got, or less, or too much. It can always empty a full inbox. */
+/**
+ * An application acknowledges all that it got, or less, or too much. It can always empty a full
+ * inbox.
+ */
 function pollsOf(world: World, node: NodeId, pollsMax: number): readonly Event[] {
   const member = world.nodes.get(node)?.state as Member | undefined;
   if (member === undefined) return [];

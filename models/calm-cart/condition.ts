@@ -1,4 +1,7 @@
-/** What clients rely on: updates and sealed checkouts behave as on one server, and the order of delivery does not matter. */
+/**
+ * What clients rely on: updates and sealed checkouts behave as on one server, and the order of
+ * delivery does not matter.
+ */
 import {
   type Condition,
   checkLinearizable,
@@ -63,8 +66,9 @@ export function linearizableWithout(...ignored: readonly string[]): Condition {
 const orderCount = 6;
 
 /**
- * Replays all requests and gossip of a run at a new replica, in several orders and with duplicates. Describes how the final
- * carts, or the answers to the query, depend on the order. Undefined means that the run is confluent.
+ * Replays all requests and gossip of a run at a new replica, in several orders and with duplicates.
+ * Describes how the final carts, or the answers to the query, depend on the order. Undefined means
+ * that the run is confluent.
  */
 export function divergence({ network, protocol }: World, query: Query): string | undefined {
   const program = protocol.program('r1');

@@ -33,7 +33,10 @@ function garbled(effect: Effect): Effect {
   return isAck ? { ...effect, message: nothing } : effect;
 }
 
-/** Acknowledgements only stop retransmissions, and would multiply the states. Here they acknowledge nothing, and Alice goes on without them. */
+/**
+ * Acknowledgements only stop retransmissions, and would multiply the states. Here they acknowledge
+ * nothing, and Alice goes on without them.
+ */
 const withoutAcks: Protocol = {
   ...pair,
   program(node) {

@@ -1,4 +1,7 @@
-/** Requirements that CalmCart.tla leaves out: no operation waits for another replica, acknowledgements, and timeouts. */
+/**
+ * Requirements that CalmCart.tla leaves out: no operation waits for another replica,
+ * acknowledgements, and timeouts.
+ */
 import {
   type NodeChecks,
   type NodeInvariant,

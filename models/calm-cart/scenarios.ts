@@ -1,4 +1,7 @@
-/** Scenarios of the cart: what needs no coordination, what goes wrong without a seal, and what the seal repairs. */
+/**
+ * Scenarios of the cart: what needs no coordination, what goes wrong without a seal, and what the
+ * seal repairs.
+ */
 import {
   arrive,
   cut,

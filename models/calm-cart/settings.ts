@@ -1,4 +1,7 @@
-/** The clusters of random histories: the number of replicas, all options, and the names of carts and items vary. */
+/**
+ * The clusters of random histories: the number of replicas, all options, and the names of carts and
+ * items vary.
+ */
 
 import {
   defineSettings,

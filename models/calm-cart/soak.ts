@@ -46,7 +46,8 @@ export const soak = defineSoak({
   growth: { servers: { steps: 2, bytes: 2, why: 'every replica relays each fact to all others' } },
   bounds: {
     starvationTicks: operationTicks,
-    // One timeout at the failed replica. A checkout that waits for a fact may move there, and on again.
+    // One timeout at the failed replica. A checkout that waits for a fact may move there, and on
+    // again.
     failoverTicks: 2 * retryTicks + operationTicks,
     recoveryTicks: 2 * retryTicks + operationTicks,
     errorRate: 0,

@@ -1,6 +1,7 @@
 /**
- * What clients rely on. A GET returns a page that was written for its URI, in the reader's language. And a purge is a barrier:
- * a GET that begins after it has succeeded returns nothing that was replaced before the purge began.
+ * What clients rely on. A GET returns a page that was written for its URI, in the reader's
+ * language. And a purge is a barrier: a GET that begins after it has succeeded returns nothing that
+ * was replaced before the purge began.
  */
 import type { Condition, ConditionVerdict, RecordedOperation } from 'lockstep/model';
 import type { Request, Response } from '../../impl/http-cache/message.ts';

@@ -1,4 +1,7 @@
-/** The study site's picture of the CDN: each tier's copy of each page, the fills in flight, and the purge log. */
+/**
+ * The study site's picture of the CDN: each tier's copy of each page, the fills in flight, and the
+ * purge log.
+ */
 import { type Cell, type Lesson, setupOf, type Widget, type World } from 'lockstep/model';
 import type { Edge } from '../../impl/cdn/edge.ts';
 import type { Message } from '../../impl/cdn/message.ts';

@@ -1,4 +1,7 @@
-/** The CDN of `lockstep run cdn --listen`. It takes the requests of the listener of http-cache, and has the same origin. */
+/**
+ * The CDN of `lockstep run cdn --listen`. It takes the requests of the listener of http-cache, and
+ * has the same origin.
+ */
 import {
   type HttpAdapter,
   type HttpResponse,
@@ -37,7 +40,10 @@ const timeouts = {
 
 type Client = ReturnType<Protocol['program']>;
 
-/** A client reports a 5xx response of its last edge only by its status. An outside client needs all of it. */
+/**
+ * A client reports a 5xx response of its last edge only by its status. An outside client needs all
+ * of it.
+ */
 function passingErrorsOn(client: Client): Client {
   return {
     ...client,

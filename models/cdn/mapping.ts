@@ -1,4 +1,7 @@
-/** The mapping to specs/cdn/CdnHierarchy.tla. A hop through the overlay network is a stuttering step. */
+/**
+ * The mapping to specs/cdn/CdnHierarchy.tla. A hop through the overlay network is a stuttering
+ * step.
+ */
 import {
   type ActionOf,
   defineSignature,

@@ -1,4 +1,6 @@
-/** The CDN: what is checked, the expected results, and how much must happen to count as evidence. */
+/**
+ * The CDN: what is checked, the expected results, and how much must happen to count as evidence.
+ */
 import { defineModel, usualFaults, withSetup } from 'lockstep/model';
 import { cdn } from '../../impl/cdn/cdn.ts';
 import type { Server } from '../../impl/cdn/server.ts';

@@ -6,7 +6,9 @@ import type { Fields } from '../../impl/lib/http-fields/fields.ts';
 const control = (value: string): Fields => [['Cache-Control', value]];
 const varying = (value: string): Fields => [...control(value), ['Vary', 'Accept-Language']];
 
-/** The fields with which pages are served. The text of every page depends on the reader's language. */
+/**
+ * The fields with which pages are served. The text of every page depends on the reader's language.
+ */
 export const kinds = {
   /** Only a purge or an eviction removes it. */
   lasting: varying('max-age=1000000'),

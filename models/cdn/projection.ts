@@ -1,4 +1,7 @@
-/** The first page of a world, as specs/cdn/CdnHierarchy.tla sees it. Requests are numbered in the order of their sending. */
+/**
+ * The first page of a world, as specs/cdn/CdnHierarchy.tla sees it. Requests are numbered in the
+ * order of their sending.
+ */
 import { type NodeId, setupOf, type World } from 'lockstep/model';
 import {
   type Message,

@@ -1,4 +1,7 @@
-/** Requirements that the specifications leave out: failover, forwarding, the URIs of purges, limits and timeouts. */
+/**
+ * Requirements that the specifications leave out: failover, forwarding, the URIs of purges, limits
+ * and timeouts.
+ */
 import {
   type BoundRule,
   type NodeChecks,
@@ -156,7 +159,10 @@ const uniqueNames = observing('a node never gives two requests or probes the sam
   };
 });
 
-/** Whether a link's cost moves towards the sample, but not all the way. Clocks and costs are rounded. */
+/**
+ * Whether a link's cost moves towards the sample, but not all the way. Clocks and costs are
+ * rounded.
+ */
 function isSmoothed(step: TimedStep<Server>, neighbour: NodeId, sample: number): boolean {
   const [was, is] = [step.before, step.after].map((one) =>
     one?.overlay.router.costs.get(neighbour),

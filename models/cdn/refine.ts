@@ -1,6 +1,7 @@
 /**
- * The exhaustive scopes of all three modules. Timers are inputs, and an operator's writes and purges go straight to the origin
- * and to the shield, since their way there is another page's traffic to the specifications.
+ * The exhaustive scopes of all three modules. Timers are inputs, and an operator's writes and
+ * purges go straight to the origin and to the shield, since their way there is another page's
+ * traffic to the specifications.
  */
 import {
   call,
@@ -168,7 +169,10 @@ const holding = (router: Router, effects: readonly Effect[] = []) => ({
   effects,
 });
 
-/** The router alone. Inputs take the place of the probes that measure the path from e1 to the shield. */
+/**
+ * The router alone. Inputs take the place of the probes that measure the path from e1 to the
+ * shield.
+ */
 const routerProgram: Program<
   Routing,
   MessageOf<'Probe'>,

@@ -1,4 +1,7 @@
-/** Scenarios of the CDN. Alice and Carol are closest to the edge e1, and Bob to e2. Carol reads German. */
+/**
+ * Scenarios of the CDN. Alice and Carol are closest to the edge e1, and Bob to e2. Carol reads
+ * German.
+ */
 import {
   arrive,
   call,
@@ -55,7 +58,9 @@ function nextHops({ world }: FinishedRun): string {
   return ['e1', 'e2'].map((edge) => `${edge} via ${routeOf(edge)?.next ?? 'nothing'}`).join(', ');
 }
 
-/** e2 measures only its link to e1, and e1 both of its links. Then e2 reaches the shield through e1. */
+/**
+ * e2 measures only its link to e1, and e1 both of its links. Then e2 reaches the shield through e1.
+ */
 const chain: Moves = [
   ...probes('e1', 'e2'),
   lose('Probe e2 shield'),

@@ -1,4 +1,7 @@
-/** The soak: reads, writes and purges without end, while a path is slow or cut and while edges are down. */
+/**
+ * The soak: reads, writes and purges without end, while a path is slow or cut and while edges are
+ * down.
+ */
 import {
   defineSoak,
   input,
@@ -67,8 +70,8 @@ function everyPath(
 }
 
 /**
- * The rounds until a link is down or its cost has halved four times, and then those for a request of a sequence number to
- * reach the target and for the answer to return.
+ * The rounds until a link is down or its cost has halved four times, and then those for a request
+ * of a sequence number to reach the target and for the answer to return.
  */
 const routingTicks = ({ cdn: own }: Setting): number =>
   own.probeTicks * (Math.max(own.lossesMax, 4) + 2 * serversOf(own).length);

@@ -1,4 +1,7 @@
-/** Clients read, write, delete and purge pages. Most requests are for the first page, and a write is usually purged. */
+/**
+ * Clients read, write, delete and purge pages. Most requests are for the first page, and a write is
+ * usually purged.
+ */
 import {
   call,
   type Event,
@@ -51,7 +54,9 @@ export function workload(callsMax: number): (world: World) => readonly Event[] {
   };
 }
 
-/** Every call is answered. Unless a node stays down, every edge has also acknowledged every purge. */
+/**
+ * Every call is answered. Unless a node stays down, every edge has also acknowledged every purge.
+ */
 export function settled(world: World): string | undefined {
   const [open] = openOperations(world);
   if (open !== undefined) return `${open.process} waits for an answer: FillsEndProp`;

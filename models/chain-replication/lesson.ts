@@ -1,4 +1,7 @@
-/** The picture of the chain: the committed values of each server, and the updates that it still holds. */
+/**
+ * The picture of the chain: the committed values of each server, and the updates that it still
+ * holds.
+ */
 import type { Lesson, Widget, World } from 'lockstep/model';
 import type { Master } from '../../impl/chain-replication/master.ts';
 import type { Server } from '../../impl/chain-replication/server.ts';

@@ -1,4 +1,7 @@
-/** The network: the chain consists of connections, and all other messages are datagrams (paper, section 3). */
+/**
+ * The network: the chain consists of connections, and all other messages are datagrams (paper,
+ * section 3).
+ */
 import type { LinkAssumption, NodeId } from 'lockstep/model';
 import { isDatagram } from './mapping.ts';
 

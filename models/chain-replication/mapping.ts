@@ -2,8 +2,8 @@
  * The mapping from impl/chain-replication to specs/chain-replication/Craq.tla, and so to
  * ChainReplication.tla, which is the same without reads at any server.
  * The abstraction copies: servers have the spec's variables as fields, queues are the messages in
- * flight, messages are all that was ever sent, without the envelope: a request of the spec may reach
- * any server.
+ * flight, messages are all that was ever sent, without the envelope: a request of the spec may
+ * reach any server.
  */
 import {
   defineMapping,
@@ -111,7 +111,9 @@ function received(context: MappingContext, message: Message): Mapped {
   }
 }
 
-/** The tail may commit its backlog before it answers. A crash can interrupt that after any message. */
+/**
+ * The tail may commit its backlog before it answers. A crash can interrupt that after any message.
+ */
 function queried({ node, effects }: MappingContext, answer: SpecAction): readonly SpecAction[] {
   return effects.flatMap((effect): readonly SpecAction[] => {
     if (effect.kind !== 'send' || effect.message.type === 'Request') return [];
@@ -133,7 +135,8 @@ function isIgnored({ before, after, node }: MappingContext): boolean {
 }
 
 /**
- * A server that registers while it is in the chain has failed since it was added. A server in no chain may be added.
+ * A server that registers while it is in the chain has failed since it was added. A server in no
+ * chain may be added.
  */
 function registered(before: World, server: NodeId, incarnationNumber: number): Mapped {
   const { chain } = stateOf<Master>(before, masterName).config;

@@ -1,7 +1,7 @@
 /**
- * The sequential object for client histories: a key-value store with bounded staleness, as in BoundedObject.tla. A read with a
- * bound of 0 is a get, and the condition is then linearizability. Other reads also take effect at one instant, and return one of
- * the newest values.
+ * The sequential object for client histories: a key-value store with bounded staleness, as in
+ * BoundedObject.tla. A read with a bound of 0 is a get, and the condition is then linearizability.
+ * Other reads also take effect at one instant, and return one of the newest values.
  */
 
 import { kv, type SequentialObject } from 'lockstep/model';

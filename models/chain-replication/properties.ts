@@ -1,4 +1,7 @@
-/** Requirements that the specification leaves out: which requests get a reply, where clients send them, and timeouts. */
+/**
+ * Requirements that the specification leaves out: which requests get a reply, where clients send
+ * them, and timeouts.
+ */
 import {
   type StepProperty,
   sameData,

@@ -1,4 +1,7 @@
-/** Scenarios of chain replication: a run without faults, a read of CRAQ, and the failure of the head, the middle and the tail. */
+/**
+ * Scenarios of chain replication: a run without faults, a read of CRAQ, and the failure of the
+ * head, the middle and the tail.
+ */
 import {
   arrive,
   call,

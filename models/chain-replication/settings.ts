@@ -1,4 +1,7 @@
-/** The settings of generated histories: chains of 1 to 4 servers that grow or not, similar keys, deletions, and both kinds of client. */
+/**
+ * The settings of generated histories: chains of 1 to 4 servers that grow or not, similar keys,
+ * deletions, and both kinds of client.
+ */
 
 import { defineSettings, nodeInvariant, nodeNames, similarNames } from 'lockstep/model';
 import { chainReplication } from '../../impl/chain-replication/chain-replication.ts';

@@ -1,4 +1,7 @@
-/** The soak of chain replication: a rolling restart under load, then crashes that leave at least one server that has caught up. */
+/**
+ * The soak of chain replication: a rolling restart under load, then crashes that leave at least one
+ * server that has caught up.
+ */
 import { crash, defineSoak, type Event, input, restart, type SoakView } from 'lockstep/model';
 import { chainReplication } from '../../impl/chain-replication/chain-replication.ts';
 import type { Master } from '../../impl/chain-replication/master.ts';
@@ -21,7 +24,10 @@ const chainOf = ({ state }: SoakView): readonly string[] =>
 const detectionTicks = 5;
 const attemptsMax = 6;
 
-/** The failure detector, and an operator who retires one head after another, as fast as the master allows. */
+/**
+ * The failure detector, and an operator who retires one head after another, as fast as the master
+ * allows.
+ */
 function operator(view: SoakView): readonly Event[] {
   const { setting, now, state } = view;
   const chain = chainOf(view);
@@ -87,7 +93,8 @@ export const soak = defineSoak<Setting>({
     },
   },
   bounds: {
-    // The master learns of a restart and announces it. A client that missed this needs two calls to try all servers.
+    // The master learns of a restart and announces it. A client that missed this needs two calls to
+    // try all servers.
     recoveryTicks: registerTicks + announceTicks + 2 * attemptsMax * retryTicks,
     failoverTicks: detectionTicks + announceTicks + attemptsMax * retryTicks,
     // No call in a calm phase runs out of attempts, not even during the rolling restart.

@@ -1,6 +1,7 @@
 /**
- * The workload: clients make requests, failures are detected, and operators retire servers. The failure detector is perfect
- * (paper, section 3), so it may read the global state, as may the check at the end of a run.
+ * The workload: clients make requests, failures are detected, and operators retire servers. The
+ * failure detector is perfect (paper, section 3), so it may read the global state, as may the check
+ * at the end of a run.
  */
 import {
   callsOf,
@@ -87,7 +88,10 @@ function calls(world: World, { operations, callsMax }: WorkloadOptions): Event[]
   });
 }
 
-/** The last failure of each server, also after it has rejoined. A report of the first incarnation need not name it while it is down. */
+/**
+ * The last failure of each server, also after it has rejoined. A report of the first incarnation
+ * need not name it while it is down.
+ */
 function failures(world: World): Event[] {
   const { config } = masterOf(world);
   if (config.chain.length <= 1) return [];
@@ -119,8 +123,8 @@ function masterOf(world: World): Master {
 }
 
 /**
- * The reason why the chain has not settled although a server survives. Undefined if it has settled, or if a crash left no
- * survivor.
+ * The reason why the chain has not settled although a server survives. Undefined if it has settled,
+ * or if a crash left no survivor.
  */
 export function settled(world: World, run: FinishedRun): string | undefined {
   return neverSettles(world) ?? idleTimer(run);

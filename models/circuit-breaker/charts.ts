@@ -1,4 +1,7 @@
-/** The README's charts. There are four shards and a call every five ticks, and `orders` is slow from tick 500 to tick 2000. */
+/**
+ * The README's charts. There are four shards and a call every five ticks, and `orders` is slow from
+ * tick 500 to tick 2000.
+ */
 import { type Chart, type TimedRun, timedRun } from 'lockstep/model';
 import type { Breaker } from '../../impl/circuit-breaker/breaker.ts';
 import { modeOf } from '../../impl/circuit-breaker/circuits.ts';

@@ -1,6 +1,7 @@
 /**
- * The condition that callers rely on. `ok` carries the reply to the caller's own call. A rejected call never reached the service,
- * and enough calls to the same shard had failed before. The condition does not read the breaker's state.
+ * The condition that callers rely on. `ok` carries the reply to the caller's own call. A rejected
+ * call never reached the service, and enough calls to the same shard had failed before. The
+ * condition does not read the breaker's state.
  */
 import {
   type Condition,
@@ -41,7 +42,10 @@ function violation(broken: string, words: string): ConditionVerdict {
   return { verdict: 'violation', broken, words };
 }
 
-/** A call to the same shard that began before the other one was rejected. The breaker knows of a failure before its caller does. */
+/**
+ * A call to the same shard that began before the other one was rejected. The breaker knows of a
+ * failure before its caller does.
+ */
 function mayHaveFailed(other: RecordedOperation, rejected: RecordedOperation): boolean {
   if ((other.operation as Operation).shard !== (rejected.operation as Operation).shard)
     return false;

@@ -1,6 +1,6 @@
 /**
- * The mapping to specs/circuit-breaker/CircuitBreaker.tla, from the breaker's state and the messages that were sent. The
- * specification calls Alice's first call `alice 1`.
+ * The mapping to specs/circuit-breaker/CircuitBreaker.tla, from the breaker's state and the
+ * messages that were sent. The specification calls Alice's first call `alice 1`.
  */
 import {
   defineSignature,

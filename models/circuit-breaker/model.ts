@@ -1,4 +1,7 @@
-/** The circuit breaker: what is checked, the expected results, and how much must happen to count as evidence. */
+/**
+ * The circuit breaker: what is checked, the expected results, and how much must happen to count as
+ * evidence.
+ */
 import { defineModel, type Event, type NodeId, usualFaults } from 'lockstep/model';
 import type { ShardFault } from '../../impl/circuit-breaker/service.ts';
 import { reliable } from '../lib/refine-faults.ts';
@@ -23,7 +26,10 @@ import {
   workload,
 } from './workload.ts';
 
-/** One failure opens a circuit, and one probe closes it. Callers have no timeout, as in the specification. */
+/**
+ * One failure opens a circuit, and one probe closes it. Callers have no timeout, as in the
+ * specification.
+ */
 function smallest(clients: readonly NodeId[], shards: readonly string[], more = {}) {
   const limits = { window: 1, threshold: 1, probes: 1, shardsMax: 1, ...more };
   return clusterOf({ clients, shards, limits, slowTicks: 20, coolDownTicks: 50 });

@@ -1,4 +1,7 @@
-/** Scenarios of the circuit breaker. Two failures open a circuit, two probes close it, and the table holds two shards. */
+/**
+ * Scenarios of the circuit breaker. Two failures open a circuit, two probes close it, and the table
+ * holds two shards.
+ */
 import {
   arrive,
   type FinishedRun,
@@ -36,7 +39,10 @@ const twoFailures: Moves = [...completed('alice', 'c1'), ...completed('bob', 'c2
 const opened: Moves = [fails, ...twoFailures];
 const halfOpen: Moves = [shardFault('recover', 'orders'), coolDown];
 
-/** `c1 failed?, c2 ok; orders open`: each call's result, with `?` if its effect is unknown, and the circuits that are not closed. */
+/**
+ * `c1 failed?, c2 ok; orders open`: each call's result, with `?` if its effect is unknown, and the
+ * circuits that are not closed.
+ */
 function summary({ world }: FinishedRun): string {
   const results = world.history.map(({ operation, outcome }) => {
     const { body } = operation as Operation;

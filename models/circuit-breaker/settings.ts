@@ -6,7 +6,8 @@ export const settings = defineSettings({
   keptOptions: ['limits'],
   draw: (fc) =>
     fc.record({
-      // Each distinct choice compiles the specification again, so the limits come in a few combinations.
+      // Each distinct choice compiles the specification again, so the limits come in a few
+      // combinations.
       limits: fc.constantFrom(
         { window: 1, threshold: 1, probes: 1, shardsMax: 1 },
         { window: 1, threshold: 1, probes: 3, shardsMax: 2 },

@@ -1,4 +1,7 @@
-/** The soak of the circuit breaker: callers call the shards in turn, while one shard or the whole service fails. */
+/**
+ * The soak of the circuit breaker: callers call the shards in turn, while one shard or the whole
+ * service fails.
+ */
 import { defineSoak } from 'lockstep/model';
 import type { Operation } from '../../impl/circuit-breaker/message.ts';
 import { clusterOf, replayed } from './scopes.ts';
@@ -41,14 +44,16 @@ export const soak = defineSoak({
     'network outage',
     { kind: 'slow node', among: ['service'], delayTicks: slowTicks },
   ],
-  // A recovery lasts a quarter of a phase. In it a last probe may fail, and the next ones close the circuit.
+  // A recovery lasts a quarter of a phase. In it a last probe may fail, and the next ones close the
+  // circuit.
   ticks: 4 * (slowTicks + coolDownTicks + shards.length * callTicks + patienceTicks),
   runs: 7,
   condition: true,
   finalReads: ({ client }) => shards.map((shard) => ({ shard, body: `${client} ${shard}` })),
   stress: { extended: true, build: (options) => clusterOf({ ...options, clients, shards }) },
   bounds: {
-    // A last call opens the circuit, and after the cool-down the caller reaches a circuit that admits it.
+    // A last call opens the circuit, and after the cool-down the caller reaches a circuit that
+    // admits it.
     recoveryTicks: slowTicks + coolDownTicks + (shards.length + 1) * callTicks,
     // The call after the one to the failed shard succeeds.
     failoverTicks: 2 * callTicks,

@@ -1,4 +1,7 @@
-/** The picture of a client's clock: the interval of each server and of `now()`, around the true time. */
+/**
+ * The picture of a client's clock: the interval of each server and of `now()`, around the true
+ * time.
+ */
 import { type Lesson, timeOf, type Widget, type World } from 'lockstep/model';
 import { type Clock, read } from '../../impl/clock-sync/clock.ts';
 import type { Interval } from '../../impl/clock-sync/marzullo.ts';

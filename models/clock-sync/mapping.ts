@@ -1,4 +1,7 @@
-/** The mapping to specs/clock-sync/ClockSync.tla. `reading` is what the code's `now()` would return, at every instant. */
+/**
+ * The mapping to specs/clock-sync/ClockSync.tla. `reading` is what the code's `now()` would return,
+ * at every instant.
+ */
 import {
   type ActionOf,
   defineSignature,
@@ -73,7 +76,10 @@ export const mapping = spec.mapping({
   },
 });
 
-/** Without a simulated clock all nodes have the same time, because no timer fires (`withManualTimers`). */
+/**
+ * Without a simulated clock all nodes have the same time, because no timer fires
+ * (`withManualTimers`).
+ */
 export function realTime(world: World): number {
   return world.clock?.now ?? timeOf(world, 't1').wall;
 }

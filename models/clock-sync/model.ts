@@ -1,4 +1,7 @@
-/** Clock synchronization: what is checked, the expected results, and how much must happen to count as evidence. */
+/**
+ * Clock synchronization: what is checked, the expected results, and how much must happen to count
+ * as evidence.
+ */
 import { defineModel, nodeNames, usualFaults, withManualTimers, withSetup } from 'lockstep/model';
 import type { Clock } from '../../impl/clock-sync/clock.ts';
 import { clockSync } from '../../impl/clock-sync/clock-sync.ts';

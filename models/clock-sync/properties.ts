@@ -1,4 +1,6 @@
-/** What clients can check without the true time, and what the specification does not see: the calls. */
+/**
+ * What clients can check without the true time, and what the specification does not see: the calls.
+ */
 import {
   type Condition,
   type RecordedOperation,
@@ -21,7 +23,9 @@ function conflict(first: Read, second: Read): string | undefined {
   return isSameClock && first.time > second.time ? 'MonotonicNeverBack' : undefined;
 }
 
-/** If the intervals contain the true time, none lies wholly before one that was returned earlier. */
+/**
+ * If the intervals contain the true time, none lies wholly before one that was returned earlier.
+ */
 export const orderedReadings: Condition = {
   name: 'ordered as the readings of a clock',
   judge({ world }) {

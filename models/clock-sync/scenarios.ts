@@ -1,4 +1,7 @@
-/** Scenarios of clock synchronization. A result `12 in [8, 16] at 11` is the slewed time, the interval and the true time. */
+/**
+ * Scenarios of clock synchronization. A result `12 in [8, 16] at 11` is the slewed time, the
+ * interval and the true time.
+ */
 import {
   arrive,
   cut,

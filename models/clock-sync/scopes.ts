@@ -37,7 +37,10 @@ export function falsetickers({ timeServers, falsetickersMax }: ClockSettings): r
 
 export const pollsMax = 6;
 
-/** A synchronized client stops polling after `pollsMax` periods, so that a history comes to rest, in holdover. */
+/**
+ * A synchronized client stops polling after `pollsMax` periods, so that a history comes to rest, in
+ * holdover.
+ */
 export function finite(settings: ClockSettings): Protocol {
   const protocol = clockSync({ ...settings, clients });
   const client = withoutEffects(

@@ -1,4 +1,7 @@
-/** The soak: clients read their clocks without end. A reading counts as service only if its interval is narrow. */
+/**
+ * The soak: clients read their clocks without end. A reading counts as service only if its interval
+ * is narrow.
+ */
 import { defineSoak } from 'lockstep/model';
 import type { Output } from '../../impl/clock-sync/client.ts';
 import { clockSync } from '../../impl/clock-sync/clock-sync.ts';
@@ -12,7 +15,10 @@ const thinkTicks = 6;
 /** Of all drawn settings: the largest error, and the largest drift in the longest period. */
 const worst = { errorTicks: 3, driftTicks: Math.ceil((30 + roundTripTicks + 1) / (4 - 1)) };
 
-/** The result lies within the intervals of correct servers, which share a point. Each of them is at most one period old. */
+/**
+ * The result lies within the intervals of correct servers, which share a point. Each of them is at
+ * most one period old.
+ */
 const widthMax = 4 * (worst.errorTicks + roundTripTicks / 2 + 1 + worst.driftTicks);
 
 export const soak = defineSoak({

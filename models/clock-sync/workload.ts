@@ -1,4 +1,7 @@
-/** Clients read their clocks, and the falsetickers are miscalibrated: slightly, which is harder to tolerate, or grossly. */
+/**
+ * Clients read their clocks, and the falsetickers are miscalibrated: slightly, which is harder to
+ * tolerate, or grossly.
+ */
 import { call, type Event, fire, freeClients, input, timeOf, type World } from 'lockstep/model';
 import { type Clock, pollTimer, read } from '../../impl/clock-sync/clock.ts';
 import type { Message } from '../../impl/clock-sync/message.ts';
@@ -29,7 +32,10 @@ export function workload(callsMax: number): (world: World) => readonly Event[] {
   };
 }
 
-/** For refinement: time passes, the client polls and the falseticker changes its offset, all at any moment. */
+/**
+ * For refinement: time passes, the client polls and the falseticker changes its offset, all at any
+ * moment.
+ */
 export function exhaustive(bounds: { readonly timeMax: number; readonly pollsMax: number }) {
   return (world: World): readonly Event[] => {
     const clock = world.nodes.get(watched)?.state as Clock | undefined;

@@ -1,4 +1,7 @@
-/** What clients can check from their history alone: each proxy is a monotone register of whole, good, published versions. */
+/**
+ * What clients can check from their history alone: each proxy is a monotone register of whole,
+ * good, published versions.
+ */
 import type { Condition, ConditionVerdict, RecordedOperation } from 'lockstep/model';
 import type { Publish, Read, ReadOutput } from '../../impl/config-distribution/message.ts';
 import { type Cluster, isGood } from './scopes.ts';
@@ -19,7 +22,10 @@ function successor(before: Candidate, { operation, invoke }: RecordedOperation):
   return { version: before.version + 1, entries, invoke };
 }
 
-/** A publication of unknown outcome may or may not have taken a version. Returns a text if an acknowledged one is impossible. */
+/**
+ * A publication of unknown outcome may or may not have taken a version. Returns a text if an
+ * acknowledged one is impossible.
+ */
 function candidatesOf(publications: readonly RecordedOperation[]): readonly Candidate[] | string {
   let latest: readonly Candidate[] = [{ version: 0, entries: new Map(), invoke: 0 }];
   const all: Candidate[] = [];

@@ -1,7 +1,8 @@
 /**
- * The mapping to specs/config-distribution/ConfigDistribution.tla. A value is mapped to its first letter. A file counts as intact
- * if the control plane sent it, so the mapping does not rely on the checksum. A message to all stores or proxies counts as sent
- * once one copy is, or its version is durable: a crash in between looks like message loss.
+ * The mapping to specs/config-distribution/ConfigDistribution.tla. A value is mapped to its first
+ * letter. A file counts as intact if the control plane sent it, so the mapping does not rely on the
+ * checksum. A message to all stores or proxies counts as sent once one copy is, or its version is
+ * durable: a crash in between looks like message loss.
  */
 import {
   defineSignature,

@@ -1,4 +1,7 @@
-/** Configuration distribution: what is checked, the expected results, and how much must happen to count as evidence. */
+/**
+ * Configuration distribution: what is checked, the expected results, and how much must happen to
+ * count as evidence.
+ */
 import { defineModel, nodeNames, usualFaults, withSetup } from 'lockstep/model';
 import { configDistribution } from '../../impl/config-distribution/config-distribution.ts';
 import type { ControlPlane } from '../../impl/config-distribution/control-plane.ts';

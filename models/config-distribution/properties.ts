@@ -1,4 +1,7 @@
-/** The requirements that the specifications do not see: answers to calls, bounded staleness, constant work, and the load on each store. */
+/**
+ * The requirements that the specifications do not see: answers to calls, bounded staleness,
+ * constant work, and the load on each store.
+ */
 import {
   durableBeforeSent,
   type NodeChecks,
@@ -80,7 +83,10 @@ function boundedStaleness(cluster: Cluster): TimedProperty {
   };
 }
 
-/** Counts the proxies that started in one tick, by the tick of a poll and by the store of their first poll. */
+/**
+ * Counts the proxies that started in one tick, by the tick of a poll and by the store of their
+ * first poll.
+ */
 function spreadPolls({ proxies, stores, pollTicks }: Cluster): TimedProperty {
   return observing('proxies that start together spread their polls over time and stores', () => {
     const startedAt = new Map<string, number>();

@@ -1,4 +1,7 @@
-/** Scenarios of configuration distribution. A result `p1 v2 b` is a read: the proxy, the version that it serves, and the value of `x`. */
+/**
+ * Scenarios of configuration distribution. A result `p1 v2 b` is a read: the proxy, the version
+ * that it serves, and the value of `x`.
+ */
 import {
   arrive,
   crash,

@@ -1,4 +1,7 @@
-/** The mapping to specs/config-distribution/Schedule.tla. A history without a clock stays in the initial state. */
+/**
+ * The mapping to specs/config-distribution/Schedule.tla. A history without a clock stays in the
+ * initial state.
+ */
 import { createWorld, defineSignature, stutter, timeOf, type World } from 'lockstep/model';
 import { cached } from '../lib/cached.ts';
 import { clusterOf, control } from './scopes.ts';

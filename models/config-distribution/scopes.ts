@@ -1,4 +1,7 @@
-/** The clusters in which the protocol is checked, and the corruption of a stored file, which the model adds as an input. */
+/**
+ * The clusters in which the protocol is checked, and the corruption of a stored file, which the
+ * model adds as an input.
+ */
 import {
   type Event,
   input,

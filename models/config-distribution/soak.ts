@@ -1,4 +1,7 @@
-/** The soak: versions are published and read without end, while the control plane and the stores fail. */
+/**
+ * The soak: versions are published and read without end, while the control plane and the stores
+ * fail.
+ */
 import { defineSoak, reboot, type SoakView } from 'lockstep/model';
 import type { ControlPlane } from '../../impl/config-distribution/control-plane.ts';
 import type { ProxyState } from '../../impl/config-distribution/proxy.ts';

@@ -1,4 +1,7 @@
-/** Operators publish good, bad and oversized configurations, proxies are read, and files are corrupted. */
+/**
+ * Operators publish good, bad and oversized configurations, proxies are read, and files are
+ * corrupted.
+ */
 import { call, callsOf, type Event, freeClients, isFree, type World } from 'lockstep/model';
 import type { Change, Config } from '../../impl/config-distribution/config.ts';
 import type { ControlPlane } from '../../impl/config-distribution/control-plane.ts';

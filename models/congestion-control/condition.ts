@@ -5,7 +5,10 @@ import type { Transferred } from '../../impl/congestion-control/message.ts';
 
 const emptyChecksum = 0x811c9dc5;
 
-/** FNV-1a by its definition, so that a bug in the code's version does not hide. The result is a signed 32-bit integer. */
+/**
+ * FNV-1a by its definition, so that a bug in the code's version does not hide. The result is a
+ * signed 32-bit integer.
+ */
 function checksumOf(bytes: string, before: number): number {
   let sum = before;
   for (const unit of bytes.split(''))
@@ -22,7 +25,10 @@ export const intactTransfers: Condition = {
   },
 };
 
-/** A checksum covers all transfers of a connection. A crash between two calls is not in the history, so either start is accepted. */
+/**
+ * A checksum covers all transfers of a connection. A crash between two calls is not in the history,
+ * so either start is accepted.
+ */
 function wrongChecksum(history: readonly RecordedOperation[]): string | undefined {
   const last = new Map<string, number>();
   for (const { process, operation, outcome } of history) {

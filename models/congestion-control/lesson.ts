@@ -1,4 +1,7 @@
-/** The picture of congestion control for the study site: the congestion windows over time, each sender's packets, and the queue. */
+/**
+ * The picture of congestion control for the study site: the congestion windows over time, each
+ * sender's packets, and the queue.
+ */
 import type { Lesson, World } from 'lockstep/model';
 import type { Client } from '../../impl/congestion-control/client.ts';
 import type { Gateway } from '../../impl/congestion-control/queue.ts';

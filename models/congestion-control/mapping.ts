@@ -1,6 +1,7 @@
 /**
- * The refinement mapping to specs/congestion-control/CongestionControl.tla. It follows alice's latest connection. Packets of other
- * senders and of earlier connections only take room in the queue.
+ * The refinement mapping to specs/congestion-control/CongestionControl.tla. It follows alice's
+ * latest connection. Packets of other senders and of earlier connections only take room in the
+ * queue.
  */
 import {
   type ActionOf,

@@ -1,4 +1,7 @@
-/** Congestion control: what is checked, the expected results, and how much must happen to count as evidence. */
+/**
+ * Congestion control: what is checked, the expected results, and how much must happen to count as
+ * evidence.
+ */
 import { defineModel, type Protocol, usualFaults, type WorldOptions } from 'lockstep/model';
 import { intactTransfers } from './condition.ts';
 import { lesson } from './lesson.ts';

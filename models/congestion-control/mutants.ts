@@ -1,4 +1,7 @@
-/** Known bugs: windows that shrink too often, too little or to zero, and windows that grow without evidence. */
+/**
+ * Known bugs: windows that shrink too often, too little or to zero, and windows that grow without
+ * evidence.
+ */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const reaction = 'impl/congestion-control/reaction.ts';

@@ -1,4 +1,7 @@
-/** The invariants, step properties and timed properties of a setting. Those of the senders are in sender-rules.ts. */
+/**
+ * The invariants, step properties and timed properties of a setting. Those of the senders are in
+ * sender-rules.ts.
+ */
 import {
   durableBeforeSent,
   type NodeInvariant,
@@ -62,7 +65,10 @@ function queueRules(
   return from.every((one) => share(one) <= share(dropped));
 }
 
-/** Histories rarely or never have such messages, so the property asks the receiver what it would do with them. */
+/**
+ * Histories rarely or never have such messages, so the property asks the receiver what it would do
+ * with them.
+ */
 function ignores<State>(
   name: string,
   type: Message['type'],

@@ -1,4 +1,7 @@
-/** The mapping to RttSampling.tla, for alice. A sender does not record its retransmissions, so `resent` is hidden. */
+/**
+ * The mapping to RttSampling.tla, for alice. A sender does not record its retransmissions, so
+ * `resent` is hidden.
+ */
 import {
   type ActionOf,
   defineSignature,

@@ -1,4 +1,6 @@
-/** Requirements on every sender. The specification follows only one with NewReno, and has no clock. */
+/**
+ * Requirements on every sender. The specification follows only one with NewReno, and has no clock.
+ */
 import { type NodeStep, type StepProperty, stepProperty, timeOf } from 'lockstep/model';
 import type { Client } from '../../impl/congestion-control/client.ts';
 import type { Setting } from '../../impl/congestion-control/congestion-control.ts';

@@ -1,4 +1,7 @@
-/** The settings that replay draws: two to four senders with similar names, windows, queues, timeouts and clocks. */
+/**
+ * The settings that replay draws: two to four senders with similar names, windows, queues, timeouts
+ * and clocks.
+ */
 import { defineSettings, similarNames } from 'lockstep/model';
 import type { Setting } from '../../impl/congestion-control/congestion-control.ts';
 import { cubic } from '../../impl/congestion-control/cubic.ts';
@@ -7,8 +10,9 @@ import { clusterOf } from './scopes.ts';
 import { anything, packetsMax } from './workload.ts';
 
 /**
- * A queue of one packet, and a server that discards out-of-order packets within an RTO, can make every packet cost the longest RTO.
- * That takes the timeout, and a window of packets with four events each.
+ * A queue of one packet, and a server that discards out-of-order packets within an RTO, can make
+ * every packet cost the longest RTO. That takes the timeout, and a window of packets with four
+ * events each.
  */
 function settleEventsMax({ clients, windowMax }: Setting): number {
   return clients.size * packetsMax * (1 + 4 * windowMax);

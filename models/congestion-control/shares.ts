@@ -1,4 +1,7 @@
-/** Senders that share a link on one exact clock: 100 packets a second, an RTT of 100 ms, and a queue of ten packets by default. */
+/**
+ * Senders that share a link on one exact clock: 100 packets a second, an RTT of 100 ms, and a queue
+ * of ten packets by default.
+ */
 import { type Chart, type TimedRun, timedRun } from 'lockstep/model';
 import type { Client, Transfer } from '../../impl/congestion-control/client.ts';
 import { congestionControl } from '../../impl/congestion-control/congestion-control.ts';

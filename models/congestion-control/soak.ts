@@ -1,4 +1,7 @@
-/** The soak of congestion control: senders with both controllers overload one queue, and sometimes pause. */
+/**
+ * The soak of congestion control: senders with both controllers overload one queue, and sometimes
+ * pause.
+ */
 import { defineSoak } from 'lockstep/model';
 import type { Setting } from '../../impl/congestion-control/congestion-control.ts';
 import { cubic } from '../../impl/congestion-control/cubic.ts';
@@ -10,7 +13,9 @@ interface Drawn {
   readonly queueMax: number;
   readonly marks: boolean;
   readonly initialWindow: number;
-  /** Default: `longest queue`. Drop tail can lock a sender out, so it has no bound on starvation. */
+  /**
+   * Default: `longest queue`. Drop tail can lock a sender out, so it has no bound on starvation.
+   */
   readonly dropPolicy?: Setting['dropPolicy'];
 }
 
@@ -70,7 +75,8 @@ export const soak = defineSoak<Drawn>({
     failoverTicks: (drawn) => 2 * transferTicks(drawn),
     starvationTicks: transferTicks,
     errorRate: 0,
-    // Three messages for a packet, half of `packetsMax` in a transfer, and at most one copy of each.
+    // Three messages for a packet, half of `packetsMax` in a transfer, and at most one copy of
+    // each.
     messagesPerOperation: 3 * packetsMax,
     errorRateWithFault: 0,
     messagesPerTickAtRest: 0,

@@ -1,4 +1,7 @@
-/** The picture for the study site: the hash ring with its virtual nodes and keys, and the keys of each server. */
+/**
+ * The picture for the study site: the hash ring with its virtual nodes and keys, and the keys of
+ * each server.
+ */
 import type { Cell, Lesson, Widget, World } from 'lockstep/model';
 import type { Operation } from '../../impl/consistent-hashing/client.ts';
 import { isChanging, ownersOf } from '../../impl/consistent-hashing/view.ts';

@@ -37,8 +37,8 @@ export function viewsOf(world: World): readonly View[] {
 }
 
 /**
- * The specification sees only the count of a version, so it identifies concurrent writes that have the same count. Step properties
- * check the rest of the order.
+ * The specification sees only the count of a version, so it identifies concurrent writes that have
+ * the same count. Step properties check the rest of the order.
  */
 const countOf = (version: Version | undefined): number => version?.[0] ?? 0;
 
@@ -67,7 +67,10 @@ export const toldAtFirst = cached((protocol: Protocol): readonly Told[] =>
   }),
 );
 
-/** A copy counts if the key moves from its source to its receiver: then it also reports that the key is absent. */
+/**
+ * A copy counts if the key moves from its source to its receiver: then it also reports that the key
+ * is absent.
+ */
 export function isHandedOver(
   world: World,
   { version, from, to }: { version: number; from: string; to: string },

@@ -1,4 +1,7 @@
-/** Requirements on every key, where the specification looks at one, and on the two phases of a client, which it leaves out. */
+/**
+ * Requirements on every key, where the specification looks at one, and on the two phases of a
+ * client, which it leaves out.
+ */
 import {
   durableBeforeSent,
   type NodeInvariant,
@@ -38,7 +41,10 @@ export function owns({ setting, view, self }: Server, key: string): boolean {
   return owners.old.includes(self) || owners.new.includes(self);
 }
 
-/** The entries that a message of the server's view brings. Of a stream, only the batch at the cursor counts. */
+/**
+ * The entries that a message of the server's view brings. Of a stream, only the batch at the cursor
+ * counts.
+ */
 function offered(step: NodeStep<Server>): readonly NamedEntry[] {
   const { view, copied } = step.before;
   const [write, copy] = [received(step, 'Write'), received(step, 'Copy')];
@@ -142,7 +148,8 @@ export const stepProperties: readonly StepProperty[] = [
     (step) => sent(step, 'Copy').length > 0,
     isRightBatch,
   ),
-  // A Write of a newer view is two steps in one: the server stores the view and starts its streams, and then it writes.
+  // A Write of a newer view is two steps in one: the server stores the view and starts its streams,
+  // and then it writes.
   durableBeforeSent<Server>(
     (step) => received(step, 'Write') === undefined || step.before.view === step.after.view,
   ),

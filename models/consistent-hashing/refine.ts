@@ -28,8 +28,9 @@ function loaded(protocol: Protocol, ...servers: readonly string[]): Protocol {
 }
 
 /**
- * The network of these scopes keeps every message, so retransmissions add nothing. A Ready from a node that gains no keys only stops
- * them, and the sender of a View does not matter. Leaving these out keeps the scopes small.
+ * The network of these scopes keeps every message, so retransmissions add nothing. A Ready from a
+ * node that gains no keys only stops them, and the sender of a View does not matter. Leaving these
+ * out keeps the scopes small.
  */
 function quiet(protocol: Protocol, gaining: readonly string[]): Protocol {
   return withRewrittenEffects(protocol, (effect, node) => {

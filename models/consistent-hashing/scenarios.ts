@@ -1,6 +1,6 @@
 /**
- * Scenarios of joins and stale views. The key x belongs to s2, s3 and s4. If s5 or s1 joins, it replaces s4 as an owner; if both
- * join, s2, s5 and s1 own the key.
+ * Scenarios of joins and stale views. The key x belongs to s2, s3 and s4. If s5 or s1 joins, it
+ * replaces s4 as an owner; if both join, s2, s5 and s1 own the key.
  */
 
 import {

@@ -1,4 +1,7 @@
-/** The clusters of random histories: nodes, replication factor, virtual nodes, batch size and keys vary. */
+/**
+ * The clusters of random histories: nodes, replication factor, virtual nodes, batch size and keys
+ * vary.
+ */
 import { defineSettings, nodeNames, similarNames } from 'lockstep/model';
 import { consistentHashing } from '../../impl/consistent-hashing/consistent-hashing.ts';
 import { walkOf } from './placement.ts';

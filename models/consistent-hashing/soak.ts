@@ -15,16 +15,24 @@ interface Setting {
 }
 
 const servers = nodeNames('s', 6);
-/** `Aa` and `BB` share a piece of a server's map. `tua` is in its first piece, and `age` in its last. */
+/**
+ * `Aa` and `BB` share a piece of a server's map. `tua` is in its first piece, and `age` in its
+ * last.
+ */
 const keys = ['Aa', 'BB', 'tua', 'age', '', ...nodeNames('k', 7)];
 
 /** The retransmission intervals of clients, servers and the service. */
 const [retryTicks, fetchTicks, tellTicks] = [5, 5, 10];
 const roundTrip = 2;
 const operatorTicks = 15;
-/** A pause and two phases. The start and the commit of a change can each cost a round trip to learn the view, and a phase. */
+/**
+ * A pause and two phases. The start and the commit of a change can each cost a round trip to learn
+ * the view, and a phase.
+ */
 const operationTicks = 2 + (2 + 2 * 2) * roundTrip;
-/** A client whose owners have all left or gone down learns the view from the service, at its retry. */
+/**
+ * A client whose owners have all left or gone down learns the view from the service, at its retry.
+ */
 const waitTicks = operationTicks + retryTicks + roundTrip;
 
 /** Mostly one change at a time. A node with a lasting fault is removed, as an operator would do. */

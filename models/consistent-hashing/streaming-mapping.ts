@@ -1,4 +1,7 @@
-/** The mapping to specs/consistent-hashing/Streaming.tla: the cursors of all streams, and the reports of readiness. */
+/**
+ * The mapping to specs/consistent-hashing/Streaming.tla: the cursors of all streams, and the
+ * reports of readiness.
+ */
 import {
   type ActionOf,
   defineSignature,
@@ -23,7 +26,9 @@ const spec = defineSignature({
 });
 type Action = ActionOf<typeof spec>;
 
-/** A node may get keys if it joins, or if another leaves. It then streams from all other old nodes. */
+/**
+ * A node may get keys if it joins, or if another leaves. It then streams from all other old nodes.
+ */
 export function sourcesOf(node: string, view: View): ReadonlySet<string> {
   const isChange = !view.old.includes(node) || !view.old.every((old) => view.new.includes(old));
   return new Set(view.new.includes(node) && isChange ? view.old.filter((old) => old !== node) : []);

@@ -1,4 +1,7 @@
-/** The operations of clients, the commands of operators, and what must hold when a history has settled. */
+/**
+ * The operations of clients, the commands of operators, and what must hold when a history has
+ * settled.
+ */
 import {
   call as callAny,
   type Event,
@@ -27,7 +30,10 @@ const command = (given: Command): Event => input(service, given);
 export const join = (node: string) => command({ type: 'join', node });
 export const leave = (node: string) => command({ type: 'leave', node });
 
-/** This key meets three virtual nodes of s2 first. It moves when s5 joins, and is in the first piece of a server's map. */
+/**
+ * This key meets three virtual nodes of s2 first. It moves when s5 joins, and is in the first piece
+ * of a server's map.
+ */
 export const other = 'tua';
 /** This key has the owners of x, and is in the last piece. */
 const last = 'age';
@@ -64,13 +70,17 @@ function commands(world: World): readonly Event[] {
   ];
 }
 
-/** Every call is answered, the ring does not change, each key is only on its owners, and final reads agree with the history. */
+/**
+ * Every call is answered, the ring does not change, each key is only on its owners, and final reads
+ * agree with the history.
+ */
 export function settled(world: World, run: FinishedRun): string | undefined {
   const [open] = openOperations(world);
   if (open !== undefined) return `${open.process} waits for an answer`;
   const { view } = serviceOf(world);
   const down = [...world.nodes].filter(([, { up }]) => !up).map(([name]) => name);
-  // A change waits for every node that may gain keys. The service goes on sending its view to a node that is down.
+  // A change waits for every node that may gain keys. The service goes on sending its view to a
+  // node that is down.
   if (down.some((name) => serversOf(world).includes(name)))
     return !isChanging(view) || down.some((name) => sourcesOf(name, view).size > 0)
       ? undefined

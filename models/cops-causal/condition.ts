@@ -1,4 +1,7 @@
-/** What clients rely on: causal consistency with one order of conflicting writes, in which a get-transaction reads one cut. */
+/**
+ * What clients rely on: causal consistency with one order of conflicting writes, in which a
+ * get-transaction reads one cut.
+ */
 import {
   type Access,
   type Condition,
@@ -10,7 +13,10 @@ import {
 } from 'lockstep/model';
 import type { Operation, Output } from '../../impl/cops-causal/message.ts';
 
-/** Each session is a process. A put without a reply is outside its session, since later operations do not depend on it. */
+/**
+ * Each session is a process. A put without a reply is outside its session, since later operations
+ * do not depend on it.
+ */
 export function transactionsOf({ history }: World): TransactionalHistory {
   const transactions = toHistory(history).flatMap((call, index): readonly Transaction[] => {
     const operation = call.input as Operation;

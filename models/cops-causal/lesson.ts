@@ -1,4 +1,7 @@
-/** The picture of the data centres: the visible value of each key, and the writes that wait for a dependency. */
+/**
+ * The picture of the data centres: the visible value of each key, and the writes that wait for a
+ * dependency.
+ */
 import type { Cell, Lesson, Widget, World } from 'lockstep/model';
 import type { Write } from '../../impl/cops-causal/message.ts';
 import type { Shard } from '../../impl/cops-causal/shard.ts';

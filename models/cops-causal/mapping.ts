@@ -1,6 +1,6 @@
 /**
- * The mapping to specs/cops-causal/Cops.tla. The shards' variables come from their records. `seen` comes from the clients'
- * history, and so is independent of the contexts that the code keeps.
+ * The mapping to specs/cops-causal/Cops.tla. The shards' variables come from their records. `seen`
+ * comes from the clients' history, and so is independent of the contexts that the code keeps.
  */
 import {
   type ActionOf,
@@ -142,7 +142,10 @@ function clockOf(world: World, shard: string): number {
   return Math.max(0, ...advanced, ...versionsAt(world, [shard]));
 }
 
-/** A checkpoint of the code may lie between two writes. The specification names it by the write below. */
+/**
+ * A checkpoint of the code may lie between two writes. The specification names it by the write
+ * below.
+ */
 function writeUpTo(world: World, limit: number): number {
   const versions = versionsAt(world, shardsOf(layoutOf(world)));
   return Math.max(0, ...versions.filter((version) => version <= limit));

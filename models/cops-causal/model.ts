@@ -13,7 +13,10 @@ import { constantsOf, defaultTiming, fixed, settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { anything, get, getAll, inOrder, put, settled } from './workload.ts';
 
-/** Every message may arrive again at any time, so the timers would add nothing. Collection is left to replay. */
+/**
+ * Every message may arrive again at any time, so the timers would add nothing. Collection is left
+ * to replay.
+ */
 const refined = {
   protocol: copsCausal({
     sites: fixed.sites,

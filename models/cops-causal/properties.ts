@@ -1,4 +1,7 @@
-/** Requirements that Cops.tla leaves out: contexts, late replies, acknowledgements, the checkpoint, and retransmission. */
+/**
+ * Requirements that Cops.tla leaves out: contexts, late replies, acknowledgements, the checkpoint,
+ * and retransmission.
+ */
 import {
   durableBeforeSent,
   type NodeInvariant,

@@ -1,4 +1,7 @@
-/** The clusters of random histories: two or three data centres with unequal numbers of shards, and all options. */
+/**
+ * The clusters of random histories: two or three data centres with unequal numbers of shards, and
+ * all options.
+ */
 import { defineSettings, nodeNames, similarNames, type World } from 'lockstep/model';
 import { type CopsOptions, copsCausal } from '../../impl/cops-causal/cops-causal.ts';
 import { ownerOf } from '../../impl/cops-causal/message.ts';

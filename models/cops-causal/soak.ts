@@ -1,4 +1,7 @@
-/** The soak: local operations stay fast while the data centres are partitioned, and metadata is collected under load. */
+/**
+ * The soak: local operations stay fast while the data centres are partitioned, and metadata is
+ * collected under load.
+ */
 import { defineSoak, type LastingFault, nodeNames, type SoakView } from 'lockstep/model';
 import { copsCausal } from '../../impl/cops-causal/cops-causal.ts';
 import type { Shard } from '../../impl/cops-causal/shard.ts';

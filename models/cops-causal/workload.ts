@@ -57,7 +57,9 @@ export function inOrder(...calls: readonly Event[]): (world: World) => readonly 
     });
 }
 
-/** At rest all data centres have the same single version of each key, and no dependencies are left. */
+/**
+ * At rest all data centres have the same single version of each key, and no dependencies are left.
+ */
 export function converged(shards: readonly Shard[]): string | undefined {
   const contents = new Map<string, readonly string[]>();
   for (const { self, site, store, pending, blocked, unreplicated } of shards) {
@@ -76,7 +78,10 @@ export function converged(shards: readonly Shard[]): string | undefined {
     : `the data centres differ: ${[...distinct].join(' and ')}`;
 }
 
-/** Every client reads all keys. They must get the same values, in a history that is still causally consistent. */
+/**
+ * Every client reads all keys. They must get the same values, in a history that is still causally
+ * consistent.
+ */
 function readBack(before: World): string | undefined {
   const { clients } = before.protocol;
   const reads = clients.map((client) => getAll(client, ...layoutOf(before).keys));

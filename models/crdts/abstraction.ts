@@ -1,6 +1,6 @@
 /**
- * Converts the states, records and messages of replicas to the values of specs/crdts. Dots become tags, and Maps become functions.
- * All data is immutable, so conversions are cached by identity.
+ * Converts the states, records and messages of replicas to the values of specs/crdts. Dots become
+ * tags, and Maps become functions. All data is immutable, so conversions are cached by identity.
  */
 
 import type { CausalContext } from '../../impl/crdts/causal-context.ts';

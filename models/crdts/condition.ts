@@ -1,6 +1,7 @@
 /**
- * Strong eventual consistency, and each type's specification on what was visible (consistency/replicated/visibility.ts). Each
- * result has its causal context. For an update without a result, the records show whether it happened.
+ * Strong eventual consistency, and each type's specification on what was visible
+ * (consistency/replicated/visibility.ts). Each result has its causal context. For an update without
+ * a result, the records show whether it happened.
  */
 import {
   type Applied,
@@ -68,7 +69,8 @@ function sightIn({ world, steps }: FinishedRun, index: number): Sight | undefine
     if (output === undefined || !('value' in output)) return undefined;
     return { object, session, saw: dotsOf(output.saw), value: named(output) };
   }
-  // An acknowledged update counts even if a crash skipped its record. Any other counts only if it was persisted.
+  // An acknowledged update counts even if a crash skipped its record. Any other counts only if it
+  // was persisted.
   const delta = writtenBy(output === undefined ? step.effects : [...step.effects, ...step.skipped]);
   if (delta === undefined) return undefined;
   const saw = output === undefined ? (node.state as Replica).store.context : output.saw;

@@ -1,4 +1,7 @@
-/** The picture of the replicas: the value of each object that is in use, and the state from which a replica computes it. */
+/**
+ * The picture of the replicas: the value of each object that is in use, and the state from which a
+ * replica computes it.
+ */
 import type { Cell, Lesson, Widget, World } from 'lockstep/model';
 import type { GCounter } from '../../impl/crdts/g-counter.ts';
 import type { LwwRegister } from '../../impl/crdts/lww-register.ts';

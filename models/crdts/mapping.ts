@@ -1,6 +1,7 @@
 /**
- * Maps worlds of impl/crdts to states of specs/crdts/CrdtCore.tla and DeltaBuffer.tla. A replica that is down has the state that
- * its records restore. Each prefix of its records is a backup, so every record is a Snapshot too, while a restore is still possible.
+ * Maps worlds of impl/crdts to states of specs/crdts/CrdtCore.tla and DeltaBuffer.tla. A replica
+ * that is down has the state that its records restore. Each prefix of its records is a backup, so
+ * every record is a Snapshot too, while a restore is still possible.
  */
 import {
   defineMapping,

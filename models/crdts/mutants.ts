@@ -94,7 +94,8 @@ export const mutants: readonly Mutant[] = [
     name: 'a delta is merged before its causal dependencies',
     source: 'the causal delta-merging condition left out: Almeida et al., JPDC 2018, section 6.2',
     harm: 'A client sees an update without its causes.',
-    // The code's deltas lack their dependencies only if an old backup invalidates a peer's reported context.
+    // The code's deltas lack their dependencies only if an old backup invalidates a peer's reported
+    // context.
     code: [
       patch(
         replica,

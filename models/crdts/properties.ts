@@ -1,4 +1,7 @@
-/** Requirements below the specification: the index of a set, the cost of a silent peer, and how soon updates spread. */
+/**
+ * Requirements below the specification: the index of a set, the cost of a silent peer, and how soon
+ * updates spread.
+ */
 
 import {
   durableBeforeSent,

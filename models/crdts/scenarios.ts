@@ -50,7 +50,8 @@ export const scenarios: readonly Scenario[] = [
     // Once every replica knows that all have seen the deletion, the tombstone goes.
     .play(syncTo('b', 'a'), syncTo('b', 'c'), syncTo('a', 'b'), syncTo('c', 'b'))
     .play(syncTo('c', 'a'), collect('a'), collect('b'))
-    // The disk of a is a backup from before b's removals. Replica a does not know that, and continues typing.
+    // The disk of a is a backup from before b's removals. Replica a does not know that, and
+    // continues typing.
     .play(crash('a'), rollBack('a', 2), restart('a'), read('a', 'labels'))
     .play(begin('a'), update('a', 'text', insert('a#1.2', 'B')), update('a', 'labels', add('B')))
     // b cannot insert after an element that it has discarded, so this delta is not merged.

@@ -1,4 +1,7 @@
-/** The fixed scopes: a store of all six types, two with a sequence, and one with the five other types. */
+/**
+ * The fixed scopes: a store of all six types, two with a sequence, and one with the five other
+ * types.
+ */
 
 import type { NodeId, Protocol } from 'lockstep/model';
 import { setupOf, withSetup } from 'lockstep/model';

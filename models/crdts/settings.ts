@@ -1,4 +1,7 @@
-/** The drawn settings of random histories. Each store has two objects, so that many updates of one type are concurrent. */
+/**
+ * The drawn settings of random histories. Each store has two objects, so that many updates of one
+ * type are concurrent.
+ */
 import {
   callsOf,
   defineSettings,
@@ -72,7 +75,8 @@ function offers(world: World, node: NodeId, texts: readonly string[]): readonly 
   const updates = texts.flatMap((object) => updatesOf(world, replica, { object, elem }));
   const call = (operation: Operation): Event => ({ type: 'call', node, operation });
   const change = (update: Update): Event => call({ type: 'update', ...update });
-  // A replica refuses an update without an incarnation, a second incarnation, and an edit of a deleted element.
+  // A replica refuses an update without an incarnation, a second incarnation, and an edit of a
+  // deleted element.
   if (replica.incarnation === undefined)
     return [begins(node, crashes), begins(node, crashes), ...updates.slice(0, 1).map(change)];
   if (calls >= callsInAll / world.protocol.nodes.length) return [];

@@ -1,4 +1,7 @@
-/** The soak: updates and reads of all six types at every replica. The data stays bounded, so state and disk must too. */
+/**
+ * The soak: updates and reads of all six types at every replica. The data stays bounded, so state
+ * and disk must too.
+ */
 import {
   defineSoak,
   keyOf,
@@ -18,7 +21,10 @@ import { schema } from './scopes.ts';
 interface Setting {
   readonly replicas: number;
   readonly bufferMax: number;
-  /** How many further labels the set starts with. More than 32 change its representation, and the period of whole states. */
+  /**
+   * How many further labels the set starts with. More than 32 change its representation, and the
+   * period of whole states.
+   */
   readonly labels: number;
 }
 
@@ -68,7 +74,10 @@ function load({
   return { type: 'update', ...update };
 }
 
-/** For each replica, the tick of its last call, and of its last acknowledged write that had no clock. */
+/**
+ * For each replica, the tick of its last call, and of its last acknowledged write that had no
+ * clock.
+ */
 interface Times {
   readonly called: Map<NodeId, number>;
   readonly written: Map<NodeId, number>;
@@ -146,7 +155,8 @@ export const soak = defineSoak({
     {
       name: 'the buffer of deltas is bounded, also while a peer is down',
       at: 'always',
-      // Until the next garbage collection it may gain the buffers of the peers, and a few updates of each replica.
+      // Until the next garbage collection it may gain the buffers of the peers, and a few updates
+      // of each replica.
       holds: (view) =>
         replicasIn(view).every(
           ({ buffer }) =>

@@ -34,7 +34,9 @@ function isAcknowledged({ outcome }: RecordedOperation): boolean {
   return outcome?.type === 'ok';
 }
 
-/** A read counts what its replica has shown or acknowledged before, and no edit that was not made. */
+/**
+ * A read counts what its replica has shown or acknowledged before, and no edit that was not made.
+ */
 const condition = {
   name: 'reads are monotonic, see their own edits, and count no edit twice',
   judge({ world: { history } }: FinishedRun): true | string {

@@ -1,6 +1,7 @@
 /**
- * The workload: clients update and read objects of all six types at their own replica, with arbitrary clocks. An input gives a
- * restarted node its incarnation, which cannot be trusted to a disk.
+ * The workload: clients update and read objects of all six types at their own replica, with
+ * arbitrary clocks. An input gives a restarted node its incarnation, which cannot be trusted to a
+ * disk.
  */
 import {
   callsOf,
@@ -97,7 +98,9 @@ export function owners(world: World): readonly Event[] {
   });
 }
 
-/** Edits of elements that are deleted already, which the caller has not seen: they have no effect. */
+/**
+ * Edits of elements that are deleted already, which the caller has not seen: they have no effect.
+ */
 export function lateEdits({ store }: Replica, object = 'text'): readonly Update[] {
   const text = (store.objects.get(object) ?? new Map()) as Rga;
   const gone = [...text].filter(([, { deleted }]) => deleted.length > 0).map(([dot]) => dot);
@@ -131,7 +134,10 @@ function durable(world: World, { records }: NodeWorld) {
   return all.at(-1) as (typeof all)[number];
 }
 
-/** When the faults have stopped, the replicas that are up have seen the same updates and show the same values. */
+/**
+ * When the faults have stopped, the replicas that are up have seen the same updates and show the
+ * same values.
+ */
 export function settled(world: World): string | undefined {
   const replicas = [...world.nodes.values()].flatMap(
     ({ state }) => (state as Replica | undefined) ?? [],

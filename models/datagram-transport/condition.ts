@@ -1,4 +1,7 @@
-/** What the applications can check: in each connection, a stream's reads are a prefix of its writes, and snapshots never go back. */
+/**
+ * What the applications can check: in each connection, a stream's reads are a prefix of its writes,
+ * and snapshots never go back.
+ */
 import type { Condition, RecordedOperation } from 'lockstep/model';
 import type { Operation, Output } from '../../impl/datagram-transport/endpoint.ts';
 import { peerOf } from '../../impl/datagram-transport/packet.ts';

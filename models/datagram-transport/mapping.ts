@@ -1,4 +1,7 @@
-/** The mapping to specs/datagram-transport/DatagramTransport.tla. A step of the code is an action, and then one for each packet. */
+/**
+ * The mapping to specs/datagram-transport/DatagramTransport.tla. A step of the code is an action,
+ * and then one for each packet.
+ */
 import { type ActionOf, defineSignature, type MappingContext, setupOf } from 'lockstep/model';
 import type { Operation } from '../../impl/datagram-transport/endpoint.ts';
 import type { Settings } from '../../impl/datagram-transport/options.ts';

@@ -1,4 +1,7 @@
-/** The mapping to specs/datagram-transport/Migration.tla. A node that is down has the state with which it will start. */
+/**
+ * The mapping to specs/datagram-transport/Migration.tla. A node that is down has the state with
+ * which it will start.
+ */
 import { type ActionOf, defineSignature, type MappingContext, type World } from 'lockstep/model';
 import { bytesOf, type Message, type Packet } from '../../impl/datagram-transport/packet.ts';
 import type { Endpoint } from '../../impl/datagram-transport/state.ts';

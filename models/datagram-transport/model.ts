@@ -1,4 +1,7 @@
-/** The datagram transport: what is checked, the expected results, and how much must happen to count as evidence. */
+/**
+ * The datagram transport: what is checked, the expected results, and how much must happen to count
+ * as evidence.
+ */
 import {
   defineModel,
   defineSettings,
@@ -23,7 +26,10 @@ import { type Bounds, exhaustive, exhaustiveMigration, settled, workload } from 
 
 const config = (name: string): string => `MCDatagramTransport${name}.cfg`;
 
-/** These scopes are so small that the congestion window never holds a frame back. The specification has none. */
+/**
+ * These scopes are so small that the congestion window never holds a frame back. The specification
+ * has none.
+ */
 function refined(name: string, limits: Partial<Limits>, bounds: Bounds) {
   const tiny = {
     streams: 1,
@@ -43,7 +49,10 @@ function refined(name: string, limits: Partial<Limits>, bounds: Bounds) {
   };
 }
 
-/** As in MCMigration.cfg, the client responds only up to its third packet. Acknowledgements to it are lost. */
+/**
+ * As in MCMigration.cfg, the client responds only up to its third packet. Acknowledgements to it
+ * are lost.
+ */
 function withFewReplies(protocol: Protocol): Protocol {
   const manual = withManualTimers(protocol);
   const own = manual.program('client');

@@ -1,4 +1,7 @@
-/** What the specifications leave out: calls, the congestion window, round trips, and the bounds on memory. */
+/**
+ * What the specifications leave out: calls, the congestion window, round trips, and the bounds on
+ * memory.
+ */
 import {
   durableBeforeSent,
   type Keys,

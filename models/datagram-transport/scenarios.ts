@@ -1,4 +1,7 @@
-/** Scenarios of the datagram transport. A result lists what the reads returned, and the addresses to which data was sent. */
+/**
+ * Scenarios of the datagram transport. A result lists what the reads returned, and the addresses to
+ * which data was sent.
+ */
 import {
   arrive,
   type FinishedRun,

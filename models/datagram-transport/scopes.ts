@@ -1,4 +1,7 @@
-/** The connections in which the transport is checked, with a peer that can forge acknowledgements, and the settings that are drawn. */
+/**
+ * The connections in which the transport is checked, with a peer that can forge acknowledgements,
+ * and the settings that are drawn.
+ */
 import { type FastCheck, type Protocol, type World, withSetup } from 'lockstep/model';
 import { cubic } from '../../impl/congestion-control/cubic.ts';
 import { newReno } from '../../impl/congestion-control/new-reno.ts';
@@ -72,7 +75,9 @@ export function constantsOf(settings: Limits): Readonly<Record<string, unknown>>
 
 export type Drawn = Limits & { readonly isCubic: boolean };
 
-/** The limits that the specification knows come in few combinations, because each compiles it again. */
+/**
+ * The limits that the specification knows come in few combinations, because each compiles it again.
+ */
 export const drawSettings = (fc: FastCheck) =>
   fc
     .tuple(

@@ -1,4 +1,7 @@
-/** The soak: both endpoints write and read all streams and publish, while the client moves and forges. Only data that arrives is service. */
+/**
+ * The soak: both endpoints write and read all streams and publish, while the client moves and
+ * forges. Only data that arrives is service.
+ */
 import { defineSoak, type SoakView } from 'lockstep/model';
 import type { Operation, Output } from '../../impl/datagram-transport/endpoint.ts';
 import { peerOf } from '../../impl/datagram-transport/packet.ts';
@@ -9,10 +12,16 @@ import { bytesFor, migrate, spoof } from './workload.ts';
 const roundTripTicks = 2;
 const thinkTicks = 2;
 
-/** An endpoint publishes, writes, and reads twice. With nothing to read, it looks at the snapshot, or under skewed load publishes again. */
+/**
+ * An endpoint publishes, writes, and reads twice. With nothing to read, it looks at the snapshot,
+ * or under skewed load publishes again.
+ */
 const cycleTicks = 4 * thinkTicks;
 
-/** Credit, data and their acknowledgements, each behind a snapshot and the credits of the other streams in a window of one packet. */
+/**
+ * Credit, data and their acknowledgements, each behind a snapshot and the credits of the other
+ * streams in a window of one packet.
+ */
 const deliveryTicks = ({ streams }: Drawn): number =>
   cycleTicks + 2 * (streams + 2) * roundTripTicks;
 

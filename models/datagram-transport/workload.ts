@@ -1,4 +1,7 @@
-/** Both endpoints write, read and publish. The client moves and forges its address, and both forge acknowledgements. */
+/**
+ * Both endpoints write, read and publish. The client moves and forges its address, and both forge
+ * acknowledgements.
+ */
 import { call, type Event, fire, freeClients, input, setupOf, type World } from 'lockstep/model';
 import type { Settings } from '../../impl/datagram-transport/options.ts';
 import { peerOf } from '../../impl/datagram-transport/packet.ts';
@@ -46,7 +49,10 @@ export function workload(callsMax: number, forges = true) {
   };
 }
 
-/** The constants of the same names in DatagramTransport.tla. Only the client writes, publishes and probes. */
+/**
+ * The constants of the same names in DatagramTransport.tla. Only the client writes, publishes and
+ * probes.
+ */
 export interface Bounds {
   readonly maxBytes?: number;
   readonly maxPublish?: number;
@@ -70,7 +76,10 @@ export function exhaustive({ maxBytes = 0, maxPublish = 0, maxProbe = 0, readabl
   };
 }
 
-/** As MCMigration.cfg: the client sends two packets beside its responses, and may move before the first. */
+/**
+ * As MCMigration.cfg: the client sends two packets beside its responses, and may move before the
+ * first.
+ */
 export function exhaustiveMigration(world: World): readonly Event[] {
   const { next, path } = endpointIn(world, 'client') as Endpoint;
   return [
@@ -80,7 +89,10 @@ export function exhaustiveMigration(world: World): readonly Event[] {
   ];
 }
 
-/** At rest the endpoints agree, all that was sent can be read, and the sender has credit for all that was read. */
+/**
+ * At rest the endpoints agree, all that was sent can be read, and the sender has credit for all
+ * that was read.
+ */
 export function settled(world: World): string | undefined {
   const { streamWindowBytes, connectionWindowBytes } = setupOf<Settings>(world);
   for (const node of nodes) {

@@ -1,4 +1,7 @@
-/** The authoritative name server of `lockstep run dns-load-balancing --listen`, for the zone `example`. */
+/**
+ * The authoritative name server of `lockstep run dns-load-balancing --listen`, for the zone
+ * `example`.
+ */
 import type { DnsResourceRecord, DnsResponse, ListenScope } from 'lockstep/model';
 import type { Operation } from '../../impl/dns-load-balancing/client.ts';
 import { settingsOf } from '../../impl/dns-load-balancing/options.ts';

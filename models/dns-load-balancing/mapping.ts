@@ -1,4 +1,7 @@
-/** The mapping to specs/dns-load-balancing/DnsPlanEnactor.tla. A plan counts as published once it is durable. */
+/**
+ * The mapping to specs/dns-load-balancing/DnsPlanEnactor.tla. A plan counts as published once it is
+ * durable.
+ */
 import {
   type ActionOf,
   defineSignature,

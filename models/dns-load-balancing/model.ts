@@ -1,4 +1,7 @@
-/** DNS load balancing: what is checked, the expected results, and how much must happen to count as evidence. */
+/**
+ * DNS load balancing: what is checked, the expected results, and how much must happen to count as
+ * evidence.
+ */
 import { defineModel, usualFaults } from 'lockstep/model';
 import type { Enactor } from '../../impl/dns-load-balancing/enactor.ts';
 import type { Endpoint } from '../../impl/dns-load-balancing/endpoint.ts';

@@ -1,4 +1,7 @@
-/** The condition on client histories, and what the specification leaves out: records, connections, health checks and durations. */
+/**
+ * The condition on client histories, and what the specification leaves out: records, connections,
+ * health checks and durations.
+ */
 import {
   type Condition,
   durableBeforeSent,
@@ -50,7 +53,10 @@ function conflict(first: Sighting, second: Sighting): string | undefined {
   return isExempt ? undefined : 'NeverApplyOlder';
 }
 
-/** A name never goes back to an older plan, or to none. A connection from the cache may lag behind other clients. */
+/**
+ * A name never goes back to an older plan, or to none. A connection from the cache may lag behind
+ * other clients.
+ */
 export const monotonicRecords: Condition = {
   name: 'a monotonic register for each name',
   judge({ world }) {

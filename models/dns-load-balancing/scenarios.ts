@@ -1,4 +1,7 @@
-/** Scenarios of DNS load balancing. `plan 2: 1 3` is an answer with 192.0.2.1 and 192.0.2.3, in this order. */
+/**
+ * Scenarios of DNS load balancing. `plan 2: 1 3` is an answer with 192.0.2.1 and 192.0.2.3, in this
+ * order.
+ */
 import {
   arrive,
   type FinishedRun,

@@ -37,7 +37,10 @@ export const settings = defineSettings({
   },
 });
 
-/** The planner takes the results of its health checks as inputs, since the specification leaves them open. */
+/**
+ * The planner takes the results of its health checks as inputs, since the specification leaves them
+ * open.
+ */
 function withGivenHealth(own: Settings): Protocol {
   const protocol = build(own);
   const planner: ReturnType<Protocol['program']> = {

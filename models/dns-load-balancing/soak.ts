@@ -1,4 +1,7 @@
-/** The soak: clients connect without end, while an operator takes one endpoint after another out of service. */
+/**
+ * The soak: clients connect without end, while an operator takes one endpoint after another out of
+ * service.
+ */
 import { defineSoak } from 'lockstep/model';
 import type { Settings } from '../../impl/dns-load-balancing/options.ts';
 import { build, drawSetting, settingsFor } from './cluster.ts';
@@ -16,7 +19,10 @@ const of =
   (drawn: Drawn): T =>
     compute(settingsFor(drawn));
 
-/** The failure is detected; one poll applies the plan if its first change is refused, and the next one cleans up. */
+/**
+ * The failure is detected; one poll applies the plan if its first change is refused, and the next
+ * one cleans up.
+ */
 const convergenceTicks = ({ missesMax, checkTicks, pollTicks }: Settings): number =>
   (missesMax + 1) * checkTicks + 2 * pollTicks + 3 * roundTripTicks + operatorTicks;
 

@@ -41,7 +41,10 @@ export function workload(callsMax: number): (world: World) => readonly Event[] {
   };
 }
 
-/** Why the zone does not yet have exactly the serving endpoints and few plans. `state` gives undefined for a node that is down. */
+/**
+ * Why the zone does not yet have exactly the serving endpoints and few plans. `state` gives
+ * undefined for a node that is down.
+ */
 export function unconverged(
   { names, endpoints, plansKept }: Settings,
   state: <State>(node: string) => State | undefined,

@@ -1,6 +1,7 @@
 /**
- * The attacker, whose node is named `liar`. It serves the zone `evil`, and adds records of other zones and endless delegations to its
- * responses. It also spoofs responses of other servers, guessing the ID and port of a query.
+ * The attacker, whose node is named `liar`. It serves the zone `evil`, and adds records of other
+ * zones and endless delegations to its responses. It also spoofs responses of other servers,
+ * guessing the ID and port of a query.
  */
 
 import type { Program, Protocol } from 'lockstep/model';
@@ -40,8 +41,8 @@ const poison = [address(victim, 'outside'), toItself(victimsZone), toItself(atta
 export const traps = ['glue', 'ping', '1.deep', 'many', 'aside', 'circle'].map((x) => `${x}.evil`);
 
 /**
- * The hosts of a cycle of `length` zones, each of which is delegated without glue to the host in the next one.
- * With an `exit`, each zone has a second server, whose address is in the referral.
+ * The hosts of a cycle of `length` zones, each of which is delegated without glue to the host in
+ * the next one. With an `exit`, each zone has a second server, whose address is in the referral.
  */
 export function cycleOf(length: number, kind: 'closed' | 'exit' = 'closed'): readonly string[] {
   return Array.from({ length }, (_, at) => `ns.${at}.${length}.${kind}.evil`);
@@ -55,7 +56,10 @@ function referralInCycle(name: string): readonly DnsRecord[] | undefined {
   return kind === 'exit' ? [next, record(zone, { type: 'server', value: 'ns' })] : [next];
 }
 
-/** Each name that ends with this one is delegated without glue to four such names, which fan out in turn (NXNSAttack). */
+/**
+ * Each name that ends with this one is delegated without glue to four such names, which fan out in
+ * turn (NXNSAttack).
+ */
 export const fanOut = 'fan.evil';
 
 function responseTo(name: string): { records: readonly DnsRecord[]; glue?: readonly DnsRecord[] } {

@@ -1,7 +1,8 @@
 /**
- * What a stub relies on: it gets the CNAME chain and the record of the type that it asked for, each of which was published and is
- * stale by at most its TTL. Timers fire at any time in a generated run, so the check asks whether steady clocks could have let it
- * take that long. The steps of a real cluster are unknown: there an answer must only have been published.
+ * What a stub relies on: it gets the CNAME chain and the record of the type that it asked for, each
+ * of which was published and is stale by at most its TTL. Timers fire at any time in a generated
+ * run, so the check asks whether steady clocks could have let it take that long. The steps of a
+ * real cluster are unknown: there an answer must only have been published.
  */
 import {
   type Applied,
@@ -91,14 +92,17 @@ function wrongWith(record: DnsRecord, context: Context): string | undefined {
   if (couldTake(fullTtl + staleMax)) return 'no limit allows an answer that old';
   // The remaining TTL counts as used, since the caller may cache the answer for so long.
   if (!couldTake(fullTtl - record.ttl)) return undefined;
-  // The stub may have joined a lookup whose response took longer than its TTL, but less than the timeout.
+  // The stub may have joined a lookup whose response took longer than its TTL, but less than the
+  // timeout.
   if (timeout > fullTtl && hasExpiredInTransit(record, context) && !couldTake(timeout - 1))
     return undefined;
   if (hasTimedOut(read, steps) || hasSpentBudget(read, steps)) return undefined;
   return 'it was stale, though no query had timed out';
 }
 
-/** Whether the record reached the resolver during the call, and the stub was told not to cache it. */
+/**
+ * Whether the record reached the resolver during the call, and the stub was told not to cache it.
+ */
 function hasExpiredInTransit(record: DnsRecord, { read, steps }: Context): boolean {
   return steps
     .slice(read.invoke, read.return)
@@ -134,7 +138,10 @@ function answerFrom(data: Data, type: RecordType): Content {
   return data.alias ?? data[slotOf(type)] ?? negative;
 }
 
-/** The latest moment until which it may have been current: infinite if it still is, and undefined if it never was. */
+/**
+ * The latest moment until which it may have been current: infinite if it still is, and undefined if
+ * it never was.
+ */
 function replacedAt({ name, content }: DnsRecord, type: RecordType, context: Context) {
   const { read, history, limits } = context;
   const [host] = [...(limits.hostnames ?? [])].find(([, hostname]) => hostname === name) ?? [];
@@ -178,7 +185,10 @@ function hasTimedOut({ invoke, return: end }: RecordedOperation, steps: Context[
     );
 }
 
-/** Whether a lookup of this stub ended during the call with its budget of queries spent. The last query may be a nested lookup's. */
+/**
+ * Whether a lookup of this stub ended during the call with its budget of queries spent. The last
+ * query may be a nested lookup's.
+ */
 function hasSpentBudget(read: RecordedOperation, steps: Context['steps']): boolean {
   return steps.slice(read.invoke, read.return).some(({ before, after }) => {
     const [was, is] = [resolverOf(before), resolverOf(after)];

@@ -1,4 +1,7 @@
-/** The mapping to CnameChain.tla. Of the requests of a stub that wait for a lookup, it follows the newest. */
+/**
+ * The mapping to CnameChain.tla. Of the requests of a stub that wait for a lookup, it follows the
+ * newest.
+ */
 import {
   type ActionOf,
   defineSignature,

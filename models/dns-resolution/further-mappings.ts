@@ -1,4 +1,7 @@
-/** The mappings to DnsLookup.tla (one lookup), ZoneTransfer.tla (the secondary ns2) and RecordTypes.tla (one name at ns). */
+/**
+ * The mappings to DnsLookup.tla (one lookup), ZoneTransfer.tla (the secondary ns2) and
+ * RecordTypes.tla (one name at ns).
+ */
 import {
   type ActionOf,
   defineSignature,
@@ -30,7 +33,10 @@ import { followed, resolverOf, stateOf, typedName } from './setup.ts';
 const { received } = messageReaders<Message>();
 const lookupIn = (world: World) => resolverOf(world)?.lookups.get(keyOfQuestion(followed));
 
-/** The queries of the followed lookup. While it waits for a nested lookup that it has started, that one has the count. */
+/**
+ * The queries of the followed lookup. While it waits for a nested lookup that it has started, that
+ * one has the count.
+ */
 function queriesIn(world: World): number {
   let queries = 0;
   for (let lookup = lookupIn(world); lookup !== undefined; ) {
@@ -46,7 +52,9 @@ function queriesIn(world: World): number {
   return queries;
 }
 
-/** `End` is not an action of its own, but the common result of Finish, GiveUp, Exhaust and Crash. */
+/**
+ * `End` is not an action of its own, but the common result of Finish, GiveUp, Exhaust and Crash.
+ */
 const lookupSpec = defineSignature({
   module: 'DnsLookup',
   variables: ['phase', 'level', 'target', 'untried', 'tries', 'queries'],

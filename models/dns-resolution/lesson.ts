@@ -1,4 +1,7 @@
-/** The picture of name resolution: the resolver's cache and lookups, and the version of each authoritative server. */
+/**
+ * The picture of name resolution: the resolver's cache and lookups, and the version of each
+ * authoritative server.
+ */
 import type { Cell, Lesson, Widget, World } from 'lockstep/model';
 import type { Content } from '../../impl/dns-resolution/message.ts';
 import type { Resolver } from '../../impl/dns-resolution/resolver.ts';

@@ -47,7 +47,10 @@ function protocol({ clients, secret, tickMillis }: ListenContext): Protocol {
   };
 }
 
-/** Queries arrive in lower case, so a name that is published in another form could never be resolved. */
+/**
+ * Queries arrive in lower case, so a name that is published in another form could never be
+ * resolved.
+ */
 function unreachableName(operation: Operation): string | undefined {
   if (operation.type !== 'publish') return undefined;
   const { name, content } = operation;
@@ -83,7 +86,10 @@ function resourceRecordsOf({ name, ttl, content }: DnsRecord): readonly DnsResou
   return isIpv4(data) ? [{ name, ttl, type: 'A', data }] : [];
 }
 
-/** The SOA and NS records of the zone that contains a name. The SOA's TTL limits the caching of a negative answer (RFC 2308). */
+/**
+ * The SOA and NS records of the zone that contains a name. The SOA's TTL limits the caching of a
+ * negative answer (RFC 2308).
+ */
 function zoneRecordsOf({
   name,
   ttl,
@@ -117,7 +123,10 @@ function responseOf(type: string, records: readonly DnsRecord[]): DnsResponse {
   return { code: exists ? 'NOERROR' : 'NXDOMAIN', answers: aliases, authorities: [soa] };
 }
 
-/** The name may have been published with `lockstep call`, before the folder was first used with the listener. */
+/**
+ * The name may have been published with `lockstep call`, before the folder was first used with the
+ * listener.
+ */
 function example(name: string, content: Content) {
   return { ...publish(content, name), skipIf: ({ served }: Primary) => served.names.has(name) };
 }

@@ -157,7 +157,10 @@ function secondsLeft(resolver: Resolver | undefined, entry: Entry | undefined): 
   return resolver === undefined || entry === undefined ? 0 : entry.until - resolver.now;
 }
 
-/** The changes of the record, each with its serial. Deleting it from a deleted name or a CNAME changes neither the answer nor its serial. */
+/**
+ * The changes of the record, each with its serial. Deleting it from a deleted name or a CNAME
+ * changes neither the answer nor its serial.
+ */
 function versionsOf({ nodes }: World) {
   const records = (nodes.get('ns')?.records ?? []) as readonly Published[];
   const changes = records

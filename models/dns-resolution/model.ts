@@ -1,4 +1,7 @@
-/** Name resolution: what is checked, the expected results, and how much must happen to count as evidence. */
+/**
+ * Name resolution: what is checked, the expected results, and how much must happen to count as
+ * evidence.
+ */
 import { defineModel, usualFaults } from 'lockstep/model';
 import { dnsResolution } from '../../impl/dns-resolution/dns-resolution.ts';
 import { withAttacker } from './attacker.ts';

@@ -1,4 +1,6 @@
-/** Known and plausible bugs of resolvers and name servers, in the code and in the specifications. */
+/**
+ * Known and plausible bugs of resolvers and name servers, in the code and in the specifications.
+ */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const file = (name: string): string => `impl/dns-resolution/${name}.ts`;

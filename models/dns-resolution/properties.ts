@@ -1,4 +1,7 @@
-/** Properties of the resolver and the secondaries for all names. Each specification follows only one. */
+/**
+ * Properties of the resolver and the secondaries for all names. Each specification follows only
+ * one.
+ */
 import {
   durableBeforeSent,
   type NodeStep,
@@ -78,7 +81,8 @@ export const invariants = [
       const isNamed = (hostnames.get(query.address) ?? query.address) === server.name;
       if (zones.has(zone))
         return zones.get(zone)?.includes(query.address) && (zone === '' || isNamed);
-      // The attacker delegates its subzones to host names, and must not choose the address of one in another zone.
+      // The attacker delegates its subzones to host names, and must not choose the address of one
+      // in another zone.
       const isOwn = authoritiesOf(server.name, zones).includes(attacker);
       return isOwn || query.address !== attacker;
     }),
@@ -124,7 +128,8 @@ export const stepProperties = [
       const request = received(step, 'Resolve');
       const { capacity, questionsMax } = after.setting;
       if (after.lookups.size >= capacity || after.asked >= questionsMax) return true;
-      // A request replaces an earlier one of that stub. Within a tick the table may have been full for a while.
+      // A request replaces an earlier one of that stub. Within a tick the table may have been full
+      // for a while.
       if (step.event.type === 'timer' && before.lookups.size > 1) return true;
       const wanted = request ? [`${request.source} ${request.number}`] : stubsIn(before);
       const served = [

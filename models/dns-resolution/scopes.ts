@@ -52,7 +52,8 @@ export const settings = defineSettings({
       batchMax: fc.constantFrom(1, 2, 64),
       secondTicks: fc.constantFrom(10, 7),
       labels: similarNames(fc, 3),
-      // The hosts of a cycle or a tree of delegations without glue. Half of the settings have none, which leaves room for other lookups.
+      // The hosts of a cycle or a tree of delegations without glue. Half of the settings have none,
+      // which leaves room for other lookups.
       cycle: fc.oneof(
         { arbitrary: fc.constant<readonly string[]>([]), weight: 3 },
         fc.constant([fanOut]),
@@ -122,7 +123,10 @@ const small: Setting = {
 
 const retrying: Setting = { ...small, triesMax: Number.POSITIVE_INFINITY, questionsMax: 3 };
 
-/** Only the resolver's timer passes time. The clock of a stub that retries would make the worlds infinite. */
+/**
+ * Only the resolver's timer passes time. The clock of a stub that retries would make the worlds
+ * infinite.
+ */
 function finite(setting: Setting): Protocol {
   const after = (seconds = 0) => ({ monotonic: (seconds + 1) * setting.secondTicks, wall: 0 });
   return withStoppedClocks(
@@ -142,14 +146,20 @@ export const refine: RefineScopeDefinition = {
   worldsMax: 60_000,
 };
 
-/** Nothing may be cached. Replay would take an ignored referral for a lost one; here the code must take every step. */
+/**
+ * Nothing may be cached. Replay would take an ignored referral for a lost one; here the code must
+ * take every step.
+ */
 export const refineZeroTtl: RefineScopeDefinition = {
   ...refine,
   config: 'MCDnsResolutionRefineZeroTtl.cfg',
   protocol: finite({ ...retrying, ttl: 0, negativeTtl: 0 }),
 };
 
-/** The resolver crashes at any time, and responses from before the crash reach its new queries. A constraint bounds the queries. */
+/**
+ * The resolver crashes at any time, and responses from before the crash reach its new queries. A
+ * constraint bounds the queries.
+ */
 export const refineCrash: RefineScopeDefinition = {
   ...refine,
   config: 'MCDnsResolutionRefineCrash.cfg',

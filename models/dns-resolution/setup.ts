@@ -40,7 +40,9 @@ export const fixed: Setting = settingOf({
   numbersAtOnce: 2,
 });
 
-/** Host names in `example`: that zone needs glue, and the referrals to the others come without it. */
+/**
+ * Host names in `example`: that zone needs glue, and the referrals to the others come without it.
+ */
 export const hostnames: Setting['hostnames'] = new Map([
   ['ns', 'ns.example'],
   ['ns2', 'ns2.example'],

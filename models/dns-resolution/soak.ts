@@ -1,4 +1,7 @@
-/** The soak of name resolution: nested zones with secondaries, CNAME chains, TTLs down to 0, and a server that tries to poison the cache. */
+/**
+ * The soak of name resolution: nested zones with secondaries, CNAME chains, TTLs down to 0, and a
+ * server that tries to poison the cache.
+ */
 import { defineSoak, type Effect, type Protocol, type SoakView } from 'lockstep/model';
 import { dnsResolution } from '../../impl/dns-resolution/dns-resolution.ts';
 import {
@@ -41,7 +44,9 @@ function poisoned(effect: Effect): Effect {
   return { kind: 'send', message: answer };
 }
 
-/** The attacker serves its own zones correctly, and appends records for other zones to every answer. */
+/**
+ * The attacker serves its own zones correctly, and appends records for other zones to every answer.
+ */
 function withPoison(protocol: Protocol): Protocol {
   const honest = protocol.program(attacker);
   const lying: typeof honest = {
@@ -65,9 +70,14 @@ function contentFor(name: string, random: SoakView['random'], sequence: number):
 
 const secondTicks = 10;
 const timeout = 2;
-/** Each name of a chain may need a query at three levels of zones, and two for an address without glue. */
+/**
+ * Each name of a chain may need a query at three levels of zones, and two for an address without
+ * glue.
+ */
 const questionsMax = 5 * chain.length;
-/** A round trip for each question and for the stub, and one retransmission if the resolver was full. */
+/**
+ * A round trip for each question and for the stub, and one retransmission if the resolver was full.
+ */
 const lookupTicks = 2 * (questionsMax + 1) + secondTicks;
 const slowTicks = 5;
 
@@ -131,7 +141,8 @@ export const soak = defineSoak({
       delayTicks: slowTicks,
       failoverTicks: lookupTicks + questionsMax * slowTicks,
     },
-    // A zone survives without its primary only until the secondary's copy expires, so this fault does not grow with the phases.
+    // A zone survives without its primary only until the secondary's copy expires, so this fault
+    // does not grow with the phases.
     { kind: 'node isolated', among: replicated, ticks: 200 },
     { kind: 'node down', among: ['root2', 'ns2', 'shop2'] },
   ],

@@ -1,4 +1,7 @@
-/** The durations of name resolution, and the cost of a lookup. The first two properties compare messages, and do not look into any node. */
+/**
+ * The durations of name resolution, and the cost of a lookup. The first two properties compare
+ * messages, and do not look into any node.
+ */
 import {
   keyOf,
   notBefore,
@@ -18,7 +21,10 @@ import { authoritiesOf } from './setup.ts';
 const { received, sent } = messageReaders<Message>();
 const identityOf = ({ name, content, serial }: DnsRecord): string => keyOf([name, content, serial]);
 
-/** The resolver counts whole seconds, so a TTL may end up to one second late. A TTL of 0 guarantees nothing. */
+/**
+ * The resolver counts whole seconds, so a TTL may end up to one second late. A TTL of 0 guarantees
+ * nothing.
+ */
 function honestTtl({ zones, secondTicks }: Setting): TimedProperty {
   return observing('a record is from an authoritative server, and expires when that said', () => {
     const expiries = new Map<string, number>();
@@ -57,7 +63,10 @@ function boundedLag({ retry, expire, secondTicks }: Setting): TimedProperty {
   });
 }
 
-/** The lookups that this step starts for stubs. A CNAME may start one under the key of one that has just ended, but with other waiters. */
+/**
+ * The lookups that this step starts for stubs. A CNAME may start one under the key of one that has
+ * just ended, but with other waiters.
+ */
 function stubLookupsStarted(step: TimedStep): number {
   const [before, after] = [step.before, step.after] as [Resolver | undefined, Resolver];
   return [...after.lookups].filter(([key, { depth, waiters }]) => {
@@ -68,7 +77,10 @@ function stubLookupsStarted(step: TimedStep): number {
   }).length;
 }
 
-/** Counts the queries on the network, since the resolver was last idle. Concurrent lookups share nested ones, so their limits add up. */
+/**
+ * Counts the queries on the network, since the resolver was last idle. Concurrent lookups share
+ * nested ones, so their limits add up.
+ */
 function boundedQueries({ queriesMax }: Setting): TimedProperty {
   return observing('a lookup and its nested lookups send at most queriesMax queries', () => {
     let [lookups, queries] = [0, 0];

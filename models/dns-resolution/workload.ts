@@ -39,7 +39,10 @@ const giveUpEvents = 40;
 
 const pick = <Item>(items: readonly Item[], index: number) => items[index % items.length] as Item;
 
-/** Stubs resolve, the primary changes records, and the attacker guesses. `labels` give names in `shop`; `host` is a server's name. */
+/**
+ * Stubs resolve, the primary changes records, and the attacker guesses. `labels` give names in
+ * `shop`; `host` is a server's name.
+ */
 export function anything(callsMax: number, host = 'web', labels: readonly string[] = ['a', 'b']) {
   const names = labels.map((label) => `${label}.shop`);
   return (world: World): readonly Event[] => [
@@ -58,7 +61,10 @@ export function anything(callsMax: number, host = 'web', labels: readonly string
   ];
 }
 
-/** Stubs resolve one name, which the primary creates and deletes in turn: once at first, and then after each lookup that has ended. */
+/**
+ * Stubs resolve one name, which the primary creates and deletes in turn: once at first, and then
+ * after each lookup that has ended.
+ */
 export function oneName(callsMax: number): (world: World) => readonly Event[] {
   return (world) => {
     const made = callsOf(world, 'ns');
@@ -72,7 +78,10 @@ export function oneName(callsMax: number): (world: World) => readonly Event[] {
   };
 }
 
-/** The first two lookups of a stub may enter a cycle of delegations: at any of its hosts, or at another name. */
+/**
+ * The first two lookups of a stub may enter a cycle of delegations: at any of its hosts, or at
+ * another name.
+ */
 export function withCycle(hosts: readonly string[], workload: (world: World) => readonly Event[]) {
   const names = hosts.flatMap((host, at) => (at === 0 ? [host, `www.${host}`] : [host]));
   return (world: World): readonly Event[] => [

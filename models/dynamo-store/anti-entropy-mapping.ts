@@ -1,6 +1,7 @@
 /**
- * Maps the trees and the anti-entropy messages of the watched key's range to specs/dynamo-store/AntiEntropy.tla. A hash becomes
- * the entries that its sender had when it computed it. Each record and each message of a step is one action.
+ * Maps the trees and the anti-entropy messages of the watched key's range to
+ * specs/dynamo-store/AntiEntropy.tla. A hash becomes the entries that its sender had when it
+ * computed it. Each record and each message of a step is one action.
  */
 import {
   type ActionOf,
@@ -90,7 +91,10 @@ function entrySet(world: World, rows: readonly Row[]): ReadonlySet<object> {
   return new Set(rows.map((row) => abstractEntry(world, row)));
 }
 
-/** The entries behind the hashes of a message, from the latest state of its sender that has these hashes. */
+/**
+ * The entries behind the hashes of a message, from the latest state of its sender that has these
+ * hashes.
+ */
 function hashedRows(world: World, { source, nodes }: MessageOf<'Compare'>): readonly Row[] {
   const latest = world.nodes.get(source)?.records.length ?? 0;
   for (let count = latest; count > 0; count--) {
@@ -104,7 +108,10 @@ function hashedRows(world: World, { source, nodes }: MessageOf<'Compare'>): read
   return [];
 }
 
-/** Undefined for a message of a client or of another range, and for the `Equal` of an inner node, which has no effect. */
+/**
+ * Undefined for a message of a client or of another range, and for the `Equal` of an inner node,
+ * which has no effect.
+ */
 function abstractMessage(world: World, message: Message | undefined): object | undefined {
   if (message === undefined || 'number' in message || !isInRange(replicasOf(world), message))
     return undefined;

@@ -1,7 +1,8 @@
 /**
- * The guarantees to clients, checked on their history. Strong operations are linearizable, even with weak ones in between. A weak
- * put counts as one that was not answered: it may take effect at any time after it began, or never. A weak read is that of a
- * regular register. A query counts as a read of every item in the range that it covers, also of those that it does not list.
+ * The guarantees to clients, checked on their history. Strong operations are linearizable, even
+ * with weak ones in between. A weak put counts as one that was not answered: it may take effect at
+ * any time after it began, or never. A weak read is that of a regular register. A query counts as a
+ * read of every item in the range that it covers, also of those that it does not list.
  */
 import {
   type Condition,

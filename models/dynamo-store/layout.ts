@@ -1,4 +1,7 @@
-/** Where keys belong, computed without the store's own placement, and the parts of a node with or without a ring. */
+/**
+ * Where keys belong, computed without the store's own placement, and the parts of a node with or
+ * without a ring.
+ */
 import type { NodeId, Protocol } from 'lockstep/model';
 import { ownersOnRing, type Place, ringOf } from '../../impl/consistent-hashing/ring.ts';
 import type { Client } from '../../impl/dynamo-store/client.ts';

@@ -1,4 +1,7 @@
-/** The picture of the store: the versions and the version vector at each node, and the quorum of each request. */
+/**
+ * The picture of the store: the versions and the version vector at each node, and the quorum of
+ * each request.
+ */
 import type { Cell, Lesson, Widget, World } from 'lockstep/model';
 import type { Entry, Found } from '../../impl/dynamo-store/entry.ts';
 import type { Listing, Message, Operation } from '../../impl/dynamo-store/message.ts';

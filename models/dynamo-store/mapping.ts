@@ -1,6 +1,7 @@
 /**
- * Maps worlds of impl/dynamo-store to states of specs/dynamo-store/DynamoQuorum.tla. The specification has one key, and names of
- * writes where the code has dots. A version vector becomes the set of the writes that it covers.
+ * Maps worlds of impl/dynamo-store to states of specs/dynamo-store/DynamoQuorum.tla. The
+ * specification has one key, and names of writes where the code has dots. A version vector becomes
+ * the set of the writes that it covers.
  */
 import {
   defineSignature,
@@ -87,7 +88,8 @@ export const mapping = spec.mapping({
     crash: () => ['Crash'],
     input: stutter,
     restart: stutter,
-    // In the specification a message can arrive at any time or never, so a lost or blocked one is one that does not arrive.
+    // In the specification a message can arrive at any time or never, so a lost or blocked one is
+    // one that does not arrive.
   },
 });
 

@@ -1,7 +1,8 @@
 /**
- * Maps all items of the watched key's range to specs/dynamo-store/AsyncMerkleSync.tla, which extends MerkleSync.tla. Each put of a
- * value is a key of the specification, and the write that replaces it deletes that key. The descent below the root is compared
- * with AntiEntropy.tla instead, so `open` stays empty.
+ * Maps all items of the watched key's range to specs/dynamo-store/AsyncMerkleSync.tla, which
+ * extends MerkleSync.tla. Each put of a value is a key of the specification, and the write that
+ * replaces it deletes that key. The descent below the root is compared with AntiEntropy.tla
+ * instead, so `open` stays empty.
  */
 import {
   type ActionOf,
@@ -93,7 +94,10 @@ function equalAt(world: World, name: NodeId): ReadonlySet<NodeId> {
   return new Set(owners.filter((peer) => peer !== name && !replica.behind.includes(peer)));
 }
 
-/** Each operation begins with a `Read` or a `Query`, so these give its position among those of its client. */
+/**
+ * Each operation begins with a `Read` or a `Query`, so these give its position among those of its
+ * client.
+ */
 function keyOf(world: World, { made: { client, number } }: Write): number | undefined {
   const first = ['Read', 'Query'].flatMap((type) => sentIn(world).get(type) ?? []);
   const earlier = (first as readonly MessageOf<'Read' | 'Query'>[]).filter(
@@ -104,7 +108,10 @@ function keyOf(world: World, { made: { client, number } }: Write): number | unde
   return world.protocol.clients.indexOf(client) * operationsMax + position + 1;
 }
 
-/** A deletion is common once the floor covers a write that has replaced the value. Its tombstone then has no effect. */
+/**
+ * A deletion is common once the floor covers a write that has replaced the value. Its tombstone
+ * then has no effect.
+ */
 function viewOf(world: World, replica: Replica | undefined): View {
   if (replica === undefined || replica.clock === 0) return emptyView;
   const owners = replicasOf(world);

@@ -39,7 +39,8 @@ const runLoads = [anything(), table(['a', 'ab', 'b'], Infinity)];
 const run = {
   protocol: (count?: number) => withReplicas(count ?? 3),
   workload: (world: World) => runLoads.flatMap((load) => load(world)),
-  // Clients are missing from `crashable` only because the mapping cannot follow a crash within a call: see `withClientCrashes`.
+  // Clients are missing from `crashable` only because the mapping cannot follow a crash within a
+  // call: see `withClientCrashes`.
   allMayCrash: true,
 };
 

@@ -1,4 +1,7 @@
-/** Which operations a world has seen on the key of the specification, by the names that its configurations give them. */
+/**
+ * Which operations a world has seen on the key of the specification, by the names that its
+ * configurations give them.
+ */
 import type { Effect, NodeId, NodeStep, Protocol, RecordedOperation, World } from 'lockstep/model';
 import type {
   EntryRecord,
@@ -63,7 +66,10 @@ export function sentIn({ network: { everSent } }: World): ReadonlyMap<string, re
 }
 const sorted = new WeakMap<readonly unknown[], ReadonlyMap<string, readonly Message[]>>();
 
-/** Each operation begins with a `Read` or a `Query`, so the numbers of these messages are those of a client's operations. */
+/**
+ * Each operation begins with a `Read` or a `Query`, so the numbers of these messages are those of a
+ * client's operations.
+ */
 export function operationsOf(world: World): readonly Named[] {
   const { history, protocol } = world;
   const numbers = new Map(protocol.clients.map((client) => [client, new Set<number>()]));

@@ -1,4 +1,7 @@
-/** The projection of a world onto the specification: one key only, and writes by name instead of by dot. */
+/**
+ * The projection of a world onto the specification: one key only, and writes by name instead of by
+ * dot.
+ */
 import type { NodeId, NodeWorld, World } from 'lockstep/model';
 import type { CausalContext } from '../../impl/crdts/causal-context.ts';
 import { type Dot, partsOf } from '../../impl/crdts/dot.ts';

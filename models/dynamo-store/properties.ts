@@ -1,4 +1,7 @@
-/** Checks of the mechanisms below the specifications: placement, indexes, anti-entropy and the timers. */
+/**
+ * Checks of the mechanisms below the specifications: placement, indexes, anti-entropy and the
+ * timers.
+ */
 
 import {
   durableBeforeSent,

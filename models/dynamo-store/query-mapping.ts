@@ -1,4 +1,7 @@
-/** Maps the items and the queries of one partition to specs/dynamo-store/RangeQuery.tla. A sort key is a sequence of code units. */
+/**
+ * Maps the items and the queries of one partition to specs/dynamo-store/RangeQuery.tla. A sort key
+ * is a sequence of code units.
+ */
 import {
   type ActionOf,
   defineSignature,
@@ -87,7 +90,10 @@ const unitsOf = (sort: string | undefined): readonly number[] =>
 const sortOf = (key: string): string => key.slice(prefix.length);
 const abstractWrite = ({ key, dot }: Write) => ({ key: unitsOf(sortOf(key)), dot });
 
-/** The puts of the partition whose values are held, and those that are replaced, given what is known of each item. */
+/**
+ * The puts of the partition whose values are held, and those that are replaced, given what is known
+ * of each item.
+ */
 function classify(world: World, knownOf: (key: string) => Known | undefined) {
   const puts = writesIn(world, queriedOwners(world)).filter(
     ({ key, value }) => key.startsWith(prefix) && value !== null,

@@ -1,4 +1,7 @@
-/** Requirements on range queries that RangeQuery.tla leaves out: the limit of a listing, and read repair. */
+/**
+ * Requirements on range queries that RangeQuery.tla leaves out: the limit of a listing, and read
+ * repair.
+ */
 import { type NodeId, type NodeStep, stepProperty } from 'lockstep/model';
 import type { Client, Phase } from '../../impl/dynamo-store/client.ts';
 import { join, type Known, nothing, seenIn } from '../../impl/dynamo-store/entry.ts';

@@ -1,4 +1,7 @@
-/** The replicas of one range as the mappings see them: their states, also while they are down, and the writes that they have made. */
+/**
+ * The replicas of one range as the mappings see them: their states, also while they are down, and
+ * the writes that they have made.
+ */
 import type { NodeId, World } from 'lockstep/model';
 import { contains } from '../../impl/crdts/causal-context.ts';
 import type { Entry, Version } from '../../impl/dynamo-store/entry.ts';
@@ -11,8 +14,8 @@ import { entryRecords } from './operations.ts';
 export type Owners = readonly NodeId[];
 
 /**
- * A cache by the identity of an object and of the range's replicas. The engine converts each object once, so unchanged data should
- * give the same object.
+ * A cache by the identity of an object and of the range's replicas. The engine converts each object
+ * once, so unchanged data should give the same object.
  */
 export function createCache(): <T>(from: object, owners: Owners, convert: () => T) => T {
   const conversions = new WeakMap<object, { owners: Owners; value: unknown }>();
@@ -27,7 +30,10 @@ export function createCache(): <T>(from: object, owners: Owners, convert: () => 
 
 const restored = createCache();
 
-/** The node's replica, or the one that its first `count` records restore. A node that is down has what all of them restore. */
+/**
+ * The node's replica, or the one that its first `count` records restore. A node that is down has
+ * what all of them restore.
+ */
 export function replicaAt(
   world: World,
   { name, owners, count }: { name: NodeId; owners: Owners; count?: number | undefined },

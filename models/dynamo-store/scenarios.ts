@@ -1,4 +1,7 @@
-/** Scripted runs of a replicated store: what quorums guarantee, and what goes wrong without each part of the protocol. */
+/**
+ * Scripted runs of a replicated store: what quorums guarantee, and what goes wrong without each
+ * part of the protocol.
+ */
 import { type Move, type Scenario, scenario } from 'lockstep/model';
 import { arrive, crash, hear, make, replace, settle, storeAt, summary, timer } from './moves.ts';
 import { get, put } from './workload.ts';

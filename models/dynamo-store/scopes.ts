@@ -1,4 +1,7 @@
-/** The stores of the fixed scopes, and the names of the operations that each may see on the watched key. */
+/**
+ * The stores of the fixed scopes, and the names of the operations that each may see on the watched
+ * key.
+ */
 import { type NodeId, nodeNames, type World } from 'lockstep/model';
 import { dynamoStore } from '../../impl/dynamo-store/dynamo-store.ts';
 

@@ -1,4 +1,7 @@
-/** The drawn settings of random histories: other quorums, rings, tables with sort keys, and time for tombstone collection. */
+/**
+ * The drawn settings of random histories: other quorums, rings, tables with sort keys, and time for
+ * tombstone collection.
+ */
 import {
   callsOf,
   defineSettings,
@@ -71,8 +74,8 @@ export const settings = defineSettings({
 });
 
 /**
- * One call at a time, and only while the replicas are at rest or their floors differ. A dense load keeps the Merkle roots
- * apart, so that no floor rises before the history ends.
+ * One call at a time, and only while the replicas are at rest or their floors differ. A dense load
+ * keeps the Merkle roots apart, so that no floor rises before the history ends.
  */
 function sparse(world: World): readonly Event[] {
   const { history, nodes } = world;
@@ -93,7 +96,10 @@ function sparse(world: World): readonly Event[] {
   ];
 }
 
-/** Items of two partitions. The key and the sort keys of the second concatenate to those of the first. */
+/**
+ * Items of two partitions. The key and the sort keys of the second concatenate to those of the
+ * first.
+ */
 export function table(sorts: readonly string[], callsMax = 8) {
   return (world: World): readonly Event[] => {
     const free = freeClients(world, callsMax);

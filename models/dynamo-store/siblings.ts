@@ -1,6 +1,7 @@
 /**
- * The checks at the end of a run. Each acknowledged write is still there, or was replaced by a client that had read it. Exactly
- * the replicas of each key have it, with the same versions. No hints are left, and deleted keys leave nothing behind.
+ * The checks at the end of a run. Each acknowledged write is still there, or was replaced by a
+ * client that had read it. Exactly the replicas of each key have it, with the same versions. No
+ * hints are left, and deleted keys leave nothing behind.
  */
 import type { NodeId, World } from 'lockstep/model';
 import { contains } from '../../impl/crdts/causal-context.ts';
@@ -46,7 +47,9 @@ function entriesAt(state: NodeState | undefined) {
   return [...rangesIn(state).values()].flatMap(entriesIn);
 }
 
-/** A strong put can have replaced any write that it did not precede; a weak one only what it named. */
+/**
+ * A strong put can have replaced any write that it did not precede; a weak one only what it named.
+ */
 function lostWrite(world: World, entries: Entries): string | undefined {
   const puts = world.history.flatMap(({ operation, outcome, invoke, return: end }) => {
     const asked = operation as Operation;

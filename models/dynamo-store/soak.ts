@@ -1,4 +1,7 @@
-/** The soak: strong and weak operations on a few keys. Slow clients leave pauses in which tombstones are collected. */
+/**
+ * The soak: strong and weak operations on a few keys. Slow clients leave pauses in which tombstones
+ * are collected.
+ */
 import { defineSoak, nodeNames, type SoakClientView, type SoakView } from 'lockstep/model';
 import { dynamoStore } from '../../impl/dynamo-store/dynamo-store.ts';
 import { type Found, hasAll } from '../../impl/dynamo-store/entry.ts';
@@ -26,7 +29,8 @@ const callTicks = 6;
 const giveUpTicks = 2 * ticks.retry;
 
 function load({ setting, random, sequence, last, faulty }: SoakClientView<Setting>): Operation {
-  // A blind write after a delete meets replicas that have collected the tombstone, and others that have not.
+  // A blind write after a delete meets replicas that have collected the tombstone, and others that
+  // have not.
   if (setting.thinkTicks === slowTicks && random.chance(0.8))
     return random.chance(0.5)
       ? { type: 'put', key: 'x', value: null, strong: true }
@@ -114,7 +118,8 @@ export const soak = defineSoak({
   runs: 10,
   // A table takes longer until all of its items have been written.
   ticks: ({ thinkTicks, factor }) => Math.max(factor === undefined ? 120 : 240, 8 * thinkTicks),
-  // A replica compares with one other in each period. Entries, then floors, must each spread and be confirmed.
+  // A replica compares with one other in each period. Entries, then floors, must each spread and be
+  // confirmed.
   settleTicks: ({ replicas }) => 4 * replicas * ticks.compare,
   stress: { build: dynamoStore, extended: true, convergence },
   bounds: {

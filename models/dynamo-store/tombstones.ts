@@ -1,4 +1,7 @@
-/** Maps the entries and floors of the replicas to specs/dynamo-store/Tombstones.tla, for the key that DynamoQuorum describes. */
+/**
+ * Maps the entries and floors of the replicas to specs/dynamo-store/Tombstones.tla, for the key
+ * that DynamoQuorum describes.
+ */
 import {
   type ActionOf,
   defineSignature,

@@ -41,7 +41,10 @@ const strong = { strong: true };
 /** After how many events a client may give up. */
 export const giveUpEvents = 40;
 
-/** Each client reads, writes and deletes, strongly or not. A weak put may replace what its client has read last. */
+/**
+ * Each client reads, writes and deletes, strongly or not. A weak put may replace what its client
+ * has read last.
+ */
 export function anything({ callsMax = Infinity, kindMax = Infinity } = {}) {
   return (world: World): readonly Event[] => {
     const free = freeClients(world, callsMax);
@@ -53,8 +56,9 @@ export function anything({ callsMax = Infinity, kindMax = Infinity } = {}) {
 }
 
 /**
- * Clients may crash as well, once each, while they wait for an answer. They crash only between two steps: if a client crashed
- * within a call, before its first message, the mapping could not tell that call from the next one.
+ * Clients may crash as well, once each, while they wait for an answer. They crash only between two
+ * steps: if a client crashed within a call, before its first message, the mapping could not tell
+ * that call from the next one.
  */
 export function withClientCrashes(workload: (world: World) => readonly Event[]) {
   return (world: World): readonly Event[] => {
@@ -110,7 +114,9 @@ export function each(...calls: readonly Call[]) {
     calls.filter(({ node }) => callsOf(world, node) === 0 && world.nodes.get(node)?.up === true);
 }
 
-/** When the faults have stopped, every client has an answer, and the replicas have the same data. */
+/**
+ * When the faults have stopped, every client has an answer, and the replicas have the same data.
+ */
 export function settled(world: World, run: FinishedRun): string | undefined {
   const open = openOperations(world).find(({ process }) => !hasLostAuthor(world, process));
   if (open !== undefined) return `${open.process} waits for an answer`;
@@ -125,7 +131,10 @@ function hasLostAuthor({ nodes }: World, client: NodeId): boolean {
   return open?.phase === 'write' && nodes.get(open.author)?.up === false;
 }
 
-/** A node that has nothing to do sets no timers. Otherwise an idle store would send messages forever. */
+/**
+ * A node that has nothing to do sets no timers. Otherwise an idle store would send messages
+ * forever.
+ */
 function runningTimer({ nodes }: World): string | undefined {
   const [found] = [...nodes].filter(([, { timers }]) => timers.size > 0);
   return found && `${found[0]} does not come to rest: RestProp`;

@@ -1,4 +1,7 @@
-/** Conditions on the results of `members` in every run: only a node itself begins its incarnations, and a list never goes back to older information. */
+/**
+ * Conditions on the results of `members` in every run: only a node itself begins its incarnations,
+ * and a list never goes back to older information.
+ */
 import type { NodeId, World } from 'lockstep/model';
 import type { Claim } from '../../impl/failure-detector/message.ts';
 
@@ -12,7 +15,10 @@ const statuses = ['alive', 'suspect', 'dead', 'left'];
 
 type Claims = ReadonlyMap<NodeId, Claim>;
 
-/** If two nodes are asked at the same time, either may know more. So an answer is compared only with answers that ended before it began. */
+/**
+ * If two nodes are asked at the same time, either may know more. So an answer is compared only with
+ * answers that ended before it began.
+ */
 export function wrongAnswer({ history }: World): Broken | undefined {
   const answers = new Map<NodeId, { readonly claims: Claims; readonly at: number }>();
   for (const { process, outcome, invoke, return: at = invoke } of history) {

@@ -1,6 +1,6 @@
 /**
- * The guarantees to clients. Time is counted in beats of the observer. The checker counts them itself and does not trust the
- * observer's own count.
+ * The guarantees to clients. Time is counted in beats of the observer. The checker counts them
+ * itself and does not trust the observer's own count.
  */
 import type { Applied, Condition, NodeId, World } from 'lockstep/model';
 import type { Detector, Member } from '../../impl/failure-detector/membership.ts';
@@ -9,8 +9,8 @@ import { type Broken, wrongAnswer } from './answers.ts';
 import { detectorOf } from './mapping.ts';
 
 /**
- * In a group of two a refutation arrives within four beats, even if the observer is paused once: see RefutationWindow.tla. It takes
- * one beat more each time the group doubles.
+ * In a group of two a refutation arrives within four beats, even if the observer is paused once:
+ * see RefutationWindow.tla. It takes one beat more each time the group doubles.
  */
 function refutationBeats(group: number): number {
   return 3 + Math.max(1, Math.ceil(Math.log2(group)));
@@ -88,7 +88,9 @@ function beatsOf(
     .length;
 }
 
-/** A silent node is probed twice, for two beats each. All others may come first, and be silent too. */
+/**
+ * A silent node is probed twice, for two beats each. All others may come first, and be silent too.
+ */
 function detectionBeats({ setting }: Detector, nodes: readonly NodeId[]): number {
   const { windowBeats, doubtMax } = setting;
   const others = nodes.length - 1;

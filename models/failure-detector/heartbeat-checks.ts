@@ -1,6 +1,7 @@
 /**
- * The requirements of the heartbeat detector, stated from the arrivals of heartbeats and the definition of phi. The normal
- * distribution is integrated numerically here, so nothing is shared with the estimator.
+ * The requirements of the heartbeat detector, stated from the arrivals of heartbeats and the
+ * definition of phi. The normal distribution is integrated numerically here, so nothing is shared
+ * with the estimator.
  */
 import {
   type NodeId,
@@ -129,7 +130,10 @@ export const heartbeatTimed = [
   }),
 ];
 
-/** Completeness and accuracy: once the faults have stopped, exactly the nodes that are down are suspected. */
+/**
+ * Completeness and accuracy: once the faults have stopped, exactly the nodes that are down are
+ * suspected.
+ */
 export function heartbeatsSettled(world: World): string | undefined {
   if (openOperations(world).length > 0) return 'a call is not answered';
   for (const [node, { state }] of world.nodes)

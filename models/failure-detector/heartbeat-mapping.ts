@@ -1,4 +1,7 @@
-/** Maps a group of heartbeat detectors to HeartbeatDetector.tla: node a is the observer, and b and c are the processes. */
+/**
+ * Maps a group of heartbeat detectors to HeartbeatDetector.tla: node a is the observer, and b and c
+ * are the processes.
+ */
 import {
   type ActionOf,
   defineSignature,
@@ -35,7 +38,10 @@ const processes = ['b', 'c'];
 /** `MaxTicks` in the configuration. */
 const enough = 200;
 
-/** Of the two detectors, only this one reads the clock. A SWIM group stays in this module's initial state. */
+/**
+ * Of the two detectors, only this one reads the clock. A SWIM group stays in this module's initial
+ * state.
+ */
 const usesHeartbeats = ({ protocol }: World): boolean => protocol.readsClock === true;
 
 function peerOf(world: World, node: NodeId): Peer | undefined {
@@ -46,7 +52,10 @@ function peerOf(world: World, node: NodeId): Peer | undefined {
 const silenceOf = (world: World, { heardAt }: Peer): number =>
   Math.min(enough, timeOf(world, observer).monotonic - heardAt);
 
-/** The duration of the timer that is running. A suspected peer has none: its timeout is the one that expired. */
+/**
+ * The duration of the timer that is running. A suspected peer has none: its timeout is the one that
+ * expired.
+ */
 function timeoutOf(world: World, node: NodeId, peer: Peer): number {
   if (peer.incarnation === 0) return 1;
   const { state, timers } = world.nodes.get(observer) as NodeWorld;

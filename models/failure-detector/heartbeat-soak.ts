@@ -1,4 +1,7 @@
-/** The heartbeat detector's part of the soak: its options, and its completeness and accuracy under lasting faults. */
+/**
+ * The heartbeat detector's part of the soak: its options, and its completeness and accuracy under
+ * lasting faults.
+ */
 import type { NodeId, SoakCheck, SoakView } from 'lockstep/model';
 import type { Observer, Peer } from '../../impl/failure-detector/heartbeat-detector.ts';
 
@@ -28,7 +31,10 @@ const delayTicks = 1;
 /** After this time the sliding window has only intervals without faults. */
 const windowTicks = (samplesMax + 2) * intervalTicks + checkTicks;
 
-/** Phi reaches 8 within six standard deviations, and a deviation is at most half of the longest interval. */
+/**
+ * Phi reaches 8 within six standard deviations, and a deviation is at most half of the longest
+ * interval.
+ */
 function timeoutMax({ intervals, margin }: Peer): number {
   const longest = Math.max(...intervals);
   return longest + 6 * Math.max(deviationMinTicks, longest / 2) + margin;

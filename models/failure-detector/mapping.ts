@@ -1,6 +1,6 @@
 /**
- * Maps worlds of impl/failure-detector to states of specs/failure-detector/Swim.tla. A node gossips a new claim in the same step.
- * So all claims are in the messages that were ever sent.
+ * Maps worlds of impl/failure-detector to states of specs/failure-detector/Swim.tla. A node gossips
+ * a new claim in the same step. So all claims are in the messages that were ever sent.
  */
 
 import {
@@ -49,12 +49,15 @@ export const mapping = spec.mapping({
     call: changes,
     restart: changes,
     crash: ({ node }) => ['Crash', node],
-    // In the specification a claim can be received at any time or never, so a lost or blocked message is one that no node
-    // receives.
+    // In the specification a claim can be received at any time or never, so a lost or blocked
+    // message is one that no node receives.
   },
 });
 
-/** A group of heartbeat detectors stays in the initial state of Swim.tla, whose configuration has these nodes. */
+/**
+ * A group of heartbeat detectors stays in the initial state of Swim.tla, whose configuration has
+ * these nodes.
+ */
 export const idleMapping = spec.mapping({ strict: true, abstraction: () => initial, actions: {} });
 
 const group = ['a', 'b', 'c', 'd'];
@@ -84,7 +87,10 @@ const accusationsIn = cached((messages: readonly unknown[]) => {
   return new Set(accusations.values());
 });
 
-/** The actions of a step follow from how the membership list changes. If the node crashed in the middle, they follow from what others can see. */
+/**
+ * The actions of a step follow from how the membership list changes. If the node crashed in the
+ * middle, they follow from what others can see.
+ */
 function changes(context: MappingContext): readonly Action[] {
   const { before, after, node, event } = context;
   const [old, now] = [detectorOf(before, node), detectorOf(after, node)];

@@ -1,4 +1,7 @@
-/** The requirements of SWIM that Swim.tla leaves out: probes, local health, the size of gossip, and durations. */
+/**
+ * The requirements of SWIM that Swim.tla leaves out: probes, local health, the size of gossip, and
+ * durations.
+ */
 import {
   durableBeforeSent,
   type NodeId,
@@ -27,7 +30,10 @@ const othersWith = ({ members, self }: Detector, ...statuses: string[]): readonl
 
 const doublings = ({ members }: Detector): number => Math.ceil(Math.log2(members.size));
 
-/** Whether the period ends the open probe: its indirect probes had their period, or there is no helper. */
+/**
+ * Whether the period ends the open probe: its indirect probes had their period, or there is no
+ * helper.
+ */
 function hasFailed(state: Detector): boolean {
   const { probe, setting } = state;
   if (probe === undefined) return false;

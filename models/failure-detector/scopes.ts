@@ -26,7 +26,10 @@ function watchedBy(watcher: string, protocol: Protocol): Protocol {
 const isNews = (effect: Effect): boolean =>
   effect.kind === 'send' && effect.message.type === 'News';
 
-/** Nothing from a reaches b. The replies to `Join` are lost too: they multiply the worlds, and probes carry the same claims. */
+/**
+ * Nothing from a reaches b. The replies to `Join` are lost too: they multiply the worlds, and
+ * probes carry the same claims.
+ */
 function withCutLink(protocol: Protocol): Protocol {
   const program: Protocol['program'] = (node) => {
     const whole = protocol.program(node);

@@ -1,4 +1,7 @@
-/** The drawn settings of random histories. Each has one of the two detectors, and varies all of its options. */
+/**
+ * The drawn settings of random histories. Each has one of the two detectors, and varies all of its
+ * options.
+ */
 import { call, defineSettings, freeClients, type SettingScope, usualFaults } from 'lockstep/model';
 import {
   type DetectorOptions,
@@ -12,7 +15,10 @@ import { idleMapping } from './mapping.ts';
 export const clockFaults = [...usualFaults, 'clock drift', 'clock jump', 'pause'] as const;
 export const clock = { share: 0.5, delay: 2, drift: 0.1, jump: 50, pause: 40 };
 
-/** A history that loses every acknowledgement has a refutation in each period, so the bound is as large as the longest history. */
+/**
+ * A history that loses every acknowledgement has a refutation in each period, so the bound is as
+ * large as the longest history.
+ */
 export const incarnationBound = { 'Swim!MaxInc': 20_000 };
 
 const names = ['a', 'b', 'c', 'd', 'e'];

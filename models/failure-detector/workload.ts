@@ -16,7 +16,10 @@ export function anything(world: World): readonly Event[] {
 }
 const callsMax = 6;
 
-/** When the faults have stopped, every member's view of a node equals that node's own. The local health multiplier is 0 at each node that has others to probe. */
+/**
+ * When the faults have stopped, every member's view of a node equals that node's own. The local
+ * health multiplier is 0 at each node that has others to probe.
+ */
 export function settled(world: World): string | undefined {
   const { nodes } = world.protocol;
   const own = (node: NodeId) => detectorOf(world, node)?.members.get(node);

@@ -1,4 +1,7 @@
-/** The mapping to specs/fault-isolation/Cells.tla. A tenant is its position among the cluster's tenants. */
+/**
+ * The mapping to specs/fault-isolation/Cells.tla. A tenant is its position among the cluster's
+ * tenants.
+ */
 import {
   type ActionOf,
   defineSignature,
@@ -101,7 +104,9 @@ function storeActions(
   return actions;
 }
 
-/** Names the actions by what has changed. The specification then decides whether they were allowed. */
+/**
+ * Names the actions by what has changed. The specification then decides whether they were allowed.
+ */
 function rule({ node, before, after }: MappingContext): readonly Action[] {
   const [old, now] = [abstraction(before), abstraction(after)];
   return now.route.flatMap((route, index): readonly Action[] => {

@@ -1,4 +1,7 @@
-/** The clusters of the model. Cell `a` has the store `a` and the workers `a1`, `a2` and so on. The first tenant may be poison. */
+/**
+ * The clusters of the model. Cell `a` has the store `a` and the workers `a1`, `a2` and so on. The
+ * first tenant may be poison.
+ */
 import { nodeNames, type Protocol, setupOf, withSetup } from 'lockstep/model';
 import { faultIsolation } from '../../impl/fault-isolation/fault-isolation.ts';
 import type { Message } from '../../impl/fault-isolation/message.ts';

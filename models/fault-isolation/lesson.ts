@@ -1,4 +1,7 @@
-/** The picture of the service: the shard of each tenant among the workers, and the cell that stores it. */
+/**
+ * The picture of the service: the shard of each tenant among the workers, and the cell that stores
+ * it.
+ */
 import type { Cell, Lesson, Widget, World } from 'lockstep/model';
 import type { Controller } from '../../impl/fault-isolation/controller.ts';
 import type { Store } from '../../impl/fault-isolation/replica.ts';

@@ -1,4 +1,6 @@
-/** Fault isolation: what is checked, the expected results, and the evidence that a run must give. */
+/**
+ * Fault isolation: what is checked, the expected results, and the evidence that a run must give.
+ */
 import { defineModel, usualFaults, type World } from 'lockstep/model';
 import type { Controller } from '../../impl/fault-isolation/controller.ts';
 import { cellsMapping } from './cells-mapping.ts';

@@ -1,4 +1,7 @@
-/** The requirements that the specifications leave out: the boundary of a cell, duplicates, the content of a copy, and limits. */
+/**
+ * The requirements that the specifications leave out: the boundary of a cell, duplicates, the
+ * content of a copy, and limits.
+ */
 import {
   durableBeforeSent,
   type NodeChecks,

@@ -1,4 +1,7 @@
-/** The scopes of exhaustive refinement. Every message may arrive at any time, any number of times, so nothing is resent. */
+/**
+ * The scopes of exhaustive refinement. Every message may arrive at any time, any number of times,
+ * so nothing is resent.
+ */
 import {
   callsOf,
   type Effect,
@@ -31,7 +34,9 @@ const small: Cluster = {
 
 type AnyProgram = ReturnType<Protocol['program']>;
 
-/** A world counts its crashes, so a pill that arrives again and again would make the search endless. */
+/**
+ * A world counts its crashes, so a pill that arrives again and again would make the search endless.
+ */
 function dyingOnce(worker: AnyProgram): AnyProgram {
   return {
     start(self, records, files) {
@@ -54,7 +59,10 @@ interface Reduction {
   readonly ignored?: readonly string[];
 }
 
-/** The reduction removes what decides nothing in the scope, and would only multiply its states. So does a client's last timeout. */
+/**
+ * The reduction removes what decides nothing in the scope, and would only multiply its states. So
+ * does a client's last timeout.
+ */
 function scope(config: string, cluster: Cluster, { lost, ignored = [] }: Reduction) {
   const whole = protocolFor(cluster);
   const isDropped = (effect: Effect, { retries }: { retries?: number }): boolean =>

@@ -1,4 +1,6 @@
-/** Scenarios of fault isolation. Alice begins at router r1, and Bob at r2. A batch has one change. */
+/**
+ * Scenarios of fault isolation. Alice begins at router r1, and Bob at r2. A batch has one change.
+ */
 import {
   arrive,
   crash,

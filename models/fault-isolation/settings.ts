@@ -1,4 +1,7 @@
-/** The settings of random histories: the numbers of cells, workers and routers, the names, and every limit. */
+/**
+ * The settings of random histories: the numbers of cells, workers and routers, the names, and every
+ * limit.
+ */
 import { defineSettings, similarNames } from 'lockstep/model';
 import { cellsOf, crashableIn, fixed, protocolFor, routersOf } from './cluster.ts';
 

@@ -1,4 +1,7 @@
-/** The mapping of one cell to specs/fault-isolation/ShuffleSharding.tla. Tenants and workers are numbered from 1. */
+/**
+ * The mapping of one cell to specs/fault-isolation/ShuffleSharding.tla. Tenants and workers are
+ * numbered from 1.
+ */
 import {
   type ActionOf,
   defineSignature,

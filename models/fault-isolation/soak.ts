@@ -1,6 +1,7 @@
 /**
- * The soak. Each client is a tenant. Alice and Mallory share cell a, Bob is in cell b, and Carol migrates back and forth while
- * workers are replaced. The lasting faults must stay within their bulkheads.
+ * The soak. Each client is a tenant. Alice and Mallory share cell a, Bob is in cell b, and Carol
+ * migrates back and forth while workers are replaced. The lasting faults must stay within their
+ * bulkheads.
  */
 import {
   crash,
@@ -47,7 +48,10 @@ const workersIn = (cell: string): readonly string[] => workersOf({ ...fixed, poo
 /** A pause and four messages. */
 const operationTicks = 4 + 4;
 
-/** After the fence: a round trip for each row and one more, the report to the controller, and the new route. */
+/**
+ * After the fence: a round trip for each row and one more, the report to the controller, and the
+ * new route.
+ */
 const downtimeTicks = 2 * (keys.length + 2) + 2;
 
 /** The retry that follows the downtime. */
@@ -136,7 +140,8 @@ export const soak = defineSoak({
   bounds: {
     starvationTicks,
     failoverTicks,
-    // An open call may time out first, and a migration may need a resend for each of its three stages.
+    // An open call may time out first, and a migration may need a resend for each of its three
+    // stages.
     recoveryTicks: (setting) => 3 * setting.resendTicks + failoverTicks(setting),
     errorRate: 0,
     errorRateWithFault: 0,

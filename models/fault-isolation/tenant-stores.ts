@@ -1,4 +1,7 @@
-/** The sequential object that client histories must be linearizable against: one key-value store for each tenant. */
+/**
+ * The sequential object that client histories must be linearizable against: one key-value store for
+ * each tenant.
+ */
 import { keyOf, type SequentialObject } from 'lockstep/model';
 import type { Operation } from '../../impl/fault-isolation/message.ts';
 import type { Answer, Value } from '../../impl/lib/key-value.ts';

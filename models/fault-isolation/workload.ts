@@ -1,4 +1,7 @@
-/** The workload: tenants read and write, while the operator onboards and migrates them and replaces workers. */
+/**
+ * The workload: tenants read and write, while the operator onboards and migrates them and replaces
+ * workers.
+ */
 import {
   call,
   checkLinearizable,
@@ -33,7 +36,10 @@ export const get = (client: string, tenant: string, key = 'x'): Event =>
 export const poison = (client: string, tenant: string): Event =>
   call(client, { type: 'get', tenant, key: 'x', isPoison: true });
 
-/** Most operations go to one tenant, so that they meet its migrations. Every written value is distinct. */
+/**
+ * Most operations go to one tenant, so that they meet its migrations. Every written value is
+ * distinct.
+ */
 export function calls(
   world: World,
   tenants: readonly string[],
@@ -96,7 +102,9 @@ export function anything(world: World): readonly Event[] {
   return [...calls(world, placed, 7), ...pills, ...operator(world)];
 }
 
-/** Describes what differs from the route table: a move, a router's copy, a shard or a stored tenant. */
+/**
+ * Describes what differs from the route table: a move, a router's copy, a shard or a stored tenant.
+ */
 export function unfinishedWork(world: World): string | undefined {
   const cluster = clusterOf(world);
   const { routes, moves, pools } = directoryIn(world);

@@ -1,4 +1,7 @@
-/** Step properties of every cache and all its pages, by the definitions of reference.ts. The specification covers one page of one cache. */
+/**
+ * Step properties of every cache and all its pages, by the definitions of reference.ts. The
+ * specification covers one page of one cache.
+ */
 import { type NodeStep, type StepProperty, sameData, stepProperty } from 'lockstep/model';
 import type { Asker } from '../../impl/http-cache/answer.ts';
 import type { Cache, Open } from '../../impl/http-cache/cache-state.ts';
@@ -78,7 +81,10 @@ export function arrivedIn(step: Pick<Step, 'node' | 'event' | 'effects'>): Asker
   return message && { node: message.source, id: message.id, request: message.request };
 }
 
-/** The requests that the step must handle, each with the whole response that is due, if there is one. */
+/**
+ * The requests that the step must handle, each with the whole response that is due, if there is
+ * one.
+ */
 const dueIn = cached((step: Step): readonly (readonly [Asker, Response | undefined])[] => {
   const { after } = step;
   const arrived = arrivedIn(step);

@@ -1,4 +1,7 @@
-/** The properties of a cluster with given options: its limits and durations, and the step properties of its nodes. */
+/**
+ * The properties of a cluster with given options: its limits and durations, and the step properties
+ * of its nodes.
+ */
 import {
   durableBeforeSent,
   type NodeChecks,

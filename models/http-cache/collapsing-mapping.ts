@@ -1,4 +1,7 @@
-/** The mapping to CollapsedRequests.tla: all requests that wait in the proxy. The code does not record how long they have waited. */
+/**
+ * The mapping to CollapsedRequests.tla: all requests that wait in the proxy. The code does not
+ * record how long they have waited.
+ */
 import { type ActionOf, defineSignature, type MappingContext, stutter } from 'lockstep/model';
 import type { Asker } from '../../impl/http-cache/answer.ts';
 import type { Cache } from '../../impl/http-cache/cache-state.ts';

@@ -1,6 +1,6 @@
 /**
- * What the users of a chain of caches rely on. No user gets a page that was made for another, misses their own write, or gets an
- * older page than the origin allows.
+ * What the users of a chain of caches rely on. No user gets a page that was made for another,
+ * misses their own write, or gets an older page than the origin allows.
  */
 import type { Applied, Condition, ConditionVerdict, RecordedOperation } from 'lockstep/model';
 import type { Request, Response, Written } from '../../impl/http-cache/message.ts';

@@ -1,4 +1,7 @@
-/** The mapping to ConditionalRequests.tla: the origin and all caches, for the page that gets most of the generated requests. */
+/**
+ * The mapping to ConditionalRequests.tla: the origin and all caches, for the page that gets most of
+ * the generated requests.
+ */
 import { type ActionOf, defineSignature, type MappingContext, type World } from 'lockstep/model';
 import type { Cache } from '../../impl/http-cache/cache-state.ts';
 import type { Message, Request, Response } from '../../impl/http-cache/message.ts';
@@ -84,7 +87,8 @@ function requestOf(request: Request, rename = (etag: string): string => etag): u
 function atOrigin(context: MappingContext, request: Request, response: Response): Action {
   const { before, after, effects } = context;
   if (!['GET', 'HEAD', 'PUT', 'DELETE'].includes(request.method)) return ['Pass'];
-  // Each variant has its own ETag. That of the request's variant trades names with the one that the specification knows.
+  // Each variant has its own ETag. That of the request's variant trades names with the one that the
+  // specification knows.
   const [own = '', known = ''] = [pageIn(before, request.fields)?.etag, pageIn(before)?.etag];
   const r = requestOf(request, (etag) => (etag === own ? known : etag === known ? own : etag));
   if (!effects.some(({ kind }) => kind === 'persist'))

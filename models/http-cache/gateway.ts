@@ -1,6 +1,7 @@
 /**
- * A gateway in front of the origin, which gives caches the responses that other servers send: any status, `Age`, hop-by-hop
- * fields, or no `Date`. The request says what the gateway does, so that a workload can choose it.
+ * A gateway in front of the origin, which gives caches the responses that other servers send: any
+ * status, `Age`, hop-by-hop fields, or no `Date`. The request says what the gateway does, so that a
+ * workload can choose it.
  */
 import type { Effect, Protocol } from 'lockstep/model';
 import type { Message, Request, Response } from '../../impl/http-cache/message.ts';

@@ -1,6 +1,6 @@
 /**
- * Requests with generated methods and header fields. Their pages may claim to be shareable when they are not, so the step
- * properties check them, and the users' conditions do not.
+ * Requests with generated methods and header fields. Their pages may claim to be shareable when
+ * they are not, so the step properties check them, and the users' conditions do not.
  */
 import type { Request } from '../../impl/http-cache/message.ts';
 import type { Origin } from '../../impl/http-cache/origin.ts';
@@ -160,7 +160,10 @@ export interface RequestContext {
   readonly origin: Origin | undefined;
 }
 
-/** Reads of a page that is always storable. They hit, or collapse while `stale-if-error` covers them, which is otherwise rare. */
+/**
+ * Reads of a page that is always storable. They hit, or collapse while `stale-if-error` covers
+ * them, which is otherwise rare.
+ */
 export function hotRequest(pick: Picker, { uri, text, origin }: RequestContext): Request {
   if (!origin?.pages.has(uri)) {
     const control = `max-age=${pick([0, 0, 2])}, stale-if-error=4`;

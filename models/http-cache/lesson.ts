@@ -1,4 +1,7 @@
-/** The study site's picture of HTTP caching: the copies in each cache with their ages, and the requests that wait. */
+/**
+ * The study site's picture of HTTP caching: the copies in each cache with their ages, and the
+ * requests that wait.
+ */
 import type { Cell, Lesson } from 'lockstep/model';
 import { timeOf } from 'lockstep/model';
 import { tickCache } from '../../impl/http-cache/cache.ts';

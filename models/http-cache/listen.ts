@@ -1,6 +1,6 @@
 /**
- * The proxy of `lockstep run http-cache --listen`. The listener's clients serve unrelated users, so they are not
- * browsers: they have no cache, and pass each request to the shared proxy.
+ * The proxy of `lockstep run http-cache --listen`. The listener's clients serve unrelated users, so
+ * they are not browsers: they have no cache, and pass each request to the shared proxy.
  */
 import type {
   HttpAdapter,
@@ -40,7 +40,10 @@ export const cluster = {
   datesPages: true,
 };
 
-/** A cache waits 25 seconds for an outside origin, so that a stale page can still be served within the listener's 30. */
+/**
+ * A cache waits 25 seconds for an outside origin, so that a stale page can still be served within
+ * the listener's 30.
+ */
 export const originTicks = 2_500;
 const timeoutTicks = originTicks + 400;
 
@@ -64,7 +67,10 @@ function isPartialPut({ method, fields }: Request): boolean {
   return method === 'PUT' && fieldOf(fields, 'content-range') !== undefined;
 }
 
-/** Outside clients compare `Date` and `Expires` with real time, so this origin reads the wall clock and counts no seconds. */
+/**
+ * Outside clients compare `Date` and `Expires` with real time, so this origin reads the wall clock
+ * and counts no seconds.
+ */
 function datedOrigin(tickMillis: number): OriginProgram {
   const program = originProgram(site, 0, true);
   return {

@@ -1,6 +1,6 @@
 /**
- * The mapping to specs/http-cache/HttpCache.tla. The code has many pages and a chain of caches; the specification describes one
- * page, in the cache next to the origin.
+ * The mapping to specs/http-cache/HttpCache.tla. The code has many pages and a chain of caches; the
+ * specification describes one page, in the cache next to the origin.
  */
 import {
   type ActionOf,
@@ -156,7 +156,10 @@ function asked(context: MappingContext, operation: unknown): readonly Action[] {
   return [...actionsOf(context.effects, userOf(request)), ...joinedIn(context)];
 }
 
-/** An upstream request ends. That action answers the first waiting user, and the others are then handled like new requests. */
+/**
+ * An upstream request ends. That action answers the first waiting user, and the others are then
+ * handled like new requests.
+ */
 function closed(
   context: MappingContext,
   id: string,

@@ -1,4 +1,7 @@
-/** HTTP caching: what is checked, the expected results, and how much must happen to count as evidence. */
+/**
+ * HTTP caching: what is checked, the expected results, and how much must happen to count as
+ * evidence.
+ */
 import { defineModel, type LinkAssumption, type Protocol, withoutTimers } from 'lockstep/model';
 import { tickCache } from '../../impl/http-cache/cache.ts';
 import { mapPrograms, withStoppedClocks } from '../lib/clocks.ts';
@@ -18,7 +21,10 @@ import { chain, settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { anything, each, get, getTogether, load, put, settled, withInputs } from './workload.ts';
 
-/** Each request has its own connection: it may fail, and requests overtake each other, but none is duplicated. */
+/**
+ * Each request has its own connection: it may fail, and requests overtake each other, but none is
+ * duplicated.
+ */
 const link = (): LinkAssumption => ({ order: 'any', lossy: true, duplicating: false });
 
 const refined = {
@@ -83,7 +89,8 @@ export const model = defineModel({
     options: { network: 'copies', link },
     workload: anything,
     faults: ['loss', 'reordering', 'partition', 'crash', 'crash in the middle of a step', 'pause'],
-    // The origin's clock goes back in a crash, which the specification does not allow. The soak crashes it.
+    // The origin's clock goes back in a crash, which the specification does not allow. The soak
+    // crashes it.
     crashable: ['proxy', 'alice', 'bob', 'carol'],
     crashesMax: 4,
     clock: { share: 0.15, pause: 400 },

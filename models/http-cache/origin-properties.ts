@@ -78,7 +78,8 @@ export const originProperties: readonly StepProperty[] = [
       return sameData(after.pages.get(uri), method === 'PUT' ? page : undefined);
     },
   ),
-  // The harness compares compacted records only at crashes. By then a later write has usually hidden the loss of a deletion.
+  // The harness compares compacted records only at crashes. By then a later write has usually
+  // hidden the loss of a deletion.
   stepProperty<Origin>(
     'after every write, the compacted records restore the same pages and date',
     (step) => requestIn(step) !== undefined && step.after !== step.before,

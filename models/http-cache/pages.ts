@@ -12,7 +12,10 @@ export const grace = 1;
 const age = (seconds: number, more: number) =>
   `max-age=${seconds}, stale-while-revalidate=${more}, stale-if-error=${more}`;
 
-/** For each kind of page: its Cache-Control, its Vary, and the part of its content that depends on the user. */
+/**
+ * For each kind of page: its Cache-Control, its Vary, and the part of its content that depends on
+ * the user.
+ */
 export const kinds = {
   open: { control: 'public, ', vary: undefined, personal: '' },
   varied: { control: 'public, ', vary: 'Accept-Language', personal: ' in {accept-language}' },

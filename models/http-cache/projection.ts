@@ -1,4 +1,7 @@
-/** The parts of the world that the specification describes: one page, and the cache next to the origin. */
+/**
+ * The parts of the world that the specification describes: one page, and the cache next to the
+ * origin.
+ */
 import type { MappingContext, World } from 'lockstep/model';
 import type { Cache, Open } from '../../impl/http-cache/cache-state.ts';
 import type {

@@ -1,6 +1,6 @@
 /**
- * The rules of RFC 9110, 9111 and 5861 as plain definitions, written without the code's parsers and policies. They need to
- * understand only the header fields that the workloads generate.
+ * The rules of RFC 9110, 9111 and 5861 as plain definitions, written without the code's parsers and
+ * policies. They need to understand only the header fields that the workloads generate.
  */
 import type { Request, Response } from '../../impl/http-cache/message.ts';
 import type { Fields } from '../../impl/lib/http-fields/fields.ts';
@@ -94,7 +94,10 @@ export function isStorable(request: Request, response: Response, isShared: boole
   return !isShared || !(isPersonal || says(response, 'private'));
 }
 
-/** The ages below which a response may be served: as fresh, during its revalidation, and after an error. */
+/**
+ * The ages below which a response may be served: as fresh, during its revalidation, and after an
+ * error.
+ */
 export function limitsOf(response: Response, isShared: boolean) {
   const sharedAge = isShared ? directive(response, 's-maxage') : undefined;
   const explicit = sharedAge ?? directive(response, 'max-age');

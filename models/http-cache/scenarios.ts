@@ -11,7 +11,10 @@ import {
 import type { Message, Response } from '../../impl/http-cache/message.ts';
 import { get, put, second } from './workload.ts';
 
-/** `alice: first, bob: 204; 1 GET`: the result of each call, and the number of GET requests to the origin. */
+/**
+ * `alice: first, bob: 204; 1 GET`: the result of each call, and the number of GET requests to the
+ * origin.
+ */
 function summary({ world }: FinishedRun): string {
   const answers = world.history.map(({ process, outcome }) => {
     if (outcome?.type !== 'ok') return `${process}: ${outcome?.reason ?? 'waits'}`;

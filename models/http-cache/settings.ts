@@ -1,4 +1,7 @@
-/** The clusters of random histories. The drawn ones vary every option, and add pages with generated header fields. */
+/**
+ * The clusters of random histories. The drawn ones vary every option, and add pages with generated
+ * header fields.
+ */
 import { defineSettings, similarNames } from 'lockstep/model';
 import { browserTimeoutOf, build, defaultTimeoutTicks } from './checks.ts';
 import { withGateway } from './gateway.ts';

@@ -1,4 +1,7 @@
-/** The users' condition in the soak. Its pages have the form `v7 cookie={cookie}`, so a body shows for which request it was made. */
+/**
+ * The users' condition in the soak. Its pages have the form `v7 cookie={cookie}`, so a body shows
+ * for which request it was made.
+ */
 import type { Condition } from 'lockstep/model';
 import type { Request, Response } from '../../impl/http-cache/message.ts';
 import { render } from '../../impl/http-cache/origin.ts';

@@ -1,4 +1,7 @@
-/** The soak of HTTP caching: variants, private pages, conditional writes and generated requests, and an origin that falls silent. */
+/**
+ * The soak of HTTP caching: variants, private pages, conditional writes and generated requests, and
+ * an origin that falls silent.
+ */
 import { defineSoak, input, type SoakClientView, type SoakView } from 'lockstep/model';
 import type { Cache } from '../../impl/http-cache/cache-state.ts';
 import type { Request, Response, Written } from '../../impl/http-cache/message.ts';
@@ -17,7 +20,10 @@ const uris = ['a', 'a/b', 'ab'];
 const stale = 'stale-if-error=3600';
 const both = 'accept-language={accept-language} cookie={cookie}';
 
-/** Each page says correctly on which fields of the request its text depends, in one of the ways that HTTP allows. */
+/**
+ * Each page says correctly on which fields of the request its text depends, in one of the ways that
+ * HTTP allows.
+ */
 const pages: readonly (readonly [text: string, ...fields: Fields])[] = [
   ['all', ['Cache-Control', `max-age=1, ${stale}`]],
   ['all', ['Cache-Control', 'max-age=2, stale-while-revalidate=2'], ['cache-control', stale]],
@@ -27,7 +33,10 @@ const pages: readonly (readonly [text: string, ...fields: Fields])[] = [
   [both, ['Cache-Control', 'no-store, max-age=3']],
 ];
 
-/** A page that never changes. Clients ask for it once they have recovered, so the proxy has something to serve in the next outage. */
+/**
+ * A page that never changes. Clients ask for it once they have recovered, so the proxy has
+ * something to serve in the next outage.
+ */
 const staticPage: Written = {
   type: 'written',
   uri: `${generated}static`,
@@ -110,7 +119,8 @@ export const soak = defineSoak({
   },
   thinkTicks: [0, thinkTicksMax],
   operatorTicks: 50,
-  // Browsers lose their pages during an outage, or their own stale copies would hide what the proxy does.
+  // Browsers lose their pages during an outage, or their own stale copies would hide what the proxy
+  // does.
   operator(view) {
     const { random, isLoaded, phase } = view;
     if (isOriginSilent(view)) return clients.map((node) => input(node, { type: 'evict' }));

@@ -60,7 +60,10 @@ function generatedCalls(world: World, user: string): readonly Event[] {
     : [call(user, generatedRequest(pick, { uri, text, origin }))];
 }
 
-/** The users take turns, and with a setting each ends by reading the watched page. The proxy may evict a page. */
+/**
+ * The users take turns, and with a setting each ends by reading the watched page. The proxy may
+ * evict a page.
+ */
 function requests(world: World): readonly Event[] {
   const free = freeClients(world, 10);
   const user = free[world.history.length % Math.max(1, free.length)];

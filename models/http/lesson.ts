@@ -1,4 +1,7 @@
-/** The study site's picture of HTTP: each client's connection, the server's slots, and the resources. */
+/**
+ * The study site's picture of HTTP: each client's connection, the server's slots, and the
+ * resources.
+ */
 import type { Cell, Lesson, World } from 'lockstep/model';
 import type { Client } from '../../impl/http/client.ts';
 import type { Change } from '../../impl/http/message.ts';

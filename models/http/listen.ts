@@ -1,4 +1,6 @@
-/** The HTTP API of `lockstep run http --listen`: resources with validators and conditional requests. */
+/**
+ * The HTTP API of `lockstep run http --listen`: resources with validators and conditional requests.
+ */
 import type { HttpRequest, HttpResponse, HttpRoute, ListenScope } from 'lockstep/model';
 import { http } from '../../impl/http/http.ts';
 import type { Request, Response } from '../../impl/http/message.ts';
@@ -58,7 +60,8 @@ function handle(request: HttpRequest): ReturnType<HttpRoute['handle']> {
     ...((method === 'POST' || method === 'PUT') && { body: text }),
     ...Object.fromEntries(given),
   };
-  // RFC 9110, section 9.3.4: the text of a PUT is stored as a list, so a validator would not describe what the client has.
+  // RFC 9110, section 9.3.4: the text of a PUT is stored as a list, so a validator would not
+  // describe what the client has.
   const ok = method === 'PUT' ? ({ status }: Response) => responseOf({ status }) : responseOf;
   return { operation, ok };
 }
@@ -121,7 +124,8 @@ export const listen: ListenScope = {
       // The listener's own limit of 30 seconds includes the wait for a client.
       timeoutTicks: Math.ceil(25_000 / context.tickMillis),
       limitTicks: Math.ceil(20_000 / context.tickMillis),
-      // A POST that crosses the closing of an idle connection has an unknown outcome, so connections last a day.
+      // A POST that crosses the closing of an idle connection has an unknown outcome, so
+      // connections last a day.
       idleTicks: Math.ceil(86_400_000 / context.tickMillis),
     }),
   adapter: {

@@ -1,6 +1,6 @@
 /**
- * The mapping to specs/http/HttpConnection.tla. The specification numbers requests. Here a write is recognized by its text, and a
- * DELETE by its ETag, so a workload uses neither twice.
+ * The mapping to specs/http/HttpConnection.tla. The specification numbers requests. Here a write is
+ * recognized by its text, and a DELETE by its ETag, so a workload uses neither twice.
  */
 import {
   type ActionOf,
@@ -94,7 +94,10 @@ export const mapping = spec.mapping({
   },
 });
 
-/** A step that a crash interrupts before its first message does not count: its input is lost with the node. */
+/**
+ * A step that a crash interrupts before its first message does not count: its input is lost with
+ * the node.
+ */
 function isCut({ node, after, effects }: MappingContext): boolean {
   return after.nodes.get(node)?.up !== true && effects.every(({ kind }) => kind !== 'send');
 }
@@ -201,7 +204,10 @@ function matchOf({ ifMatch, ifNoneMatch, ifUnmodifiedSince }: Request): number {
   return Number(tag.slice(1, -1));
 }
 
-/** The specification's GET stands for any read, and its POST for any method that is not idempotent. Its paths are "a" and "b". */
+/**
+ * The specification's GET stands for any read, and its POST for any method that is not idempotent.
+ * Its paths are "a" and "b".
+ */
 function wishOf(world: World, client: NodeId, request: Request) {
   const { method, ifMatch, ifNoneMatch, ifUnmodifiedSince } = request;
   const path = 'ab'[pathsOf(world).indexOf(request.path)] ?? request.path;

@@ -1,4 +1,7 @@
-/** Known bugs of HTTP clients and servers: duplicated requests, lost updates, and responses that reach the wrong caller. */
+/**
+ * Known bugs of HTTP clients and servers: duplicated requests, lost updates, and responses that
+ * reach the wrong caller.
+ */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const client = 'impl/http/client.ts';

@@ -1,4 +1,7 @@
-/** Node invariants and step properties, for what HttpConnection.tla leaves out: contents, dates, connection numbers and retries. */
+/**
+ * Node invariants and step properties, for what HttpConnection.tla leaves out: contents, dates,
+ * connection numbers and retries.
+ */
 import {
   durableBeforeSent,
   type NodeInvariant,

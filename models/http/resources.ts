@@ -1,6 +1,7 @@
 /**
- * The sequential specification of a resource, written from RFC 9110 without the server's code. Callers' histories must be
- * linearizable against it, and properties.ts compares every single response with it.
+ * The sequential specification of a resource, written from RFC 9110 without the server's code.
+ * Callers' histories must be linearizable against it, and properties.ts compares every single
+ * response with it.
  */
 import type { SequentialObject } from 'lockstep/model';
 import type { Request, Response } from '../../impl/http/message.ts';
@@ -13,7 +14,10 @@ export interface Register {
 
 interface Context {
   readonly hasLifecycle: boolean;
-  /** Whether the resource was modified after this date; undefined if it has no date, or the text is not one. */
+  /**
+   * Whether the resource was modified after this date; undefined if it has no date, or the text is
+   * not one.
+   */
   readonly isModifiedAfter: (date: string | undefined) => boolean | undefined;
 }
 
@@ -64,7 +68,10 @@ export function perform(
   };
 }
 
-/** One register for each path. A history has no clock, so a precondition by date may hold, fail or be ignored. */
+/**
+ * One register for each path. A history has no clock, so a precondition by date may hold, fail or
+ * be ignored.
+ */
 export function resourcesOf({
   hasLifecycle,
 }: Pick<Context, 'hasLifecycle'>): SequentialObject<Register, Request, Response> {
@@ -89,8 +96,8 @@ export function resourcesOf({
 }
 
 /**
- * For the fixed scope, which has no lifecycle and sends no DELETE, and for a real cluster, which has one. The two differ only in
- * whether a resource exists before its first write.
+ * For the fixed scope, which has no lifecycle and sends no DELETE, and for a real cluster, which
+ * has one. The two differ only in whether a resource exists before its first write.
  */
 export function resourcesOfEitherKind(): SequentialObject<Register, Request, Response> {
   const object = resourcesOf({ hasLifecycle: true });

@@ -1,4 +1,7 @@
-/** The nodes of the model, and the documented defaults. These are stated here again, so that a change in the code is noticed. */
+/**
+ * The nodes of the model, and the documented defaults. These are stated here again, so that a
+ * change in the code is noticed.
+ */
 import type { World } from 'lockstep/model';
 import type { Tuning } from '../../impl/http/options.ts';
 import type { Server } from '../../impl/http/server.ts';

@@ -1,4 +1,7 @@
-/** The clusters of random histories. The fixed one has the defaults; the drawn ones vary every option and the names of the paths. */
+/**
+ * The clusters of random histories. The fixed one has the defaults; the drawn ones vary every
+ * option and the names of the paths.
+ */
 import { defineSettings, type FastCheck, similarNames, type World } from 'lockstep/model';
 import { http } from '../../impl/http/http.ts';
 import type { Tuning } from '../../impl/http/options.ts';

@@ -1,4 +1,7 @@
-/** The soak of HTTP: every method with every precondition, on connections that time out and get GOAWAY. */
+/**
+ * The soak of HTTP: every method with every precondition, on connections that time out and get
+ * GOAWAY.
+ */
 import { defineSoak, type SoakClientView } from 'lockstep/model';
 import { http } from '../../impl/http/http.ts';
 import type { Request } from '../../impl/http/message.ts';
@@ -23,7 +26,10 @@ function requestFor({ random, sequence, state }: SoakClientView): Request {
 
 /** Two attempts, each with a round trip and a handler. */
 const callTicks = 2 * (2 + workTicks);
-/** Three calls in a row do not fail unless the server is full, since the operator causes only one GOAWAY in this time. */
+/**
+ * Three calls in a row do not fail unless the server is full, since the operator causes only one
+ * GOAWAY in this time.
+ */
 const servedTicks = 3 * (callTicks + 2);
 
 /** The share of the clients that have no slot. */
@@ -42,7 +48,8 @@ export const soak = defineSoak({
   cluster: (setting) => http({ ...setting, clients, server, hasLifecycle: true }),
   object: resourcesOf({ hasLifecycle: true }),
   load: requestFor,
-  // A rare long pause lets the server close the idle connection, at about the time of the next request.
+  // A rare long pause lets the server close the idle connection, at about the time of the next
+  // request.
   thinkTicks: ({ random }) => (random.chance(0.01) ? [idleTicks - 3, idleTicks] : [0, 2]),
   operatorTicks: servedTicks,
   operator: ({ random, isLoaded }) => (isLoaded ? [sendAway(random.pick(clients))] : []),
@@ -68,7 +75,8 @@ export const soak = defineSoak({
     recoveryTicks: 2 * timeoutTicks + idleTicks + servedTicks,
     failoverTicks: idleTicks + 3 * servedTicks,
     starvationTicks: ({ workMax }) => (workMax < clients.length ? unfair : idleTicks + servedTicks),
-    // One call in a hundred may meet the keep-alive timeout, and one may get 501. The rest is a margin for short phases.
+    // One call in a hundred may meet the keep-alive timeout, and one may get 501. The rest is a
+    // margin for short phases.
     errorRate: (setting) => 0.08 + rejected(setting),
     // Calls take longer, so more of them meet a GOAWAY.
     errorRateWithFault: (setting) => 0.2 + rejected(setting),

@@ -26,7 +26,10 @@ export const sendAway = (client: string): Event => input(server, { type: 'send a
 
 type Preconditions = Omit<Request, 'method' | 'path' | 'body'>;
 
-/** Preconditions that hold or fail narrowly, alone and in the pairs for which RFC 9110 defines a precedence. */
+/**
+ * Preconditions that hold or fail narrowly, alone and in the pairs for which RFC 9110 defines a
+ * precedence.
+ */
 export function preconditionsFor(resource: Resource | undefined, pick: Picker): Preconditions {
   const { version = 0, modified = 0 } = resource ?? {};
   const [old, current, next] = [-1, 0, 1].map((offset) => `"${Math.max(0, version + offset)}"`);
@@ -64,7 +67,8 @@ function requestsFor(world: World): readonly Request[] {
   const resource = serverIn(world)?.resources.get(path);
   const body = `text ${world.history.length}`;
   const ifMatch = `"${resource?.version ?? 0}"`;
-  // The mapping tells a DELETE by its ETag, so each is sent once. The soak has the other preconditions.
+  // The mapping tells a DELETE by its ETag, so each is sent once. The soak has the other
+  // preconditions.
   const deletion = { method: 'DELETE', path, ifMatch };
   const isNew = !world.history.some(({ operation }) => sameData(operation, deletion));
   const mayDelete =
@@ -83,7 +87,9 @@ function requestsFor(world: World): readonly Request[] {
   ];
 }
 
-/** Clients make requests of every kind. With a setting, each makes six, and then reads each path. */
+/**
+ * Clients make requests of every kind. With a setting, each makes six, and then reads each path.
+ */
 export function anything(world: World): readonly Event[] {
   const paths = pathsOf(world);
   const isFixed = settings.of(world) === undefined;

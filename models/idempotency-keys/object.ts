@@ -11,8 +11,9 @@ interface Accounts {
 }
 
 /**
- * One ledger without servers, crashes or retries. A key that was used gives its receipt again, and changes nothing. A charge
- * that no client learned of shows in the balance and in the number of the next receipt.
+ * One ledger without servers, crashes or retries. A key that was used gives its receipt again, and
+ * changes nothing. A charge that no client learned of shows in the balance and in the number of the
+ * next receipt.
  */
 export const chargedOnce = (
   creditMax: number,
@@ -28,7 +29,8 @@ export const chargedOnce = (
     return [{ state, output: before.body === body ? before.receipt : 'refused' }];
   },
   key: (state) => keyOf(state, () => true),
-  // A receipt depends on the order of all earlier charges, but matters only if a client has seen it.
+  // A receipt depends on the order of all earlier charges, but matters only if a client has seen
+  // it.
   keyFor(history) {
     const seen = new Set(
       history.flatMap(({ input, output }) =>
@@ -78,7 +80,9 @@ function chargedTo(state: Accounts, { key, body }: Charge, creditMax: number) {
   };
 }
 
-/** `3`, or `paid 2, balance 4`: the status, the number of the charge, and what is owed afterwards. */
+/**
+ * `3`, or `paid 2, balance 4`: the status, the number of the charge, and what is owed afterwards.
+ */
 export function showOutput(output: Receipt | number | string | undefined): string {
   if (typeof output !== 'object') return String(output);
   return `${output.status} ${output.number}, balance ${output.balance}`;

@@ -1,4 +1,7 @@
-/** What the specification leaves out: all keys but one, the quota, the client's outcomes, leases and backoff. */
+/**
+ * What the specification leaves out: all keys but one, the quota, the client's outcomes, leases and
+ * backoff.
+ */
 import {
   durableBeforeSent,
   type NodeChecks,

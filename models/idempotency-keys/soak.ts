@@ -1,4 +1,7 @@
-/** The soak of idempotency keys: clients charge with new keys, repeat old ones and read balances, while the days pass. */
+/**
+ * The soak of idempotency keys: clients charge with new keys, repeat old ones and read balances,
+ * while the days pass.
+ */
 import { defineSoak, input, type SoakClientView } from 'lockstep/model';
 import { idempotencyKeys } from '../../impl/idempotency-keys/idempotency-keys.ts';
 import type { Operation } from '../../impl/idempotency-keys/message.ts';
@@ -54,7 +57,8 @@ export const soak = defineSoak<Cluster>({
   },
   growth: { clients: { setting: (drawn) => ({ ...drawn, keysMax: 100 * keysMax }) } },
   bounds: {
-    // The lease of a lost attempt ends, and the client waits for its next attempt. Its key may have expired by then.
+    // The lease of a lost attempt ends, and the client waits for its next attempt. Its key may have
+    // expired by then.
     recoveryTicks: ({ leaseTicks, waitTicksMax }) =>
       leaseTicks + waitTicksMax + thinkTicks[1] + 2 * chargeTicks,
     // The next attempt after the lease may go to the same server.

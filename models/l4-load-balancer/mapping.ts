@@ -1,4 +1,7 @@
-/** The mapping to specs/l4-load-balancer/L4LoadBalancer.tla. Packets that differ only in their payload are one packet there. */
+/**
+ * The mapping to specs/l4-load-balancer/L4LoadBalancer.tla. Packets that differ only in their
+ * payload are one packet there.
+ */
 import { type ActionOf, defineSignature, type MappingContext, type World } from 'lockstep/model';
 import { cookieOf } from '../../impl/l4-load-balancer/backend.ts';
 import type { Balancer, Entry } from '../../impl/l4-load-balancer/balancer.ts';

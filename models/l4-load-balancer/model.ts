@@ -1,4 +1,7 @@
-/** The layer 4 load balancer: what is checked, the expected results, and how much must happen to count as evidence. */
+/**
+ * The layer 4 load balancer: what is checked, the expected results, and how much must happen to
+ * count as evidence.
+ */
 import {
   defineModel,
   defineSettings,
@@ -23,7 +26,10 @@ import { type Environment, exhaustive, set, settled, workload } from './workload
 
 const config = (name: string): string => `MCL4LoadBalancer${name}.cfg`;
 
-/** Without timers, probes and polls, which only multiply the system states. The wrappers read the clock. */
+/**
+ * Without timers, probes and polls, which only multiply the system states. The wrappers read the
+ * clock.
+ */
 function withoutChecks(protocol: Protocol): Protocol {
   const manual = withManualTimers(protocol);
   const isCheck = (effect: Effect): boolean =>

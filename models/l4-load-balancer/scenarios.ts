@@ -1,4 +1,7 @@
-/** Scenarios of the layer 4 balancer. Alice's first connection hashes to l1 and b1, and to b3 once that is active. */
+/**
+ * Scenarios of the layer 4 balancer. Alice's first connection hashes to l1 and b1, and to b3 once
+ * that is active.
+ */
 import {
   arrive,
   type FinishedRun,

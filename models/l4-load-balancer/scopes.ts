@@ -1,4 +1,7 @@
-/** The clusters in which the balancer is checked, and the specification's constants for them. The hashes are stated independently of the code. */
+/**
+ * The clusters in which the balancer is checked, and the specification's constants for them. The
+ * hashes are stated independently of the code.
+ */
 import { type FastCheck, nodeNames, type Protocol, setupOf, withSetup } from 'lockstep/model';
 import { l4LoadBalancer } from '../../impl/l4-load-balancer/l4-load-balancer.ts';
 import { type Settings, settingsOf } from '../../impl/l4-load-balancer/options.ts';

@@ -1,6 +1,7 @@
 /**
- * The soak: clients keep two connections busy. The operator changes the pool gracefully in the first calm phase, among the transient
- * faults, and during a SYN flood. Routes change when a balancer fails. Neither alone may cost a call.
+ * The soak: clients keep two connections busy. The operator changes the pool gracefully in the
+ * first calm phase, among the transient faults, and during a SYN flood. Routes change when a
+ * balancer fails. Neither alone may cost a call.
  */
 import { defineSoak } from 'lockstep/model';
 import type { Status } from '../../impl/l4-load-balancer/controller.ts';
@@ -16,7 +17,10 @@ const thinkTicks = 2;
 const tripHops = 5;
 const callTicks = 2 * tripHops + thinkTicks;
 
-/** After the control plane has reacted, the open call may time out, and each connection may be reset once. */
+/**
+ * After the control plane has reacted, the open call may time out, and each connection may be reset
+ * once.
+ */
 const servedAfter = (ticks: number, { timeoutTicks }: Settings): number =>
   ticks + timeoutTicks + (connections + 1) * callTicks;
 
@@ -34,7 +38,8 @@ export const soak = defineSoak({
   draw: (fc) =>
     drawSettings(fc)
       .filter(({ balancers }) => balancers.length > 1)
-      // Every connection fits, also while closed ones expire, and none expires between two of its calls.
+      // Every connection fits, also while closed ones expire, and none expires between two of its
+      // calls.
       .map((setting) => ({ ...setting, trackedMax: 16, halfOpenMax: 4, idleTicks: 60 })),
   memory: () => ({ isFlooded: false, hadFaults: false }),
   cluster: (setting) => cluster(setting),

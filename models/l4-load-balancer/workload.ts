@@ -35,7 +35,10 @@ const stateOf = <State>(world: World, node: string) =>
 
 const statuses: readonly Status[] = ['active', 'draining', 'removed', 'active', 'draining'];
 
-/** Offers few events of each kind at a time, so that packets get through. `isEndless` lifts the bounds of a history. */
+/**
+ * Offers few events of each kind at a time, so that packets get through. `isEndless` lifts the
+ * bounds of a history.
+ */
 export function workload(names: readonly string[], isEndless = false) {
   return (world: World): readonly Event[] => {
     const { backends } = settingsIn(world);

@@ -1,6 +1,7 @@
 /**
- * Maps worlds of impl/leader-lease to SteadyClocks.tla, one of whose ticks is a renewal period. A session's ticks are its beats. The
- * store takes all ticks of a lease at once, when its timer fires. Renewals are read from the messages.
+ * Maps worlds of impl/leader-lease to SteadyClocks.tla, one of whose ticks is a renewal period. A
+ * session's ticks are its beats. The store takes all ticks of a lease at once, when its timer
+ * fires. Renewals are read from the messages.
  */
 
 import {
@@ -58,7 +59,10 @@ type Action = ActionOf<typeof spec>;
 
 interface Running {
   readonly session: Session;
-  /** The requests to renew that are later than the last answered one: by their beat, whether the store has granted them. */
+  /**
+   * The requests to renew that are later than the last answered one: by their beat, whether the
+   * store has granted them.
+   */
   readonly renewals: ReadonlyMap<number, boolean>;
 }
 
@@ -128,7 +132,10 @@ function repeated(action: Action, count: number): readonly Action[] {
   return Array.from({ length: count }, () => action);
 }
 
-/** The duration of the store's timer. On Raft a lease ends later, with a commit, so only the timed properties check its duration. */
+/**
+ * The duration of the store's timer. On Raft a lease ends later, with a commit, so only the timed
+ * properties check its duration.
+ */
 function leaseBeats({ before, node }: MappingContext): number {
   if (storesOf(before).length === 1)
     return Math.floor((before.nodes.get(node)?.timers.get(jobs) ?? 0) / ticks.beat);
@@ -155,8 +162,9 @@ const runningIn = cached((world: World): ReadonlyMap<string, Running> => {
 });
 
 /**
- * Raft's leader holds its answer until a read index is confirmed, and the end of the lease may be committed meanwhile. So at that
- * commit, every earlier request counts as granted. A later one must never be answered with `Renewed`.
+ * Raft's leader holds its answer until a read index is confirmed, and the end of the lease may be
+ * committed meanwhile. So at that commit, every earlier request counts as granted. A later one must
+ * never be answered with `Renewed`.
  */
 function isGranted(world: World, request: MessageOf<'Renew'>): boolean {
   const { token, beat } = request;

@@ -1,4 +1,7 @@
-/** The picture of leases: who holds one, who believes that it leads, and the tokens that the storage has accepted. */
+/**
+ * The picture of leases: who holds one, who believes that it leads, and the tokens that the storage
+ * has accepted.
+ */
 import type { Cell, Lesson, Widget, World } from 'lockstep/model';
 import type { Message, Operation, Stored } from '../../impl/leader-lease/message.ts';
 import type { Client } from '../../impl/leader-lease/session.ts';

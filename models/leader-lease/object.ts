@@ -1,4 +1,7 @@
-/** The guarantee to clients, for arbitrary clocks: each lock has fencing tokens, and protects a value behind the fence. */
+/**
+ * The guarantee to clients, for arbitrary clocks: each lock has fencing tokens, and protects a
+ * value behind the fence.
+ */
 import {
   type FencingLockInput,
   type FencingLockOutput,

@@ -100,7 +100,9 @@ function extended(effects: readonly Effect[]): readonly string[] {
 const running = ({ leases }: Store): readonly string[] =>
   [...leases].flatMap(([lock, { over }]) => (over ? [] : [lock]));
 
-/** The requirement itself. It holds through pauses, since a client reads its clock before it sends. */
+/**
+ * The requirement itself. It holds through pauses, since a client reads its clock before it sends.
+ */
 const noSplitBrain: TimedProperty = {
   name: 'no leader begins a request to the storage after a later leader was elected',
   observe() {

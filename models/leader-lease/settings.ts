@@ -1,4 +1,7 @@
-/** The drawn settings of random histories. The clients read their clocks, and a third of the stores are replicated by Raft. */
+/**
+ * The drawn settings of random histories. The clients read their clocks, and a third of the stores
+ * are replicated by Raft.
+ */
 import {
   type Condition,
   defineSettings,

@@ -1,4 +1,7 @@
-/** The soak: clients compete for a few locks, use them for a while, and release them. Some answers to renewals come late. */
+/**
+ * The soak: clients compete for a few locks, use them for a while, and release them. Some answers
+ * to renewals come late.
+ */
 import { defineSoak, nodeNames, type SoakClientView, type SoakView } from 'lockstep/model';
 import { leaderLease } from '../../impl/leader-lease/leader-lease.ts';
 import { type Operation, ticks } from '../../impl/leader-lease/message.ts';
@@ -39,7 +42,10 @@ function load({
   return { type: 'write', lock, token, value: `v${sequence}` };
 }
 
-/** A call that waits for a lock gives up, and the next one succeeds. The service promises no more: there is no queue. */
+/**
+ * A call that waits for a lock gives up, and the next one succeeds. The service promises no more:
+ * there is no queue.
+ */
 const serviceTicks = giveUpTicks + ticks.retry + 2 * (thinkTicks + callTicks);
 
 /** On Raft, each of two requests waits for a round trip and two syncs. */

@@ -1,6 +1,7 @@
 /**
- * The guarantee while clocks are steady: there is one leader at a time. In a generated run timers fire at any moment. So before
- * the check calls two leaders a violation, it asks whether steady clocks could have produced the run.
+ * The guarantee while clocks are steady: there is one leader at a time. In a generated run timers
+ * fire at any moment. So before the check calls two leaders a violation, it asks whether steady
+ * clocks could have produced the run.
  */
 import {
   type Applied,
@@ -12,10 +13,16 @@ import {
 import type { Operation } from '../../impl/leader-lease/message.ts';
 import { sessionOf } from './mapping.ts';
 
-/** How much longer a tick of a steady client's clock may be than it should: 3 beats of a leader must end before 4 of the store. */
+/**
+ * How much longer a tick of a steady client's clock may be than it should: 3 beats of a leader must
+ * end before 4 of the store.
+ */
 const slowest = 1.33;
 
-/** With `Infinity` it checks all runs, even those in which a process is paused. That is more than leases can guarantee. */
+/**
+ * With `Infinity` it checks all runs, even those in which a process is paused. That is more than
+ * leases can guarantee.
+ */
 export function oneLeader(slowness = slowest): Condition {
   return {
     name: 'one leader at a time',
@@ -42,7 +49,10 @@ export function leadersOf(world: World, lock: string): readonly string[] {
   return world.protocol.clients.filter((client) => sessionOf(world, client, lock)?.leads === true);
 }
 
-/** The store's timers must not fire too early, and a client's beats not too late. The time of retries does not matter. */
+/**
+ * The store's timers must not fire too early, and a client's beats not too late. The time of
+ * retries does not matter.
+ */
 function isSteady(steps: readonly Applied[], slowness: number): boolean {
   const clients = steps[0]?.after.protocol.clients ?? [];
   const tells: Clocks['tells'] = (node, timer) => {

@@ -65,7 +65,9 @@ const condition = {
   },
 };
 
-/** The specification lets a lease expire at any moment, so it would take this for Expire and Grant. */
+/**
+ * The specification lets a lease expire at any moment, so it would take this for Expire and Grant.
+ */
 const leaseIsKept = stepProperty<Store>(
   'a request does not end the lease of the holder',
   ({ node, event, before }) =>

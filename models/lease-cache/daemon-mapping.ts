@@ -1,4 +1,7 @@
-/** The mapping to specs/lease-cache/InvalidationDaemon.tla. It covers all keys, each named by its position in `keysOf`. */
+/**
+ * The mapping to specs/lease-cache/InvalidationDaemon.tla. It covers all keys, each named by its
+ * position in `keysOf`.
+ */
 import {
   type ActionOf,
   defineSignature,

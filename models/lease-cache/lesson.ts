@@ -1,4 +1,7 @@
-/** The study site's picture of the lease cache: each key in the database and in the cache, and the order of eviction. */
+/**
+ * The study site's picture of the lease cache: each key in the database and in the cache, and the
+ * order of eviction.
+ */
 import type { Cell, Lesson } from 'lockstep/model';
 import type { Entry } from '../../impl/lease-cache/cache.ts';
 import { databaseOf } from './daemon-mapping.ts';

@@ -1,4 +1,7 @@
-/** The mapping to specs/lease-cache/LeaseCache.tla. The code has many keys; the specification describes one. */
+/**
+ * The mapping to specs/lease-cache/LeaseCache.tla. The code has many keys; the specification
+ * describes one.
+ */
 import {
   defineSignature,
   inferred,
@@ -66,7 +69,8 @@ export const mapping = spec.mapping({
 
 function received(context: MappingContext, message: Message): Mapped {
   const { effects, after } = context;
-  // Another key may displace this one. If the step ends in a crash, the rule for the crash accounts for that.
+  // Another key may displace this one. If the step ends in a crash, the rule for the crash accounts
+  // for that.
   if (message.key !== watched(after)) return cacheOf(after) === undefined ? stutter : lost(context);
   const types = typesSent(context);
   switch (message.type) {
@@ -86,7 +90,10 @@ function received(context: MappingContext, message: Message): Mapped {
   }
 }
 
-/** The cache loses the key. A step that a crash interrupts may have removed it already, or granted a lease. */
+/**
+ * The cache loses the key. A step that a crash interrupts may have removed it already, or granted a
+ * lease.
+ */
 function lost(context: MappingContext): Mapped {
   const types = typesSent(context);
   if (types.includes('Lease')) return ['Expire'];
@@ -129,7 +136,9 @@ export function writesOf(world: World, key = watched(world)): readonly Committed
   );
 }
 
-/** The number of the write that a value is from. Every write of the workload has a value of its own. */
+/**
+ * The number of the write that a value is from. Every write of the workload has a value of its own.
+ */
 function versionOf(world: World, value: Value): number {
   if (value === null) return 0;
   return writesOf(world).findIndex((write) => write.value === value) + 1 || -1;

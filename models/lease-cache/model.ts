@@ -1,4 +1,7 @@
-/** A cache with leases: what is checked, the expected results, and how much must happen to count as evidence. */
+/**
+ * A cache with leases: what is checked, the expected results, and how much must happen to count as
+ * evidence.
+ */
 import { defineModel, freeClients, usualFaults } from 'lockstep/model';
 import { reliable } from '../lib/refine-faults.ts';
 import { daemonMapping } from './daemon-mapping.ts';
@@ -74,7 +77,8 @@ export const model = defineModel({
     {
       ...refined,
       config: 'MCLeaseCacheRefineReaders.cfg',
-      // The second lease needs a restart, so its token must differ from the first by the number of starts.
+      // The second lease needs a restart, so its token must differ from the first by the number of
+      // starts.
       protocol: build({ ...pair, leasesMax: 1 }),
       workload: each(get('alice'), get('bob')),
       faults: ['crash'],

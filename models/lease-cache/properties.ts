@@ -1,4 +1,7 @@
-/** Requirements on every key, and those that LeaseCache.tla leaves out: eviction, deduplication, and durations. */
+/**
+ * Requirements on every key, and those that LeaseCache.tla leaves out: eviction, deduplication, and
+ * durations.
+ */
 
 import {
   type Condition,

@@ -1,4 +1,7 @@
-/** The clusters of random histories: the capacity, the clients, the durations and the names of the keys vary. */
+/**
+ * The clusters of random histories: the capacity, the clients, the durations and the names of the
+ * keys vary.
+ */
 import { defineSettings, similarNames, type World } from 'lockstep/model';
 import { build, cache, clients, database } from './nodes.ts';
 

@@ -1,4 +1,7 @@
-/** The soak: reads and writes of more keys than most caches hold, while clients crash and keys are evicted. */
+/**
+ * The soak: reads and writes of more keys than most caches hold, while clients crash and keys are
+ * evicted.
+ */
 import { defineSoak, nodeNames, type SoakView } from 'lockstep/model';
 import type { Cache } from '../../impl/lease-cache/cache.ts';
 import type { Database } from '../../impl/lease-cache/database.ts';
@@ -8,12 +11,16 @@ import { eviction, staleEntry } from './workload.ts';
 
 const { retryTicks, leaseTicks } = documented;
 
-/** The longest operation is a miss: Get, Lease, Load and Row, each at most a tick, after a pause of at most 2. */
+/**
+ * The longest operation is a miss: Get, Lease, Load and Row, each at most a tick, after a pause of
+ * at most 2.
+ */
 const operationTicks = 6;
 
 /**
- * Waiting readers are not queued, so a reader can meet a new lease at each retry. With 4 clients and at least 4 keys that
- * happens less than one time in five, and eight times in a row less than once in 390,000 reads.
+ * Waiting readers are not queued, so a reader can meet a new lease at each retry. With 4 clients
+ * and at least 4 keys that happens less than one time in five, and eight times in a row less than
+ * once in 390,000 reads.
  */
 const waitTicks = 8 * retryTicks + operationTicks;
 
@@ -50,7 +57,8 @@ export const soak = defineSoak({
     failoverTicks: leaseTicks + waitTicks,
     errorRate: 0,
     errorRateWithFault: 0,
-    // A write takes four messages and two of the daemon. A miss takes five, and a reader that waits one more.
+    // A write takes four messages and two of the daemon. A miss takes five, and a reader that waits
+    // one more.
     messagesPerOperation: 6,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,

@@ -1,4 +1,7 @@
-/** The mapping to DaemonTimer.tla. It checks when the timer starts and stops; properties.ts checks its length. */
+/**
+ * The mapping to DaemonTimer.tla. It checks when the timer starts and stops; properties.ts checks
+ * its length.
+ */
 import { type ActionOf, defineSignature, type MappingContext, stutter } from 'lockstep/model';
 import type { LogRecord } from '../../impl/lease-cache/message.ts';
 import { databaseOf } from './daemon-mapping.ts';

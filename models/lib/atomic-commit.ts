@@ -1,4 +1,7 @@
-/** What the models of the commit protocols share: a client that commits one transaction after another, and the checks. */
+/**
+ * What the models of the commit protocols share: a client that commits one transaction after
+ * another, and the checks.
+ */
 import type {
   Event,
   FinishedRun,
@@ -19,7 +22,10 @@ export interface Progress {
 type Operation = Numbered & { readonly type: 'commit' | 'query' | 'read' };
 type View = SoakView<unknown, Progress>;
 
-/** After a crash, the client asks how its transaction has ended. Participants read the last two transactions. */
+/**
+ * After a crash, the client asks how its transaction has ended. Participants read the last two
+ * transactions.
+ */
 export function commitLoad({
   client,
   memory,
@@ -48,7 +54,9 @@ export function isError(outcome: Outcome, { type, instance }: Operation): boolea
     : outcome.reason !== 'locked';
 }
 
-/** The participant refuses some transactions, at most every fifth, before it is asked for its vote. */
+/**
+ * The participant refuses some transactions, at most every fifth, before it is asked for its vote.
+ */
 export function refusals({ memory, isLoaded }: View, node: NodeId): readonly Event[] {
   const instance = memory.current + 1;
   if (!isLoaded || instance % 5 !== 0) return [];

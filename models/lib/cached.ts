@@ -1,4 +1,7 @@
-/** Memoization for mappings. The engine caches conversions by identity, so an unchanged part should give the same object. */
+/**
+ * Memoization for mappings. The engine caches conversions by identity, so an unchanged part should
+ * give the same object.
+ */
 export function cached<Key extends object, Value>(
   compute: (key: Key) => Value,
 ): (key: Key) => Value {

@@ -1,4 +1,7 @@
-/** For models of protocols that read the clock: variants with other clocks, and the time that steps take. */
+/**
+ * For models of protocols that read the clock: variants with other clocks, and the time that steps
+ * take.
+ */
 import { type Applied, type Protocol, withScaledTimers } from 'lockstep/model';
 import type { Time } from '../../impl/protocol.ts';
 
@@ -31,7 +34,10 @@ function withClocks(protocol: Protocol, read: (now: Time) => Time): Protocol {
 
 const stopped = { monotonic: 0, wall: 0 };
 
-/** The protocol with clocks that stand still, so that only its timers measure time. Its worlds can then repeat, and come to rest. */
+/**
+ * The protocol with clocks that stand still, so that only its timers measure time. Its worlds can
+ * then repeat, and come to rest.
+ */
 export function withStoppedClocks(protocol: Protocol): Protocol {
   return { ...withClocks(protocol, () => stopped), readsClock: false };
 }

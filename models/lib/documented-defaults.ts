@@ -1,8 +1,8 @@
 /** Lets a model check a protocol's default options. */
 
 /**
- * The options without those that equal their documented default. The protocol then takes its own defaults, while the model's
- * properties expect the documented ones.
+ * The options without those that equal their documented default. The protocol then takes its own
+ * defaults, while the model's properties expect the documented ones.
  */
 export function withoutDefaults<Options extends object>(
   options: Options,

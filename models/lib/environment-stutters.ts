@@ -1,4 +1,7 @@
-/** A mapping with hidden variables needs a rule for every type of event. These are for restarts, the network and the clock. */
+/**
+ * A mapping with hidden variables needs a rule for every type of event. These are for restarts, the
+ * network and the clock.
+ */
 import { stutter } from 'lockstep/model';
 
 export const environmentStutters = {

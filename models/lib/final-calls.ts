@@ -4,7 +4,9 @@ import { apply, type Event, openOperations, type World, work } from 'lockstep/mo
 /** How many timeouts a call may need, and the longest wait for one. */
 const timeoutsMax = 50;
 const waitTicks = 1_000;
-/** Ends a call whose nodes exchange messages for ever. Each new message makes the next step slower. */
+/**
+ * Ends a call whose nodes exchange messages for ever. Each new message makes the next step slower.
+ */
 const eventsMax = 5_000;
 
 const after = (world: World, events: readonly Event[]): World =>
@@ -18,7 +20,10 @@ function timeouts({ nodes, clock }: World): readonly Event[] {
   return clock === undefined ? timers : [{ type: 'elapse', ticks: waitTicks }, ...timers];
 }
 
-/** Makes the calls one after another, without faults. It stops at one that gets no answer, which stays open. */
+/**
+ * Makes the calls one after another, without faults. It stops at one that gets no answer, which
+ * stays open.
+ */
 export function afterCalls(first: World, calls: readonly Event[]): World {
   const deliver = work(...[...first.nodes].flatMap(([node, { up }]) => (up ? [node] : [])));
   let world = first;

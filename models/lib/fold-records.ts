@@ -6,7 +6,10 @@ interface Prefix<Facts> {
   readonly longer: WeakMap<object, Prefix<Facts>>;
 }
 
-/** Folds records with a pure function. Lists that begin with the same records share the work, and the results' identity. */
+/**
+ * Folds records with a pure function. Lists that begin with the same records share the work, and
+ * the results' identity.
+ */
 export function foldRecords<Facts, Durable extends object>(
   initial: Facts,
   next: (facts: Facts, record: Durable) => Facts,

@@ -2,8 +2,8 @@
 import type { World } from 'lockstep/model';
 
 /**
- * Folds `everSent` with a pure function. Consecutive worlds of a run differ in their last messages only, so the last result is
- * continued where possible.
+ * Folds `everSent` with a pure function. Consecutive worlds of a run differ in their last messages
+ * only, so the last result is continued where possible.
  */
 export function foldSent<Facts, Message>(
   initial: Facts,

@@ -1,4 +1,7 @@
-/** A property of HTTP caches that compares their messages with the true time (RFC 9111, section 4.2.3). */
+/**
+ * A property of HTTP caches that compares their messages with the true time (RFC 9111, section
+ * 4.2.3).
+ */
 import type { TimedProperty } from 'lockstep/model';
 import type { Message } from '../../impl/http-cache/message.ts';
 import { fieldOf } from '../../impl/lib/http-fields/fields.ts';

@@ -4,13 +4,21 @@ import { notBefore, type TimedProperty, within } from 'lockstep/model';
 export const defaultIdleTicks = 100;
 export const retryTicks = 30;
 
-/** Properties that try late messages on a state are costly, so they cover only a session's first transactions. */
+/**
+ * Properties that try late messages on a state are costly, so they cover only a session's first
+ * transactions.
+ */
 export const probedMax = 12;
 
-/** The timeout fires rarely in histories without a clock. Otherwise few transactions would commit. */
+/**
+ * The timeout fires rarely in histories without a clock. Otherwise few transactions would commit.
+ */
 export const isIdleTimer = (timer: string): boolean => timer.startsWith('expire ');
 
-/** `idle` lists the transactions that wait for their clients, each with the number of requests that it has executed. */
+/**
+ * `idle` lists the transactions that wait for their clients, each with the number of requests that
+ * it has executed.
+ */
 export function idleTimeout<Store>(
   ticks: number,
   idle: (store: Store) => readonly (readonly [tx: string, requests: number])[],

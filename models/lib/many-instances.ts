@@ -1,7 +1,7 @@
 /**
- * Runs many instances of a protocol that decides only once, so that it can be soaked. Messages, records, timers, operations
- * and inputs carry the number of their instance. A node starts an instance when it first hears of it, and never drops one.
- * Files are not supported.
+ * Runs many instances of a protocol that decides only once, so that it can be soaked. Messages,
+ * records, timers, operations and inputs carry the number of their instance. A node starts an
+ * instance when it first hears of it, and never drops one. Files are not supported.
  */
 import type {
   Effect,

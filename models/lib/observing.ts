@@ -1,7 +1,13 @@
-/** Properties that remember earlier steps of a run, checked in the histories on a clock and in the soak. */
+/**
+ * Properties that remember earlier steps of a run, checked in the histories on a clock and in the
+ * soak.
+ */
 import type { TimedProperty, TimedStep } from 'lockstep/model';
 
-/** Returns undefined for a step that it says nothing about, true for a correct one, and otherwise what is wrong. */
+/**
+ * Returns undefined for a step that it says nothing about, true for a correct one, and otherwise
+ * what is wrong.
+ */
 type Check = (step: TimedStep) => true | string | undefined;
 
 /** `begin` is called once for each run, so the check that it returns may keep state. */

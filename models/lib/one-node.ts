@@ -1,4 +1,7 @@
-/** An exhaustive scope for a state machine without messages: one node that applies every input, enabled or not. */
+/**
+ * An exhaustive scope for a state machine without messages: one node that applies every input,
+ * enabled or not.
+ */
 import {
   input,
   type Mapping,

@@ -1,4 +1,7 @@
-/** Varied choices for a workload, which must be a pure function of the world and so has no random numbers. */
+/**
+ * Varied choices for a workload, which must be a pure function of the world and so has no random
+ * numbers.
+ */
 import type { World } from 'lockstep/model';
 
 export type Picker = <T>(all: readonly T[]) => T;

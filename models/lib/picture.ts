@@ -1,4 +1,7 @@
-/** What the pictures of the study site share: finding the nodes of a kind, and short texts for cells. */
+/**
+ * What the pictures of the study site share: finding the nodes of a kind, and short texts for
+ * cells.
+ */
 import type { Cell, NodeId, RecordedOperation, World } from 'lockstep/model';
 import { restartState } from './recovered-state.ts';
 

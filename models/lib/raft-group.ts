@@ -1,4 +1,7 @@
-/** For models of protocols that stand on Raft: the committed log as the network shows it, and small variants of a protocol. */
+/**
+ * For models of protocols that stand on Raft: the committed log as the network shows it, and small
+ * variants of a protocol.
+ */
 import {
   createWorld,
   type Effect,
@@ -35,8 +38,9 @@ const byMessages = new WeakMap<object, readonly Command[]>();
 let recent: Logs | undefined;
 
 /**
- * The committed commands, in order. An entry is committed once a majority has acknowledged it, or a later one, in the term that wrote
- * it. No crash takes that back, and no server's own opinion counts. The group needs two servers at least, and unordered links.
+ * The committed commands, in order. An entry is committed once a majority has acknowledged it, or a
+ * later one, in the term that wrote it. No crash takes that back, and no server's own opinion
+ * counts. The group needs two servers at least, and unordered links.
  */
 export function committedCommands({ network }: World, servers: number): readonly Command[] {
   const { everSent } = network;
@@ -84,7 +88,10 @@ function note(logs: Logs, message: Message, servers: number): void {
 
 type AnyProgram = ReturnType<Protocol['program']>;
 
-/** For `refine`: the protocol begins where the moves lead, has no timers, and syncs at once. Its nodes must not crash. */
+/**
+ * For `refine`: the protocol begins where the moves lead, has no timers, and syncs at once. Its
+ * nodes must not crash.
+ */
 export function startedBy(protocol: Protocol, moves: readonly (Move | Event)[]): Protocol {
   let first: World | undefined;
   return mapPrograms(protocol, (program) => ({

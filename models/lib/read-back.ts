@@ -20,7 +20,10 @@ export function kvViolation(history: KvHistory): string | undefined {
   return result.verdict === 'violation' ? explainViolation(history, kv, result) : undefined;
 }
 
-/** Performs the reads in a settled world whose nodes are all up, and checks the longer history. Returns what is wrong. */
+/**
+ * Performs the reads in a settled world whose nodes are all up, and checks the longer history.
+ * Returns what is wrong.
+ */
 export function readBack(
   settled: World,
   reads: readonly unknown[],

@@ -1,4 +1,7 @@
-/** The state of a node that is down, for pictures and for mappings of protocols whose abstract state is durable. */
+/**
+ * The state of a node that is down, for pictures and for mappings of protocols whose abstract state
+ * is durable.
+ */
 import {
   crashDisk,
   filesOf,
@@ -19,7 +22,10 @@ export function restartState(world: World, name: NodeId): unknown {
   return world.protocol.program(name).start(name, records, files, timeOf(world, name)).state;
 }
 
-/** The state of a node or, if it is down, the state that it will recover. That is cached, so it must not depend on the time. */
+/**
+ * The state of a node or, if it is down, the state that it will recover. That is cached, so it must
+ * not depend on the time.
+ */
 export function recoveredState<State>(world: World, name: NodeId): State {
   const node = world.nodes.get(name) as NodeWorld;
   if (node.state !== undefined) return node.state as State;

@@ -1,9 +1,13 @@
-/** Checks a node against every delayed message at once. A random history delivers few messages that are several epochs old. */
+/**
+ * Checks a node against every delayed message at once. A random history delivers few messages that
+ * are several epochs old.
+ */
 import { type Envelope, type StepProperty, sameData, stepProperty } from 'lockstep/model';
 
 /**
- * After each step that changes a node, every message that was ever sent to it and is now stale is offered to its program, which
- * must neither change its state nor have any effect. This is too slow for a soak.
+ * After each step that changes a node, every message that was ever sent to it and is now stale is
+ * offered to its program, which must neither change its state nor have any effect. This is too slow
+ * for a soak.
  */
 export function ignoresStale<State, Message extends Envelope>(
   name: string,

@@ -1,6 +1,7 @@
 /**
- * Symbolic MACs, and an attacker. A tag is the text of the fields that it covers, with the names of the two nodes that share the key.
- * Mallory sees every message and can send any message in any name, but has only the tags that she has seen.
+ * Symbolic MACs, and an attacker. A tag is the text of the fields that it covers, with the names of
+ * the two nodes that share the key. Mallory sees every message and can send any message in any
+ * name, but has only the tags that she has seen.
  */
 import {
   type Envelope,

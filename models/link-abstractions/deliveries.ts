@@ -1,6 +1,6 @@
 /**
- * The guarantees to applications, checked on their sends and deliveries. In these runs every text is sent once, so a text that is
- * delivered twice is a duplicate.
+ * The guarantees to applications, checked on their sends and deliveries. In these runs every text
+ * is sent once, so a text that is delivered twice is a duplicate.
  */
 import {
   type Condition,
@@ -95,7 +95,10 @@ export const perfectLinksInOrder = condition(
   overtaken,
 );
 
-/** Once the faults have stopped, a message is delivered unless its sender has crashed since, or its receiver stays down. */
+/**
+ * Once the faults have stopped, a message is delivered unless its sender has crashed since, or its
+ * receiver stays down.
+ */
 export function settled(world: World, run: FinishedRun): string | undefined {
   const lost = world.history.find((entry) => {
     const { dest, text } = entry.operation as Send;

@@ -1,4 +1,7 @@
-/** The picture of the links for the study site: what each sender retransmits, and what each receiver stores and has delivered. */
+/**
+ * The picture of the links for the study site: what each sender retransmits, and what each receiver
+ * stores and has delivered.
+ */
 import type { Lesson } from 'lockstep/model';
 import { deliveredTo, linkOf } from './mapping.ts';
 

@@ -1,6 +1,7 @@
 /**
- * The refinement mappings to specs/link-abstractions/PerfectLink.tla and AuthenticatedLink.tla, which have the same variables.
- * PerfectLink has no attacker, so every attack must look like a faulty network.
+ * The refinement mappings to specs/link-abstractions/PerfectLink.tla and AuthenticatedLink.tla,
+ * which have the same variables. PerfectLink has no attacker, so every attack must look like a
+ * faulty network.
  */
 import {
   defineSignature,
@@ -107,7 +108,10 @@ export function unackedAt(world: World, node: NodeId): readonly Data[] {
 
 const deliveries = new WeakMap<readonly DiskRecord[], readonly Named[]>();
 
-/** The messages delivered at a node, in order. They come from its records, so they are known while it is down. */
+/**
+ * The messages delivered at a node, in order. They come from its records, so they are known while
+ * it is down.
+ */
 export function deliveredTo(world: World, dest: NodeId): readonly Named[] {
   const records = recordsOf(world, dest);
   const known =

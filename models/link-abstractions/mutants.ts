@@ -1,4 +1,7 @@
-/** Known bugs of links, each of which loses, duplicates or invents a message, or leaves a resource unbounded. */
+/**
+ * Known bugs of links, each of which loses, duplicates or invents a message, or leaves a resource
+ * unbounded.
+ */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const authenticated = 'impl/link-abstractions/authenticated-link.ts';

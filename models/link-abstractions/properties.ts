@@ -1,4 +1,7 @@
-/** Checks of the mechanisms below the specifications: the window, acknowledgements, authentication, and retransmission with backoff. */
+/**
+ * Checks of the mechanisms below the specifications: the window, acknowledgements, authentication,
+ * and retransmission with backoff.
+ */
 import {
   keyOf,
   type NodeInvariant,
@@ -54,7 +57,10 @@ function callRules(step: NodeStep<Link>): boolean {
   );
 }
 
-/** No correct node sends these messages, so the property asks the receiver what it would do with them. */
+/**
+ * No correct node sends these messages, so the property asks the receiver what it would do with
+ * them.
+ */
 function untrustedRules(step: NodeStep<Link>): true | string {
   const { node, after, world } = step;
   const { tag: _, ...data } = received(step, 'Data') as Data & Tagged;

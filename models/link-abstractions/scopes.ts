@@ -18,7 +18,10 @@ export const replayed = {
   crashable: three,
 } as const;
 
-/** Prefixes and suffixes of each other. The list is fixed, since each set of names compiles the specification again. */
+/**
+ * Prefixes and suffixes of each other. The list is fixed, since each set of names compiles the
+ * specification again.
+ */
 const names = ['n1', 'n10', 'n', 'an1', 'N1'];
 
 export const settings = defineSettings({

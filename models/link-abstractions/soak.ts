@@ -1,4 +1,7 @@
-/** The soak of the links: every node sends to the others in turn. A full window refuses a call, so successes need deliveries. */
+/**
+ * The soak of the links: every node sends to the others in turn. A full window refuses a call, so
+ * successes need deliveries.
+ */
 import { defineSoak, nodeNames } from 'lockstep/model';
 import { linkAbstractions } from '../../impl/link-abstractions/link-abstractions.ts';
 import type { Link } from '../../impl/link-abstractions/perfect-link.ts';

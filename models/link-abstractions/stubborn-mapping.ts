@@ -1,6 +1,7 @@
 /**
- * The refinement mapping to specs/link-abstractions/StubbornLink.tla and its fair-loss link. A message is its text. An attacker holds
- * a copy of every message, so with one, no message ever leaves the wire.
+ * The refinement mapping to specs/link-abstractions/StubbornLink.tla and its fair-loss link. A
+ * message is its text. An attacker holds a copy of every message, so with one, no message ever
+ * leaves the wire.
  */
 import {
   type ActionOf,

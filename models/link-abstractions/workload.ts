@@ -17,7 +17,10 @@ export function sendToAll(world: World, textsMax: number): readonly Event[] {
 /** The texts of the histories with a setting, in the order in which they are sent. */
 export const texts = Array.from({ length: 20 }, (_, index) => (index === 1 ? '' : `t${index}`));
 
-/** Sends the next text on any link, or mostly on one, whose numbers then pass 10. Some calls have an invalid destination. */
+/**
+ * Sends the next text on any link, or mostly on one, whose numbers then pass 10. Some calls have an
+ * invalid destination.
+ */
 export function sendNext(world: World, isFocused: boolean): readonly Event[] {
   const text = texts[world.history.length];
   if (text === undefined) return [];
@@ -41,7 +44,10 @@ function pairsIn({ protocol: { clients } }: World): readonly (readonly [NodeId, 
   );
 }
 
-/** Mallory attacks one message at a time, and only at every third event, so that she does not crowd out the applications. */
+/**
+ * Mallory attacks one message at a time, and only at every third event, so that she does not crowd
+ * out the applications.
+ */
 export function attacks(world: World): readonly Event[] {
   if (!hasAttacker(world) || world.time % 3 !== 0) return [];
   const known = genuineIn(world);

@@ -1,4 +1,7 @@
-/** The picture for the study site: the phases so far, the rows of both stores, and the changes that the follower lacks. */
+/**
+ * The picture for the study site: the phases so far, the rows of both stores, and the changes that
+ * the follower lacks.
+ */
 import type { Cell, Lesson, Widget, World } from 'lockstep/model';
 import { valueAt } from '../../impl/lib/collections/large-map.ts';
 import { isClosed, rulesOf } from '../../impl/live-migration/phase.ts';

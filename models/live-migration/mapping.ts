@@ -127,7 +127,10 @@ function written({ before, node, event }: MappingContext, record: StoreRecord): 
   }
 }
 
-/** The values of the specification, by fingerprint. The function is stated here again, so that a weaker one is noticed. */
+/**
+ * The values of the specification, by fingerprint. The function is stated here again, so that a
+ * weaker one is noticed.
+ */
 const valuesByFingerprint = cached((values: readonly Value[]) => {
   return new Map<Value | undefined, Value>(
     values.map((value) => [sha256(JSON.stringify(value)).slice(0, 32), value]),

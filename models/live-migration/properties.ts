@@ -1,4 +1,7 @@
-/** What lies below the specification: the log, the batches, the comparison, request numbers, and late messages. */
+/**
+ * What lies below the specification: the log, the batches, the comparison, request numbers, and
+ * late messages.
+ */
 
 import {
   type NodeInvariant,

@@ -18,7 +18,10 @@ import { crashing, reliable } from '../lib/refine-faults.ts';
 import { planOf, rowsOf, servers, storeOf } from './projection.ts';
 import { meddle, put } from './workload.ts';
 
-/** A service with at most this many phases. Its migrator has no timers: the network keeps every message, and no switch times out. */
+/**
+ * A service with at most this many phases. Its migrator has no timers: the network keeps every
+ * message, and no switch times out.
+ */
 function bounded(phasesMax: number, options: Partial<LiveMigrationOptions>): Protocol {
   const protocol = withRewrittenEffects(
     liveMigration({ ...servers, instances: [], ...options }),
@@ -53,7 +56,10 @@ function withoutRetries(protocol: Protocol): Protocol {
   return withRewrittenEffects(protocol, (effect) => (effect.kind === 'setTimer' ? [] : [effect]));
 }
 
-/** The operator may ask for these phases, and the instance writes once while the store `logging` keeps a log. */
+/**
+ * The operator may ask for these phases, and the instance writes once while the store `logging`
+ * keeps a log.
+ */
 function workload(wanted: readonly PhaseName[], logging?: string) {
   return (world: World): readonly Event[] => {
     const commands = world.nodes.get('migrator')?.up

@@ -1,9 +1,15 @@
-/** The services of random histories: instances, batch size, lag limit, timeout, the kind of verification and the keys vary. */
+/**
+ * The services of random histories: instances, batch size, lag limit, timeout, the kind of
+ * verification and the keys vary.
+ */
 import { defineSettings, nodeNames, similarNames, type World } from 'lockstep/model';
 import { liveMigration } from '../../impl/live-migration/live-migration.ts';
 import { servers } from './projection.ts';
 
-/** The keys of the fixed scope and of the specification. The last one is in the first piece of the table. */
+/**
+ * The keys of the fixed scope and of the specification. The last one is in the first piece of the
+ * table.
+ */
 export const fixedKeys = ['k1', 'k2', 'client t'];
 
 /** The first two share a piece of the table, and the third is in its last piece. */

@@ -1,4 +1,7 @@
-/** The soak: reads, writes and deletes, while an operator migrates back and forth, or lets the new store follow for good. */
+/**
+ * The soak: reads, writes and deletes, while an operator migrates back and forth, or lets the new
+ * store follow for good.
+ */
 import {
   defineSoak,
   type Event,
@@ -23,9 +26,15 @@ const { retry: retryTicks, tell: tellTicks } = ticks;
 
 const switching = ({ phase }: Migrator): number | false => isClosed(phase) && phase.number;
 
-/** A batch takes four messages: the follower's position and the batch both pass through the migrator. */
+/**
+ * A batch takes four messages: the follower's position and the batch both pass through the
+ * migrator.
+ */
 const batchTicks = 4;
-/** A store closes with at most 4 batches in its log. An empty one ends the switch, and the other store learns of it. */
+/**
+ * A store closes with at most 4 batches in its log. An empty one ends the switch, and the other
+ * store learns of it.
+ */
 const closedTicks = tellTicks + (4 + 2) * batchTicks + 1;
 /** An instance pauses, waits for a switch, and may try the wrong store first. */
 const waitTicks = 2 + closedTicks + 2 * retryTicks + 2;
@@ -45,7 +54,10 @@ function operator({ isLoaded, state, random, faulty, setting, phase }: SoakView)
   return isLoaded && faulty.length === 0 && commands ? [goTo(random.pick(commands))] : [];
 }
 
-/** A switch needs both stores and the migrator. While one is in progress, only an instance may fail for good. */
+/**
+ * A switch needs both stores and the migrator. While one is in progress, only an instance may fail
+ * for good.
+ */
 function unlessSwitching(nodesOf: (phase: Phase) => readonly string[]) {
   return ({ state }: SoakView): readonly string[] => {
     const phases = ['migrator', 'x', 'y'].map((node) => (state(node) as Migrator | Store).phase);

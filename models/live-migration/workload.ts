@@ -1,4 +1,7 @@
-/** The operations of instances, the commands of the operator, and what must hold when a history has settled. */
+/**
+ * The operations of instances, the commands of the operator, and what must hold when a history has
+ * settled.
+ */
 import {
   call,
   type Event,
@@ -69,7 +72,10 @@ const phaseNames: readonly PhaseName[] = [
   'done',
 ];
 
-/** Mostly the next phase, sometimes the one before, and sometimes any phase, which must be refused if it is invalid. */
+/**
+ * Mostly the next phase, sometimes the one before, and sometimes any phase, which must be refused
+ * if it is invalid.
+ */
 function operator(world: World): readonly Event[] {
   const { time, history } = world;
   const phase = migratorOf(world)?.phase;
@@ -101,7 +107,10 @@ export function settled(world: World): string | undefined {
   );
 }
 
-/** Every call must be answered, the migration must wait only for its operator, and the stores must agree. */
+/**
+ * Every call must be answered, the migration must wait only for its operator, and the stores must
+ * agree.
+ */
 export function unrest(world: World): string | undefined {
   const [open] = openOperations(world);
   if (open !== undefined) return `${open.process} waits for an answer`;

@@ -1,6 +1,7 @@
 /**
- * What clients rely on. A request that is not retried is done at most once, an answer is true, a backend that was removed
- * does nothing more, and there are no errors but those that a fault has caused.
+ * What clients rely on. A request that is not retried is done at most once, an answer is true, a
+ * backend that was removed does nothing more, and there are no errors but those that a fault has
+ * caused.
  */
 import type { Applied, Condition, RecordedOperation, World } from 'lockstep/model';
 import { leaves, type Message, type Request } from '../../impl/load-balancer/message.ts';
@@ -73,7 +74,10 @@ function withoutCause(
   ];
 }
 
-/** By a backend that fails requests, is full or has deregistered the balancer, or by a balancer that knows of none. */
+/**
+ * By a backend that fails requests, is full or has deregistered the balancer, or by a balancer that
+ * knows of none.
+ */
 function isRefused({ event, before, node }: Applied, body: string): boolean {
   const message = event.type === 'deliver' ? (event.message as Message) : undefined;
   if (message?.type === 'Call' && message.body === body)

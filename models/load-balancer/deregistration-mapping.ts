@@ -1,4 +1,7 @@
-/** The mapping to specs/load-balancer/Deregistration.tla, for a scope with one backend and no crashes. */
+/**
+ * The mapping to specs/load-balancer/Deregistration.tla, for a scope with one backend and no
+ * crashes.
+ */
 import { defineSignature, type Event, stutter, type World } from 'lockstep/model';
 import type { Backend, BackendInput } from '../../impl/load-balancer/backend.ts';
 import type { Message } from '../../impl/load-balancer/message.ts';

@@ -1,4 +1,7 @@
-/** The picture of the load balancer: what each balancer thinks of each backend, and what the backends really have. */
+/**
+ * The picture of the load balancer: what each balancer thinks of each backend, and what the
+ * backends really have.
+ */
 import type { Cell, Lesson, Widget, World } from 'lockstep/model';
 import { leaves } from '../../impl/load-balancer/message.ts';
 import type { View } from '../../impl/load-balancer/view.ts';

@@ -1,4 +1,7 @@
-/** The HTTP API of `lockstep run load-balancer --listen`. A response names the backend that has done the work. */
+/**
+ * The HTTP API of `lockstep run load-balancer --listen`. A response names the backend that has done
+ * the work.
+ */
 import { type HttpRoute, type ListenScope, type NodeId, withSetup } from 'lockstep/model';
 import { loadBalancer } from '../../impl/load-balancer/load-balancer.ts';
 import type { Request } from '../../impl/load-balancer/message.ts';
@@ -6,7 +9,9 @@ import { replayed } from './scopes.ts';
 
 const { setting } = replayed;
 
-/** A balancer may retry a GET at another backend, because it is idempotent. It never retries a POST. */
+/**
+ * A balancer may retry a GET at another backend, because it is idempotent. It never retries a POST.
+ */
 function routeOf(method: 'GET' | 'POST', summary: string): HttpRoute {
   return {
     method,

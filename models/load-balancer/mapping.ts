@@ -1,6 +1,6 @@
 /**
- * The mapping to LoadBalancer.tla. A request is identified by its body, which the workload uses once. The actions of a step follow
- * from its records and messages.
+ * The mapping to LoadBalancer.tla. A request is identified by its body, which the workload uses
+ * once. The actions of a step follow from its records and messages.
  */
 import {
   type ActionOf,

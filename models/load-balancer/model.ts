@@ -1,4 +1,7 @@
-/** The load balancer: what is checked, the expected results, and how much must happen to count as evidence. */
+/**
+ * The load balancer: what is checked, the expected results, and how much must happen to count as
+ * evidence.
+ */
 import { defineModel, type LinkAssumption, usualFaults } from 'lockstep/model';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { served } from './condition.ts';

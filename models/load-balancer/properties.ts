@@ -1,4 +1,7 @@
-/** Requirements that the specifications leave out: the backend's queue, the reported load, and the durations. */
+/**
+ * Requirements that the specifications leave out: the backend's queue, the reported load, and the
+ * durations.
+ */
 
 import {
   type BoundRule,

@@ -25,7 +25,10 @@ const toAll =
   (world) =>
     backendsIn(world).map(happens);
 
-/** `alice: done; gone: 1; ejected by l1: 1`: the result of each call, and what became of the backends. */
+/**
+ * `alice: done; gone: 1; ejected by l1: 1`: the result of each call, and what became of the
+ * backends.
+ */
 function summary({ world }: FinishedRun): string {
   const outcomes = world.history.map(({ process, outcome }) => {
     if (outcome === undefined) return `${process} waits`;
@@ -44,7 +47,9 @@ function summary({ world }: FinishedRun): string {
   return [...outcomes, ...(gone > 0 ? [`gone: ${gone}`] : []), ...seen].join('; ');
 }
 
-/** One request of Alice, with a cookie for b1 so that the run does not depend on the random choice. */
+/**
+ * One request of Alice, with a cookie for b1 so that the run does not depend on the random choice.
+ */
 const toFirst = (body: string): Moves => [
   request('alice', body, 'l1', 'b1'),
   ...arrive('Call', 'Request'),

@@ -1,4 +1,7 @@
-/** The settings that random histories draw. Limits that are constants of the specifications come in a few combinations. */
+/**
+ * The settings that random histories draw. Limits that are constants of the specifications come in
+ * a few combinations.
+ */
 import { defineSettings } from 'lockstep/model';
 import { scope } from './scopes.ts';
 

@@ -1,4 +1,7 @@
-/** The soak of the load balancer: a rolling restart of the backends that never ends, while backends and balancers fail. */
+/**
+ * The soak of the load balancer: a rolling restart of the backends that never ends, while backends
+ * and balancers fail.
+ */
 import {
   defineSoak,
   type Event,
@@ -159,7 +162,8 @@ export const soak = defineSoak<Setting, Memory>({
       Math.max(ticks.client, (errorsMax + 1) * ticks.attempt) + 2 * callTicks,
     starvationTicks: callTicks,
     errorRate: 0,
-    // Each readmission costs `errorsMax` requests and those in flight. The factor allows for a part of one more period.
+    // Each readmission costs `errorsMax` requests and those in flight. The factor allows for a part
+    // of one more period.
     errorRateWithFault({ errorsMax }) {
       const lost = errorsMax + clients.length - 1;
       return (

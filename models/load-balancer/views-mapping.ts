@@ -1,4 +1,7 @@
-/** The mapping to BackendViews.tla, for the balancer l1. Its hidden variable makes replay check actions that change nothing, too. */
+/**
+ * The mapping to BackendViews.tla, for the balancer l1. Its hidden variable makes replay check
+ * actions that change nothing, too.
+ */
 import {
   type ActionOf,
   defineSignature,

@@ -1,4 +1,7 @@
-/** The workload of the service: requests, backends that fail in one way or another, and backends that leave. */
+/**
+ * The workload of the service: requests, backends that fail in one way or another, and backends
+ * that leave.
+ */
 import {
   call,
   type Event,
@@ -50,7 +53,10 @@ function asks(world: World, sticky?: NodeId): readonly Event[] {
   );
 }
 
-/** Requests without end, for a cluster that runs for real: their number makes each body one of its own. */
+/**
+ * Requests without end, for a cluster that runs for real: their number makes each body one of its
+ * own.
+ */
 export function load(world: World): readonly Event[] {
   const { length } = world.history;
   return freeClients(world).flatMap((client) =>
@@ -97,7 +103,9 @@ export function failing(world: World): readonly Event[] {
   return [...asks(world), ...(isWell ? [fails('b1', 'requests')] : [])];
 }
 
-/** After the faults, every call is answered, draining backends are gone, and healthy ones are used. */
+/**
+ * After the faults, every call is answered, draining backends are gone, and healthy ones are used.
+ */
 export function settled(world: World, run: FinishedRun): string | undefined {
   const [open] = openOperations(world);
   if (open !== undefined) return `${open.process} waits for an answer`;

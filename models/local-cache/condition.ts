@@ -1,7 +1,8 @@
 /**
- * What clients rely on, without clocks. A read returns a value that was written for its key. It reflects the earlier writes
- * through its own process, unless they were not durable and the process has restarted. After an invalidation in that process,
- * it also reflects every write that was durable by then.
+ * What clients rely on, without clocks. A read returns a value that was written for its key. It
+ * reflects the earlier writes through its own process, unless they were not durable and the process
+ * has restarted. After an invalidation in that process, it also reflects every write that was
+ * durable by then.
  */
 import { type Condition, type RecordedOperation, setupOf } from 'lockstep/model';
 import { processOf } from '../../impl/local-cache/client.ts';

@@ -1,4 +1,7 @@
-/** The mapping to specs/local-cache/LocalCache.tla, for one process and all keys. The values of the workloads are numbers. */
+/**
+ * The mapping to specs/local-cache/LocalCache.tla, for one process and all keys. The values of the
+ * workloads are numbers.
+ */
 import {
   type ActionOf,
   defineSignature,

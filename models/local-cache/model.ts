@@ -1,4 +1,7 @@
-/** The local cache: what is checked, the expected results, and how much must happen to count as evidence. */
+/**
+ * The local cache: what is checked, the expected results, and how much must happen to count as
+ * evidence.
+ */
 import { defineModel, usualFaults } from 'lockstep/model';
 import { defaultTuning } from '../../impl/local-cache/options.ts';
 import type { Process } from '../../impl/local-cache/process-state.ts';

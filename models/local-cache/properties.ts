@@ -1,4 +1,7 @@
-/** Requirements that the specification leaves out: staleness in true time, the replies to clients, and the timeouts. */
+/**
+ * Requirements that the specification leaves out: staleness in true time, the replies to clients,
+ * and the timeouts.
+ */
 import {
   durableBeforeSent,
   type NodeChecks,

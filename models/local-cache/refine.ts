@@ -1,4 +1,7 @@
-/** The exhaustive scopes: one process and the database. Requests and timers are inputs, and replies to clients are dropped. */
+/**
+ * The exhaustive scopes: one process and the database. Requests and timers are inputs, and replies
+ * to clients are dropped.
+ */
 import {
   apply,
   type Effect,

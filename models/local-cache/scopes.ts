@@ -66,7 +66,10 @@ function noticesIn(message: Message): number {
   return Number(message.type === 'Request' && message.operation.type === 'invalidate');
 }
 
-/** The protocol of random histories, in which the watched process counts the invalidations that reach it. */
+/**
+ * The protocol of random histories, in which the watched process counts the invalidations that
+ * reach it.
+ */
 export function counting(setup: Setup): Protocol {
   const protocol = cluster(setup);
   const program = protocol.program(watched);

@@ -1,4 +1,7 @@
-/** The soak: all operations without end, on a few popular keys and on many rare ones, while the database comes and goes. */
+/**
+ * The soak: all operations without end, on a few popular keys and on many rare ones, while the
+ * database comes and goes.
+ */
 import { defineSoak, type SoakClientView } from 'lockstep/model';
 import type { Operation } from '../../impl/local-cache/message.ts';
 import type { CacheSettings } from '../../impl/local-cache/options.ts';
@@ -22,16 +25,24 @@ function load({ random, sequence }: SoakClientView): Operation {
   ]);
 }
 
-/** Half of the time all clients call at once, so that a process has more loads in flight than a small cache has entries. */
+/**
+ * Half of the time all clients call at once, so that a process has more loads in flight than a
+ * small cache has entries.
+ */
 function pause({ now }: SoakClientView): number | readonly [number, number] {
   const isBurst = Math.floor(now / 40) % 2 === 1;
   return isBurst ? thinkTicks - (now % thinkTicks) : [0, thinkTicks];
 }
 
-/** The way to the process and back, and two round trips to the database: for the batch in flight, and for the next one. */
+/**
+ * The way to the process and back, and two round trips to the database: for the batch in flight,
+ * and for the next one.
+ */
 const callTicks = 6;
 
-/** A call that was lost times out. The next one may meet a lost load, and then its cached failure. */
+/**
+ * A call that was lost times out. The next one may meet a lost load, and then its cached failure.
+ */
 const recoveryTicks = (own: CacheSettings): number =>
   own.callTicks + own.loadTicks + own.errorTicks + 2 * (thinkTicks + callTicks);
 

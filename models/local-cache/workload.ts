@@ -1,4 +1,7 @@
-/** Clients use every operation, mostly on the same key at the same time. Every write has a value of its own. */
+/**
+ * Clients use every operation, mostly on the same key at the same time. Every write has a value of
+ * its own.
+ */
 import { call, type Event, freeClients, openOperations, setupOf, type World } from 'lockstep/model';
 import type { Operation } from '../../impl/local-cache/message.ts';
 import type { Process } from '../../impl/local-cache/process-state.ts';

@@ -26,7 +26,10 @@ export function lockByTickets(driftMax: number): Condition {
 
 type Violation = Extract<ConditionVerdict, { verdict: 'violation' }>;
 
-/** By lock, the process whose client holds it: from the grant until the client begins to release it, or crashes. */
+/**
+ * By lock, the process whose client holds it: from the grant until the client begins to release it,
+ * or crashes.
+ */
 type Holders = ReadonlyMap<string, string>;
 
 function holdersAfter(before: Holders, step: Applied): Holders {

@@ -1,6 +1,7 @@
 /**
- * The happened-before relation of a run, computed without any clock: from the order of each process's events, and from the
- * delivered messages. The timestamps of the events must agree with it.
+ * The happened-before relation of a run, computed without any clock: from the order of each
+ * process's events, and from the delivered messages. The timestamps of the events must agree with
+ * it.
  */
 import type { ConditionVerdict, FinishedRun, World } from 'lockstep/model';
 import type { LinkMessage, ProcessEvent } from '../../impl/logical-clocks/message.ts';
@@ -15,7 +16,10 @@ interface Node {
   /** The place of its process in the vectors. */
   readonly place: number;
   readonly event: ProcessEvent;
-  /** The immediate predecessors: the last event of its process, and the send event of the message that it receives. */
+  /**
+   * The immediate predecessors: the last event of its process, and the send event of the message
+   * that it receives.
+   */
   readonly causes: readonly string[];
 }
 

@@ -1,6 +1,7 @@
 /**
- * Maps worlds of impl/logical-clocks to states of specs/logical-clocks/LamportMutex.tla. Each event that a process persists is one
- * action. A message is in flight until its receiver has processed it, however often the network loses or duplicates it.
+ * Maps worlds of impl/logical-clocks to states of specs/logical-clocks/LamportMutex.tla. Each event
+ * that a process persists is one action. A message is in flight until its receiver has processed
+ * it, however often the network loses or duplicates it.
  */
 import {
   type ActionOf,

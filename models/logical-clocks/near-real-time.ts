@@ -1,4 +1,7 @@
-/** Hybrid clocks, checked at each event against the earlier readings of its process's physical clock. */
+/**
+ * Hybrid clocks, checked at each event against the earlier readings of its process's physical
+ * clock.
+ */
 import type { Applied, ConditionVerdict, FinishedRun } from 'lockstep/model';
 import { type HybridTime, isEarlier } from '../../impl/logical-clocks/hybrid-clock.ts';
 import type { ProcessEvent, ProcessInput } from '../../impl/logical-clocks/message.ts';

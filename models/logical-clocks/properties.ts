@@ -1,4 +1,7 @@
-/** Requirements on the links, which LamportMutex.tla takes to be reliable queues: their bound, and retransmission. */
+/**
+ * Requirements on the links, which LamportMutex.tla takes to be reliable queues: their bound, and
+ * retransmission.
+ */
 
 import { stepProperty, within } from 'lockstep/model';
 import type { LockNode } from '../../impl/logical-clocks/lock-program.ts';

@@ -12,7 +12,10 @@ import type { Ticket } from '../../impl/logical-clocks/lamport-clock.ts';
 import type { Operation } from '../../impl/logical-clocks/message.ts';
 import { acquire, release } from './workload.ts';
 
-/** `alice acquire 1, bob release true, carol acquire open`: in the order of the calls, with the times of tickets. */
+/**
+ * `alice acquire 1, bob release true, carol acquire open`: in the order of the calls, with the
+ * times of tickets.
+ */
 function summary({ world: { history } }: FinishedRun): string {
   const outcomes = history.map(({ process, operation, outcome }) => {
     const answer = outcome?.type === 'ok' ? outcome.output : outcome?.reason;

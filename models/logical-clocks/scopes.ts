@@ -4,7 +4,10 @@ import type { Protocol } from 'lockstep/model';
 import type { LockEffect, LockProgram } from '../../impl/logical-clocks/lock-program.ts';
 import { logicalClocks } from '../../impl/logical-clocks/logical-clocks.ts';
 
-/** Smaller than the time between two readings of a clock can be: even correct clocks are then ignored. */
+/**
+ * Smaller than the time between two readings of a clock can be: even correct clocks are then
+ * ignored.
+ */
 export const driftMax = 20;
 
 /** The drawn settings add a reorder buffer. */
@@ -17,8 +20,8 @@ const isReceipt = (effect: LockEffect) =>
   effect.kind === 'send' && effect.message.type === 'Received';
 
 /**
- * Processes whose acknowledgements are all piggybacked. Separate acknowledgements would make many more worlds, which differ only
- * in which acknowledgements have arrived.
+ * Processes whose acknowledgements are all piggybacked. Separate acknowledgements would make many
+ * more worlds, which differ only in which acknowledgements have arrived.
  */
 function withoutReceipts(processes: readonly string[]): Protocol<LockProgram> {
   const protocol = logicalClocks({ processes, ...limits });

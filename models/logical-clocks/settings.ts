@@ -1,4 +1,7 @@
-/** The drawn settings of random histories: small limits for the links, other bounds on clock offset, and similar names of locks. */
+/**
+ * The drawn settings of random histories: small limits for the links, other bounds on clock offset,
+ * and similar names of locks.
+ */
 import { defineSettings, usualFaults } from 'lockstep/model';
 import { logicalClocks } from '../../impl/logical-clocks/logical-clocks.ts';
 import { lockByTickets } from './condition.ts';

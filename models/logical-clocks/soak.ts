@@ -1,4 +1,7 @@
-/** The soak: all processes acquire and release a few locks. The lock needs every process, so it survives no lasting outage. */
+/**
+ * The soak: all processes acquire and release a few locks. The lock needs every process, so it
+ * survives no lasting outage.
+ */
 import { defineSoak, nodeNames, type SoakClientView } from 'lockstep/model';
 import type { LockNode } from '../../impl/logical-clocks/lock-program.ts';
 import { logicalClocks } from '../../impl/logical-clocks/logical-clocks.ts';
@@ -25,7 +28,9 @@ function load({ client, state, setting, random }: SoakClientView<Setting>): Oper
   return { type: 'acquire', lock: random.pick(locksOf(setting)) };
 }
 
-/** Locks are granted in the order of the requests, so each other process has at most one turn first. */
+/**
+ * Locks are granted in the order of the requests, so each other process has at most one turn first.
+ */
 const waitTicks = ({ processes }: Setting): number => processes * (thinkTicks + roundTripTicks);
 
 export const soak = defineSoak({

@@ -26,7 +26,10 @@ export const clockShows = (node: string, now: number) =>
 /** Any text may be the name of a lock. */
 export const locks = [jobs, 'constructor'];
 
-/** The physical clocks of a run: one millisecond for each event, and a year too much where a clock is wrong. */
+/**
+ * The physical clocks of a run: one millisecond for each event, and a year too much where a clock
+ * is wrong.
+ */
 const year = 365 * 24 * 3600 * 1000;
 
 export const anything = competeFor(locks);
@@ -35,7 +38,9 @@ export function competeFor(names: readonly string[]): (world: World) => readonly
   return (world) => offers(world, names);
 }
 
-/** Every process wants both locks; some time out. The clock of the last process is sometimes wrong. */
+/**
+ * Every process wants both locks; some time out. The clock of the last process is sometimes wrong.
+ */
 function offers(world: World, names: readonly string[]): readonly Event[] {
   const { nodes } = world.protocol;
   const last = nodes.at(-1) as string;
@@ -58,7 +63,10 @@ function isStale({ nodes, time }: World, name: string): boolean {
   return state !== undefined && Math.abs(time - state.now) > 10;
 }
 
-/** Each process wants one lock until it is too late for the specification, waits or gives up, and releases it. */
+/**
+ * Each process wants one lock until it is too late for the specification, waits or gives up, and
+ * releases it.
+ */
 export function until(timeMax: number, { mayGiveUp = true } = {}) {
   return (world: World): readonly Event[] =>
     world.protocol.nodes.flatMap((name) => {
@@ -71,8 +79,8 @@ export function until(timeMax: number, { mayGiveUp = true } = {}) {
 }
 
 /**
- * When the faults have stopped: a client waits for a lock only while another one holds it; every message has arrived; and
- * nothing is kept of a lock without requests.
+ * When the faults have stopped: a client waits for a lock only while another one holds it; every
+ * message has arrived; and nothing is kept of a lock without requests.
  */
 export function settled(world: World, run: FinishedRun): string | undefined {
   const holders = holdersIn(run);

@@ -1,4 +1,7 @@
-/** What developers rely on, judged only from their operations and from the commits that they were shown. */
+/**
+ * What developers rely on, judged only from their operations and from the commits that they were
+ * shown.
+ */
 import type { Condition, RecordedOperation, World } from 'lockstep/model';
 import type { Change, Commit } from '../../impl/merge-queue/commit.ts';
 import type { Command, Operation } from '../../impl/merge-queue/message.ts';

@@ -1,6 +1,7 @@
 /**
- * The scopes of refine. The queue and the repository exchange real messages. Requests and results of builds are given as
- * inputs, because the specification has neither clients nor runners. Each scope repeats the script of its configuration.
+ * The scopes of refine. The queue and the repository exchange real messages. Requests and results
+ * of builds are given as inputs, because the specification has neither clients nor runners. Each
+ * scope repeats the script of its configuration.
  */
 import {
   type Effect,
@@ -34,7 +35,9 @@ interface Bounds extends Partial<Setting> {
 
 const nodes = [queueNode, repositoryNode];
 
-/** A request that would be refused is not accepted as an input, so that the journal stays finite. */
+/**
+ * A request that would be refused is not accepted as an input, so that the journal stays finite.
+ */
 function withInputs(protocol: Protocol): Protocol {
   const programOf = (node: string): ReturnType<Protocol['program']> => {
     const { start, receive } = protocol.program(node);

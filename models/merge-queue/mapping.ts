@@ -1,4 +1,7 @@
-/** The mapping to specs/merge-queue/MergeQueue.tla. Main is read from the repository's disk, and so is a queue that is down. */
+/**
+ * The mapping to specs/merge-queue/MergeQueue.tla. Main is read from the repository's disk, and so
+ * is a queue that is down.
+ */
 import {
   type ActionOf,
   defineSignature,
@@ -59,7 +62,10 @@ export function stacked(world: World, commits: readonly Commit[]): readonly Comm
 const numberOf = (world: World, pull: string | null): number =>
   pull === null ? 0 : settingOf(world).pulls.indexOf(pull) + 1;
 
-/** Most steps change neither the queue nor main, and the harness converts an object that it has seen only once. */
+/**
+ * Most steps change neither the queue nor main, and the harness converts an object that it has seen
+ * only once.
+ */
 const batches = new WeakMap<Batch, unknown>();
 const states = new WeakMap<object, readonly [main: unknown, ReturnType<typeof stateOf>]>();
 
@@ -120,7 +126,9 @@ export const mapping = spec.mapping({
   },
 });
 
-/** The actions whose records became durable. The arguments of a command are taken from its request. */
+/**
+ * The actions whose records became durable. The arguments of a command are taken from its request.
+ */
 function handled({ node, effects, before }: MappingContext, message: Message): readonly Action[] {
   const records = effects.flatMap((effect) => (effect.kind === 'persist' ? [effect.record] : []));
   if (node === repositoryNode) {

@@ -1,4 +1,6 @@
-/** The merge queue: what is checked, the expected results, and the evidence that a run must give. */
+/**
+ * The merge queue: what is checked, the expected results, and the evidence that a run must give.
+ */
 import { defineModel, usualFaults } from 'lockstep/model';
 import type { Queue } from '../../impl/merge-queue/builds.ts';
 import { greenMain } from './condition.ts';

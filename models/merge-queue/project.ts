@@ -1,4 +1,7 @@
-/** The example project of MCMergeQueue.tla as real files, and a second, plain definition of a green history. */
+/**
+ * The example project of MCMergeQueue.tla as real files, and a second, plain definition of a green
+ * history.
+ */
 import type { Commit } from '../../impl/merge-queue/commit.ts';
 import type { Edit } from '../../impl/merge-queue/tree.ts';
 
@@ -32,7 +35,9 @@ export const patchOf = (edits: readonly Edit[]): string => byText.get(textOf(edi
 export const sameEdits = (a: readonly Edit[], b: readonly Edit[]): boolean =>
   textOf(a) === textOf(b);
 
-/** For each commit of a history, whether all up to it merge cleanly and its tree passes the tests. */
+/**
+ * For each commit of a history, whether all up to it merge cleanly and its tree passes the tests.
+ */
 export function greenness(history: readonly Pick<Commit, 'changes'>[]): readonly boolean[] {
   const tree = new Map<string, string | null>(Object.entries(files));
   let merges = true;

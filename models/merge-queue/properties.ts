@@ -1,4 +1,7 @@
-/** The requirements that the specification leaves out: answers to clients, the content of builds, limits and timeouts. */
+/**
+ * The requirements that the specification leaves out: answers to clients, the content of builds,
+ * limits and timeouts.
+ */
 import {
   durableBeforeSent,
   type NodeChecks,

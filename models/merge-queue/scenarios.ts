@@ -1,4 +1,7 @@
-/** Scenarios of the merge queue. A result lists the commits of main, and then the open pull requests. */
+/**
+ * Scenarios of the merge queue. A result lists the commits of main, and then the open pull
+ * requests.
+ */
 import {
   arrive,
   call,

@@ -24,7 +24,10 @@ export interface Setting extends Omit<Limits, 'timeoutsMax'> {
   readonly backlog: readonly Patch[];
 }
 
-/** Replay fires timers at will, and the specification bounds false failures. The soak has tests that hang. */
+/**
+ * Replay fires timers at will, and the specification bounds false failures. The soak has tests that
+ * hang.
+ */
 const timeoutsMax = 1_000_000;
 
 export const fixed: Setting = {
@@ -36,7 +39,10 @@ export const fixed: Setting = {
   backlog: [],
 };
 
-/** The journal entries that precede the queue's own. `BacklogInit` in MCMergeQueue.tla describes the same state. */
+/**
+ * The journal entries that precede the queue's own. `BacklogInit` in MCMergeQueue.tla describes the
+ * same state.
+ */
 export function backlogOf({ backlog, pulls, batchMax }: Setting): readonly Entry[] {
   if (backlog.length === 0) return [];
   const changes = backlog.map((patch, index) => ({

@@ -1,4 +1,7 @@
-/** The soak: each developer has three pull requests, and reviews the other's. The queue must keep moving while a runner is down. */
+/**
+ * The soak: each developer has three pull requests, and reviews the other's. The queue must keep
+ * moving while a runner is down.
+ */
 import {
   defineSoak,
   type Envelope,

@@ -26,7 +26,10 @@ export const flake = (runner: string, run: number, passes: boolean): Event =>
 
 const at = <T>(items: readonly T[], index: number): T => items[index % items.length] as T;
 
-/** The next step of each pull request on its way to main. The closest to the queue come last, so that batches form. */
+/**
+ * The next step of each pull request on its way to main. The closest to the queue come last, so
+ * that batches form.
+ */
 function progress(world: World, queue: Queue, client: string): readonly Operation[] {
   const { pulls: names, pullsMax } = settingOf(world);
   const queued = new Set(queue.batches.flat().map(({ pull }) => pull));

@@ -1,6 +1,7 @@
 /**
- * What producers and consumers rely on. A confirmed message is stored once and as it was sent, and is processed at least
- * once, in the order of its message group or partition. Every message of a workload has its own body.
+ * What producers and consumers rely on. A confirmed message is stored once and as it was sent, and
+ * is processed at least once, in the order of its message group or partition. Every message of a
+ * workload has its own body.
  */
 import {
   type Condition,
@@ -59,7 +60,10 @@ function verdictOf(problem: Problem): ReturnType<Condition['judge']> {
 
 const operationOf = ({ operation }: RecordedOperation) => operation as Operation;
 
-/** Each stored message as the operation that must have stored it, with its log, its place there, and the reply. */
+/**
+ * Each stored message as the operation that must have stored it, with its log, its place there, and
+ * the reply.
+ */
 function storedIn(world: World) {
   return [
     ...messagesIn(world).map(({ queue, tenant, group, body, number }) => ({
@@ -176,7 +180,10 @@ function skipped(world: World): Problem {
   return undefined;
 }
 
-/** After the faults: every message is processed or a dead letter, and a producer waits only if dead letters fill its quota. */
+/**
+ * After the faults: every message is processed or a dead letter, and a producer waits only if dead
+ * letters fill its quota.
+ */
 export function settled(world: World, run: FinishedRun): string | undefined {
   const messages = messagesIn(world);
   const left = messages.find(({ place }) => place === 'waiting' || place === 'taken');

@@ -1,4 +1,7 @@
-/** The mapping of the first queue to FairBroker.tla. Turns are counted from the records, so the code's own count is not trusted. */
+/**
+ * The mapping of the first queue to FairBroker.tla. Turns are counted from the records, so the
+ * code's own count is not trusted.
+ */
 import {
   type ActionOf,
   defineSignature,

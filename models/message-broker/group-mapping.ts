@@ -1,4 +1,7 @@
-/** The mapping of the consumer group `billing` to ConsumerGroup.tla. Only `active` is volatile; the rest comes from records. */
+/**
+ * The mapping of the consumer group `billing` to ConsumerGroup.tla. Only `active` is volatile; the
+ * rest comes from records.
+ */
 import {
   type ActionOf,
   defineSignature,

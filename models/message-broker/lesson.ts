@@ -1,4 +1,7 @@
-/** The picture for the study site: the queues, each partition's log, and the offsets of the consumer groups. */
+/**
+ * The picture for the study site: the queues, each partition's log, and the offsets of the consumer
+ * groups.
+ */
 import type { Cell, Lesson, Widget, World } from 'lockstep/model';
 import type { Broker } from '../../impl/message-broker/broker-state.ts';
 import { appendedIn, messagesIn } from './log.ts';

@@ -1,4 +1,7 @@
-/** The durable records of the broker and its consumers, read without their code. The mappings and the condition use them. */
+/**
+ * The durable records of the broker and its consumers, read without their code. The mappings and
+ * the condition use them.
+ */
 import type { NodeId, World } from 'lockstep/model';
 import type {
   AppendRecord,

@@ -1,6 +1,6 @@
 /**
- * The mapping to MessageBroker.tla. Each durable record is one action. The specification describes the first queue, and
- * numbers the receipts of each message from 1.
+ * The mapping to MessageBroker.tla. Each durable record is one action. The specification describes
+ * the first queue, and numbers the receipts of each message from 1.
  */
 import {
   type ActionOf,

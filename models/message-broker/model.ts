@@ -1,4 +1,7 @@
-/** The message broker: what is checked, the expected results, and how much must happen to count as evidence. */
+/**
+ * The message broker: what is checked, the expected results, and how much must happen to count as
+ * evidence.
+ */
 
 import { defineModel, usualFaults } from 'lockstep/model';
 import { atLeastOnce, settled } from './condition.ts';

@@ -1,4 +1,7 @@
-/** What the specifications leave out: the queue's index, retention, and which requests the broker must serve. */
+/**
+ * What the specifications leave out: the queue's index, retention, and which requests the broker
+ * must serve.
+ */
 import {
   durableBeforeSent,
   type NodeStep,

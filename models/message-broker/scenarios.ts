@@ -1,4 +1,7 @@
-/** Scenarios: how messages are delivered, repeated and dead-lettered, and how a consumer group rebalances. */
+/**
+ * Scenarios: how messages are delivered, repeated and dead-lettered, and how a consumer group
+ * rebalances.
+ */
 import {
   arrive,
   type Event,
@@ -33,7 +36,10 @@ const appended = (body: string): Moves => [
 const joins = (who: string): Moves => arrive(`Join ${who}`, `Assign ${who}`);
 const reads = (who: string): Moves => arrive(`Fetch ${who}`, `Batch ${who}`);
 
-/** `dave a, erin a; a done`: who processed what, and then the places of the messages, or the commits. */
+/**
+ * `dave a, erin a; a done`: who processed what, and then the places of the messages, or the
+ * commits.
+ */
 function summary({ world, steps }: FinishedRun): string {
   const work = steps.flatMap(({ node, effects }) =>
     effects.flatMap((effect) => {

@@ -1,4 +1,7 @@
-/** The soak: producers keep the queues or the partitions full, while some work fails, takes longer, or ends as a dead letter. */
+/**
+ * The soak: producers keep the queues or the partitions full, while some work fails, takes longer,
+ * or ends as a dead letter.
+ */
 import { defineSoak, type Event, reboot, type SoakView } from 'lockstep/model';
 import type { Broker } from '../../impl/message-broker/broker-state.ts';
 import type { Consumer } from '../../impl/message-broker/consumer.ts';
@@ -10,7 +13,10 @@ import { type Cluster, membersOf, producers, protocolFor, subscriptionsOf } from
 import { drawCluster } from './settings.ts';
 import { fail, redrive, takeLonger } from './workload.ts';
 
-/** For each message, how often the operator has made its work fail or take longer, and for each node, how often it has restarted it. */
+/**
+ * For each message, how often the operator has made its work fail or take longer, and for each
+ * node, how often it has restarted it.
+ */
 type Setbacks = Map<string, number>;
 
 const consumers = ['dave', 'erin', 'frank'];
@@ -24,7 +30,10 @@ function storedIn({ state }: SoakView): readonly Stored[] {
   return [...queues].flatMap(({ messages }) => [...messages.values()]);
 }
 
-/** While a member is down and its session lasts, the other members and the broker restart, once each. */
+/**
+ * While a member is down and its session lasts, the other members and the broker restart, once
+ * each.
+ */
 function rollingRestart({
   faulty,
   memory,
@@ -38,7 +47,10 @@ function rollingRestart({
   return reboot(next);
 }
 
-/** Of every eight messages, one takes longer, and one fails until it is a dead letter. Dead letters are redriven. */
+/**
+ * Of every eight messages, one takes longer, and one fails until it is a dead letter. Dead letters
+ * are redriven.
+ */
 function operator(view: SoakView<Cluster, Setbacks>): readonly Event[] {
   const { memory, setting, state } = view;
   const setbacks = consumers.flatMap((node) => {
@@ -58,7 +70,10 @@ function operator(view: SoakView<Cluster, Setbacks>): readonly Event[] {
   ];
 }
 
-/** One consumer serves two rounds of turns, of which one is slow and one fails. Then the producer retries. */
+/**
+ * One consumer serves two rounds of turns, of which one is slow and one fails. Then the producer
+ * retries.
+ */
 function roomTicks(cluster: Cluster): number {
   const { receivesMax, weight, ticks } = cluster;
   const attempts = 2 * (weight + producers.length - 1) + receivesMax;
@@ -66,7 +81,10 @@ function roomTicks(cluster: Cluster): number {
   return attempts * (ticks.work + roundTrip) + slow + ticks.ask + ticks.retry;
 }
 
-/** A session expires, the other members learn of it with their next heartbeat, and they rejoin and fetch. */
+/**
+ * A session expires, the other members learn of it with their next heartbeat, and they rejoin and
+ * fetch.
+ */
 const rebalanceTicks = ({ ticks }: Cluster): number =>
   ticks.session + ticks.heartbeat + 4 * roundTrip;
 
@@ -91,7 +109,8 @@ export const soak = defineSoak<Cluster, Setbacks>({
   draw: (fc) => drawCluster(fc, 'both'),
   memory: () => new Map(),
   cluster: (cluster) => protocolFor(cluster, 1_000_000),
-  // Producers that compete for one quota or one partition are not served fairly, so each has its own.
+  // Producers that compete for one quota or one partition are not served fairly, so each has its
+  // own.
   load({ client, random, sequence, setting: { queues, topics, tenants, groups } }): Operation {
     const body = `m${sequence}`;
     if (client === 'bob') return { type: 'append', topic: random.pick(topics), key: body, body };

@@ -40,7 +40,10 @@ function callsFor(world: World, client: string): readonly Event[] {
   return [...(uses === 'topics' ? [] : sends), ...(uses === 'queues' ? [] : appends)];
 }
 
-/** Producers send and append, work fails or takes longer, and an operator redrives or discards messages, dead or not. */
+/**
+ * Producers send and append, work fails or takes longer, and an operator redrives or discards
+ * messages, dead or not.
+ */
 export function anything(callsMax: number) {
   return (world: World): readonly Event[] => [
     ...freeClients(world, callsMax).flatMap((client) => callsFor(world, client)),
@@ -54,7 +57,10 @@ export function anything(callsMax: number) {
   ];
 }
 
-/** Each producer sends one message to one of these groups. A dead letter is redriven at most `redrives` times. */
+/**
+ * Each producer sends one message to one of these groups. A dead letter is redriven at most
+ * `redrives` times.
+ */
 export function once(groups: readonly string[], redrives = 0) {
   return (world: World): readonly Event[] => [
     ...freeClients(world, 1).flatMap((client) =>

@@ -1,6 +1,7 @@
 /**
- * The mapping from impl/multi-paxos to specs/multi-paxos/MultiPaxos.tla. Promises, votes and logs are read from the durable
- * records, so a crash changes nothing. Servers are numbered by their position, and commands in the order of their first request.
+ * The mapping from impl/multi-paxos to specs/multi-paxos/MultiPaxos.tla. Promises, votes and logs
+ * are read from the durable records, so a crash changes nothing. Servers are numbered by their
+ * position, and commands in the order of their first request.
  */
 import {
   type ActionOf,

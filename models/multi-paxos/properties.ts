@@ -1,4 +1,7 @@
-/** Properties of what MultiPaxos.tla leaves out: the state machine, bounded memory, the leader's stability, and timeouts. */
+/**
+ * Properties of what MultiPaxos.tla leaves out: the state machine, bounded memory, the leader's
+ * stability, and timeouts.
+ */
 
 import {
   type NodeInvariant,

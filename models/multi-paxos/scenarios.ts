@@ -1,4 +1,7 @@
-/** Scenarios of Multi-Paxos: the steady state, and what a new leader must do about the old one's work. */
+/**
+ * Scenarios of Multi-Paxos: the steady state, and what a new leader must do about the old one's
+ * work.
+ */
 import {
   arrive,
   call,
@@ -82,7 +85,8 @@ export const scenarios: readonly Scenario[] = [
     .expect(summary('s3'), 'alice null, bob a', 'alice put, bob get'),
   scenario('a request that is chosen in two slots is applied once')
     .from('Ongaro, Consensus: Bridging Theory and Practice, 2014, section 6.3')
-    // Only s1 has alice's request, in slot 3. Under s2 her retry is chosen in slot 1, and bob's write in slot 2.
+    // Only s1 has alice's request, in slot 3. Under s2 her retry is chosen in slot 1, and bob's
+    // write in slot 2.
     .play(first, proposed('carol'), giveUp('carol'), proposed('carol'), proposed('alice'), loseAll)
     .play(elect('s2', 's3'), timer('alice', 'retry'), work('s2', 's3', 'alice'))
     .play(put('bob', 'bob'), timer('bob', 'retry'), work('s2', 's3', 'bob'), loseAll)

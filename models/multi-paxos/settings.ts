@@ -1,4 +1,7 @@
-/** The settings of generated histories: 3 to 5 servers, short logs, unequal timeouts, and similar keys. */
+/**
+ * The settings of generated histories: 3 to 5 servers, short logs, unequal timeouts, and similar
+ * keys.
+ */
 import { defineSettings, minoritiesOf, nodeNames, similarNames } from 'lockstep/model';
 import { multiPaxos } from '../../impl/multi-paxos/multi-paxos.ts';
 import { timed } from './properties.ts';

@@ -1,4 +1,7 @@
-/** The soak of Multi-Paxos: steady load on a few keys, while servers fail or are cut off in one or both directions. */
+/**
+ * The soak of Multi-Paxos: steady load on a few keys, while servers fail or are cut off in one or
+ * both directions.
+ */
 import { defineSoak, nodeNames, type SoakView } from 'lockstep/model';
 import type { Operation } from '../../impl/lib/key-value.ts';
 import { multiPaxos } from '../../impl/multi-paxos/multi-paxos.ts';
@@ -26,7 +29,10 @@ const keysOf = ({ keys }: Setting): readonly string[] => nodeNames('k', keys);
 const statesOf = ({ setting, state }: SoakView<Setting>): readonly Server[] =>
   serversOf(setting).flatMap((node) => state<Server>(node) ?? []);
 
-/** A leader that receives nothing steps down after two checks, and its followers wait again. One campaign may fail. Then a client tries each server. */
+/**
+ * A leader that receives nothing steps down after two checks, and its followers wait again. One
+ * campaign may fail. Then a client tries each server.
+ */
 const failoverTicks = ({ servers }: Setting): number =>
   3 * electionTicks + 2 * servers * (electionTicks / 4) + servers * retryTicks;
 

@@ -1,4 +1,7 @@
-/** The clients' operations: reads, writes, deletions and compare-and-sets, with a distinct value in every write. */
+/**
+ * The clients' operations: reads, writes, deletions and compare-and-sets, with a distinct value in
+ * every write.
+ */
 import {
   call,
   callsOf,

@@ -1,4 +1,7 @@
-/** The state of specs/newsql/NewSql.tla, from the notes of history-variables.ts. Keys and shards are numbered from 1. */
+/**
+ * The state of specs/newsql/NewSql.tla, from the notes of history-variables.ts. Keys and shards are
+ * numbered from 1.
+ */
 import { type NodeId, sameData } from 'lockstep/model';
 import { isIn } from '../../impl/lib/transactions/keys.ts';
 import { isReading } from '../../impl/lib/transactions/message.ts';
@@ -142,7 +145,10 @@ function readLocks(notes: readonly Note[], term: number): ReadonlyMap<Tx, readon
   return locks;
 }
 
-/** Names each row by the committed transaction that wrote it. Every operation of a workload writes values of its own. */
+/**
+ * Names each row by the committed transaction that wrote it. Every operation of a workload writes
+ * values of its own.
+ */
 function writersIn({ keys }: Layout, entries: readonly NoteOf<'entry'>[]) {
   const commands = entries.map(({ command }) => command);
   const committed = new Set(commands.flatMap((one) => (one.type === 'commit' ? [one.tx] : [])));

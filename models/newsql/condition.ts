@@ -16,7 +16,10 @@ import { type Leading, layoutOf, leadersIn } from './layout.ts';
 import { untilAnswered } from './moves.ts';
 import { everything, transaction } from './workload.ts';
 
-/** A stale read may be ordered before anything, so it counts as a process of its own that was invoked at the very start. */
+/**
+ * A stale read may be ordered before anything, so it counts as a process of its own that was
+ * invoked at the very start.
+ */
 function withStaleReadsFirst(world: World): World {
   const isStale = ({ operation }: RecordedOperation) =>
     Boolean((operation as Operation).staleTicks);
@@ -57,7 +60,10 @@ export function leftOver({ node, leader, state }: Leading): string | undefined {
   return name && `${node} still has entries in ${name}`;
 }
 
-/** A client reads everything. That also wakes a quiescent group whose leader is down. Timeouts need a clock to fire in order. */
+/**
+ * A client reads everything. That also wakes a quiescent group whose leader is down. Timeouts need
+ * a clock to fire in order.
+ */
 function afterFinalRead(world: World): World {
   if (world.clock === undefined) return world;
   const run = played(world, [
@@ -76,7 +82,10 @@ function newestLeaders(world: World): readonly Leading[] {
   );
 }
 
-/** Every call is answered, no transaction is left, and a final read and the stored rows fit the history. */
+/**
+ * Every call is answered, no transaction is left, and a final read and the stored rows fit the
+ * history.
+ */
 export function settled(before: World): string | undefined {
   const [open] = openOperations(before);
   if (open !== undefined) return `${open.process} waits for an answer`;

@@ -1,7 +1,8 @@
 /**
- * History variables for the mapping. A world does not show what a Raft group has committed, since logs are cut and a restart
- * forgets the commit index. These wrappers therefore write down, as extra records that the code never reads, what each node has
- * applied and granted. A record precedes the effects of its step, so nothing is sent that is not written down.
+ * History variables for the mapping. A world does not show what a Raft group has committed, since
+ * logs are cut and a restart forgets the commit index. These wrappers therefore write down, as
+ * extra records that the code never reads, what each node has applied and granted. A record
+ * precedes the effects of its step, so nothing is sent that is not written down.
  */
 import type { Effect, Protocol, Step, Time } from 'lockstep/model';
 import { persist } from '../../impl/lib/effects.ts';
@@ -18,7 +19,10 @@ export type Note =
       readonly note: 'entry';
       readonly index: number;
       readonly command: Command;
-      /** The time of a commit. It is 0 for other entries, where it would only multiply the states of refinement. */
+      /**
+       * The time of a commit. It is 0 for other entries, where it would only multiply the states of
+       * refinement.
+       */
       readonly at: number;
       readonly closed: number;
       readonly prepared: readonly (readonly [Tx, timestamp: number])[];

@@ -1,6 +1,7 @@
 /**
- * The two layers that the specification assumes, in place of the real ones, for exhaustive refinement: a log that commits at once,
- * and a time server that answers at once. The shard's own code is unchanged. The notes of history-variables.ts are the log.
+ * The two layers that the specification assumes, in place of the real ones, for exhaustive
+ * refinement: a log that commits at once, and a time server that answers at once. The shard's own
+ * code is unchanged. The notes of history-variables.ts are the log.
  */
 import type { Effect, NodeId, Step, Time } from 'lockstep/model';
 import type { TimeRequest } from '../../impl/clock-sync/message.ts';

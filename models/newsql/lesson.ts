@@ -1,4 +1,7 @@
-/** The picture of the shards: the versions at each server, and the leaders' clock intervals beside the timestamps. */
+/**
+ * The picture of the shards: the versions at each server, and the leaders' clock intervals beside
+ * the timestamps.
+ */
 import { type Cell, type Lesson, timeOf, type Widget, type World } from 'lockstep/model';
 import { read } from '../../impl/clock-sync/clock.ts';
 import { clockSettings } from '../../impl/clock-sync/options.ts';

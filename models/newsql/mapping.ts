@@ -1,6 +1,6 @@
 /**
- * The mapping to specs/newsql/NewSql.tla. Raft's own steps stutter. Each note of a step (history-variables.ts) is one or a few
- * actions, which are named by what the note has changed.
+ * The mapping to specs/newsql/NewSql.tla. Raft's own steps stutter. Each note of a step
+ * (history-variables.ts) is one or a few actions, which are named by what the note has changed.
  */
 import {
   type ActionOf,
@@ -77,7 +77,10 @@ export function abstracted(world: World): NonNullable<Cache['known']> {
   return level.known;
 }
 
-/** On a clock, the specification's time advances only when an action needs it, so idle ticks cost nothing. */
+/**
+ * On a clock, the specification's time advances only when an action needs it, so idle ticks cost
+ * nothing.
+ */
 function nowOf(world: World, view: View): number {
   return world.clock === undefined ? Math.max(view.now, timeOf(world, 't1').wall) : view.now;
 }

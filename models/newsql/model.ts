@@ -1,4 +1,7 @@
-/** A Spanner-style store: what is checked, the expected results, and how much must happen to count as evidence. */
+/**
+ * A Spanner-style store: what is checked, the expected results, and how much must happen to count
+ * as evidence.
+ */
 
 import { defineModel, nodeNames, usualFaults, withSetup } from 'lockstep/model';
 import { newsql } from '../../impl/newsql/newsql.ts';

@@ -1,4 +1,7 @@
-/** Moves for scenarios on a clock. Messages take no time unless they are held back, so a script names only what matters. */
+/**
+ * Moves for scenarios on a clock. Messages take no time unless they are held back, so a script
+ * names only what matters.
+ */
 import {
   apply,
   type Event,
@@ -12,9 +15,15 @@ import {
 import type { TimeServer } from '../../impl/clock-sync/server.ts';
 
 export interface Conditions {
-  /** These messages stay in flight: `Outcome` by type, or `Outcome b` to the nodes whose names begin so. */
+  /**
+   * These messages stay in flight: `Outcome` by type, or `Outcome b` to the nodes whose names begin
+   * so.
+   */
   readonly held?: readonly string[];
-  /** What the time server adds for the leaders of shards `a` and `b`. By default, `a` is slow and `b` fast, within the bound. */
+  /**
+   * What the time server adds for the leaders of shards `a` and `b`. By default, `a` is slow and
+   * `b` fast, within the bound.
+   */
   readonly offsets?: readonly [a: number, b: number];
 }
 

@@ -1,6 +1,7 @@
 /**
- * Requirements for moments that histories rarely have: a refused proposal, a late `Read` at a re-elected leader, a read at exactly a prepare
- * timestamp, and a caller who gives up in a short phase. Each is tried on the states that histories do reach, and the result is discarded.
+ * Requirements for moments that histories rarely have: a refused proposal, a late `Read` at a
+ * re-elected leader, a read at exactly a prepare timestamp, and a caller who gives up in a short
+ * phase. Each is tried on the states that histories do reach, and the result is discarded.
  */
 import { type NodeStep, nodeInvariant, stepProperty, timeOf } from 'lockstep/model';
 import { type Client, clientProgram } from '../../impl/newsql/client.ts';
@@ -24,7 +25,9 @@ const { received, sent } = messageReaders<Message>();
 const leadsOnRaft = (state: unknown): boolean =>
   isServer(state) && 'raft' in state && state.host !== null;
 
-/** A commit and an abort have one name, since a participant does not remember which it has proposed. */
+/**
+ * A commit and an abort have one name, since a participant does not remember which it has proposed.
+ */
 function nameOf(command: Command): string {
   if (command.type === 'close') return `close ${command.timestamp}`;
   const isOutcome = command.type === 'commit' || command.type === 'abort';
@@ -49,7 +52,10 @@ function awaited({ raft, host }: RaftServer): readonly string[] {
   return names;
 }
 
-/** The commands in the log that the host has yet to see applied. Undefined if a snapshot already covers some of them. */
+/**
+ * The commands in the log that the host has yet to see applied. Undefined if a snapshot already
+ * covers some of them.
+ */
 function unapplied({ raft: { server, stable } }: RaftServer): readonly Command[] | undefined {
   if (server.snapshot.index > stable.applied) return undefined;
   return server.log

@@ -1,6 +1,7 @@
 /**
- * Quiescence, for random histories only: an idle Raft group stops its timers until the next request, as a range of CockroachDB
- * does. Without it a history never comes to rest, and most of its events are heartbeats. To Raft this is a timer that fires late.
+ * Quiescence, for random histories only: an idle Raft group stops its timers until the next
+ * request, as a range of CockroachDB does. Without it a history never comes to rest, and most of
+ * its events are heartbeats. To Raft this is a timer that fires late.
  */
 import { type Effect, type Envelope, type Step, type Time, withoutEffects } from 'lockstep/model';
 import { setTimer } from '../../impl/lib/effects.ts';
@@ -10,10 +11,16 @@ import type { ShardState } from '../../impl/newsql/shard-state.ts';
 import { embeddedServer, type Hosted, replicaOf } from '../../impl/raft/embedded-server.ts';
 import { electionTicks, lastIndex, resetElectionTimer } from '../../impl/raft/server.ts';
 
-/** No group is quiescent before this time. After it, a synchronized leader stops polling the time servers. */
+/**
+ * No group is quiescent before this time. After it, a synchronized leader stops polling the time
+ * servers.
+ */
 const restTicks = 150;
 
-/** Longer than an election timeout, so that a leader that crashes during a transaction is replaced as usual. */
+/**
+ * Longer than an election timeout, so that a leader that crashes during a transaction is replaced
+ * as usual.
+ */
 const activeTicks = 50;
 
 const raftTimers = ['election', 'heartbeat', 'quorum'];

@@ -1,6 +1,6 @@
 /**
- * The scopes of exhaustive refinement, against specs/newsql/MCNewSqlRefine.tla. Each has one or two transactions. Messages are
- * lost, duplicated and reordered, callers give up, and leaders time out.
+ * The scopes of exhaustive refinement, against specs/newsql/MCNewSqlRefine.tla. Each has one or two
+ * transactions. Messages are lost, duplicated and reordered, callers give up, and leaders time out.
  */
 import {
   callsOf,
@@ -26,7 +26,10 @@ type Call = ReturnType<typeof transaction>;
 /** Time advances once, by more than a commit wait and a timeout. */
 const laterTicks = 10;
 
-/** Every admission has a new grant, so the copies of a Read that come after the second admission are lost. */
+/**
+ * Every admission has a new grant, so the copies of a Read that come after the second admission are
+ * lost.
+ */
 const boundedLog: Replicate = (machine, host, options) => {
   const receive: typeof host.receive = (leader, message, replica) => {
     const isNew = message.type === 'Read' && !leader?.transactions.has(message.tx);

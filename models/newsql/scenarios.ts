@@ -1,6 +1,6 @@
 /**
- * Scenarios of a sharded store. Shard `a` has the keys w and x, and shard `b` has y and z. Most are the schedule of an anomaly,
- * which the code prevents.
+ * Scenarios of a sharded store. Shard `a` has the keys w and x, and shard `b` has y and z. Most are
+ * the schedule of an anomaly, which the code prevents.
  */
 
 import { call, crash, type FinishedRun, type Scenario, scenario } from 'lockstep/model';

@@ -1,4 +1,7 @@
-/** The clusters that random histories draw. A shard with one replica needs few events for an entry, so it gets to more commits. */
+/**
+ * The clusters that random histories draw. A shard with one replica needs few events for an entry,
+ * so it gets to more commits.
+ */
 import { defineSettings, type FastCheck, nodeNames, similarNames } from 'lockstep/model';
 import { type Layout, observed, replayed, shardsOf } from './layout.ts';
 
@@ -62,7 +65,8 @@ export const settings = defineSettings({
         ...drawLimits(fc),
         replicas: fc.constantFrom([1, 1], [1, 1], [1, 1, 1], [1, 1, 1], [1], [1, 3], [3, 1]),
         attemptsMax: fc.constantFrom(20, 2),
-        // The small limits admit about two writes or three rows, so only the largest transactions fail.
+        // The small limits admit about two writes or three rows, so only the largest transactions
+        // fail.
         small: fc.constantFrom({}, {}, { workBytesMax: 750 }, { rowsBytesMax: 150 }),
       })
       .map(({ small, ...others }) => ({ ...others, rowsBytesMax: 1 << 22, ...small })),

@@ -1,4 +1,6 @@
-/** The model of the textbook version. Only the true time and the history variable need a mapping. */
+/**
+ * The model of the textbook version. Only the true time and the history variable need a mapping.
+ */
 import {
   arrive,
   brokenSpec,

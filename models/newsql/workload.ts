@@ -1,4 +1,7 @@
-/** Transactions of every shape on few keys, and the faults that are aimed at a commit: its leader crashes or hands over. */
+/**
+ * Transactions of every shape on few keys, and the faults that are aimed at a commit: its leader
+ * crashes or hands over.
+ */
 
 import {
   callsOf,
@@ -57,7 +60,10 @@ export function calls(world: World, callsMax: number): readonly Event[] {
   return all.map((operation) => ({ type: 'call', node, operation }));
 }
 
-/** The first call comes at once, so that the shortest history has one. Events are few, so the others wait for a leader. */
+/**
+ * The first call comes at once, so that the shortest history has one. Events are few, so the others
+ * wait for a leader.
+ */
 export function workload(world: World): readonly Event[] {
   const leaders = leadersIn(world);
   const mayCall = world.history.length === 0 || leaders.length > 0;
@@ -68,7 +74,10 @@ export function workload(world: World): readonly Event[] {
   ];
 }
 
-/** The time server is at the edge of its error bound. Each fault is offered now and then, or it would crowd out the commits. */
+/**
+ * The time server is at the edge of its error bound. Each fault is offered now and then, or it
+ * would crowd out the commits.
+ */
 function disturbances(world: World, committing: readonly Leading[]): readonly Event[] {
   const { shards, clock } = layoutOf(world).options;
   const crashes = [...world.nodes.values()].reduce((sum, node) => sum + node.crashes, 0);

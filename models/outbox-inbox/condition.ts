@@ -1,6 +1,7 @@
 /**
- * What users of both databases rely on: a confirmed change is in both, the warehouse has no change that the shop lacks, none is
- * applied twice, and the changes of one order keep their sequence. Every change has its own value.
+ * What users of both databases rely on: a confirmed change is in both, the warehouse has no change
+ * that the shop lacks, none is applied twice, and the changes of one order keep their sequence.
+ * Every change has its own value.
  */
 import {
   type Condition,
@@ -29,7 +30,10 @@ export const exactlyOnce: Condition = {
     ),
 };
 
-/** The next stronger condition: the second database makes all changes in the order in which clients made them. */
+/**
+ * The next stronger condition: the second database makes all changes in the order in which clients
+ * made them.
+ */
 export const exactlyOnceInOneOrder: Condition = {
   name: 'exactly once, in one order',
   judge: ({ world }) =>
@@ -105,7 +109,10 @@ function overtaken(
   return undefined;
 }
 
-/** After the faults: every call has returned, both databases are equal, and nothing is left between them. */
+/**
+ * After the faults: every call has returned, both databases are equal, and nothing is left between
+ * them.
+ */
 export function settled(world: World, run: FinishedRun): string | undefined {
   const [open] = openOperations(world);
   if (open !== undefined) return `${open.process} waits for an answer`;

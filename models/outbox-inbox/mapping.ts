@@ -1,4 +1,7 @@
-/** The mapping to OutboxInbox.tla. Each durable record is one action, and messages in flight are not part of the state. */
+/**
+ * The mapping to OutboxInbox.tla. Each durable record is one action, and messages in flight are not
+ * part of the state.
+ */
 import {
   type ActionOf,
   defineSignature,

@@ -1,4 +1,7 @@
-/** Outbox and inbox: what is checked, the expected results, and how much must happen to count as evidence. */
+/**
+ * Outbox and inbox: what is checked, the expected results, and how much must happen to count as
+ * evidence.
+ */
 
 import { defineModel, usualFaults } from 'lockstep/model';
 import { exactlyOnce, settled } from './condition.ts';

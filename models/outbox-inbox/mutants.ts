@@ -1,4 +1,7 @@
-/** Known and plausible bugs that lose, repeat or invent changes, planted in the code and in the specification. */
+/**
+ * Known and plausible bugs that lose, repeat or invent changes, planted in the code and in the
+ * specification.
+ */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const shop = 'impl/outbox-inbox/shop.ts';

@@ -40,7 +40,10 @@ const typesIn = (records: readonly unknown[]) =>
 const writtenBy = (effects: readonly Effect[]) =>
   typesIn(effects.flatMap((effect) => (effect.kind === 'persist' ? [effect.record] : [])));
 
-/** The shop changes orders by itself. The broker stores two events and makes two deliveries with a receipt, repeats included. */
+/**
+ * The shop changes orders by itself. The broker stores two events and makes two deliveries with a
+ * receipt, repeats included.
+ */
 function bounded(cluster: Cluster, transactionsMax: number): Protocol {
   const protocol = protocolFor({ ...cluster, relays: 1 }, { transactionsMax, clients: [] });
   // It counts its records, so it does not compact them.

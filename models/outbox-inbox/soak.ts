@@ -11,7 +11,10 @@ import { drawCluster } from './settings.ts';
 import { rollBack } from './workload.ts';
 
 const roundTrip = 2;
-/** A full queue passes `backlogMax` messages in an interval, and each relay sends its own copy. The load stays below half of that. */
+/**
+ * A full queue passes `backlogMax` messages in an interval, and each relay sends its own copy. The
+ * load stays below half of that.
+ */
 const slowdown = ({ delivery, backlogMax }: Cluster): number =>
   delivery === 'pull' ? Math.max(1, 4 / backlogMax) : 1;
 const thinkTicks = (cluster: Cluster) => [60 * slowdown(cluster), 70 * slowdown(cluster)] as const;

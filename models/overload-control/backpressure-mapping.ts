@@ -1,4 +1,7 @@
-/** The mapping to specs/overload-control/Backpressure.tla. The load shedder is node 0, and the stages follow it. */
+/**
+ * The mapping to specs/overload-control/Backpressure.tla. The load shedder is node 0, and the
+ * stages follow it.
+ */
 import {
   type ActionOf,
   defineSignature,
@@ -107,7 +110,10 @@ function stepActions({ node, event, before, effects }: MappingContext): readonly
   return receipt === undefined ? caused : [receipt, ...caused];
 }
 
-/** A crash after the node has reserved its epoch, but before its `Hello`, looks like the loss of that message. */
+/**
+ * A crash after the node has reserved its epoch, but before its `Hello`, looks like the loss of
+ * that message.
+ */
 function restartActions(context: MappingContext): readonly Action[] {
   const { node, before, after, effects } = context;
   const n = indexOf(before, node);

@@ -1,6 +1,6 @@
 /**
- * The condition that clients rely on. A request is executed at most once, and its outcome is accurate. With steady clocks and a
- * timely network no client times out, whatever the load.
+ * The condition that clients rely on. A request is executed at most once, and its outcome is
+ * accurate. With steady clocks and a timely network no client times out, whatever the load.
  */
 import {
   type Applied,
@@ -42,8 +42,8 @@ function inaccurate(world: World, { process, operation, outcome }: RecordedOpera
 }
 
 /**
- * A client's timeout never fires early. The timers that a request can wait for are at most a tenth late: work, the queue's
- * tick, and a stage's request for new credits after the old ones were lost.
+ * A client's timeout never fires early. The timers that a request can wait for are at most a tenth
+ * late: work, the queue's tick, and a stage's request for new credits after the old ones were lost.
  */
 const clocks: Clocks = {
   slowness: 1.1,
@@ -55,7 +55,10 @@ const clocks: Clocks = {
 };
 const travelTicks = 1;
 
-/** A timeout without a fault or a slow step. A real cluster has no steps, so this is not checked there. */
+/**
+ * A timeout without a fault or a slow step. A real cluster has no steps, so this is not checked
+ * there.
+ */
 function delay(steps: readonly Applied[], entry: RecordedOperation): Wrong {
   const { process, operation, invoke, outcome } = entry;
   if (outcome?.type !== 'info') return undefined;
@@ -74,7 +77,10 @@ function isFault({ event }: Applied): boolean {
   return ['drop', 'crash', 'partition', 'restart'].includes(event.type) || 'crashAfter' in event;
 }
 
-/** No message is in flight for long, from when it was sent, or from the first of these steps, to when it has arrived. */
+/**
+ * No message is in flight for long, from when it was sent, or from the first of these steps, to
+ * when it has arrived.
+ */
 function messageDelays(steps: readonly Applied[]): readonly Bound[] {
   const bounds: Bound[] = [];
   let sent = (steps[0]?.before.network.inFlight ?? []).map((message) => ({ message, from: 0 }));

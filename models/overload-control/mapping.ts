@@ -1,6 +1,7 @@
 /**
- * The mapping to specs/overload-control/LoadShedding.tla. A request is identified by its body, which the workload uses once. It is
- * `inside` from its admission until the last stage has written its record.
+ * The mapping to specs/overload-control/LoadShedding.tla. A request is identified by its body,
+ * which the workload uses once. It is `inside` from its admission until the last stage has written
+ * its record.
  */
 import {
   type ActionOf,

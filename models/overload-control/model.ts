@@ -1,4 +1,7 @@
-/** Overload control: what is checked, the expected results, and how much must happen to count as evidence. */
+/**
+ * Overload control: what is checked, the expected results, and how much must happen to count as
+ * evidence.
+ */
 import { defineModel } from 'lockstep/model';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { backpressureMapping } from './backpressure-mapping.ts';

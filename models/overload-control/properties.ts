@@ -1,4 +1,6 @@
-/** What the specifications omit: work conservation, the adaptive limit, Retry-After and durations. */
+/**
+ * What the specifications omit: work conservation, the adaptive limit, Retry-After and durations.
+ */
 import {
   durableBeforeSent,
   type NodeChecks,

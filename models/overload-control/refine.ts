@@ -1,4 +1,7 @@
-/** The small scopes in which the code and LoadShedding.tla are compared exhaustively. They have no clock. */
+/**
+ * The small scopes in which the code and LoadShedding.tla are compared exhaustively. They have no
+ * clock.
+ */
 import { type Protocol, type RefineScopeDefinition, withoutTimers } from 'lockstep/model';
 import { clusterOf, link, type Setup, smallest, stagesWith } from './scopes.ts';
 import { oneRequestEach } from './workload.ts';

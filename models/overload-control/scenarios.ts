@@ -1,4 +1,7 @@
-/** Scenarios of overload control. The queue holds two requests, and each of two stages starts with a limit of one. */
+/**
+ * Scenarios of overload control. The queue holds two requests, and each of two stages starts with a
+ * limit of one.
+ */
 import {
   arrive,
   type FinishedRun,

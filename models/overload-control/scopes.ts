@@ -1,4 +1,7 @@
-/** The clusters in which overload control is checked, and readers of their state. The load shedder's node is named `door`. */
+/**
+ * The clusters in which overload control is checked, and readers of their state. The load shedder's
+ * node is named `door`.
+ */
 import {
   type LinkAssumption,
   type NodeId,
@@ -14,7 +17,10 @@ import { overloadControl } from '../../impl/overload-control/overload-control.ts
 import type { Stage } from '../../impl/overload-control/stage.ts';
 
 export interface Setup extends Setting {
-  /** The bodies of the requests, as `Urgent` and `Other` in the configuration: `u1` is urgent, and `o1` is not. */
+  /**
+   * The bodies of the requests, as `Urgent` and `Other` in the configuration: `u1` is urgent, and
+   * `o1` is not.
+   */
   readonly requests: readonly string[];
 }
 

@@ -6,7 +6,8 @@ export const settings = defineSettings({
   keptOptions: ['lineMax'],
   draw: (fc) =>
     fc.record({
-      // Each distinct choice compiles the specifications again, so the sizes come in a few combinations.
+      // Each distinct choice compiles the specifications again, so the sizes come in a few
+      // combinations.
       sizes: fc.constantFrom(
         { workTicks: [3], capacity: 1, lineMax: 1, longWait: 2, shortWait: 2 },
         { workTicks: [9], capacity: 1, lineMax: 20, longWait: 3, shortWait: 2 },

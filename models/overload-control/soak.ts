@@ -6,7 +6,10 @@ import { clusterOf, type Setup, stagesWith } from './scopes.ts';
 const [beatTicks, renewTicks, longWait, limitMax] = [5, 40, 4, 4];
 /** The work at the slower stage. */
 const workTicks = 4;
-/** The longest stay in the queue and at both stages, where a request may wait for lost credits to be renewed. */
+/**
+ * The longest stay in the queue and at both stages, where a request may wait for lost credits to be
+ * renewed.
+ */
 const patienceTicks = longWait * beatTicks + 2 * renewTicks + 2 * limitMax * (workTicks + 2);
 /** With a single credit, the slower stage is idle while the credit and the next request travel. */
 const periodTicks = workTicks + 2;
@@ -68,7 +71,8 @@ export const soak = defineSoak({
       name: 'a connection breaks, and loses a request',
       among: ['s1', 's2'],
       blocks: ({ type, dest }, stage) => type === 'Work' && dest === stage,
-      // Shorter than a renewal, but long enough that requests which are already inside do not dominate the message rate.
+      // Shorter than a renewal, but long enough that requests which are already inside do not
+      // dominate the message rate.
       ticks: 3 * periodTicks,
     },
     'node down',
@@ -111,7 +115,8 @@ export const soak = defineSoak({
     starvationTicks: {
       waived: 'a load shedder is not fair: it may refuse the same client every time',
     },
-    // A slow period; then the queue may be empty until a client has got its refusal and has waited; and a slow reply.
+    // A slow period; then the queue may be empty until a client has got its refusal and has waited;
+    // and a slow reply.
     failoverTicks: periodTicks + 3 * delayTicks + 2 * beatTicks,
     errorRate: 0,
     errorRateWithFault: 0,

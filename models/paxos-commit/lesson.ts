@@ -1,4 +1,7 @@
-/** The picture of Paxos Commit: the votes that each acceptor has accepted, and the phase of each party. */
+/**
+ * The picture of Paxos Commit: the votes that each acceptor has accepted, and the phase of each
+ * party.
+ */
 import type { Cell, Lesson, Widget, World } from 'lockstep/model';
 import type { Acceptor } from '../../impl/paxos-commit/acceptor.ts';
 import type { Participant } from '../../impl/paxos-commit/participant.ts';

@@ -1,7 +1,7 @@
 /**
- * The mapping from impl/paxos-commit to specs/paxos-commit/PaxosCommit.tla. A record of a participant or an acceptor counts as a
- * sent message, even if a crash came first: that message is then lost. So a crash is a stuttering step, and so is a restart unless
- * work was lost.
+ * The mapping from impl/paxos-commit to specs/paxos-commit/PaxosCommit.tla. A record of a
+ * participant or an acceptor counts as a sent message, even if a crash came first: that message is
+ * then lost. So a crash is a stuttering step, and so is a restart unless work was lost.
  */
 
 import {
@@ -83,7 +83,8 @@ export function mappingFor(transactions: readonly Transaction[]) {
       input: named,
       crash: stutter,
       restart: named,
-      // `messages` only grows: a lost message is one that is not received, and so is one that cannot pass.
+      // `messages` only grows: a lost message is one that is not received, and so is one that
+      // cannot pass.
     },
   });
 }

@@ -1,4 +1,6 @@
-/** What PaxosCommit.tla leaves out, because its leaders have no identity and its steps are atomic. */
+/**
+ * What PaxosCommit.tla leaves out, because its leaders have no identity and its steps are atomic.
+ */
 import { durableBeforeSent, type StepProperty, stepProperty } from 'lockstep/model';
 import type { Leader } from '../../impl/paxos-commit/leader.ts';
 import type { Message } from '../../impl/paxos-commit/message.ts';

@@ -1,6 +1,6 @@
 /**
- * Scenarios of Paxos Commit: progress after the leader fails, no progress without a majority of the acceptors, a late leader,
- * and the cost of a run without faults.
+ * Scenarios of Paxos Commit: progress after the leader fails, no progress without a majority of the
+ * acceptors, a late leader, and the cost of a run without faults.
  */
 import {
   arrive,

@@ -22,8 +22,8 @@ const voteTimeoutTicks = 30;
 const transactionTicks = 5 + 2;
 
 /**
- * The client finds a live leader, which waits for its timeout and ends the open transaction with a ballot. Then one
- * transaction is refused and one commits, each after a search for a live leader.
+ * The client finds a live leader, which waits for its timeout and ends the open transaction with a
+ * ballot. Then one transaction is refused and one commits, each after a search for a live leader.
  */
 function takeoverTicks({ leaders }: { readonly leaders: number }): number {
   return leaders * voteTimeoutTicks + 3 * (leaders * resendTicks + transactionTicks);
@@ -32,8 +32,9 @@ function takeoverTicks({ leaders }: { readonly leaders: number }): number {
 type Sizes = Readonly<Record<'participants' | 'acceptors' | 'leaders', number>>;
 
 /**
- * The request, a Prepare and a vote at each acceptor for each participant, its acceptance at each leader, and each leader's
- * decision. Every fifth transaction may be refused, which makes 1.25 times as many. A short phase may have one more.
+ * The request, a Prepare and a vote at each acceptor for each participant, its acceptance at each
+ * leader, and each leader's decision. Every fifth transaction may be refused, which makes 1.25
+ * times as many. A short phase may have one more.
  */
 function messagesMax({ participants, acceptors, leaders }: Sizes): number {
   return 1.4 * (1 + participants * (1 + acceptors * (1 + leaders)) + leaders * (participants + 1));

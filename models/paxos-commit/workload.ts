@@ -1,6 +1,7 @@
 /**
- * The workload of a transaction, and what it may see of it: as in two-phase commit, and checked by the same object.
- * The transaction ends as long as a majority of the acceptors and one leader are up.
+ * The workload of a transaction, and what it may see of it: as in two-phase commit, and checked by
+ * the same object. The transaction ends as long as a majority of the acceptors and one leader are
+ * up.
  */
 import {
   call,

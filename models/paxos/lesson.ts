@@ -1,4 +1,6 @@
-/** The picture of Paxos: what each acceptor holds now, and its promises and votes in each ballot. */
+/**
+ * The picture of Paxos: what each acceptor holds now, and its promises and votes in each ballot.
+ */
 import type { Cell, Lesson, Widget, World } from 'lockstep/model';
 import type { Operation } from '../../impl/lib/key-value.ts';
 import type { Acceptor } from '../../impl/paxos/acceptor.ts';

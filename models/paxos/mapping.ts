@@ -1,10 +1,13 @@
 /**
- * The mapping from impl/paxos to specs/paxos/CasPaxos.tla. The specification has one register, so the mapping ignores all others.
+ * The mapping from impl/paxos to specs/paxos/CasPaxos.tla. The specification has one register, so
+ * the mapping ignores all others.
  *
- * An acceptor's state is what it has reported, not what is on its disk: after a disk loss, unreported state affects no other node.
- * An acceptor without its disk answers nothing, which in the specification is a slow acceptor.
+ * An acceptor's state is what it has reported, not what is on its disk: after a disk loss,
+ * unreported state affects no other node. An acceptor without its disk answers nothing, which in
+ * the specification is a slow acceptor.
  *
- * The specification removes nothing: a register that is used again continues from the state that was removed.
+ * The specification removes nothing: a register that is used again continues from the state that
+ * was removed.
  */
 import {
   type ActionOf,
@@ -68,7 +71,8 @@ export const mapping = spec.mapping({
     crash: crashed,
     loseDisk: crashed,
     restart: stutter,
-    // Messages stay where they are: a lost one is one that is not received, and so is one that cannot pass.
+    // Messages stay where they are: a lost one is one that is not received, and so is one that
+    // cannot pass.
   },
 });
 
@@ -186,7 +190,10 @@ function viewOn(messages: readonly Message[], clients: readonly NodeId[]): View 
   const proposed = new Map<number, readonly number[]>();
   const reported = new Map<NodeId, Reported>();
   const removed: number[] = [];
-  /** All requests behind a state: those that it remembers, and those before the register was last removed. */
+  /**
+   * All requests behind a state: those that it remembers, and those before the register was last
+   * removed.
+   */
   const stateOf = ({ recent }: Register): readonly number[] => {
     const since = Math.min(...recent.map(({ ballot }) => ballotNumber(ballot)));
     const last = Math.max(...removed.filter((ballot) => ballot < since));

@@ -49,7 +49,10 @@ export const complete = (request: Event, ...acceptors: readonly NodeId[]): Moves
 export const retry = (node: NodeId): Event => ({ type: 'timer', node, timer: 'retry' });
 export const loseDisk = (node: NodeId): Event => ({ type: 'loseDisk', node });
 
-/** The outcome of each call, in the order of the calls: `alice put null, bob cas false, carol get open`. */
+/**
+ * The outcome of each call, in the order of the calls:
+ * `alice put null, bob cas false, carol get open`.
+ */
 export function summary({ world: { history } }: FinishedRun): string {
   const outcomes = history.map(({ process, operation, outcome }) => {
     const answer = outcome?.type === 'ok' ? outcome.output : outcome?.type;

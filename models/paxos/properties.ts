@@ -1,4 +1,7 @@
-/** Requirements that CasPaxos.tla leaves out: answers, timers, bounded registers, collectors, and all keys but one. */
+/**
+ * Requirements that CasPaxos.tla leaves out: answers, timers, bounded registers, collectors, and
+ * all keys but one.
+ */
 
 import {
   durableBeforeSent,

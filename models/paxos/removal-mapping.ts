@@ -1,8 +1,8 @@
 /**
  * The mapping to specs/paxos/Removal.tla, for the one register on which the workload has no limit.
  *
- * An acceptor's cell counts from its first reply on. Until then no other node depends on it, so an acceptor that loses its disk is
- * still new, and may be formatted again.
+ * An acceptor's cell counts from its first reply on. Until then no other node depends on it, so an
+ * acceptor that loses its disk is still new, and may be formatted again.
  */
 import {
   type ActionOf,
@@ -143,7 +143,10 @@ function hasReplied({ network }: World, node: NodeId): boolean {
   );
 }
 
-/** Keeps the order of ballots, for up to 8 nodes with fewer than 16 restarts and 32 requests between two of them. */
+/**
+ * Keeps the order of ballots, for up to 8 nodes with fewer than 16 restarts and 32 requests between
+ * two of them.
+ */
 function numberOf({ protocol: { nodes } }: World, { round, client, number }: Ballot): number {
   if (round === 0) return 0;
   const request = 32 * Math.floor(number / blockSize) + (number % blockSize);

@@ -1,4 +1,7 @@
-/** The mapping to ProposerRetries.tla, for one client of the store. A history of single-decree Paxos stays in the initial state. */
+/**
+ * The mapping to ProposerRetries.tla, for one client of the store. A history of single-decree Paxos
+ * stays in the initial state.
+ */
 import {
   type ActionOf,
   defineSignature,

@@ -30,8 +30,9 @@ function formatAll(world: World): readonly Event[] {
 }
 
 /**
- * With acceptors on other machines, only the operator knows that the cluster is new, and gives the command `format`. The
- * time is 0 for `lockstep call`, and before the first call of a test drive. So no test drive formats a lost disk.
+ * With acceptors on other machines, only the operator knows that the cluster is new, and gives the
+ * command `format`. The time is 0 for `lockstep call`, and before the first call of a test drive.
+ * So no test drive formats a lost disk.
  */
 function formatCommands(world: World): readonly Event[] {
   const stateOf = (node: NodeId) => world.nodes.get(node)?.state as Acceptor | undefined;

@@ -1,4 +1,6 @@
-/** Scenarios of the register store: the guarantees of Paxos, and the results of retried requests. */
+/**
+ * Scenarios of the register store: the guarantees of Paxos, and the results of retried requests.
+ */
 import { loseAll, type Moves, restart, type Scenario, scenario, work } from 'lockstep/model';
 import {
   accept,
@@ -18,7 +20,10 @@ import {
 const simple = 'Lamport, Paxos Made Simple, 2001, section 2.2';
 const rystsov = 'Rystsov, CASPaxos, 2018';
 
-/** One acceptor accepts Alice's compare-and-set, and its reply is lost. Bob's quorum includes that acceptor. */
+/**
+ * One acceptor accepts Alice's compare-and-set, and its reply is lost. Bob's quorum includes that
+ * acceptor.
+ */
 const adopted: Moves = [
   cas('alice', null, 'a'),
   ...prepare('alice', 'a1', 'a2'),

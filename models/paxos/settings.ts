@@ -1,4 +1,7 @@
-/** The settings of generated histories: CASPaxos with unequal quorums, small limits and similar keys, or single-decree Paxos. */
+/**
+ * The settings of generated histories: CASPaxos with unequal quorums, small limits and similar
+ * keys, or single-decree Paxos.
+ */
 import {
   defineSettings,
   type FastCheck,
@@ -27,7 +30,10 @@ const quorums = [
 
 const clients = ['alice', 'bob', 'carol'];
 
-/** The mapping to CasPaxos numbers only the requests of clients, so histories with collectors leave its register unused. */
+/**
+ * The mapping to CasPaxos numbers only the requests of clients, so histories with collectors leave
+ * its register unused.
+ */
 export const noCollectors = { collectTicks: Number.POSITIVE_INFINITY };
 
 const casPaxos = (fc: FastCheck) =>
@@ -90,7 +96,8 @@ export const settings = defineSettings({
             // With few calls and a clock, registers are left unused for long enough.
             workload: allOperations(0, moreKeys, 2),
             clock: { share: 0.8 },
-            // After a disk loss there may never be a quorum again, and the collectors would not come to rest.
+            // After a disk loss there may never be a quorum again, and the collectors would not
+            // come to rest.
             faults: usualFaults,
           };
     return {

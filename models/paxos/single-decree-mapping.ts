@@ -1,6 +1,7 @@
 /**
- * The mapping from impl/paxos/single-decree to specs/paxos/Paxos.tla. A message counts as sent once its record is durable, so a
- * crash between the two looks like the loss of the message. In a run of CASPaxos the mapping stays in the initial state.
+ * The mapping from impl/paxos/single-decree to specs/paxos/Paxos.tla. A message counts as sent once
+ * its record is durable, so a crash between the two looks like the loss of the message. In a run of
+ * CASPaxos the mapping stays in the initial state.
  */
 import {
   defineSignature,
@@ -41,7 +42,8 @@ function messagesOf(world: World): readonly unknown[] {
         : { type: 'Promise', source, ballot: promised, last: accepted ?? none },
     ),
   );
-  // Each sent message must be among these. Otherwise the set grows by a message that no action sends.
+  // Each sent message must be among these. Otherwise the set grows by a message that no action
+  // sends.
   const sent = (world.network.everSent as readonly Message[]).flatMap((message): unknown[] => {
     const { dest: _, ...reply } = message;
     const { source: __, ...request } = reply;

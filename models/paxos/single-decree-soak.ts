@@ -1,6 +1,7 @@
 /**
- * The soak of single-decree Paxos: three proposers compete for one instance of the protocol after another. A model has one soak, and
- * that of paxos is the store's, so test/protocols/paxos/single-decree-soak.test.ts runs this one.
+ * The soak of single-decree Paxos: three proposers compete for one instance of the protocol after
+ * another. A model has one soak, and that of paxos is the store's, so
+ * test/protocols/paxos/single-decree-soak.test.ts runs this one.
  */
 import { defineSoak, nodeNames, type SoakClientView } from 'lockstep/model';
 import { singleDecreePaxos } from '../../impl/paxos/paxos.ts';
@@ -26,11 +27,17 @@ function load({ memory, last, sequence }: SoakClientView<Setting, Memory>): Prop
   return { type: 'propose', value: `v${sequence}`, instance: memory.decided + 1 };
 }
 
-/** The first four timeouts of a call. The winner of a duel continues to the next instance, and backoff separates the losers. */
+/**
+ * The first four timeouts of a call. The winner of a duel continues to the next instance, and
+ * backoff separates the losers.
+ */
 const fourTimeouts = ({ retryTicks }: Setting): number => (1 + 2 + 4 + 8) * retryTicks;
 /** The longest timeout may have just begun. */
 const recoveryTicks = (setting: Setting): number => 8 * setting.retryTicks + fourTimeouts(setting);
-/** A ballot takes four messages for each acceptor. A call may lose one ballot to each other proposer. */
+/**
+ * A ballot takes four messages for each acceptor. A call may lose one ballot to each other
+ * proposer.
+ */
 const messagesMax = ({ acceptors }: Setting): number => proposers.length * 4 * acceptors;
 
 const keepsEveryInstance = { waived: 'an acceptor must remember every instance' };

@@ -1,4 +1,7 @@
-/** The checks of single-decree Paxos: its scopes for refine, and the scope of the histories that draw it as their setting. */
+/**
+ * The checks of single-decree Paxos: its scopes for refine, and the scope of the histories that
+ * draw it as their setting.
+ */
 import {
   type Condition,
   call,

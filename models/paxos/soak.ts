@@ -1,4 +1,7 @@
-/** The soak of paxos: three clients contend for a few registers, and two, one of them distant, read keys that were never written. */
+/**
+ * The soak of paxos: three clients contend for a few registers, and two, one of them distant, read
+ * keys that were never written.
+ */
 import { defineSoak, type NodeId, nodeNames, type SoakClientView } from 'lockstep/model';
 import type { Operation } from '../../impl/lib/key-value.ts';
 import type { Acceptor } from '../../impl/paxos/acceptor.ts';
@@ -21,7 +24,10 @@ const readers = ['dave', 'erin'];
 const keysOf = ({ keys }: Setting): readonly string[] => nodeNames('k', keys);
 const acceptorsOf = ({ acceptors }: Setting): readonly NodeId[] => nodeNames('a', acceptors);
 
-/** The first four timeouts of a request. Each is followed by a ballot with priority, which only another such ballot defeats. */
+/**
+ * The first four timeouts of a request. Each is followed by a ballot with priority, which only
+ * another such ballot defeats.
+ */
 const fourTimeouts = 10 + 20 + 40 + 80;
 
 /** The longest timeout may have just begun. */
@@ -47,7 +53,10 @@ function load(view: SoakClientView<Setting, CalledAt>): Operation {
   ]);
 }
 
-/** A request ends with info only if a rival's has taken effect meanwhile, so at least one writer in three succeeds. */
+/**
+ * A request ends with info only if a rival's has taken effect meanwhile, so at least one writer in
+ * three succeeds.
+ */
 const errorRate = 1 - 1 / writers.length;
 
 const forgetful =
@@ -89,7 +98,8 @@ export const soak = defineSoak<Setting, CalledAt>({
   })),
   recoversFrom: ['all down'],
   runs: 5,
-  // A register is collected after two periods, which are up to 40 ticks longer. A lost duel takes two more.
+  // A register is collected after two periods, which are up to 40 ticks longer. A lost duel takes
+  // two more.
   settleTicks: 4 * (collectTicks + 40) + fourTimeouts,
   stress: { extended: true, build: paxos },
   growth: {

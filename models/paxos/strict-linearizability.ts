@@ -1,6 +1,7 @@
 /**
- * Strict linearizability (Aguilera and Froelund 2003): a request without an answer took effect before its client crashed or
- * gave up, or never will. Linearizability alone would let an old write show up at any later time.
+ * Strict linearizability (Aguilera and Froelund 2003): a request without an answer took effect
+ * before its client crashed or gave up, or never will. Linearizability alone would let an old write
+ * show up at any later time.
  */
 
 import {

@@ -1,4 +1,6 @@
-/** The workload: the operator formats the disks of new acceptors, and clients use all operations. */
+/**
+ * The workload: the operator formats the disks of new acceptors, and clients use all operations.
+ */
 
 import {
   callsOf,
@@ -42,7 +44,10 @@ function hasLostDisk(world: World, node: NodeId): boolean {
 /** Any text is a key. */
 export const otherKey = 'constructor';
 
-/** As many requests for the register of the specification as it remembers: its whole state can then be seen. */
+/**
+ * As many requests for the register of the specification as it remembers: its whole state can then
+ * be seen.
+ */
 export function allOperations(remembered: number, moreKeys: readonly string[] = [], callsMax = 12) {
   return (world: World): readonly Event[] => {
     const first = formatNew(world);

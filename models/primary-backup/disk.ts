@@ -1,4 +1,7 @@
-/** The durable state of the replicas and the coordinator, read from their records without the implementation's recovery code. */
+/**
+ * The durable state of the replicas and the coordinator, read from their records without the
+ * implementation's recovery code.
+ */
 import type { NodeId, Protocol, World } from 'lockstep/model';
 import type { Coordinator } from '../../impl/primary-backup/coordinator.ts';
 import type {

@@ -1,4 +1,7 @@
-/** The mappings to LostDisk.tla and CheckQuorum.tla, which add variables and actions to those of mapping.ts. */
+/**
+ * The mappings to LostDisk.tla and CheckQuorum.tla, which add variables and actions to those of
+ * mapping.ts.
+ */
 import {
   type ActionOf,
   defineSignature,

@@ -1,6 +1,6 @@
 /**
- * The mapping to specs/primary-backup/PrimaryBackup.tla. Logs and sets are read from the disks, and acknowledgements from the
- * replies that were sent.
+ * The mapping to specs/primary-backup/PrimaryBackup.tla. Logs and sets are read from the disks, and
+ * acknowledgements from the replies that were sent.
  */
 import {
   type ActionOf,
@@ -123,7 +123,10 @@ function proposals({ node, effects, after }: MappingContext): readonly ActionOf<
   return set.length === 0 ? [] : [['Propose', node, new Set(set)]];
 }
 
-/** A recovery is what the lost replica could have done: it learns the epoch, and takes the primary's entries. */
+/**
+ * A recovery is what the lost replica could have done: it learns the epoch, and takes the primary's
+ * entries.
+ */
 function actionsOf(
   { node, event, before, after }: MappingContext,
   record: ReplicaRecord | CoordinatorRecord | DiskLost,

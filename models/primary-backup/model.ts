@@ -1,4 +1,7 @@
-/** Primary-backup replication: what is checked, the expected results, and how much must happen to count as evidence. */
+/**
+ * Primary-backup replication: what is checked, the expected results, and how much must happen to
+ * count as evidence.
+ */
 
 import { defineModel, nodeNames, usualFaults, type World } from 'lockstep/model';
 import type { Coordinator } from '../../impl/primary-backup/coordinator.ts';
@@ -23,7 +26,9 @@ import { anything, assign, load, ownNames, settled } from './workload.ts';
 
 const replicas = ['n1', 'n2', 'n3'];
 const clients = ['alice', 'bob', 'carol'];
-/** One write and one failover. Counting heartbeats, or registering disks, would multiply the worlds. */
+/**
+ * One write and one failover. Counting heartbeats, or registering disks, would multiply the worlds.
+ */
 const small = (names: readonly string[], options: Partial<PrimaryBackupOptions> = {}) =>
   primaryBackup({
     replicas: names,

@@ -1,4 +1,7 @@
-/** What clients see: a linearizable store, or with asynchronous replication a loss within the reported lag. */
+/**
+ * What clients see: a linearizable store, or with asynchronous replication a loss within the
+ * reported lag.
+ */
 
 import type { Condition, World } from 'lockstep/model';
 import {
@@ -26,7 +29,10 @@ export const safeStore: SequentialObject<KvState, KvInput, Answered> = {
   describe: (input, output, outcome) => kv.describe(input, output?.value as KvOutput, outcome),
 };
 
-/** Asynchronous replication is not linearizable, so this accepts any value within the lag. `lossWithinLag` bounds what is lost. */
+/**
+ * Asynchronous replication is not linearizable, so this accepts any value within the lag.
+ * `lossWithinLag` bounds what is lost.
+ */
 export const laggingStore = (lagMax: number): SequentialObject<null, KvInput, Answered> => ({
   name: 'kv with a bounded replication lag',
   initial: null,

@@ -1,4 +1,7 @@
-/** Compares impl/primary-backup/placement.ts with PlacementZones.tla. One node applies every decision, valid or not. */
+/**
+ * Compares impl/primary-backup/placement.ts with PlacementZones.tla. One node applies every
+ * decision, valid or not.
+ */
 import {
   type ActionOf,
   defineSignature,

@@ -1,4 +1,7 @@
-/** Requirements that the specification omits: the state in memory, the cost of catching up, and timeouts. */
+/**
+ * Requirements that the specification omits: the state in memory, the cost of catching up, and
+ * timeouts.
+ */
 import {
   durableBeforeSent,
   type NodeStep,
@@ -26,7 +29,10 @@ type Primary = Replica & { readonly serving: Serving };
 const ofPrimary = ({ node, before, after }: NodeStep<Replica>): boolean =>
   isServer(node) && before.serving !== null && after.serving !== null;
 
-/** The plain definition of the store: the values after these entries, and the answer to the last one. */
+/**
+ * The plain definition of the store: the values after these entries, and the answer to the last
+ * one.
+ */
 function executed(entries: readonly Entry[]) {
   const values = new Map<string, Value>();
   let answer: unknown;

@@ -1,6 +1,7 @@
 /**
- * A replica that returns with an empty disk, with or without an operator who knows that. The records of the
- * lost disk stay in the world, before a marker. The code never sees them, but the mapping needs them as history.
+ * A replica that returns with an empty disk, with or without an operator who knows that. The
+ * records of the lost disk stay in the world, before a marker. The code never sees them, but the
+ * mapping needs them as history.
  */
 import {
   type Effect,
@@ -22,7 +23,10 @@ export interface DiskLost {
   readonly type: 'disk lost';
 }
 
-/** How a lost disk is detected: the operator gives `recoveryId`, each start has a `startId`, or the coordinator issues the IDs. */
+/**
+ * How a lost disk is detected: the operator gives `recoveryId`, each start has a `startId`, or the
+ * coordinator issues the IDs.
+ */
 export type Loss = 'announced' | 'unannounced' | 'default';
 
 type Program = ReturnType<Protocol['program']>;

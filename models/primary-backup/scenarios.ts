@@ -1,4 +1,7 @@
-/** Scenarios of replication, failover and reassignment, with three replicas in the semi-synchronous mode. */
+/**
+ * Scenarios of replication, failover and reassignment, with three replicas in the semi-synchronous
+ * mode.
+ */
 import {
   arrive,
   crash,

@@ -1,4 +1,7 @@
-/** The settings of random histories: all modes, three to five servers, short logs, reassignments, and lost disks. */
+/**
+ * The settings of random histories: all modes, three to five servers, short logs, reassignments,
+ * and lost disks.
+ */
 import { defineSettings, type Event, nodeNames, similarNames, type World } from 'lockstep/model';
 import type { Replica } from '../../impl/primary-backup/replica.ts';
 import { epochMaxOf, membershipOf, primariesOf, replicasOf } from './disk.ts';
@@ -6,7 +9,10 @@ import { laggingStore, safeStore } from './object.ts';
 import { loseDisk, replaceable } from './replacement.ts';
 import { anything, assign } from './workload.ts';
 
-/** One disk at a time, and only while a failover is still possible. No duplicate of an issued ID outlives its disk. */
+/**
+ * One disk at a time, and only while a failover is still possible. No duplicate of an issued ID
+ * outlives its disk.
+ */
 function diskLosses(world: World): readonly Event[] {
   const replicas = replicasOf(world);
   const isRecovered = (node: string): boolean => {

@@ -1,4 +1,7 @@
-/** The soak: failovers under load, slow snapshots, a changing in-sync set, and replicas that are replaced. */
+/**
+ * The soak: failovers under load, slow snapshots, a changing in-sync set, and replicas that are
+ * replaced.
+ */
 import { defineSoak, type Event, nodeNames, type SoakView, sameData } from 'lockstep/model';
 import type { Coordinator } from '../../impl/primary-backup/coordinator.ts';
 import { endOf } from '../../impl/primary-backup/log.ts';
@@ -30,7 +33,10 @@ const primaryOf = (view: SoakView): readonly string[] => [coordinatorOf(view)?.p
 const snapshotTicks = 15;
 /** In the synchronous mode, writes wait until a silent backup has left the in-sync set. */
 const shrinkTicks = ({ mode }: Setting): number => (mode === 'synchronous' ? 4 * beatTicks : 0);
-/** The time to detect the fault, promote a replica, bring a backup up to date, and for a client to try each server twice. */
+/**
+ * The time to detect the fault, promote a replica, bring a backup up to date, and for a client to
+ * try each server twice.
+ */
 const failoverTicks = (setting: Setting): number =>
   timeoutTicks +
   shrinkTicks(setting) +
@@ -110,7 +116,8 @@ export const soak = defineSoak<Setting>({
     // A failover may be in progress, and a lost snapshot is sent again after three heartbeats.
     recoveryTicks: (setting) => failoverTicks(setting) + timeoutTicks + 3 * beatTicks,
     failoverTicks,
-    // Removing the primary causes a failover. Otherwise a reordered entry waits for a heartbeat, while the client tries all servers.
+    // Removing the primary causes a failover. Otherwise a reordered entry waits for a heartbeat,
+    // while the client tries all servers.
     starvationTicks: (setting) =>
       setting.rotates ? failoverTicks(setting) : 2 * beatTicks + setting.replicas * retryTicks,
     errorRate: 0,

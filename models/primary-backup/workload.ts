@@ -57,7 +57,10 @@ export function ownNames(world: World): readonly Event[] {
   return freeClients(world, 1).map((client) => put(client, client));
 }
 
-/** Every call is answered, there is one primary, and the assigned replicas are in sync with equal logs. */
+/**
+ * Every call is answered, there is one primary, and the assigned replicas are in sync with equal
+ * logs.
+ */
 export function settled(world: World, run: FinishedRun): string | undefined {
   const stateOf = (node: string) => world.nodes.get(node)?.state as Replica | undefined;
   const [primaries, { assigned, inSync }] = [primariesOf(world), membershipOf(world)];

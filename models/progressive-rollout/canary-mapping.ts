@@ -1,4 +1,7 @@
-/** The mapping to specs/progressive-rollout/CanaryAnalysis.tla. The canaries come from the durable plan, and the counts from memory. */
+/**
+ * The mapping to specs/progressive-rollout/CanaryAnalysis.tla. The canaries come from the durable
+ * plan, and the counts from memory.
+ */
 import {
   defineSignature,
   type MappedOf,

@@ -1,4 +1,7 @@
-/** The README's chart: the pages that a bad version spoils, measured on an exact clock with ten hosts. */
+/**
+ * The README's chart: the pages that a bad version spoils, measured on an exact clock with ten
+ * hosts.
+ */
 import { type Chart, nodeNames, type Protocol, type TimedEvent, timedRun } from 'lockstep/model';
 import { murmur3 } from '../../impl/lib/hash/murmur3.ts';
 import type { Page } from '../../impl/progressive-rollout/message.ts';

@@ -1,6 +1,6 @@
 /**
- * What users rely on: a flag's variant is sticky, a larger percentage only adds users, a page has one variant, and a version that
- * fails in one wave serves no page in a later one.
+ * What users rely on: a flag's variant is sticky, a larger percentage only adds users, a page has
+ * one variant, and a version that fails in one wave serves no page in a later one.
  */
 import {
   type Condition,
@@ -91,7 +91,9 @@ const broken = (guarantee: string, words: string) =>
 /** Undefined while the node is down. */
 const stateOf = <T>({ nodes }: World, node: string) => nodes.get(node)?.state as T | undefined;
 
-/** Every call is answered, the rollout has ended, and every host serves and has the current flags. */
+/**
+ * Every call is answered, the rollout has ended, and every host serves and has the current flags.
+ */
 export function settled(world: World, run: FinishedRun): string | undefined {
   const [waits] = openOperations(world);
   if (waits !== undefined) return `${waits.process} waits for a page: EveryPageComes`;

@@ -1,6 +1,6 @@
 /**
- * The mapping to specs/progressive-rollout/FeatureFlag.tla. It covers one flag, and the requests that a user makes through the
- * client of the same name.
+ * The mapping to specs/progressive-rollout/FeatureFlag.tla. It covers one flag, and the requests
+ * that a user makes through the client of the same name.
  */
 import {
   type ActionOf,
@@ -132,7 +132,10 @@ export function flagMapping({ users, shares }: Scale): Model['mapping'] {
   });
 }
 
-/** For the exhaustive comparison: bob's request may arrive any number of times, so h1 does not count its pages. */
+/**
+ * For the exhaustive comparison: bob's request may arrive any number of times, so h1 does not count
+ * its pages.
+ */
 export function withOneRequest(protocol: Protocol): Protocol {
   const host = protocol.program('h1');
   const uncounted = (step: Step<Host> | undefined) =>

@@ -1,4 +1,7 @@
-/** The mapping to specs/progressive-rollout/HostHealth.tla, which adds health checks and restarts to mapping.ts. */
+/**
+ * The mapping to specs/progressive-rollout/HostHealth.tla, which adds health checks and restarts to
+ * mapping.ts.
+ */
 import {
   type ActionOf,
   defineSignature,

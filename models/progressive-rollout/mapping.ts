@@ -1,6 +1,6 @@
 /**
- * The mapping to specs/progressive-rollout/Rollout.tla. Each record of the orchestrator is one action. The only mapped messages
- * are the reports.
+ * The mapping to specs/progressive-rollout/Rollout.tla. Each record of the orchestrator is one
+ * action. The only mapped messages are the reports.
  */
 import {
   type ActionOf,

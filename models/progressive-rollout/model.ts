@@ -1,4 +1,7 @@
-/** Progressive rollout: what is checked, the expected results, and how much must happen to count as evidence. */
+/**
+ * Progressive rollout: what is checked, the expected results, and how much must happen to count as
+ * evidence.
+ */
 import { defineModel, usualFaults } from 'lockstep/model';
 import { reliable } from '../lib/refine-faults.ts';
 import { canaryMapping } from './canary-mapping.ts';

@@ -1,4 +1,7 @@
-/** The requirements that the specifications omit: draining, the health signal, the bake time and the timeout. */
+/**
+ * The requirements that the specifications omit: draining, the health signal, the bake time and the
+ * timeout.
+ */
 import {
   durableBeforeSent,
   type NodeChecks,
@@ -56,7 +59,8 @@ export const stepProperties: readonly StepProperty[] = [
   ),
   stepProperty<Host>(
     'a host counts its pages and errors since its upgrade or its baseline window',
-    // The exhaustive scope of the flags has a host that does not count, and a request with the number 0.
+    // The exhaustive scope of the flags has a host that does not count, and a request with the
+    // number 0.
     (step) => isHost(step.node) && sent(step, 'Page')[0]?.number !== 0,
     (step) => sameData([step.after.served, step.after.failed], countsAfter(step)),
   ),

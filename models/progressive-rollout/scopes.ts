@@ -1,4 +1,6 @@
-/** The fleets in which the protocol is checked, and their builds. A build's name says how it fails. */
+/**
+ * The fleets in which the protocol is checked, and their builds. A build's name says how it fails.
+ */
 import { type NodeId, type Protocol, setupOf, withSetup } from 'lockstep/model';
 import type { CanaryOptions } from '../../impl/progressive-rollout/canary.ts';
 import type { Application } from '../../impl/progressive-rollout/page.ts';
@@ -13,7 +15,10 @@ export function failsAt(build: string): readonly NodeId[] {
   return host === undefined ? [] : [host];
 }
 
-/** `v fails for dave` is a regression for one user. The pages of erin fail with every build, as in an outage of a dependency. */
+/**
+ * `v fails for dave` is a regression for one user. The pages of erin fail with every build, as in
+ * an outage of a dependency.
+ */
 export const application: Application = ({ build, host, user }) =>
   !failsAt(build).includes(host) &&
   user !== 'erin' &&
@@ -39,7 +44,9 @@ export const fleet: Fleet = {
   application,
 };
 
-/** Scenarios and `refine` leave out the health checks. The drawn settings and the soak have them. */
+/**
+ * Scenarios and `refine` leave out the health checks. The drawn settings and the soak have them.
+ */
 export const replayed: Fleet = { ...fleet, checksHealth: false };
 
 export function protocolFor(options: Fleet): Protocol {

@@ -1,4 +1,7 @@
-/** The soak of the rollout: users open pages while good, failing and crashing builds are released, and flags are raised. */
+/**
+ * The soak of the rollout: users open pages while good, failing and crashing builds are released,
+ * and flags are raised.
+ */
 import {
   crash,
   defineSoak,
@@ -38,7 +41,10 @@ const canary = { pagesMin: 4, marginPercent: 10, z: 1 };
 const hostsOf = ({ hosts }: Setting): readonly NodeId[] => nodeNames('h', hosts);
 const planOf = ({ state }: View): Plan | undefined => state<Orchestrator>('orchestrator')?.plan;
 
-/** The build `crashes` takes its host down on every request of a user. A supervisor restarts the host. */
+/**
+ * The build `crashes` takes its host down on every request of a user. A supervisor restarts the
+ * host.
+ */
 function crashLoop(view: View, host: NodeId): readonly Event[] {
   const { memory, now, state } = view;
   if (now >= (memory.restartAt.get(host) ?? Number.POSITIVE_INFINITY)) {
@@ -91,7 +97,8 @@ export const soak = defineSoak<Setting, Memory>({
   cluster: (setting) => protocolFor(fleetFor(setting)),
   servers: hostsOf,
   load(view) {
-    // Erin's pages fail with every build. That may stop a good one by chance, so she comes after the first.
+    // Erin's pages fail with every build. That may stop a good one by chance, so she comes after
+    // the first.
     const users = [view.client, 'dave', planOf(view)?.good.number ? 'erin' : ''];
     return { user: view.random.pick(users), flag: view.random.pick(flags) };
   },

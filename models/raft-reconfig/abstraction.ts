@@ -1,4 +1,7 @@
-/** From a world to the state of RaftReconfig.tla. Votes and acknowledgements are read from the messages ever sent. */
+/**
+ * From a world to the state of RaftReconfig.tla. Votes and acknowledgements are read from the
+ * messages ever sent.
+ */
 import {
   crashDisk,
   type Disk,

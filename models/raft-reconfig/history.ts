@@ -1,9 +1,10 @@
 /**
- * History variables. The specification remembers every leader's log and commit index, which servers forget in snapshots,
- * truncations and crashes. So in the simulator each server also persists these facts as records, which it never reads.
+ * History variables. The specification remembers every leader's log and commit index, which servers
+ * forget in snapshots, truncations and crashes. So in the simulator each server also persists these
+ * facts as records, which it never reads.
  *
- * The specification sees a step when it is durable (impl/raft/node/node.ts). A leader's snapshot is durable one sync before the
- * step that installs it is released, so that step counts early.
+ * The specification sees a step when it is durable (impl/raft/node/node.ts). A leader's snapshot is
+ * durable one sync before the step that installs it is released, so that step counts early.
  */
 import type { Effect, Program, Protocol, Step } from 'lockstep/model';
 import type { Configuration, Entry } from '../../impl/raft/command.ts';
@@ -61,7 +62,9 @@ function appended(server: Server, index: number): Fact {
   return { type: 'appended', term, index, previousTerm: termAt(server, index - 1), configuration };
 }
 
-/** A start makes all entries that it has read durable, also those that their leader had not synced. */
+/**
+ * A start makes all entries that it has read durable, also those that their leader had not synced.
+ */
 function recovered(before: Node, { checkpoint, server }: Node): readonly Fact[] {
   if (before.checkpoint?.why !== 'start' || checkpoint?.why === 'start') return [];
   return server.log.map((_, offset) => appended(server, server.snapshot.index + offset + 1));

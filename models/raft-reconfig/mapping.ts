@@ -1,6 +1,6 @@
 /**
- * Infers the actions of RaftReconfig.tla from what a server has received and sent, and how its variables have changed. Raft's
- * own model checks the messages; here only their effects count.
+ * Infers the actions of RaftReconfig.tla from what a server has received and sent, and how its
+ * variables have changed. Raft's own model checks the messages; here only their effects count.
  */
 import { type ActionOf, defineSignature, type MappingContext } from 'lockstep/model';
 import type { Configuration } from '../../impl/raft/command.ts';
@@ -76,7 +76,10 @@ function actionsOf(context: MappingContext): readonly Action[] {
   });
 }
 
-/** A granted vote, or the answer to a leader of the server's term or a later one. The scopes of refine lose refusals. */
+/**
+ * A granted vote, or the answer to a leader of the server's term or a later one. The scopes of
+ * refine lose refusals.
+ */
 function answered({ to: { self, currentTerm }, message, sent }: Change): Action | undefined {
   const vote = sent.find((one) => one.type === 'RequestVoteResponse' && one.voteGranted);
   if (vote !== undefined) return ['Vote', self, vote.dest, currentTerm];
@@ -96,7 +99,10 @@ function changedRole({ from, to, message }: Change): Action | undefined {
   return [isRemoved && !isForced ? 'Resign' : 'StepDown', self];
 }
 
-/** One action for each new entry. If a change also commits, it commits the earlier entries before each new one. */
+/**
+ * One action for each new entry. If a change also commits, it commits the earlier entries before
+ * each new one.
+ */
 function led({ from, to }: Change): readonly Action[] {
   const { self } = to;
   let { commitIndex, configuration } = from;

@@ -1,4 +1,7 @@
-/** Raft with membership changes: what is checked, and how much must have happened to count as evidence. */
+/**
+ * Raft with membership changes: what is checked, and how much must have happened to count as
+ * evidence.
+ */
 import { defineModel } from 'lockstep/model';
 import { messageChecks } from '../raft/message-checks.ts';
 import { lesson } from './lesson.ts';
@@ -43,7 +46,8 @@ export const model = defineModel({
     faults: ['loss', 'duplication', 'reordering', 'partition', 'crash'],
     settings,
     crashesMax: 3,
-    // Servers crash in the histories with a setting. Drive uses this scope, and cannot enumerate `Survive`.
+    // Servers crash in the histories with a setting. Drive uses this scope, and cannot enumerate
+    // `Survive`.
     crashable: clients,
     histories: 8,
     eventsMax: 450,

@@ -1,4 +1,7 @@
-/** The sequential specification for clients: a key-value store, and beside it the membership. It shares no code with the servers. */
+/**
+ * The sequential specification for clients: a key-value store, and beside it the membership. It
+ * shares no code with the servers.
+ */
 import {
   type KvInput,
   type KvOutput,

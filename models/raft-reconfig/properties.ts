@@ -1,4 +1,7 @@
-/** Requirements that RaftReconfig.tla leaves out: which requests a leader may log, who campaigns, and when a removed leader goes. */
+/**
+ * Requirements that RaftReconfig.tla leaves out: which requests a leader may log, who campaigns,
+ * and when a removed leader goes.
+ */
 import {
   type NodeId,
   type NodeStep,
@@ -23,7 +26,10 @@ export const checks = (options: NodeOptions) => ({
 
 export const votersOf = ({ voters, outgoing }: Configuration) => [...voters, ...outgoing];
 
-/** The configurations that the server has, oldest first, and how many of them it does not know to be committed. */
+/**
+ * The configurations that the server has, oldest first, and how many of them it does not know to be
+ * committed.
+ */
 function configurations(server: Server) {
   const { snapshot, bootstrap, log, commitIndex } = server;
   const all = [
@@ -48,7 +54,10 @@ const latestConfiguration = nodeInvariant<Node>(
   },
 );
 
-/** Few runs overwrite a configuration, so each follower with an uncommitted one is also tried with the entry of a later leader. */
+/**
+ * Few runs overwrite a configuration, so each follower with an uncommitted one is also tried with
+ * the entry of a later leader.
+ */
 const rollback = (options: NodeOptions) =>
   stepProperty<Node>(
     'a configuration is rolled back with its entry',
@@ -65,7 +74,10 @@ const rollback = (options: NodeOptions) =>
     },
   );
 
-/** No other change is in progress, the change applies, its new voters have caught up, and the leader reaches its quorums. */
+/**
+ * No other change is in progress, the change applies, its new voters have caught up, and the leader
+ * reaches its quorums.
+ */
 export function mayLog(server: Server, change: Change): boolean {
   const { self, role, transferee, recentActive, matchIndex, configuration, commitIndex } = server;
   if (role !== 'Leader' || transferee !== null || !configuration.voters.includes(self))
@@ -103,7 +115,10 @@ const leaderLearns = ({ before, after }: NodeStep<Node>): boolean =>
     after.server.transferee !== before.server.transferee ||
     after.server.recentActive.length !== before.server.recentActive.length);
 
-/** Requests at an awkward moment are rare in a run, so these properties try further ones in each state of a leader. */
+/**
+ * Requests at an awkward moment are rare in a run, so these properties try further ones in each
+ * state of a leader.
+ */
 function requests(options: NodeOptions) {
   const entryFor = (server: Server, { opened, ...request }: SessionRequest) => {
     const envelope = { type: 'ClientRequest', source: request.client, dest: server.self } as const;

@@ -1,6 +1,7 @@
 /**
- * The scopes of refine, for specs/raft-reconfig/MCRaftReconfigRefine.tla. A message that was sent may arrive at any time and
- * any number of times, and an election timeout or CheckQuorum may come at any time. Replay and the soak have the crashes.
+ * The scopes of refine, for specs/raft-reconfig/MCRaftReconfigRefine.tla. A message that was sent
+ * may arrive at any time and any number of times, and an election timeout or CheckQuorum may come
+ * at any time. Replay and the soak have the crashes.
  */
 import type { Effect, Event, NodeId, RefineScopeDefinition, World } from 'lockstep/model';
 import type { Message } from '../../impl/raft/message.ts';
@@ -12,8 +13,8 @@ import { configured, replayedSetting, sectorBytes } from './scopes.ts';
 import { serversIn } from './workload.ts';
 
 /**
- * The messages that the network loses. Each would double the worlds, and the specification has no step that needs it. Raft's
- * own model compares them with its specification.
+ * The messages that the network loses. Each would double the worlds, and the specification has no
+ * step that needs it. Raft's own model compares them with its specification.
  */
 function isLost(message: Message): boolean {
   switch (message.type) {
@@ -53,7 +54,10 @@ interface Bounds {
   readonly termMax: number;
 }
 
-/** A leader is asked for each change that it may log now. The step properties try those that must wait or fail. */
+/**
+ * A leader is asked for each change that it may log now. The step properties try those that must
+ * wait or fail.
+ */
 function requests(server: Server, { changes, logMax }: Bounds): readonly Message[] {
   const last = lastIndex(server);
   return changes
@@ -101,7 +105,10 @@ export const everyChange = scope('MCRaftReconfigRefine.cfg', {
   termMax: 3,
 });
 
-/** Three voters remove the leader or a follower. The second leader commits the change, or rolls it back. */
+/**
+ * Three voters remove the leader or a follower. The second leader commits the change, or rolls it
+ * back.
+ */
 export const shrinking = scope('MCRaftReconfigRefineShrinkLarge.cfg', {
   servers: ['s1', 's2', 's3'],
   voters: ['s1', 's2', 's3'],

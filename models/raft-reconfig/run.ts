@@ -1,4 +1,7 @@
-/** The cluster of `lockstep run`: three voters, and spare servers that are idle until a client adds them. */
+/**
+ * The cluster of `lockstep run`: three voters, and spare servers that are idle until a client adds
+ * them.
+ */
 import { call, callsOf, freeClients, nodeNames, type RunScopeDefinition } from 'lockstep/model';
 import { isMember, isVoter } from '../../impl/raft/membership/configuration.ts';
 import type { Node } from '../../impl/raft/node/node-state.ts';

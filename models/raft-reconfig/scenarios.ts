@@ -1,4 +1,7 @@
-/** Runs that teach: an ordinary change of each kind, and two ways in which membership changes have gone wrong. */
+/**
+ * Runs that teach: an ordinary change of each kind, and two ways in which membership changes have
+ * gone wrong.
+ */
 import {
   arrive,
   call,
@@ -86,7 +89,8 @@ export const scenarios: readonly Scenario[] = [
     .play(arrive('RequestVoteRequest s2 s3', 'RequestVoteRequest s2 s4'), synced('s3', 's4'))
     .play(arrive('RequestVoteResponse s3 s2', 'RequestVoteResponse s4 s2'), synced('s2'))
     .play(remove('s1', 'c2'), timer('c2', 'retry'), work('s2', 's3', 'c2'), loseAll)
-    // s1 and s4 are a quorum of s1's configuration. Had s2 and s3 committed the removal of s1, it would now be lost.
+    // s1 and s4 are a quorum of s1's configuration. Had s2 and s3 committed the removal of s1, it
+    // would now be lost.
     .play(timer('s1', 'heartbeat'), work('s1', 's4'), loseAll, win('s1', 's4'), heartbeat('s1'))
     .play(members('c1'), all)
     .expect(summary, 'ok, ok, ok, waits, s1,s3,s4+'),

@@ -1,4 +1,7 @@
-/** The settings of generated histories and of the soak: the first voters, the spare servers, and small limits. */
+/**
+ * The settings of generated histories and of the soak: the first voters, the spare servers, and
+ * small limits.
+ */
 import { defineSettings, type FastCheck, nodeNames, similarNames } from 'lockstep/model';
 import { readBack } from '../raft/workload.ts';
 import { storeWithMembers } from './object.ts';

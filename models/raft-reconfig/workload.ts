@@ -1,4 +1,7 @@
-/** Clients read and write while they change the membership. After the faults, the cluster must reach a stable configuration. */
+/**
+ * Clients read and write while they change the membership. After the faults, the cluster must reach
+ * a stable configuration.
+ */
 import {
   call,
   callsOf,
@@ -27,7 +30,10 @@ export function newest(servers: readonly Server[]): Server | undefined {
   )[0];
 }
 
-/** One change of each kind. Most apply to the server's configuration; `turn` rotates the servers that they name. */
+/**
+ * One change of each kind. Most apply to the server's configuration; `turn` rotates the servers
+ * that they name.
+ */
 export function changesFor({ servers, configuration }: Server, turn: number): readonly Change[] {
   const { voters, learners } = membersOf(configuration);
   const members = [...learners, ...voters];
@@ -68,7 +74,9 @@ export function workload(callsMax: number, keys: readonly string[] = ['x']) {
   };
 }
 
-/** The first server that is not yet in step with the leader, or that is removed and still campaigns. */
+/**
+ * The first server that is not yet in step with the leader, or that is removed and still campaigns.
+ */
 export function unsettled(servers: readonly Server[]): string | undefined {
   const leaders = servers.filter(({ role }) => role === 'Leader');
   const [leader] = leaders;
@@ -87,7 +95,10 @@ export function unsettled(servers: readonly Server[]): string | undefined {
   return undefined;
 }
 
-/** A server that stays down may cost a small configuration its quorum. Then nothing more is required. */
+/**
+ * A server that stays down may cost a small configuration its quorum. Then nothing more is
+ * required.
+ */
 export function settled(world: World): string | undefined {
   const servers = serversIn(world);
   const up = servers.map(({ self }) => self);

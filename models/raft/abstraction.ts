@@ -1,7 +1,8 @@
 /**
- * Maps a world to the state of specs/raft/Raft.tla. A running server maps to its state without the steps that wait for the disk.
- * A server that is down or still starting is crashed, and has only its synced data. `messages` has all messages ever sent, except
- * redirects, session notices and the chunks before a snapshot's last.
+ * Maps a world to the state of specs/raft/Raft.tla. A running server maps to its state without the
+ * steps that wait for the disk. A server that is down or still starting is crashed, and has only
+ * its synced data. `messages` has all messages ever sent, except redirects, session notices and the
+ * chunks before a snapshot's last.
  */
 
 import {
@@ -151,8 +152,8 @@ export function durableOn(world: World, disk: Disk): Durable {
 const durables = new WeakMap<object, unknown>();
 
 /**
- * The state after each written record, starting from the durable control file, since a later one may merge many records. Empty if
- * the disk has no state.
+ * The state after each written record, starting from the durable control file, since a later one
+ * may merge many records. Empty if the disk has no state.
  */
 export function statesWritten(world: World, disk: Disk): readonly Durable[] {
   const control = filesOf(crashDisk(disk)).get(controlFile);

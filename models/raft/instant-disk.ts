@@ -1,6 +1,6 @@
 /**
- * Servers whose writes are durable at once, for the scopes of refine that have no crash. Each pending sync would multiply the
- * worlds. The main scope, replay and the soak have slow disks.
+ * Servers whose writes are durable at once, for the scopes of refine that have no crash. Each
+ * pending sync would multiply the worlds. The main scope, replay and the soak have slow disks.
  */
 import type { Effect, Program, Protocol, Step } from 'lockstep/model';
 import type { Message } from '../../impl/raft/message.ts';
@@ -9,14 +9,18 @@ import type { Node } from '../../impl/raft/node/node-state.ts';
 
 const storage: readonly string[] = ['write', 'truncate', 'rename', 'remove', 'sync'];
 
-/** Only a restart reads the ring, and only a clock reads a duration. Without both, more worlds are equal. */
+/**
+ * Only a restart reads the ring, and only a clock reads a duration. Without both, more worlds are
+ * equal.
+ */
 const emptyRing: Node['log'] = { start: 1, entries: [], durable: [], synced: 0, syncing: 0 };
 const untimed = (effect: Effect): Effect =>
   effect.kind === 'setTimer' ? { ...effect, ticks: 1 } : effect;
 
 /**
- * A server completes its syncs within the step. It also takes the input `{ type: 'message', message }`, with which a workload
- * delivers a message. `isDropped` selects further effects that the scope leaves out, such as lost messages.
+ * A server completes its syncs within the step. It also takes the input
+ * `{ type: 'message', message }`, with which a workload delivers a message. `isDropped` selects
+ * further effects that the scope leaves out, such as lost messages.
  */
 export function withInstantDisk(
   protocol: Protocol,

@@ -1,6 +1,6 @@
 /**
- * Safety rules for late and unusual messages, of which a run has few. So a server that has handled a message is also tried with
- * similar ones. The results are checked and discarded.
+ * Safety rules for late and unusual messages, of which a run has few. So a server that has handled
+ * a message is also tried with similar ones. The results are checked and discarded.
  */
 import { sameData, stepProperty } from 'lockstep/model';
 import type { Message } from '../../impl/raft/message.ts';
@@ -112,7 +112,9 @@ export function lateSnapshots(options: NodeOptions) {
   ];
 }
 
-/** Applies after a message of this type has changed the server's log, vote, commit index or chunks. */
+/**
+ * Applies after a message of this type has changed the server's log, vote, commit index or chunks.
+ */
 function rule<Type extends Message['type']>(
   name: string,
   type: Type,

@@ -1,4 +1,7 @@
-/** Maps events to the actions of specs/raft/Raft.tla. Those of a running server are in observed-steps.ts. */
+/**
+ * Maps events to the actions of specs/raft/Raft.tla. Those of a running server are in
+ * observed-steps.ts.
+ */
 import {
   defineMapping,
   type Mapped,
@@ -70,8 +73,8 @@ function synced(context: MappingContext): Mapped {
 }
 
 /**
- * A snapshot that became durable, or whose name survives, was taken just before the crash; other steps that survive are
- * those of a server that is down.
+ * A snapshot that became durable, or whose name survives, was taken just before the crash; other
+ * steps that survive are those of a server that is down.
  */
 function crashed({ before, after, node, effects }: MappingContext): Mapped {
   const { isUp, server } = viewOf(before, node);

@@ -38,7 +38,9 @@ const named =
 export const deliver = named((words) => arrive(words)[0]);
 export const duplicate = named((words) => copy(words)[0]);
 
-/** The voters elect this server. Their election timers fire first, and their own PreVotes are lost. */
+/**
+ * The voters elect this server. Their election timers fire first, and their own PreVotes are lost.
+ */
 export const elect = (candidate: NodeId, ...voters: readonly NodeId[]): readonly Move[] => [
   (world) =>
     voters

@@ -1,6 +1,7 @@
 /**
- * Infers the actions of Raft.tla from what a server has received, what it has sent, and how its variables have changed. The
- * specification sees a step only when it is durable, so many events have no action, and the end of a sync has several.
+ * Infers the actions of Raft.tla from what a server has received, what it has sent, and how its
+ * variables have changed. The specification sees a step only when it is durable, so many events
+ * have no action, and the end of a sync has several.
  */
 import type { Effect, MappingContext } from 'lockstep/model';
 import type { Message } from '../../impl/raft/message.ts';
@@ -27,7 +28,10 @@ export interface Observed {
 const sendsIn = (effects: readonly Effect[]): readonly Message[] =>
   effects.flatMap((effect) => (effect.kind === 'send' ? [effect.message as Message] : []));
 
-/** The waiting steps up to the last one whose message left before a crash. A broadcast counts from its first copy. */
+/**
+ * The waiting steps up to the last one whose message left before a crash. A broadcast counts from
+ * its first copy.
+ */
 export function announced({ waiting }: Node, effects: readonly Effect[]): Node['waiting'] {
   let left = sendsIn(effects).length;
   return waiting.filter((step) => {
@@ -37,7 +41,10 @@ export function announced({ waiting }: Node, effects: readonly Effect[]): Node['
   });
 }
 
-/** The steps that become durable in an event, each with the server after it or after a later step of the same input. */
+/**
+ * The steps that become durable in an event, each with the server after it or after a later step of
+ * the same input.
+ */
 export function observedSteps(context: MappingContext): readonly (Observed & Pick<Change, 'to'>)[] {
   const { earlier, last, isCut } = durableChanges(context);
   const stepsOf = (change: Change) => explain(change).map((step) => ({ ...step, to: change.to }));
@@ -56,7 +63,10 @@ export function changeOf(
   return { from, to: state, message: action?.[2] as Message, sent: sendsIn(effects) };
 }
 
-/** What becomes durable in an event: the steps that had waited, and then the rest as one change. A crash may cut that one. */
+/**
+ * What becomes durable in an event: the steps that had waited, and then the rest as one change. A
+ * crash may cut that one.
+ */
 export function durableChanges(
   context: MappingContext,
 ): Record<'earlier' | 'last', readonly Change[]> & { readonly isCut?: boolean } {
@@ -81,7 +91,10 @@ export function durableChanges(
 
 const when = (holds: unknown, step: Observed): readonly Observed[] => (holds ? [step] : []);
 
-/** The handler of the message, the actions that it has enabled, and then one for each further message. */
+/**
+ * The handler of the message, the actions that it has enabled, and then one for each further
+ * message.
+ */
 function explain(change: Change): readonly Observed[] {
   const { from, to, message } = change;
   const unexplained = [...change.sent];

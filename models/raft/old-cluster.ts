@@ -1,4 +1,7 @@
-/** Clusters for the soak whose terms and log indexes are about to gain a digit or a byte, or to pass 2^31 or 2^32. */
+/**
+ * Clusters for the soak whose terms and log indexes are about to gain a digit or a byte, or to pass
+ * 2^31 or 2^32.
+ */
 import type { FastCheck, Program, Protocol } from 'lockstep/model';
 import { controlFile } from '../../impl/lib/control-file.ts';
 import type { NodeOptions } from '../../impl/raft/node/node-state.ts';
@@ -12,7 +15,10 @@ export interface Age {
 
 export const ages = (fc: FastCheck) => fc.constantFrom(0, 8, 254, 2 ** 31 - 2, 2 ** 32 - 2);
 
-/** A server with an empty disk starts as if it had a snapshot of the empty state at this index and term. */
+/**
+ * A server with an empty disk starts as if it had a snapshot of the empty state at this index and
+ * term.
+ */
 export function aged(protocol: Protocol, { servers, log }: NodeOptions, age = 0): Protocol {
   if (age === 0) return protocol;
   const snapshot = { ...nothingDurable.snapshot, index: age, term: age };

@@ -1,4 +1,7 @@
-/** Requirements that Raft.tla leaves out: the limits of the options, checkpoints, redirects and timeouts. */
+/**
+ * Requirements that Raft.tla leaves out: the limits of the options, checkpoints, redirects and
+ * timeouts.
+ */
 import {
   type NodeStep,
   nodeInvariant,

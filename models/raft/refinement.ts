@@ -1,6 +1,7 @@
 /**
- * The scopes of refine. In each, any message that was sent may arrive at any time and any number of times, and any timer may
- * fire. The larger ones are bounded by the state constraints of specs/raft/refinement/MCRaftRefine.tla.
+ * The scopes of refine. In each, any message that was sent may arrive at any time and any number of
+ * times, and any timer may fire. The larger ones are bounded by the state constraints of
+ * specs/raft/refinement/MCRaftRefine.tla.
  */
 import { call, callsOf, type Event, type RefineScopeDefinition, type World } from 'lockstep/model';
 import type { Message } from '../../impl/raft/message.ts';
@@ -10,7 +11,9 @@ import { handTo, withInstantDisk } from './instant-disk.ts';
 import { configured, refined, refinedRaft, sectorBytes, settingOf } from './scopes.ts';
 import { transfers } from './workload.ts';
 
-/** The specification does not count crashes. So once s1 has recovered in term 1, it may crash again. */
+/**
+ * The specification does not count crashes. So once s1 has recovered in term 1, it may crash again.
+ */
 function secondCrash(world: World): readonly Event[] {
   const { crashes, state } = nodeOf(world, 's1');
   const node = state as Node | undefined;
@@ -18,7 +21,10 @@ function secondCrash(world: World): readonly Event[] {
   return isDue && node.server.role === 'Follower' ? [{ type: 'crash', node: 's1' }] : [];
 }
 
-/** Two servers with slow disks. The leader may crash between any two events, and any of its unsynced writes may survive. */
+/**
+ * Two servers with slow disks. The leader may crash between any two events, and any of its unsynced
+ * writes may survive.
+ */
 export const oneCrash: RefineScopeDefinition = {
   config: 'MCRaftRefine.cfg',
   protocol: refined,
@@ -47,7 +53,10 @@ function cluster(servers: readonly string[]) {
 const write = { type: 'put', key: 'x', value: 'c1' };
 const read = { type: 'get', key: 'x' };
 
-/** The client makes one call and asks s1. Its request also reaches any other leader, as a retry would. */
+/**
+ * The client makes one call and asks s1. Its request also reaches any other leader, as a retry
+ * would.
+ */
 function oneRequest(world: World, operations: readonly object[]): readonly Event[] {
   if (callsOf(world, 'c1') === 0) return operations.map((operation) => call('c1', operation));
   const request = (world.network.everSent as readonly Message[]).find(
@@ -70,7 +79,10 @@ export const twoTerms: RefineScopeDefinition = {
   ],
 };
 
-/** A second leader is elected by two of three servers, while the first one still leads and has a client's write. */
+/**
+ * A second leader is elected by two of three servers, while the first one still leads and has a
+ * client's write.
+ */
 export const threeServers: RefineScopeDefinition = {
   ...withoutCrashes,
   config: 'MCRaftRefineThreeLarge.cfg',

@@ -7,8 +7,8 @@ import { transfers, workload } from './workload.ts';
 const { servers, clients, keys } = replayedRaft;
 
 /**
- * Every value is written once, and each key is used for a while: operations with an unknown outcome then do not slow the history
- * check for ever.
+ * Every value is written once, and each key is used for a while: operations with an unknown outcome
+ * then do not slow the history check for ever.
  */
 function operations(client: NodeId, calls: number): readonly KvInput[] {
   const age = Math.floor(calls / 40);

@@ -1,4 +1,7 @@
-/** Runs that teach Raft, with the results that clients get. Those that demonstrate a mutant can also be played with it. */
+/**
+ * Runs that teach Raft, with the results that clients get. Those that demonstrate a mutant can also
+ * be played with it.
+ */
 import {
   crash,
   cut,
@@ -45,7 +48,8 @@ export const scenarios: readonly Scenario[] = [
     .expect(outcomes, 'c1 null'),
   scenario('figure 8 to its end: an entry on a majority is overwritten')
     .from('Ongaro and Ousterhout 2014, figure 8, (a) to (d)')
-    // (a) Only s1 has the writes. There are two, so that they fill a message without the entry of term 3.
+    // (a) Only s1 has the writes. There are two, so that they fill a message without the entry of
+    // term 3.
     .play(ready, put('c1', '1a'), deliver('ClientRequest', 'c1', 's1'), synced('s1'))
     .play(put('c2', '2a', 'y'), deliver('ClientRequest', 'c2', 's1'), synced('s1'), loseAll)
     // (b) Only s2 has the entry of term 2.

@@ -7,7 +7,10 @@ export interface Setting extends RaftOptions {
   readonly keys: readonly string[];
 }
 
-/** Snapshots are frequent and have several chunks, the ring on disk soon wraps, and each client has a session. */
+/**
+ * Snapshots are frequent and have several chunks, the ring on disk soon wraps, and each client has
+ * a session.
+ */
 export const replayedRaft: Setting = {
   servers: ['s1', 's2', 's3'],
   clients: ['c1', 'c2', 'c3'],

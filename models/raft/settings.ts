@@ -1,4 +1,7 @@
-/** The settings of generated histories and of the soak: cluster sizes, small limits, and the paths of large data. */
+/**
+ * The settings of generated histories and of the soak: cluster sizes, small limits, and the paths
+ * of large data.
+ */
 import {
   createWorld,
   defineSettings,
@@ -39,7 +42,10 @@ export function settingFor({ servers, isLarge, ...rest }: Drawn): Setting {
   return { ...replayedRaft, ...large, ...rest, servers: nodeNames('s', servers) };
 }
 
-/** Sessions never expire in Raft.tla. A history in which they do stays in its initial state, and Sessions.tla checks it. */
+/**
+ * Sessions never expire in Raft.tla. A history in which they do stays in its initial state, and
+ * Sessions.tla checks it.
+ */
 function withoutRaftSpec(protocol: Protocol): Mapping {
   const initial = mapping.abstraction(createWorld(protocol, { sectorBytes }));
   return { ...mapping, abstraction: () => initial, actions: {} };

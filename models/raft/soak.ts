@@ -1,4 +1,7 @@
-/** The soak of Raft. Snapshots are frequent, so logs are cut and a follower that was away needs a transfer. */
+/**
+ * The soak of Raft. Snapshots are frequent, so logs are cut and a follower that was away needs a
+ * transfer.
+ */
 import { defineSoak, type KvInput, type SoakView, sameData } from 'lockstep/model';
 import type { Node } from '../../impl/raft/node/node-state.ts';
 import { nodeOptions, raft } from '../../impl/raft/raft.ts';
@@ -15,7 +18,10 @@ const heartbeatTicks = 8;
 const electionTicks = 40;
 const retryTicks = 60;
 
-/** Two election timeouts to notice and elect, one more for a split vote, and a retry at each of two dead servers and a live one. */
+/**
+ * Two election timeouts to notice and elect, one more for a split vote, and a retry at each of two
+ * dead servers and a live one.
+ */
 const failoverTicks = 3 * electionTicks + 3 * retryTicks;
 
 /** The drawn limits are so small that three clients reach them. These are about the defaults. */

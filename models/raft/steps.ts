@@ -30,7 +30,10 @@ export function leads(state: Node | undefined): boolean {
   return state !== undefined && isServer(state) && state.server.role === 'Leader';
 }
 
-/** The server runs, installs no snapshot, and has no step that waits for its disk. So it acts on any input at once. */
+/**
+ * The server runs, installs no snapshot, and has no step that waits for its disk. So it acts on any
+ * input at once.
+ */
 export function isReady(state: Node): boolean {
   if (!isServer(state) || state.mode !== 'running') return false;
   return state.waiting.length === 0 && typeof state.checkpoint?.why !== 'object';

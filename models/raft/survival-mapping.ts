@@ -1,6 +1,6 @@
 /**
- * The Survive actions for steps that were written but not synced when their server crashed. A record does not name its step, so
- * this file searches for a step that could have written it.
+ * The Survive actions for steps that were written but not synced when their server crashed. A
+ * record does not name its step, so this file searches for a step that could have written it.
  */
 import { type NodeId, type SpecAction, sameData, type World } from 'lockstep/model';
 import type { Message } from '../../impl/raft/message.ts';
@@ -10,7 +10,9 @@ import { logBehind } from '../../impl/raft/snapshots/snapshots.ts';
 import { changeBetween } from '../../impl/raft/storage/storage.ts';
 import { bodyOf, durableOn, durablePart, nodeOf, requestOf, statesWritten } from './abstraction.ts';
 
-/** The actions that lead a server that is down from its earlier durable state to its current one. */
+/**
+ * The actions that lead a server that is down from its earlier durable state to its current one.
+ */
 export function survivors(
   before: World,
   after: World,

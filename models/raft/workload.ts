@@ -1,6 +1,6 @@
 /**
- * The workload: puts, appends, compare-and-set and reads on two keys. Also the condition that must hold once the faults have
- * stopped.
+ * The workload: puts, appends, compare-and-set and reads on two keys. Also the condition that must
+ * hold once the faults have stopped.
  */
 import {
   call,
@@ -40,7 +40,10 @@ export function readBack(world: World, callsMax: number, reads: readonly object[
   return next === undefined ? [] : [call(reader, next)];
 }
 
-/** Leadership transfers. By default a leader gets one only after it has logged a command in its term. */
+/**
+ * Leadership transfers. By default a leader gets one only after it has logged a command in its
+ * term.
+ */
 export function transfers(
   { nodes }: World,
   isDue: (leader: Server) => boolean = hasWritten,
@@ -80,7 +83,10 @@ export function withDeletes(keys: readonly string[]): typeof anything {
   };
 }
 
-/** A node that is kept down while the run settles. One that halts is restarted again and again instead. */
+/**
+ * A node that is kept down while the run settles. One that halts is restarted again and again
+ * instead.
+ */
 function staysDown({ world, steps }: FinishedRun, name: NodeId): boolean {
   if (world.nodes.get(name)?.up !== false) return false;
   const { event, effects } = steps.findLast(({ node }) => node === name) ?? {};

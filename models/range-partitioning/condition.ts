@@ -1,6 +1,7 @@
 /**
- * The client-visible condition. A scan returns keys of its interval in order, each once. For every key that it covers, it counts
- * as a get between its call and its return, and the history of each key is linearizable.
+ * The client-visible condition. A scan returns keys of its interval in order, each once. For every
+ * key that it covers, it counts as a get between its call and its return, and the history of each
+ * key is linearizable.
  */
 import { type Condition, type History, type KvOutput, toHistory } from 'lockstep/model';
 import type { Operation, Row, Scan } from '../../impl/range-partitioning/message.ts';

@@ -1,4 +1,7 @@
-/** The picture for the study site: the key space as each node believes it to be cut, and the data on each server. */
+/**
+ * The picture for the study site: the key space as each node believes it to be cut, and the data on
+ * each server.
+ */
 import type { Cell, Lesson, Widget, World } from 'lockstep/model';
 import { valueAt } from '../../impl/lib/collections/large-map.ts';
 import type { Client } from '../../impl/range-partitioning/client.ts';

@@ -1,4 +1,7 @@
-/** Views of a world for the mappings. RangeMove follows one key: its map has a new version whenever the range of that key changes. */
+/**
+ * Views of a world for the mappings. RangeMove follows one key: its map has a new version whenever
+ * the range of that key changes.
+ */
 import type { Protocol, World } from 'lockstep/model';
 import type { MapService } from '../../impl/range-partitioning/map-service.ts';
 import { keyName, type Message, type MessageOf } from '../../impl/range-partitioning/message.ts';

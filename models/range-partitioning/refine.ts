@@ -50,8 +50,8 @@ function loaded(options: Partial<RangePartitioningOptions>): Protocol {
 }
 
 /**
- * Any server gets the newest map when a client's request makes it ask. These scopes have no clients, so the map service sends each
- * map to every server instead, and no server asks.
+ * Any server gets the newest map when a client's request makes it ask. These scopes have no
+ * clients, so the map service sends each map to every server instead, and no server asks.
  */
 function broadcasting(protocol: Protocol): Protocol {
   return withRewrittenEffects(protocol, (effect, node) => {
@@ -71,7 +71,10 @@ function oneMove(clients: readonly string[]) {
   };
 }
 
-/** Every command, valid or not, as long as the map has at most four versions when all moves have ended. */
+/**
+ * Every command, valid or not, as long as the map has at most four versions when all moves have
+ * ended.
+ */
 function threeDecisions(world: World): readonly Event[] {
   const maps = mapsOf(world);
   const moving = (maps.at(-1) as ShardMap).ranges.filter(({ to }) => to !== null);

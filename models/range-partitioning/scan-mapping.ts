@@ -1,4 +1,7 @@
-/** The mapping to specs/range-partitioning/RangeScan.tla: the keys that exist, and each client's scan. Keys are numbered from 1. */
+/**
+ * The mapping to specs/range-partitioning/RangeScan.tla: the keys that exist, and each client's
+ * scan. Keys are numbered from 1.
+ */
 import { type ActionOf, defineSignature, type MappingContext, type World } from 'lockstep/model';
 import { valueAt } from '../../impl/lib/collections/large-map.ts';
 import type { Client, OpenScan } from '../../impl/range-partitioning/client.ts';

@@ -1,4 +1,7 @@
-/** Scenarios: how a shard could get two owners, lose a write or return a stale value, and why it does not. */
+/**
+ * Scenarios: how a shard could get two owners, lose a write or return a stale value, and why it
+ * does not.
+ */
 import {
   arrive,
   lose,

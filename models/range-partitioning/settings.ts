@@ -21,7 +21,10 @@ const other = 'client alice';
 /** A key between `other` and `x`. */
 export const middle = 'm';
 
-/** `cut` is the number of the first key on s1. Each layout compiles the specifications again, so there are few. */
+/**
+ * `cut` is the number of the first key on s1. Each layout compiles the specifications again, so
+ * there are few.
+ */
 const layouts = [
   { servers: 2, cut: 1 },
   { servers: 3, cut: 3 },

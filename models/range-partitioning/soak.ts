@@ -1,4 +1,7 @@
-/** The soak: mostly writes, many to a hotspot, and some short scans, while an operator keeps moving, splitting and merging ranges. */
+/**
+ * The soak: mostly writes, many to a hotspot, and some short scans, while an operator keeps moving,
+ * splitting and merging ranges.
+ */
 import { defineSoak, type Event, nodeNames, type SoakView, within } from 'lockstep/model';
 import type { MapService } from '../../impl/range-partitioning/map-service.ts';
 import { rangePartitioning } from '../../impl/range-partitioning/range-partitioning.ts';
@@ -19,7 +22,9 @@ const clients = nodeNames('c', 5);
 const keys = nodeNames('k', 24);
 const [scanRows, rangesMax] = [3, 3];
 const [roundTrip, operatorTicks, lookAfter] = [2, 20, 20];
-/** The time allowed for a client's retry, a repeated copy, a repeated map and the decision to fence. */
+/**
+ * The time allowed for a client's retry, a repeated copy, a repeated map and the decision to fence.
+ */
 const [retryTicks, copyTicks, tellTicks, fenceTicks] = [5, 5, 10, 50];
 
 /** One pass over the largest range and the client table: one round trip for each batch. */
@@ -29,14 +34,20 @@ const passTicks = ({ batch }: Setting): number =>
 /** After the fence, the rest of one pass and one more are copied. Then the service commits. */
 const fencedTicks = (setting: Setting): number => 2 * passTicks(setting) + roundTrip;
 
-/** Passes that halve add up to two, and to a last batch of each. The first that does not halve leads to the fence. */
+/**
+ * Passes that halve add up to two, and to a last batch of each. The first that does not halve leads
+ * to the fence.
+ */
 function moveTicks(setting: Setting): number {
   const lastBatches = Math.ceil(Math.log2(keys.length + clients.length)) * roundTrip;
   const openTicks = tellTicks + copyTicks + 2 * passTicks(setting) + lastBatches + fenceTicks;
   return openTicks + fencedTicks(setting);
 }
 
-/** A client pauses and waits for a fenced range. It is then refused, gets the map and asks again, twice if the map changes. A scan may need a page for each row and each range. */
+/**
+ * A client pauses and waits for a fenced range. It is then refused, gets the map and asks again,
+ * twice if the map changes. A scan may need a page for each row and each range.
+ */
 const waitTicks = (setting: Setting): number =>
   2 + fencedTicks(setting) + 2 * (retryTicks + 3 * roundTrip) + (scanRows + rangesMax) * roundTrip;
 

@@ -1,4 +1,7 @@
-/** The mapping to specs/range-partitioning/SplitMerge.tla: all ranges, and the keys that each server stores. Keys are numbered from 1. */
+/**
+ * The mapping to specs/range-partitioning/SplitMerge.tla: all ranges, and the keys that each server
+ * stores. Keys are numbered from 1.
+ */
 import {
   type ActionOf,
   defineSignature,

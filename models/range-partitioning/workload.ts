@@ -1,4 +1,7 @@
-/** The operations of clients, the commands of operators, and what must hold when a history has settled. */
+/**
+ * The operations of clients, the commands of operators, and what must hold when a history has
+ * settled.
+ */
 import {
   call as callAny,
   type Event,
@@ -77,7 +80,10 @@ function commands(world: World, key: string): readonly Event[] {
   return [move(to), move(to, key), split(key), merge(pick(state.map.ranges, world.time).from)];
 }
 
-/** Every call is answered, no range moves, no timer runs, no server has orphans, and a last scan agrees with the history. */
+/**
+ * Every call is answered, no range moves, no timer runs, no server has orphans, and a last scan
+ * agrees with the history.
+ */
 export function settled(world: World, run: FinishedRun): string | undefined {
   const [open] = openOperations(world);
   if (open !== undefined) return `${open.process} waits for an answer`;

@@ -1,6 +1,7 @@
 /**
- * The condition that users of a limit rely on: for every key, no interval exceeds its bound. Without a clock, timers fire at any
- * time, so the length of an interval is the least that its timers need.
+ * The condition that users of a limit rely on: for every key, no interval exceeds its bound.
+ * Without a clock, timers fire at any time, so the length of an interval is the least that its
+ * timers need.
  */
 import type { Applied, Condition, FinishedRun } from 'lockstep/model';
 import type { Setting, Take } from '../../impl/rate-limiter/message.ts';

@@ -1,4 +1,7 @@
-/** The README's charts: three algorithms at a window boundary, and a shared limit during an outage of its store. */
+/**
+ * The README's charts: three algorithms at a window boundary, and a shared limit during an outage
+ * of its store.
+ */
 import { type Chart, timedRun } from 'lockstep/model';
 import { full } from '../../impl/rate-limiter/bucket.ts';
 import { take as takeFromWindow, unused } from '../../impl/rate-limiter/sliding-window.ts';
@@ -32,7 +35,10 @@ function takeFromFixedWindow([window, passed]: readonly [number, number], now: n
   return before < rate.tokens ? ([current, before + 1] as const) : undefined;
 }
 
-/** Three requests in each tick, which is the limit, spread over some limiters. From tick 100 to 199 all messages are lost. */
+/**
+ * Three requests in each tick, which is the limit, spread over some limiters. From tick 100 to 199
+ * all messages are lost.
+ */
 function duringOutage(limiters: number, share: number, alone: number): readonly number[] {
   const limit = { tokens: 3, ticks: 1, burst: 3 * share };
   const events = Array.from({ length: 900 }, (_, request) => ({

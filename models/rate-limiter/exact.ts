@@ -1,6 +1,6 @@
 /**
- * Checks each answer of a local limiter against a definition that keeps the whole log. Time is the limiter's monotonic
- * clock.
+ * Checks each answer of a local limiter against a definition that keeps the whole log. Time is the
+ * limiter's monotonic clock.
  */
 import { type Applied, keyOf, timeOf } from 'lockstep/model';
 import type { Rate } from '../../impl/rate-limiter/bucket.ts';
@@ -17,7 +17,10 @@ function between(passed: readonly Passed[], from: number, to: number): number {
   return within.reduce((sum, { tokens }) => sum + tokens, 0);
 }
 
-/** `RateLimit!HasRoom`: no interval that ends now would exceed the burst plus the rate times its length. */
+/**
+ * `RateLimit!HasRoom`: no interval that ends now would exceed the burst plus the rate times its
+ * length.
+ */
 function hasRoom(passed: readonly Passed[], now: number, wanted: number, rate: Rate): boolean {
   const { tokens, ticks, burst } = rate;
   return [now, ...passed.map(({ at }) => at)].every(
@@ -27,7 +30,8 @@ function hasRoom(passed: readonly Passed[], now: number, wanted: number, rate: R
 }
 
 function bucketAnswer(passed: readonly Passed[], now: number, wanted: number, rate: Rate): Answer {
-  // An empty bucket is full after this time. A request for more than a burst fails, so no wait is longer.
+  // An empty bucket is full after this time. A request for more than a burst fails, so no wait is
+  // longer.
   const longest = Math.ceil((rate.burst * rate.ticks) / rate.tokens);
   const waits = Array.from({ length: longest + 1 }, (_, wait) => wait);
   const wait = waits.find((ticks) => hasRoom(passed, now + ticks, wanted, rate)) ?? longest;

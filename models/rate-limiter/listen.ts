@@ -1,4 +1,7 @@
-/** The HTTP API of `lockstep run rate-limiter --listen`: one endpoint for each algorithm, which answers 200 or 429. */
+/**
+ * The HTTP API of `lockstep run rate-limiter --listen`: one endpoint for each algorithm, which
+ * answers 200 or 429.
+ */
 import type { HttpRoute, ListenScope, NodeId } from 'lockstep/model';
 import type { Answer, Setting, Take } from '../../impl/rate-limiter/message.ts';
 import { withScaledTicks } from '../lib/clocks.ts';
@@ -12,7 +15,10 @@ interface Endpoint {
   readonly summary: string;
   readonly at: readonly NodeId[];
   readonly tokensMax: number;
-  /** The ticks after which a denied request passes at the latest, for limiters that do not compute them. */
+  /**
+   * The ticks after which a denied request passes at the latest, for limiters that do not compute
+   * them.
+   */
   readonly waitMax?: number;
 }
 
@@ -69,7 +75,10 @@ function routeOf({ name, summary, at, tokensMax, waitMax = 0 }: Endpoint): HttpR
   };
 }
 
-/** A token every two seconds. `rate.tokens` is the unit of the store's records, so it stays that of `base`. */
+/**
+ * A token every two seconds. `rate.tokens` is the unit of the store's records, so it stays that of
+ * `base`.
+ */
 export function listenWith(base: Setting): ListenScope {
   const tokenTicks = 8;
   const rate = { tokens: base.rate.tokens, ticks: base.rate.tokens * tokenTicks, burst: 5 };

@@ -1,4 +1,6 @@
-/** The mapping to specs/rate-limiter/SharedLimit.tla, which describes the first key of the workload. */
+/**
+ * The mapping to specs/rate-limiter/SharedLimit.tla, which describes the first key of the workload.
+ */
 import {
   defineSignature,
   type Event,

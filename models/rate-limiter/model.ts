@@ -1,4 +1,7 @@
-/** Rate limits: what is checked, the expected results, and how much must happen to count as evidence. */
+/**
+ * Rate limits: what is checked, the expected results, and how much must happen to count as
+ * evidence.
+ */
 import { defineModel, usualFaults } from 'lockstep/model';
 import { mapsSorted } from '../lib/revisions.ts';
 import { withinBound } from './bound.ts';

@@ -1,4 +1,7 @@
-/** The mappings to TokenBucket.tla and SlidingWindow.tla, for a service that calls the algorithm and logs what passes in each tick. */
+/**
+ * The mappings to TokenBucket.tla and SlidingWindow.tla, for a service that calls the algorithm and
+ * logs what passes in each tick.
+ */
 import { defineSignature, type Program, type Protocol, type World } from 'lockstep/model';
 import { setTimer } from '../../impl/lib/effects.ts';
 import { full } from '../../impl/rate-limiter/bucket.ts';

@@ -1,4 +1,7 @@
-/** What SharedLimit.tla omits: the other keys, the size of the tables, durations, and that nothing is denied needlessly. */
+/**
+ * What SharedLimit.tla omits: the other keys, the size of the tables, durations, and that nothing
+ * is denied needlessly.
+ */
 import {
   durableBeforeSent,
   type NodeChecks,

@@ -1,4 +1,7 @@
-/** Scenarios of rate limits. The store's bucket holds three tokens, and each of three limiters has a share of two. */
+/**
+ * Scenarios of rate limits. The store's bucket holds three tokens, and each of three limiters has a
+ * share of two.
+ */
 import {
   arrive,
   arriveAndDie,

@@ -7,7 +7,8 @@ export const settings = defineSettings({
   keptOptions: ['rate', 'alone', 'reportTicks'],
   draw: (fc) =>
     fc.record({
-      // Each distinct choice compiles the specification again, so the limits come in a few combinations.
+      // Each distinct choice compiles the specification again, so the limits come in a few
+      // combinations.
       limits: fc.constantFrom(
         { limiters: ['l1'], share: 1, alone: 0, rate: { tokens: 1, ticks: 1, burst: 1 } },
         { limiters: ['l1'], share: 3, alone: 2, rate: { tokens: 3, ticks: 7, burst: 2 } },

@@ -1,4 +1,7 @@
-/** The soak of rate limits: a key that keeps within its rate, or asks for several times as much beside ever new keys. */
+/**
+ * The soak of rate limits: a key that keeps within its rate, or asks for several times as much
+ * beside ever new keys.
+ */
 import { type Condition, defineSoak, type TimedProperty } from 'lockstep/model';
 import type { Setting, Take } from '../../impl/rate-limiter/message.ts';
 import { observing } from '../lib/observing.ts';
@@ -29,7 +32,10 @@ function settingOf({ kind, burst, isWithin: _, ...limits }: Drawn): Setup {
   };
 }
 
-/** The bound of bound.ts for every interval, in linear time: a leaky bucket that holds what has passed must never overflow. */
+/**
+ * The bound of bound.ts for every interval, in linear time: a leaky bucket that holds what has
+ * passed must never overflow.
+ */
 function withinLimit(drawn: Drawn): TimedProperty {
   const { limiters, share, alone } = settingOf(drawn);
   const perTick = rate.tokens / rate.ticks;
@@ -74,8 +80,9 @@ function duringOutage({ kind, alone, keysMax, isWithin }: Drawn, bound: number) 
 }
 
 /**
- * The time to refill so many empty shares, if the burst does not cover them. The store grants a period's tokens in each period,
- * but at most a burst. Meanwhile each limiter spends a token at once, and one in every other period.
+ * The time to refill so many empty shares, if the burst does not cover them. The store grants a
+ * period's tokens in each period, but at most a burst. Meanwhile each limiter spends a token at
+ * once, and one in every other period.
  */
 function refillTicks({ kind, isWithin, share, burst }: Drawn, limiters: number): number {
   const missing = kind === 'shared' && isWithin ? Math.max(0, limiters * (share + 1) - burst) : 0;
@@ -123,7 +130,8 @@ export const soak = defineSoak({
       : type === 'info' || (type === 'fail' && keysMax > 3),
   survives: ['node down', 'network outage'],
   recoversFrom: ['packet loss', 'hung node'],
-  // A local limiter sends no messages. With six runs for each fault, a network fault nearly always meets shared ones.
+  // A local limiter sends no messages. With six runs for each fault, a network fault nearly always
+  // meets shared ones.
   runs: 25,
   ticks: (drawn) => Math.max(200, graceTicks(drawn) + 100),
   timed: (drawn) => [withinLimit(drawn)],
@@ -141,7 +149,8 @@ export const soak = defineSoak({
   },
   growth: { 'outage length': { setting: (drawn) => ({ ...drawn, keysMax: 3 }) } },
   bounds: {
-    // The old report is repeated and may get nothing. The next one gets the tokens that have come since.
+    // The old report is repeated and may get nothing. The next one gets the tokens that have come
+    // since.
     recoveryTicks: (drawn) => 3 * reportTicks + 2 + waitTicks(drawn),
     // One period until the report, and one until it has timed out.
     failoverTicks: (drawn) => duringOutage(drawn, 3 * reportTicks + askTicks(drawn)),

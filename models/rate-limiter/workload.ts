@@ -16,7 +16,10 @@ export function take(limiter: string, tokens = 1, key = 'alice'): Event {
   return call(limiter, { type: 'take', key, tokens } satisfies Take);
 }
 
-/** Indexes of keys, and amounts. The first key is the most frequent, and some amounts are invalid. The lengths are coprime. */
+/**
+ * Indexes of keys, and amounts. The first key is the most frequent, and some amounts are invalid.
+ * The lengths are coprime.
+ */
 const keyOrder = [0, 0, 1, 0, 2, 0, 1];
 const amounts = [1, 2, 1, 1, 3, 1, -1, 2, 1, 0, 1, 4, 1, 1.5, 2, 1, 5];
 

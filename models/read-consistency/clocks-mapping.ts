@@ -1,6 +1,7 @@
 /**
- * Maps worlds of impl/read-consistency to ReadClocks.tla. A promise, a lease and a bound have the duration of their timer until they
- * run out. A lease and a bound run out when the timer is due, even if a pause keeps it from firing.
+ * Maps worlds of impl/read-consistency to ReadClocks.tla. A promise, a lease and a bound have the
+ * duration of their timer until they run out. A lease and a bound run out when the timer is due,
+ * even if a pause keeps it from firing.
  */
 import {
   type ActionOf,
@@ -115,7 +116,10 @@ function beginnings({ node, before, after }: MappingContext): readonly Action[] 
   return actions;
 }
 
-/** A vote is sent once it is durable. By then the replica may have accepted the winner, or moved on to a later term. */
+/**
+ * A vote is sent once it is durable. By then the replica may have accepted the winner, or moved on
+ * to a later term.
+ */
 function votes({ node, before, after }: MappingContext): readonly Action[] {
   const term = trafficOf(after).votes.get(node) ?? 1;
   if (term === (trafficOf(before).votes.get(node) ?? 1)) return [];

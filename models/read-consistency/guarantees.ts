@@ -1,6 +1,7 @@
 /**
- * The guarantee of each level, checked on client histories. A read of several keys is one transaction, and so is a
- * write; reads of other levels are left out, since they guarantee less or something else. timed.ts bounds their staleness.
+ * The guarantee of each level, checked on client histories. A read of several keys is one
+ * transaction, and so is a write; reads of other levels are left out, since they guarantee less or
+ * something else. timed.ts bounds their staleness.
  */
 import {
   type Access,
@@ -19,15 +20,19 @@ import { levels } from './workload.ts';
 
 type Recorded = readonly RecordedOperation[];
 
-/** `with`: levels whose reads are checked together with those of this one: their guarantee holds between them. */
+/**
+ * `with`: levels whose reads are checked together with those of this one: their guarantee holds
+ * between them.
+ */
 export interface Promised {
   readonly is: LevelName;
   readonly with: readonly Level[];
 }
 
 /**
- * `session`: one order of all, in which each client finds its own past: that is more than the four session guarantees.
- * `bounded` and `any`: one order of all, and each read is somewhere in it: a consistent prefix.
+ * `session`: one order of all, in which each client finds its own past: that is more than the four
+ * session guarantees. `bounded` and `any`: one order of all, and each read is somewhere in it: a
+ * consistent prefix.
  */
 export const promised: Readonly<Record<Level, Promised>> = {
   strong: { is: 'strict-serializable', with: [] },
@@ -65,7 +70,10 @@ export function judgeLevel(
   return { verdict: 'violation', broken: `${level} reads`, words };
 }
 
-/** A client keeps its session token after an unknown outcome, so it also keeps its name, which `toHistory` would change. */
+/**
+ * A client keeps its session token after an unknown outcome, so it also keeps its name, which
+ * `toHistory` would change.
+ */
 function transactionsOf(history: Recorded, isChecked: typeof isWrite): TransactionalHistory {
   const checked = history.filter(isChecked);
   const transactions = toHistory(checked).map(
@@ -90,7 +98,10 @@ function accessesOf(operation: Operation, values: Output['values']): readonly Ac
   return value === null ? [] : [{ type: 'write', key, value }];
 }
 
-/** A crash ends a client's session, so the client gets a new name. The history alone does not show the crash of an idle client. */
+/**
+ * A crash ends a client's session, so the client gets a new name. The history alone does not show
+ * the crash of an idle client.
+ */
 function bySession({ world, steps }: FinishedRun): readonly RecordedOperation[] {
   const worlds = new Map(steps.map(({ before }) => [before.time, before]));
   return world.history.map((entry) => {

@@ -1,4 +1,7 @@
-/** Maps worlds of impl/read-consistency to ReadConsistency.tla. What is committed is read from Raft's messages, and not from any replica. */
+/**
+ * Maps worlds of impl/read-consistency to ReadConsistency.tla. What is committed is read from
+ * Raft's messages, and not from any replica.
+ */
 import {
   type ActionOf,
   defineSignature,

@@ -20,7 +20,10 @@ import { soak } from './soak.ts';
 import { timed } from './timed.ts';
 import { keys, levels, readsAndWrites, settled, writeThenRead } from './workload.ts';
 
-/** Every duplicate of a read would begin another read index round, without end. So messages are only reordered. */
+/**
+ * Every duplicate of a read would begin another read index round, without end. So messages are only
+ * reordered.
+ */
 const small = {
   options: { network: 'copies' },
   workload: writeThenRead(levels),

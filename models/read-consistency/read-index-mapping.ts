@@ -1,4 +1,7 @@
-/** Maps worlds of impl/read-consistency to ReadIndex.tla. Terms and confirmations are read from the messages, and not from a leader's count. */
+/**
+ * Maps worlds of impl/read-consistency to ReadIndex.tla. Terms and confirmations are read from the
+ * messages, and not from a leader's count.
+ */
 import {
   type ActionOf,
   defineSignature,

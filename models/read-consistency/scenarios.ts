@@ -1,4 +1,7 @@
-/** Runs that teach: how a store that replies too soon goes wrong, where each level ends, and what it costs. */
+/**
+ * Runs that teach: how a store that replies too soon goes wrong, where each level ends, and what it
+ * costs.
+ */
 import {
   cut,
   type Event,
@@ -38,7 +41,9 @@ function cutOff(...nodes: readonly NodeId[]): Moves {
   return [cut(nodes, others), cut(others, nodes)];
 }
 
-/** The outcome of each call, in the order of the calls: `alice put, bob any a, carol strong open`. */
+/**
+ * The outcome of each call, in the order of the calls: `alice put, bob any a, carol strong open`.
+ */
 function summary({ world: { history } }: FinishedRun): string {
   const results = history.map((entry) => {
     const { process, outcome } = entry;
@@ -51,7 +56,9 @@ function summary({ world: { history } }: FinishedRun): string {
   return results.join(', ');
 }
 
-/** The run has these results, and the reads of this level break the guarantee of the stronger one. */
+/**
+ * The run has these results, and the reads of this level break the guarantee of the stronger one.
+ */
 function breaks(level: Level, stronger: Level, results: string): RunCheck {
   return (run) => {
     const { verdict } = judgeLevel(run.world.history, level, promised[stronger]);

@@ -31,7 +31,10 @@ export const replayedOptions = {
   raft: smallRaft,
 } satisfies ReadConsistencyOptions;
 
-/** How much longer than a lease a promise must last: a third, and one tick for rounding. Without leases there are no promises. */
+/**
+ * How much longer than a lease a promise must last: a third, and one tick for rounding. Without
+ * leases there are no promises.
+ */
 export function marginOf(leaseTicks: number): number {
   return leaseTicks === 0 ? 0 : Math.ceil(leaseTicks / 3) + 1;
 }

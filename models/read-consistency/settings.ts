@@ -1,4 +1,7 @@
-/** The drawn settings of random histories. They run on a clock, with drift, jumps and pauses, and the code reads it. */
+/**
+ * The drawn settings of random histories. They run on a clock, with drift, jumps and pauses, and
+ * the code reads it.
+ */
 import { defineSettings, minoritiesOf, nodeNames, similarNames, usualFaults } from 'lockstep/model';
 import { readConsistency } from '../../impl/read-consistency/read-consistency.ts';
 import { clients, marginOf, smallRaft } from './scopes.ts';

@@ -18,10 +18,16 @@ const keys = nodeNames('k', 6);
 const retryTicks = 15;
 const thinkTicks = 4;
 const heartbeatTicks = 5;
-/** A bounded read takes three round trips and a redirect one more. A message takes at most one tick, and so does each of four syncs. */
+/**
+ * A bounded read takes three round trips and a redirect one more. A message takes at most one tick,
+ * and so does each of four syncs.
+ */
 const callTicks = 12;
 
-/** The promises end, an election timeout of up to twice the least passes, and one election may be split. */
+/**
+ * The promises end, an election timeout of up to twice the least passes, and one election may be
+ * split.
+ */
 const failoverTicks = ({ leaseTicks }: Setting): number =>
   (leaseTicks * 4) / 3 + 2 * (2 * electionTicks + callTicks);
 /** Then a client tries each replica in turn. */

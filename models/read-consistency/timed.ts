@@ -12,7 +12,10 @@ export const driftMax = 0.1;
 export const isReplica = (state: object): boolean => 'raft' in state;
 const { received, sent } = messageReaders<ServerMessage>();
 
-/** A read of this level shows every revision that some client had seen more than `ticks` before the read began. */
+/**
+ * A read of this level shows every revision that some client had seen more than `ticks` before the
+ * read began.
+ */
 function staleAtMost(
   name: string,
   level: Level,

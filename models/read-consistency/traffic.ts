@@ -1,4 +1,7 @@
-/** The terms, votes and replies of a run, derived from its messages. No crash undoes a message, so the further mappings read them here. */
+/**
+ * The terms, votes and replies of a run, derived from its messages. No crash undoes a message, so
+ * the further mappings read them here.
+ */
 
 import { type MappingContext, type NodeId, stutter, type World } from 'lockstep/model';
 import type { ServerMessage } from '../../impl/raft/message.ts';
@@ -108,7 +111,10 @@ export function requestOf(replica: Replica | undefined, reply: ReadReply): numbe
     ?.round;
 }
 
-/** Whether the reply covers the leader's answer to a request that the replica sent after the client's read. */
+/**
+ * Whether the reply covers the leader's answer to a request that the replica sent after the
+ * client's read.
+ */
 export function hasOwnIndex({ network }: World, reply: ReadReply): boolean {
   const all = network.everSent as readonly AnyMessage[];
   const asked = ({ dest, number }: ReadReply) =>

@@ -1,4 +1,7 @@
-/** The workload: clients write, and read at all levels from all replicas. Now and then an operator moves the leadership. */
+/**
+ * The workload: clients write, and read at all levels from all replicas. Now and then an operator
+ * moves the leadership.
+ */
 import {
   callsOf,
   type Event,
@@ -40,7 +43,10 @@ export function replicaIn({ nodes }: World, node: NodeId): Replica | undefined {
 
 export const levels: readonly Level[] = ['session', 'any', 'strong', 'lease', 'bounded'];
 
-/** Calls wait for the first term, since nothing is decided before it. Every write has a value of its own. */
+/**
+ * Calls wait for the first term, since nothing is decided before it. Every write has a value of its
+ * own.
+ */
 export function readsAndWrites(names: readonly string[], callsMax: number) {
   return (world: World): readonly Event[] => {
     const { time, history } = world;
@@ -73,7 +79,9 @@ export function writeThenRead(offered: readonly Level[]) {
   };
 }
 
-/** When the faults have stopped, every call has ended, a replica leads, and all have the same log. */
+/**
+ * When the faults have stopped, every call has ended, a replica leads, and all have the same log.
+ */
 export function settled(world: World): string | undefined {
   const [open] = openOperations(world);
   if (open !== undefined) return `${open.process} waits for a reply: ReadsEndProp`;

@@ -1,4 +1,7 @@
-/** The mapping to specs/reconciliation-loop/Autoscaler.tla, which looks at one set that gets metrics, and numbers its versions. */
+/**
+ * The mapping to specs/reconciliation-loop/Autoscaler.tla, which looks at one set that gets
+ * metrics, and numbers its versions.
+ */
 import {
   defineSignature,
   type MappedOf,

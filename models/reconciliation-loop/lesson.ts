@@ -1,4 +1,7 @@
-/** The picture of a set: the desired state and the pods, at the API server and in each controller's cache. */
+/**
+ * The picture of a set: the desired state and the pods, at the API server and in each controller's
+ * cache.
+ */
 import type { Applied, Cell, Lesson, Widget, World } from 'lockstep/model';
 import type { ApiServer } from '../../impl/reconciliation-loop/api-server.ts';
 import type { Controller } from '../../impl/reconciliation-loop/controller.ts';

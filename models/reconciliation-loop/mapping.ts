@@ -1,4 +1,7 @@
-/** The mapping to specs/reconciliation-loop/Reconciler.tla. `log` is read from the API server's disk, and each cache from memory. */
+/**
+ * The mapping to specs/reconciliation-loop/Reconciler.tla. `log` is read from the API server's
+ * disk, and each cache from memory.
+ */
 import {
   type ActionOf,
   defineSignature,

@@ -1,4 +1,7 @@
-/** The reconciliation loop: what is checked, the expected results, and how much must happen to count as evidence. */
+/**
+ * The reconciliation loop: what is checked, the expected results, and how much must happen to count
+ * as evidence.
+ */
 import { defineModel, nodeNames, usualFaults } from 'lockstep/model';
 import type { ApiServer } from '../../impl/reconciliation-loop/api-server.ts';
 import type { Informer } from '../../impl/reconciliation-loop/informer.ts';

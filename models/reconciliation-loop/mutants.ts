@@ -1,4 +1,7 @@
-/** Known bugs of controllers, planted in the code and in the specification. Each says what a user loses. */
+/**
+ * Known bugs of controllers, planted in the code and in the specification. Each says what a user
+ * loses.
+ */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const file = (name: string): string => `impl/reconciliation-loop/${name}.ts`;

@@ -1,4 +1,7 @@
-/** What users rely on: the desired state of each name is linearizable, and no `get` shows two pods with one identity. */
+/**
+ * What users rely on: the desired state of each name is linearizable, and no `get` shows two pods
+ * with one identity.
+ */
 import { type Answer, keyOf, type SequentialObject } from 'lockstep/model';
 import type { Operation, Output } from '../../impl/reconciliation-loop/message.ts';
 import type { Group, PodSet } from '../../impl/reconciliation-loop/objects.ts';
@@ -8,7 +11,9 @@ type Desired = Pick<PodSet, 'replicas' | 'image' | 'deleting' | 'generation'> | 
 
 type Answers = readonly Answer<Desired, Output>[];
 
-/** The autoscaler changes the replicas and the generation of its sets, and is not in the history. */
+/**
+ * The autoscaler changes the replicas and the generation of its sets, and is not in the history.
+ */
 function normalised(set: Desired, isScaled: boolean): Desired {
   if (set === null) return null;
   const { replicas, image, deleting, generation } = set;

@@ -1,4 +1,7 @@
-/** The requirements that the specifications do not see: requests, caches, the size of every table, and the time to converge. */
+/**
+ * The requirements that the specifications do not see: requests, caches, the size of every table,
+ * and the time to converge.
+ */
 import {
   durableBeforeSent,
   type NodeChecks,
@@ -121,10 +124,16 @@ const cachesFollowStore = stepProperty<Informer>(
 
 export const delayTicks = 1;
 
-/** A pod may be made ready, be removed, be created and be made ready again. Then the status is written. */
+/**
+ * A pod may be made ready, be removed, be created and be made ready again. Then the status is
+ * written.
+ */
 const writesPerEdit = 4 * replicasMax + 1;
 
-/** A resync and a requeue repair what was lost. Each write needs an event, a watch and its answer after a gap, and itself. */
+/**
+ * A resync and a requeue repair what was lost. Each write needs an event, a watch and its answer
+ * after a gap, and itself.
+ */
 export const convergenceTicks = ({ resyncTicks, requeueTicksMax }: Cluster): number =>
   resyncTicks + requeueTicksMax + (writesPerEdit + 1) * 4 * delayTicks;
 

@@ -1,4 +1,7 @@
-/** Scenarios of the reconciliation loop. A result lists the revisions: `+a` creates a pod with image a, and `-a` removes one. */
+/**
+ * Scenarios of the reconciliation loop. A result lists the revisions: `+a` creates a pod with image
+ * a, and `-a` removes one.
+ */
 import {
   arrive,
   arriveAndDie,

@@ -62,8 +62,9 @@ export function protocolFor(cluster: Cluster): Protocol {
 export const clusterOf = setupOf<Cluster>;
 
 /**
- * For refinement: only the API server and these watchers run. They also take messages as inputs. No timer is
- * set, because a retry adds nothing to a network that keeps every message. Without `resyncs`, no Watch is sent.
+ * For refinement: only the API server and these watchers run. They also take messages as inputs. No
+ * timer is set, because a retry adds nothing to a network that keeps every message. Without
+ * `resyncs`, no Watch is sent.
  */
 export function reduced(cluster: Cluster, watchers: readonly string[], resyncs = false): Protocol {
   const whole = reconciliationLoop(cluster);

@@ -1,4 +1,7 @@
-/** The soak: users edit two sets without end, while a third one is scaled for a load that keeps dropping for a moment. */
+/**
+ * The soak: users edit two sets without end, while a third one is scaled for a load that keeps
+ * dropping for a moment.
+ */
 import { defineSoak, type Event, type SoakView } from 'lockstep/model';
 import type { ApiServer } from '../../impl/reconciliation-loop/api-server.ts';
 import type { Autoscaler } from '../../impl/reconciliation-loop/autoscaler.ts';
@@ -26,7 +29,10 @@ const editOneIn = 3;
 const objectsIn = ({ state }: View) => state<ApiServer>(api)?.objects ?? noObjects;
 const scaledIn = (view: View): Group => groupOf(objectsIn(view), scaledName(view.setting));
 
-/** The load needs the most replicas, but is zero for all but one sample of each window. In the end it stays zero. */
+/**
+ * The load needs the most replicas, but is zero for all but one sample of each window. In the end
+ * it stays zero.
+ */
 function operator(view: View): readonly Event[] {
   const { setting, isLoaded, state } = view;
   const name = scaledName(setting);

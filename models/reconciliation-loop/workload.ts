@@ -59,7 +59,9 @@ export function sample(name: string, load: number, pods: number, timestamp?: num
 const images = ['a', 'ab', ''];
 const loads = [30, 0, 21, 10, 45, 11, 20];
 
-/** Operations that fit the group, and one that may be refused or change nothing. `turn` varies them. */
+/**
+ * Operations that fit the group, and one that may be refused or change nothing. `turn` varies them.
+ */
 export function operationsOn(name: string, { set }: Group, turn: number): readonly Operation[] {
   const { replicas = 1, image = 'a' } = set ?? {};
   const deletion = remove(name, turn % 3 === 0 ? 'background' : 'foreground');
@@ -71,7 +73,10 @@ export function operationsOn(name: string, { set }: Group, turn: number): readon
   return [apply(name, replicas, other), resized, kill(name, 0), get(name), odd];
 }
 
-/** A set that a watcher has state about is deleted, and is created again at once, so that the watcher may never see it absent. */
+/**
+ * A set that a watcher has state about is deleted, and is created again at once, so that the
+ * watcher may never see it absent.
+ */
 function recreations(world: World, objects: Objects): readonly Operation[] {
   const windows = stateOf<Autoscaler>(world, autoscaler)?.windows ?? new Map();
   return [...objects.groups].flatMap(([name, { set }]) => {
@@ -80,7 +85,10 @@ function recreations(world: World, objects: Objects): readonly Operation[] {
   });
 }
 
-/** Most calls go to one name, so that they meet the controllers' work. `real` is the cluster of a real run. */
+/**
+ * Most calls go to one name, so that they meet the controllers' work. `real` is the cluster of a
+ * real run.
+ */
 export function workload(callsMax: number, real?: Cluster): (world: World) => readonly Event[] {
   return (world) => {
     const cluster = real ?? clusterOf(world);
@@ -118,7 +126,10 @@ function request(world: World, operation: Operation): Event {
 const write = (name: string, mutation: Mutation): Event =>
   input(api, { type: 'Write', source: kubelet, dest: api, name, mutation });
 
-/** The edits that may come next, by the number of those made. These are the scripts of MCReconciler.tla. */
+/**
+ * The edits that may come next, by the number of those made. These are the scripts of
+ * MCReconciler.tla.
+ */
 type Script = (group: Group) => readonly (readonly Operation[])[];
 
 export const replace: Script = () => [[apply('web', 1, 'a')], [apply('web', 1, 'b')]];
@@ -137,7 +148,10 @@ export const recreate: Script = ({ set }) => [
   set === null ? [apply('web', 1, 'a')] : [],
 ];
 
-/** For refinement: the user follows the script, and any pod without the broken image may be reported ready, even after it is gone. */
+/**
+ * For refinement: the user follows the script, and any pod without the broken image may be reported
+ * ready, even after it is gone.
+ */
 export function scripted(script: Script, brokenImage?: string) {
   return (world: World): readonly Event[] => {
     const group = groupOf(storeOf(world), 'web');
@@ -152,7 +166,10 @@ export function scripted(script: Script, brokenImage?: string) {
   };
 }
 
-/** For refinement of the autoscaler: a set of two replicas gets one ready pod, and then samples of a low or a high load. */
+/**
+ * For refinement of the autoscaler: a set of two replicas gets one ready pod, and then samples of a
+ * low or a high load.
+ */
 export function sampled(world: World): readonly Event[] {
   const { set, pods } = groupOf(storeOf(world), 'web');
   if (set === null) return [request(world, apply('web', 2, 'a'))];
@@ -164,7 +181,10 @@ export function sampled(world: World): readonly Event[] {
     : [write('web', { kind: 'ready', ordinal: 0, uid: pod.uid })];
 }
 
-/** The same with one load. Then the set is deleted and created again, and a listing may skip any of that. */
+/**
+ * The same with one load. Then the set is deleted and created again, and a listing may skip any of
+ * that.
+ */
 export function sampledAndRecreated(world: World): readonly Event[] {
   const listings = revisionsOf(world).map(({ revision, groups }) =>
     input(autoscaler, { type: 'Listing', revision, groups: [...groups] }),

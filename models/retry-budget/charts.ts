@@ -1,4 +1,6 @@
-/** The README's charts: a metastable failure, the ways out of it, retry amplification, and hedging. */
+/**
+ * The README's charts: a metastable failure, the ways out of it, retry amplification, and hedging.
+ */
 import {
   type Chart,
   crash,

@@ -1,6 +1,7 @@
 /**
- * The condition that clients rely on. Outcomes are accurate, a call that is not idempotent is executed at most once, attempts stay
- * within the budget, and no call finishes after its client's timeout.
+ * The condition that clients rely on. Outcomes are accurate, a call that is not idempotent is
+ * executed at most once, attempts stay within the budget, and no call finishes after its client's
+ * timeout.
  */
 import {
   type Applied,
@@ -66,8 +67,8 @@ const clocks: Clocks = {
 };
 
 /**
- * A call that was executed after its client had timed out. Without a clock any timer may fire at any time, so it counts
- * only if the run is possible with steady clocks and timely messages.
+ * A call that was executed after its client had timed out. Without a clock any timer may fire at
+ * any time, so it counts only if the run is possible with steady clocks and timely messages.
  */
 function tooLate(steps: readonly Applied[]): readonly Wrong[] {
   const gone = new Set<string>();

@@ -1,6 +1,7 @@
 /**
- * The real client, two fronts and a server inside one node, so that refine can give them one exact clock. Inputs move the clock, the
- * request and the timers. As in Deadlines.tla, responses and cancellations are lost, and the server is busy with another call.
+ * The real client, two fronts and a server inside one node, so that refine can give them one exact
+ * clock. Inputs move the clock, the request and the timers. As in Deadlines.tla, responses and
+ * cancellations are lost, and the server is busy with another call.
  */
 import { type Event, input, type Program, type Protocol, type Step } from 'lockstep/model';
 import { withEntry, without } from '../../impl/lib/collections/sorted-map.ts';

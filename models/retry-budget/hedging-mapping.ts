@@ -1,4 +1,6 @@
-/** The mapping to specs/retry-budget/Hedging.tla. It follows the last front until its first crash. */
+/**
+ * The mapping to specs/retry-budget/Hedging.tla. It follows the last front until its first crash.
+ */
 import {
   type ActionOf,
   defineSignature,

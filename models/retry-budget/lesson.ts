@@ -1,4 +1,7 @@
-/** The picture of retries: the front's tokens, the servers' queues, and the attempts that each call has caused. */
+/**
+ * The picture of retries: the front's tokens, the servers' queues, and the attempts that each call
+ * has caused.
+ */
 import { type Cell, type Lesson, setupOf, type Widget, type World } from 'lockstep/model';
 import type { Call, Message } from '../../impl/retry-budget/message.ts';
 import { toneOf } from '../lib/picture.ts';

@@ -1,6 +1,7 @@
 /**
- * The mapping to specs/retry-budget/Retries.tla. A call is identified by its body, which the workload uses once. The last front
- * writes a record for each attempt, so its disk counts them. A hedge is a `Retry` here.
+ * The mapping to specs/retry-budget/Retries.tla. A call is identified by its body, which the
+ * workload uses once. The last front writes a record for each attempt, so its disk counts them. A
+ * hedge is a `Retry` here.
  */
 import {
   type ActionOf,

@@ -1,4 +1,7 @@
-/** Retry budgets: what is checked, the expected results, and how much must happen to count as evidence. */
+/**
+ * Retry budgets: what is checked, the expected results, and how much must happen to count as
+ * evidence.
+ */
 import { defineModel } from 'lockstep/model';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { accurateWithinBudget } from './condition.ts';

@@ -1,4 +1,7 @@
-/** What fronts and servers must do. The specifications only say what they may do, and omit payloads, backoff and every front but the last. */
+/**
+ * What fronts and servers must do. The specifications only say what they may do, and omit payloads,
+ * backoff and every front but the last.
+ */
 import {
   durableBeforeSent,
   type NodeStep,

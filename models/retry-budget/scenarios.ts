@@ -1,4 +1,7 @@
-/** Scenarios of deadlines, retries and hedges. Each call deposits one token, and a retry or hedge costs two. */
+/**
+ * Scenarios of deadlines, retries and hedges. Each call deposits one token, and a retry or hedge
+ * costs two.
+ */
 import {
   arrive,
   crash,

@@ -7,7 +7,8 @@ export const settings = defineSettings({
   keptOptions: ['fronts'],
   draw: (fc) =>
     fc.record({
-      // Each distinct choice compiles the specifications again, so budgets and servers come in a few combinations.
+      // Each distinct choice compiles the specifications again, so budgets and servers come in a
+      // few combinations.
       pool: fc.constantFrom(
         { servers: ['s1'], retryCost: 1, budgetMax: 3 },
         { servers: ['s1', 's2'], retryCost: 1, budgetMax: 1 },

@@ -1,4 +1,7 @@
-/** The soak of retries: one or two layers, servers that fail calls, and with many clients an overload that never ends. */
+/**
+ * The soak of retries: one or two layers, servers that fail calls, and with many clients an
+ * overload that never ends.
+ */
 import { type Condition, defineSoak, type NodeId, nodeNames } from 'lockstep/model';
 import type { Call, Output } from '../../impl/retry-budget/message.ts';
 import { receiptOf } from './condition.ts';

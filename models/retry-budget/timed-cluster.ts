@@ -1,4 +1,7 @@
-/** A cluster and its load on an exact clock, for the charts. A message takes one tick, and so does the server for a call. */
+/**
+ * A cluster and its load on an exact clock, for the charts. A message takes one tick, and so does
+ * the server for a call.
+ */
 import { nodeNames, type Protocol, type TimedEvent, type TimedRun } from 'lockstep/model';
 import { murmur3 } from '../../impl/lib/hash/murmur3.ts';
 import type { Call, Message, Setting } from '../../impl/retry-budget/message.ts';

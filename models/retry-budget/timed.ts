@@ -12,7 +12,10 @@ import { keyIn, lastPolicy, policyAt } from './scopes.ts';
 const { received, sent } = messageReaders<Message>();
 const epsilon = 1e-6;
 
-/** With messages that take at most half of `wayTicks`, this bound at each hop gives the client's deadline end to end. */
+/**
+ * With messages that take at most half of `wayTicks`, this bound at each hop gives the client's
+ * deadline end to end.
+ */
 function meetsDeadlines(setting: Setting): TimedProperty {
   return observing(
     'a service responds by its deadline, and gives its callee an earlier one',
@@ -33,7 +36,8 @@ function meetsDeadlines(setting: Setting): TimedProperty {
         const margin = policyAt(setting, node)?.wayTicks ?? 0;
         const end = message.type === 'Request' ? at + message.left + margin : at;
         const deadline = deadlines.get(`${node} ${key}`) ?? 0;
-        // A paused node may respond late, but must not execute or forward a call late. Its clock shows whole ticks.
+        // A paused node may respond late, but must not execute or forward a call late. Its clock
+        // shows whole ticks.
         const isWork = message.type === 'Request' || step.effects[0]?.kind === 'persist';
         if (!isWork && at <= (pausedUntil.get(node) ?? -1) + 1) return undefined;
         const slack = pausedUntil.has(node) ? 1 : epsilon;
@@ -60,7 +64,10 @@ function backoffsDiffer(setting: Setting): TimedProperty {
   });
 }
 
-/** A front sends a first attempt when a call arrives, and a retry or hedge when a timer fires or an attempt fails. */
+/**
+ * A front sends a first attempt when a call arrives, and a retry or hedge when a timer fires or an
+ * attempt fails.
+ */
 function withinBudget({ retryCost, budgetMax }: Policy): TimedProperty {
   return observing('retries and hedges stay within the budget, in the last layer only', () => {
     const budgets = new Map<NodeId, number>();

@@ -22,7 +22,10 @@ export const ask = (client: NodeId, body: string, { to = 's1', left = 100 } = {}
 
 export const fail = (server: NodeId): Event => input(server, { type: 'fail' } satisfies Fail);
 
-/** Free clients make a new call to any server, with one of these deadlines. A busy server may fail its call. */
+/**
+ * Free clients make a new call to any server, with one of these deadlines. A busy server may fail
+ * its call.
+ */
 export const everyCall =
   (deadlines: readonly number[]) =>
   (world: World): readonly Event[] => {
@@ -38,7 +41,10 @@ export const everyCall =
     return [...offered, ...busyIn(world).map(fail)];
   };
 
-/** For random histories: the deadlines take turns, and now and then a call names a server that does not exist. */
+/**
+ * For random histories: the deadlines take turns, and now and then a call names a server that does
+ * not exist.
+ */
 export const asks =
   (deadlines: readonly number[]) =>
   (world: World): readonly Event[] => {

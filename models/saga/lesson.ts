@@ -1,4 +1,6 @@
-/** The picture of sagas: the steps of each in their order, and what each company has done for them. */
+/**
+ * The picture of sagas: the steps of each in their order, and what each company has done for them.
+ */
 import type { Cell, Lesson, Widget, World } from 'lockstep/model';
 import type { Availability, Ending, Operation } from '../../impl/saga/message.ts';
 import { sagasIn } from './mapping.ts';

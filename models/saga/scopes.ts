@@ -10,7 +10,10 @@ export interface Cluster {
   readonly items: readonly string[];
   /** For how many steps each item suffices. */
   readonly stock: number;
-  /** The amount of a step, except on a card. If it is above 1, each stock has a remainder that is too small for a step. */
+  /**
+   * The amount of a step, except on a card. If it is above 1, each stock has a remainder that is
+   * too small for a step.
+   */
   readonly unit: number;
   /** The names of the airline's items `flight` and `car` in the code. */
   readonly names: readonly string[];

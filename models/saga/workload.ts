@@ -3,7 +3,10 @@ import { call, type Event, freeClients, giveUpAfter, type World } from 'lockstep
 import type { Operation } from '../../impl/saga/message.ts';
 import { type Cluster, clusterOf, retriable, stepFor, tripOf } from './scopes.ts';
 
-/** `flight gold ticket`: the pivot is the last item in stock. A trip with retriable steps asks for reverse order. */
+/**
+ * `flight gold ticket`: the pivot is the last item in stock. A trip with retriable steps asks for
+ * reverse order.
+ */
 export function book(client: string, words: string, cluster?: Cluster): Event {
   const names = words.split(' ');
   const trip = tripOf(
@@ -46,7 +49,10 @@ export function anything(callsMax: number) {
   ];
 }
 
-/** Where there is one of each item, the first two trips want the same ones in opposite orders, or one of them twice. */
+/**
+ * Where there is one of each item, the first two trips want the same ones in opposite orders, or
+ * one of them twice.
+ */
 export function contending(world: World): readonly Event[] {
   const cluster = clusterOf(world);
   const isCrossed = cluster.stock === 1 && cluster.unit === 1;

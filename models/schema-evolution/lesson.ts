@@ -1,4 +1,7 @@
-/** The picture for the study site: the stage of the store and of each server, and the table beside its index. */
+/**
+ * The picture for the study site: the stage of the store and of each server, and the table beside
+ * its index.
+ */
 import type { Cell, Lesson, Widget, World } from 'lockstep/model';
 import { type Stage, stages } from '../../impl/schema-evolution/message.ts';
 import type { Server } from '../../impl/schema-evolution/server.ts';

@@ -1,6 +1,7 @@
 /**
- * The mapping to specs/schema-evolution/OnlineSchemaChange.tla. All state but the runner's scans is in the store, and a batch is one
- * action for each of its keys. The fixed scope maps the key `x`, and a drawn setting maps all its keys.
+ * The mapping to specs/schema-evolution/OnlineSchemaChange.tla. All state but the runner's scans is
+ * in the store, and a batch is one action for each of its keys. The fixed scope maps the key `x`,
+ * and a drawn setting maps all its keys.
  */
 import {
   defineSignature,

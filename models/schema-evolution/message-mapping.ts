@@ -1,4 +1,7 @@
-/** Compares impl/schema-evolution/messages with MessageEvolution.tla. The message is decoded from its bytes. */
+/**
+ * Compares impl/schema-evolution/messages with MessageEvolution.tla. The message is decoded from
+ * its bytes.
+ */
 import { defineSignature, orStutter } from 'lockstep/model';
 import { decode } from '../../impl/lib/codec/cbor.ts';
 import {

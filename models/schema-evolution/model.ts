@@ -1,4 +1,7 @@
-/** Schema evolution: what is checked, the expected results, and how much must happen to count as evidence. */
+/**
+ * Schema evolution: what is checked, the expected results, and how much must happen to count as
+ * evidence.
+ */
 
 import { defineModel, usualFaults, type WorldOptions } from 'lockstep/model';
 import type { Runner } from '../../impl/schema-evolution/runner.ts';
@@ -21,7 +24,9 @@ import { anything, backAndForth, few, settled } from './workload.ts';
 
 const nodes = { store: 'store', runner: 'runner' };
 
-/** Servers have reliable connections. The runner's messages may arrive at any time, and repeatedly. */
+/**
+ * Servers have reliable connections. The runner's messages may arrive at any time, and repeatedly.
+ */
 const connected: WorldOptions['link'] = (source, dest) =>
   [source, dest].includes('runner')
     ? { order: 'any', lossy: true, duplicating: true }

@@ -1,4 +1,7 @@
-/** What the specification omits: version numbers, batch sizes, how servers learn the schema, and the lease. */
+/**
+ * What the specification omits: version numbers, batch sizes, how servers learn the schema, and the
+ * lease.
+ */
 import {
   durableBeforeSent,
   type NodeStep,

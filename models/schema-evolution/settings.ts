@@ -1,11 +1,17 @@
-/** The settings that random histories draw. All keys of a setting are compared with the specification. */
+/**
+ * The settings that random histories draw. All keys of a setting are compared with the
+ * specification.
+ */
 import { defineSettings, nodeNames } from 'lockstep/model';
 import { setTimer } from '../../impl/lib/effects.ts';
 import { schemaEvolution } from '../../impl/schema-evolution/schema-evolution.ts';
 import { mappingOf } from './mapping.ts';
 import { anything } from './workload.ts';
 
-/** `Aa` and `BB` share a piece of the table or the index. The empty string is in the first piece, and `ÿ` in the last. */
+/**
+ * `Aa` and `BB` share a piece of the table or the index. The empty string is in the first piece,
+ * and `ÿ` in the last.
+ */
 const tables = [
   { keys: ['Aa', 'BB', 'k'], values: ['a', 'ab'] },
   { keys: ['', 'ÿ', 'constructor'], values: ['Aa', 'BB', ''] },

@@ -1,4 +1,7 @@
-/** The soak of the schema change: servers use the table while the index is added and dropped again and again. */
+/**
+ * The soak of the schema change: servers use the table while the index is added and dropped again
+ * and again.
+ */
 
 import { defineSoak, nodeNames, type SoakView } from 'lockstep/model';
 import { ticks } from '../../impl/schema-evolution/message.ts';
@@ -77,7 +80,8 @@ export const soak = defineSoak<Setting, { wasDone: boolean }>({
     { name: 'the index matches the table, for every key', at: 'always', holds: indexMatchesTable },
     {
       name: 'a schema change ends under load',
-      // Three leases, and one request of the runner for each of them and for each piece of the table.
+      // Three leases, and one request of the runner for each of them and for each piece of the
+      // table.
       withinTicks: (setting) => 3 * ticks.lease + (5 + setting.keys) * ticks.next,
       holds({ state }) {
         const table = state<Table>('store');

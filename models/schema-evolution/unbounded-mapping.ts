@@ -1,6 +1,7 @@
 /**
- * Compares the store and the servers' transactions with OnlineSchemaChange.tla for any number of writes and reversals. Messages are
- * delivered at once, except scanned rows. Versions and request numbers are reset after each step, which keeps the states finite.
+ * Compares the store and the servers' transactions with OnlineSchemaChange.tla for any number of
+ * writes and reversals. Messages are delivered at once, except scanned rows. Versions and request
+ * numbers are reset after each step, which keeps the states finite.
  */
 import { type MappedOf, type MappingContext, orStutter, stutter } from 'lockstep/model';
 import {

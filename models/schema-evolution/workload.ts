@@ -1,4 +1,6 @@
-/** The calls of servers, the operator's changes, and what must hold once the faults have stopped. */
+/**
+ * The calls of servers, the operator's changes, and what must hold once the faults have stopped.
+ */
 import {
   call,
   callsOf,
@@ -27,7 +29,10 @@ const other = (goal: Goal): Goal => (goal === 'public' ? 'absent' : 'public');
 
 const watched = 'x';
 
-/** The operator reverses a change, mostly when it is complete. The last calls of each server read the table back. */
+/**
+ * The operator reverses a change, mostly when it is complete. The last calls of each server read
+ * the table back.
+ */
 export function anything(
   callsMax = 8,
   keys: readonly string[] = [watched, 'constructor', 'y'],
@@ -56,7 +61,10 @@ export function backAndForth(world: World): readonly Event[] {
   return newest === goal && older === goal ? [want(other(goal))] : [];
 }
 
-/** Each server inserts the row and deletes it, and the operator sets the goal a limited number of times. */
+/**
+ * Each server inserts the row and deletes it, and the operator sets the goal a limited number of
+ * times.
+ */
 export function few({ calls, goals }: { readonly calls: number; readonly goals: number }) {
   return (world: World): readonly Event[] => {
     const free = freeClients(world, calls);

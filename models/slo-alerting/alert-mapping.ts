@@ -1,6 +1,6 @@
 /**
- * The mapping to specs/slo-alerting/BurnRate.tla, for the first service. A tick's sample is summed from the collector's records, so it
- * does not depend on the collector's own bookkeeping.
+ * The mapping to specs/slo-alerting/BurnRate.tla, for the first service. A tick's sample is summed
+ * from the collector's records, so it does not depend on the collector's own bookkeeping.
  */
 import {
   defineSignature,

@@ -1,11 +1,16 @@
-/** The README's charts, computed with the alert and the histogram of the implementation. An evaluation interval is one minute. */
+/**
+ * The README's charts, computed with the alert and the histogram of the implementation. An
+ * evaluation interval is one minute.
+ */
 import type { Chart } from 'lockstep/model';
 import { inactive, type Rule, tick } from '../../impl/slo-alerting/burn-rate.ts';
 import { bucketOf, type Histogram, merged, quantile } from '../../impl/slo-alerting/histogram.ts';
 
 const [oneIn, requests] = [1000, 5000];
 
-/** Whether the alert fires in each minute, for a service with an SLO of 99.9 % and these burn rates. */
+/**
+ * Whether the alert fires in each minute, for a service with an SLO of 99.9 % and these burn rates.
+ */
 function* firing(rules: readonly Rule[], burns: Iterable<number>): Generator<boolean> {
   let alert = inactive;
   for (const burn of burns) {

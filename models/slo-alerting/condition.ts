@@ -1,6 +1,7 @@
 /**
- * What clients rely on. An answer includes every request that was flushed before the query, each once, and only counted requests.
- * Its quantile is within the relative error, and totals never decrease.
+ * What clients rely on. An answer includes every request that was flushed before the query, each
+ * once, and only counted requests. Its quantile is within the relative error, and totals never
+ * decrease.
  */
 import type { Condition, NodeId, RecordedOperation, World } from 'lockstep/model';
 import type { Answer, Ask, Count, Flush } from '../../impl/slo-alerting/message.ts';

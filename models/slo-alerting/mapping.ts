@@ -1,4 +1,7 @@
-/** The mapping to specs/slo-alerting/MetricsPipeline.tla, whose one counter is the number of all requests of all services. */
+/**
+ * The mapping to specs/slo-alerting/MetricsPipeline.tla, whose one counter is the number of all
+ * requests of all services.
+ */
 import {
   type ActionOf,
   defineSignature,

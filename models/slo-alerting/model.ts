@@ -1,4 +1,7 @@
-/** SLO alerting: what is checked, the expected results, and how much must happen to count as evidence. */
+/**
+ * SLO alerting: what is checked, the expected results, and how much must happen to count as
+ * evidence.
+ */
 import { defineModel, usualFaults } from 'lockstep/model';
 import { reliable } from '../lib/refine-faults.ts';
 import { alertAlone, alertMapping } from './alert-mapping.ts';

@@ -1,4 +1,7 @@
-/** The requirements that the specifications omit: heartbeats, incidents, the outcomes of calls, and periods. */
+/**
+ * The requirements that the specifications omit: heartbeats, incidents, the outcomes of calls, and
+ * periods.
+ */
 import {
   durableBeforeSent,
   type NodeChecks,

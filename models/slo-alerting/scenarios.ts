@@ -14,7 +14,10 @@ import type { Answer } from '../../impl/slo-alerting/message.ts';
 import { collectorOf } from './scopes.ts';
 import { ask, count, flush, take } from './workload.ts';
 
-/** The answers to the queries, such as `3 requests, 1 bad`. The model's condition checks their quantiles. */
+/**
+ * The answers to the queries, such as `3 requests, 1 bad`. The model's condition checks their
+ * quantiles.
+ */
 function answers({ world }: FinishedRun): string {
   return world.history
     .flatMap(({ outcome }) => (outcome?.type === 'ok' ? [outcome.output as Answer | null] : []))

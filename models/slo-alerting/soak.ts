@@ -1,4 +1,7 @@
-/** The soak of metrics and alerts: a service that alternates between good periods and outages, and engineers who take its pages. */
+/**
+ * The soak of metrics and alerts: a service that alternates between good periods and outages, and
+ * engineers who take its pages.
+ */
 import { defineSoak, nodeNames, type SoakClientView, type SoakView } from 'lockstep/model';
 import type { Rule } from '../../impl/slo-alerting/burn-rate.ts';
 import type { Collector } from '../../impl/slo-alerting/collector.ts';
@@ -45,7 +48,9 @@ function operationFor({ client, calls, now, random }: SoakClientView): Count | F
   };
 }
 
-/** Once a window holds only requests of the current period, the alert must agree with that period. */
+/**
+ * Once a window holds only requests of the current period, the alert must agree with that period.
+ */
 function alertFollowsService(view: SoakView<Setting, Memory>): boolean | string {
   const { now, phase, memory, setting, state } = view;
   if (phase !== 'calm') memory.disturbedAt = now;

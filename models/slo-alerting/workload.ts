@@ -84,7 +84,10 @@ export const counting =
   (world: World): readonly Event[] =>
     freeClients(world, requests).map((host) => count(host, 1));
 
-/** Every call is answered, and every delta is acknowledged. Without a host crash, the totals are exact. */
+/**
+ * Every call is answered, and every delta is acknowledged. Without a host crash, the totals are
+ * exact.
+ */
 export function settled(world: World): string | undefined {
   const [open] = openOperations(world);
   if (open !== undefined) return `${open.process} waits for an answer`;

@@ -1,4 +1,7 @@
-/** The client history, checked at the level that the store guaranteed. The operator's choice of mode is in its log. */
+/**
+ * The client history, checked at the level that the store guaranteed. The operator's choice of mode
+ * is in its log.
+ */
 import { type Condition, checkIsolation, type LevelName, type World } from 'lockstep/model';
 import type { Value } from '../../impl/lib/transactions/keys.ts';
 import { storeName } from '../../impl/lib/transactions/message.ts';

@@ -1,4 +1,7 @@
-/** The picture of the store: the versions of each key, and the snapshot, reads and writes of each transaction. */
+/**
+ * The picture of the store: the versions of each key, and the snapshot, reads and writes of each
+ * transaction.
+ */
 import type { Lesson, Widget, World } from 'lockstep/model';
 import type { Store } from '../../impl/snapshot-isolation/store.ts';
 import { listCell, nodesWith, valueText } from '../lib/picture.ts';

@@ -1,7 +1,8 @@
 /**
  * Maps the store to SnapshotIsolation.tla. Variables of the spec
- * are functions of all transactions and keys, fields of the code are of those that there are; values are the code's own.
- * The log is the disk. A request that finds nothing to do, because it was done before, changes nothing.
+ * are functions of all transactions and keys, fields of the code are of those that there are;
+ * values are the code's own. The log is the disk. A request that finds nothing to do, because it
+ * was done before, changes nothing.
  */
 import {
   defineMapping,
@@ -157,7 +158,10 @@ function commitsOf(records: readonly LogRecord[]) {
   return records.filter((record) => record.type === 'commit');
 }
 
-/** The progress of each session. After a crash only the log has it, and only for committed transactions. */
+/**
+ * The progress of each session. After a crash only the log has it, and only for committed
+ * transactions.
+ */
 function usedNumbers(
   records: readonly LogRecord[],
   store: Store | undefined,
@@ -172,7 +176,10 @@ function readsOf({ keys }: Setting, transaction: Transaction): ReadonlySet<unkno
   return new Set(seen.filter(([, ts]) => ts !== undefined));
 }
 
-/** A new number of a session aborts its previous transaction. The request itself is executed when it is retransmitted. */
+/**
+ * A new number of a session aborts its previous transaction. The request itself is executed when it
+ * is retransmitted.
+ */
 function served(context: MappingContext, request: Request): Mapped {
   const { source, number } = request;
   const store = storeOf(context.before);

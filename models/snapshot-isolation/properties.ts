@@ -1,4 +1,7 @@
-/** Properties of the store below the specification: its indexes, its sessions, the idle timeout and vacuum. */
+/**
+ * Properties of the store below the specification: its indexes, its sessions, the idle timeout and
+ * vacuum.
+ */
 import { type NodeChecks, nodeInvariant, within } from 'lockstep/model';
 import { storeName } from '../../impl/lib/transactions/message.ts';
 import type { Store } from '../../impl/snapshot-isolation/store.ts';

@@ -1,4 +1,7 @@
-/** The scopes of the model: clients with retries in fixed and drawn settings, and transactions without a network for `refine`. */
+/**
+ * The scopes of the model: clients with retries in fixed and drawn settings, and transactions
+ * without a network for `refine`.
+ */
 import { defineSettings, setupOf, usualFaults, withSetup } from 'lockstep/model';
 import type { Tx } from '../../impl/lib/transactions/names.ts';
 import { snapshotIsolation } from '../../impl/snapshot-isolation/snapshot-isolation.ts';
@@ -70,7 +73,10 @@ export const refinedLarge = withSetup(bare, largeSetting);
 
 const similarTxs = txsOf(similarSessions);
 
-/** Messages are also reordered and duplicated, names are nearly alike, and some histories run on a clock. */
+/**
+ * Messages are also reordered and duplicated, names are nearly alike, and some histories run on a
+ * clock.
+ */
 export const settings = defineSettings({
   keptOptions: ['attemptsMax'],
   draw: (fc) =>

@@ -1,6 +1,7 @@
 /**
- * The guarantee to users: the bytes read in one connection are a prefix of those that the peer wrote in one connection. A read
- * reports the end of the stream only after all of them, and only if the peer has closed.
+ * The guarantee to users: the bytes read in one connection are a prefix of those that the peer
+ * wrote in one connection. A read reports the end of the stream only after all of them, and only if
+ * the peer has closed.
  */
 import { type Condition, clientCrashed, type RecordedOperation } from 'lockstep/model';
 import type { Received } from '../../impl/tcp/connection.ts';
@@ -16,7 +17,10 @@ interface Session {
   /** The last write, which a crash may have prevented. */
   uncertain: string;
   hasClosed: boolean;
-  /** A crash has ended the connection. Later calls were refused, even if another crash prevented the answer. */
+  /**
+   * A crash has ended the connection. Later calls were refused, even if another crash prevented the
+   * answer.
+   */
   hasCrashed?: boolean;
   read: string;
   hasEnded: boolean;

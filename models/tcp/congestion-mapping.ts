@@ -1,4 +1,7 @@
-/** The refinement mapping to specs/tcp/TcpCongestion.tla: alice's end of the watched connection, with either controller. */
+/**
+ * The refinement mapping to specs/tcp/TcpCongestion.tla: alice's end of the watched connection,
+ * with either controller.
+ */
 import {
   type ActionOf,
   defineSignature,

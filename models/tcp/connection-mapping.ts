@@ -1,6 +1,7 @@
 /**
- * The refinement mapping to specs/tcp/TcpConnection.tla, and the scopes in which the code is compared with it exhaustively. The first
- * connection starts at 2^31 - 2, so its sequence numbers wrap around where the specification's do.
+ * The refinement mapping to specs/tcp/TcpConnection.tla, and the scopes in which the code is
+ * compared with it exhaustively. The first connection starts at 2^31 - 2, so its sequence numbers
+ * wrap around where the specification's do.
  */
 import {
   defineSignature,
@@ -55,7 +56,10 @@ const half = 32;
 const shrunk = (number: number): number =>
   number === 0 ? 0 : number - Math.sign(number) * (2 ** 31 - half);
 
-/** The connections of these scopes share no numbers, so a sequence number shows which connection it belongs to. */
+/**
+ * The connections of these scopes share no numbers, so a sequence number shows which connection it
+ * belongs to.
+ */
 const idAt = (number: number): number => Math.floor(gap(firstIsn, number) / isnStep) + 1;
 
 const abstractSegment = cached(({ type, source, seq, ack }: Segment) => ({

@@ -1,4 +1,7 @@
-/** The picture of TCP: the state of each end, and the numbered bytes of each stream at its sender and its receiver. */
+/**
+ * The picture of TCP: the state of each end, and the numbered bytes of each stream at its sender
+ * and its receiver.
+ */
 import type { Cell, Lesson, Widget, World } from 'lockstep/model';
 import type { Connection, Received } from '../../impl/tcp/connection.ts';
 import { distance, plus, type Segment } from '../../impl/tcp/segment.ts';

@@ -1,6 +1,7 @@
 /**
- * The refinement mapping to specs/tcp/TcpStream.tla. It follows one stream: alice's bytes to bob on port 1, which each of them opens
- * once. The first byte is `a`, the second `b`, and so on. Step properties check all other connections.
+ * The refinement mapping to specs/tcp/TcpStream.tla. It follows one stream: alice's bytes to bob on
+ * port 1, which each of them opens once. The first byte is `a`, the second `b`, and so on. Step
+ * properties check all other connections.
  */
 import {
   type ActionOf,
@@ -108,7 +109,10 @@ function abstractStream(world: World) {
 }
 type Stream = ReturnType<typeof abstractStream>;
 
-/** The actions of a step, in the order of the code. A step that a crash interrupted has some of them. */
+/**
+ * The actions of a step, in the order of the code. A step that a crash interrupted has some of
+ * them.
+ */
 function stepped({ event, node, before, after }: MappingContext): Mapped {
   const [from, to] = [streamIn(before), streamIn(after)];
   const arrived = event.type === 'deliver' ? (event.message as Segment) : undefined;
@@ -135,7 +139,10 @@ function learned(world: World, arrived: Segment, [from, to]: readonly [Stream, S
   return acksOf(arrived, isnOf(world)).map((ack): Action => ['Learn', ack]);
 }
 
-/** If the receiver has dropped the connection, its reads and acknowledgements show which items it took. */
+/**
+ * If the receiver has dropped the connection, its reads and acknowledgements show which items it
+ * took.
+ */
 function taken(world: World, arrived: Segment, [from, to]: readonly [Stream, Stream]) {
   const had = ({ buffer, ahead, read, acks }: Stream, item: number) =>
     ahead.has(item) ||
@@ -175,8 +182,9 @@ function callsOn({ history }: World, name: string | undefined) {
 }
 
 /**
- * A crash can prevent the answer to a call that the host refused. Such a call wrote nothing, although its outcome is unknown.
- * So calls before the connection was opened or after it was closed do not count, nor does a text that is not bytes.
+ * A crash can prevent the answer to a call that the host refused. Such a call wrote nothing,
+ * although its outcome is unknown. So calls before the connection was opened or after it was closed
+ * do not count, nor does a text that is not bytes.
  */
 function writtenIn(world: World): readonly number[] {
   const all = callsOn(world, sender);

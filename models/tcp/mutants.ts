@@ -1,4 +1,7 @@
-/** Known bugs of TCP implementations: old duplicates, lost window updates, wrong timers and wrong reactions to congestion. */
+/**
+ * Known bugs of TCP implementations: old duplicates, lost window updates, wrong timers and wrong
+ * reactions to congestion.
+ */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const arrival = 'impl/tcp/arrival.ts';

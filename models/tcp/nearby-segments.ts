@@ -1,6 +1,7 @@
 /**
- * Histories rarely have a segment exactly at the edge of a window. So after each arrival, this property also asks the host what it
- * would do with one segment whose numbers lie at such edges, and checks that step with the same rules.
+ * Histories rarely have a segment exactly at the edge of a window. So after each arrival, this
+ * property also asks the host what it would do with one segment whose numbers lie at such edges,
+ * and checks that step with the same rules.
  */
 import { type Event, type NodeStep, type StepProperty, stepProperty } from 'lockstep/model';
 import type { Connection } from '../../impl/tcp/connection.ts';

@@ -1,6 +1,6 @@
 /**
- * What the RFCs and the user interface require of a step, on every connection. The specifications refuse a wrong reaction of the watched
- * connection, but not a missing one.
+ * What the RFCs and the user interface require of a step, on every connection. The specifications
+ * refuse a wrong reaction of the watched connection, but not a missing one.
  */
 import {
   durableBeforeSent,

@@ -1,6 +1,7 @@
 /**
- * The mapping to specs/tcp/TcpRetransmission.tla: alice's end of the watched connection, with or without a controller. The code does
- * not remember what it has retransmitted, so `resent` is hidden and follows from the segments of each step.
+ * The mapping to specs/tcp/TcpRetransmission.tla: alice's end of the watched connection, with or
+ * without a controller. The code does not remember what it has retransmitted, so `resent` is hidden
+ * and follows from the segments of each step.
  */
 import {
   type ActionOf,

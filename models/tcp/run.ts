@@ -1,4 +1,7 @@
-/** The cluster of `lockstep run tcp`: bob repeatedly connects to alice on one port, writes and closes. */
+/**
+ * The cluster of `lockstep run tcp`: bob repeatedly connects to alice on one port, writes and
+ * closes.
+ */
 import { type Event, freeClients, type RunScopeDefinition, type World } from 'lockstep/model';
 import type { Received } from '../../impl/tcp/connection.ts';
 import type { Host } from '../../impl/tcp/host.ts';

@@ -1,10 +1,16 @@
-/** The settings that replay draws: small windows and buffers, both controllers, sequence numbers that wrap, and a host named like bob. */
+/**
+ * The settings that replay draws: small windows and buffers, both controllers, sequence numbers
+ * that wrap, and a host named like bob.
+ */
 import { defineSettings, similarNames } from 'lockstep/model';
 import { tcp } from '../../impl/tcp/tcp.ts';
 import { withoutDefaults } from '../lib/documented-defaults.ts';
 import { bulk, cooperating, endpointsOf, idOf, reusedIn } from './workload.ts';
 
-/** Sequence numbers are signed, so they wrap at 2^31. These wrap in the handshake, in the data, or in the second connection. */
+/**
+ * Sequence numbers are signed, so they wrap at 2^31. These wrap in the handshake, in the data, or
+ * in the second connection.
+ */
 export const firstIsns = [2 ** 31 - 1, 2 ** 31 - 3, 2 ** 31 - 12, 2 ** 31 - 203, -9];
 
 export const settings = defineSettings({

@@ -1,4 +1,7 @@
-/** The soak of tcp. Alice connects to Bob repeatedly: she sends a request and closes, and he responds and closes. */
+/**
+ * The soak of tcp. Alice connects to Bob repeatedly: she sends a request and closes, and he
+ * responds and closes.
+ */
 import { defineSoak, type Event, giveUp, type SoakClientView, type SoakView } from 'lockstep/model';
 import type { Received } from '../../impl/tcp/connection.ts';
 import type { Host } from '../../impl/tcp/host.ts';
@@ -27,7 +30,10 @@ const timeWait = 22;
 const roundTrip = 2;
 /** A round trip, and the pause of a user. */
 const turn = roundTrip + 1;
-/** The handshake, two transfers, two closes, and TIME-WAIT. A transfer takes two rounds of slow start, two windows and a read. */
+/**
+ * The handshake, two transfers, two closes, and TIME-WAIT. A transfer takes two rounds of slow
+ * start, two windows and a read.
+ */
 const sessionTicks = (2 + 2 * 5 + 2) * turn + timeWait;
 
 const peerOf = (host: string): string => (host === 'alice' ? 'bob' : 'alice');
@@ -55,7 +61,10 @@ function load(view: SoakClientView<Drawn>): Operation | undefined {
   return { type: 'write', ...name, bytes: `${sequence}.`.repeat(length).slice(0, length) };
 }
 
-/** Hosts get the time. A reader gives up on a peer that has lost the connection, since there are no keep-alives. */
+/**
+ * Hosts get the time. A reader gives up on a peer that has lost the connection, since there are no
+ * keep-alives.
+ */
 function operator(view: SoakView): readonly Event[] {
   return hosts.flatMap((host) => {
     const isReading = view.state<Host>(host)?.openCall?.type === 'read';
@@ -65,7 +74,10 @@ function operator(view: SoakView): readonly Event[] {
   });
 }
 
-/** An RTO ends the old connection or begins its recovery, and one more repeats a SYN. A lost segment costs a round trip. */
+/**
+ * An RTO ends the old connection or begins its recovery, and one more repeats a SYN. A lost segment
+ * costs a round trip.
+ */
 const recoveryTicks = ({ segments }: Drawn): number =>
   2 * timeout.most + segments * roundTrip + 2 * sessionTicks;
 

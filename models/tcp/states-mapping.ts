@@ -1,4 +1,7 @@
-/** The refinement mapping to specs/tcp/TcpStates.tla: the state of every endpoint that the workload uses. */
+/**
+ * The refinement mapping to specs/tcp/TcpStates.tla: the state of every endpoint that the workload
+ * uses.
+ */
 import {
   defineSignature,
   type MappedOf,

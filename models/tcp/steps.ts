@@ -1,4 +1,7 @@
-/** What the checks of tcp read from a step. The sequence arithmetic is their own, so that a bug in the code's does not hide. */
+/**
+ * What the checks of tcp read from a step. The sequence arithmetic is their own, so that a bug in
+ * the code's does not hide.
+ */
 import type { Effect, Event } from 'lockstep/model';
 import type { Connection } from '../../impl/tcp/connection.ts';
 import type { Host } from '../../impl/tcp/host.ts';

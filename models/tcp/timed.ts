@@ -1,11 +1,17 @@
-/** The durations of tcp: the retransmission timeout (RTO) and TIME-WAIT, each as an upper and a lower bound. */
+/**
+ * The durations of tcp: the retransmission timeout (RTO) and TIME-WAIT, each as an upper and a
+ * lower bound.
+ */
 import { type BoundRule, notBefore, type TimedProperty, within } from 'lockstep/model';
 import type { Host } from '../../impl/tcp/host.ts';
 import { arrivedIn, classify, find, isPending, nameIn, sentIn, sizeOf } from './steps.ts';
 
 type Step = Parameters<NonNullable<BoundRule<Host>['opens']>>[0];
 
-/** A key is a connection with its oldest unacknowledged number, so a new acknowledgement ends the obligation. */
+/**
+ * A key is a connection with its oldest unacknowledged number, so a new acknowledgement ends the
+ * obligation.
+ */
 function oldest(host: Host | undefined): readonly string[] {
   return [...(host?.connections ?? [])]
     .filter(([, connection]) => isPending(connection))

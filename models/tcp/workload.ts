@@ -92,7 +92,10 @@ const callsMax = 14;
 const giveUpEvents = 40;
 const hosts = ['alice', 'bob'] as const;
 
-/** The calls that `offer` has for each endpoint, with clock inputs and timeouts. A user who has no calls left reads what remains. */
+/**
+ * The calls that `offer` has for each endpoint, with clock inputs and timeouts. A user who has no
+ * calls left reads what remains.
+ */
 function workloadOf(
   { calls, waitEvents }: { readonly calls: number; readonly waitEvents: number },
   offer: (world: World, pair: Pair, port: number) => readonly Call[],
@@ -120,7 +123,10 @@ export const anything = workloadOf(
   (world, pair, port) => (port === watched ? once(world, pair) : repeatedly(world, pair, port)),
 );
 
-/** Users mostly do what their peer waits for, so that connections reach TIME-WAIT. They also make invalid calls. */
+/**
+ * Users mostly do what their peer waits for, so that connections reach TIME-WAIT. They also make
+ * invalid calls.
+ */
 export const cooperating = workloadOf(
   { calls: 2 * callsMax, waitEvents: giveUpEvents / 2 },
   (world, { name, peer }, port) => {
@@ -136,7 +142,10 @@ export const cooperating = workloadOf(
   },
 );
 
-/** Alice sends bob many segments at a time, so that losses cause duplicate ACKs. Port 2 is used once the watched connection is gone. */
+/**
+ * Alice sends bob many segments at a time, so that losses cause duplicate ACKs. Port 2 is used once
+ * the watched connection is gone.
+ */
 export const bulk = workloadOf({ calls: 40, waitEvents: 2 * giveUpEvents }, (world, pair, port) => {
   const { name, peer } = pair;
   const isWatchedGone = hosts.some(
@@ -247,7 +256,10 @@ function connectionAt(world: World, name: string, at: SocketId): Connection | un
   return hostOf(world, name)?.connections.get(keyOf(at));
 }
 
-/** The sender has data, and either the window is open or the receiver is gone and should have sent a reset. */
+/**
+ * The sender has data, and either the window is open or the receiver is gone and should have sent a
+ * reset.
+ */
 function isDue(world: World, from?: Connection, to?: Connection): boolean {
   if (from === undefined || !needsTimer(from)) return false;
   const host = hostOf(world, from.peer);
@@ -255,8 +267,8 @@ function isDue(world: World, from?: Connection, to?: Connection): boolean {
 }
 
 /**
- * For `refine`: alice sends bob this many items, of which the last may be the FIN. She need not wait for acknowledgements, and he
- * may read at any time.
+ * For `refine`: alice sends bob this many items, of which the last may be the FIN. She need not
+ * wait for acknowledgements, and he may read at any time.
  */
 export function oneStream(items: number) {
   return (world: World): readonly Event[] => {

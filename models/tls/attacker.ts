@@ -1,7 +1,8 @@
 /**
- * Mallory, the attacker. She sees every message, and can send anything into any connection. She also runs three servers with the
- * real program: `thief` has the key of an expired certificate, `fake` has a valid certificate for another name, and `copy` has the
- * shop's certificate without its private key.
+ * Mallory, the attacker. She sees every message, and can send anything into any connection. She
+ * also runs three servers with the real program: `thief` has the key of an expired certificate,
+ * `fake` has a valid certificate for another name, and `copy` has the shop's certificate without
+ * its private key.
  */
 import {
   type Envelope,

@@ -1,12 +1,16 @@
 /**
- * What FREAK and Logjam did in 2015. Mallory has changed a hello so that the server takes a group that she can break. She puts the
- * server's certificate and signature into an answer to the real hello, and makes the last message herself.
+ * What FREAK and Logjam did in 2015. Mallory has changed a hello so that the server takes a group
+ * that she can break. She puts the server's certificate and signature into an answer to the real
+ * hello, and makes the last message herself.
  */
 import { finishedKey, handshakeTraffic } from '../../impl/tls/key-schedule.ts';
 import type { ClientHello, Handshake, Message } from '../../impl/tls/message.ts';
 import { keyOfRecord, secretIn, symbolic } from './symbolic.ts';
 
-/** What she learns of a handshake in a group that she can break. Undefined: it is another group, or a ticket protects it. */
+/**
+ * What she learns of a handshake in a group that she can break. Undefined: it is another group, or
+ * a ticket protects it.
+ */
 function broken(answer: Message, hello: ClientHello) {
   const [first, second] = answer.records;
   if (first?.type !== 'ServerHello' || second?.type !== 'sealed' || first.isResumed)

@@ -1,4 +1,7 @@
-/** The handshakes of a world as the specification has them: derived from the messages, since nodes forget. */
+/**
+ * The handshakes of a world as the specification has them: derived from the messages, since nodes
+ * forget.
+ */
 import type { World } from 'lockstep/model';
 import type { ClientHello, Handshake, Message, ServerHello } from '../../impl/tls/message.ts';
 import { genuineIn, sentIn } from './attacker.ts';
@@ -86,7 +89,10 @@ function sealedIn({ records }: Message): string {
   return records.map((record) => (record.type === 'sealed' ? record.sealed : '')).join();
 }
 
-/** The two hellos that the keys of this message were made of. The attacker may have sent others on the same connection. */
+/**
+ * The two hellos that the keys of this message were made of. The attacker may have sent others on
+ * the same connection.
+ */
 export function agreedIn(
   world: World,
   message: Message | undefined,
@@ -116,7 +122,9 @@ function flightsOf(world: World, answer: ServerHello) {
   );
 }
 
-/** The kind of the certificate that was presented, whether or not its sender has the private key. */
+/**
+ * The kind of the certificate that was presented, whether or not its sender has the private key.
+ */
 function certificateOf(world: World, answer: ServerHello): string {
   const contents = flightsOf(world, answer).flatMap((flight) => flight.contents);
   const { chain } = contents.find((content) => content.type === 'Certificate') ?? {};

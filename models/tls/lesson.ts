@@ -1,4 +1,7 @@
-/** The picture of TLS: the keys and sequence numbers at each end of each connection, and the tickets. */
+/**
+ * The picture of TLS: the keys and sequence numbers at each end of each connection, and the
+ * tickets.
+ */
 import type { Cell, Lesson, Widget, World } from 'lockstep/model';
 import type { Connection, TrafficState } from '../../impl/tls/connection.ts';
 import type { Host } from '../../impl/tls/host.ts';

@@ -1,4 +1,7 @@
-/** The mapping to TlsHandshake.tla, which remembers every handshake. record-mapping.ts covers what follows the handshake. */
+/**
+ * The mapping to TlsHandshake.tla, which remembers every handshake. record-mapping.ts covers what
+ * follows the handshake.
+ */
 import {
   type ActionOf,
   defineSignature,

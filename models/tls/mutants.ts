@@ -1,4 +1,6 @@
-/** Known and plausible bugs of TLS implementations, and flaws of earlier versions of the protocol. */
+/**
+ * Known and plausible bugs of TLS implementations, and flaws of earlier versions of the protocol.
+ */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const certificates = 'impl/tls/certificates.ts';

@@ -1,4 +1,7 @@
-/** What the specifications leave out: limits, the idle timeout, data in records, tickets, dates and refusals. */
+/**
+ * What the specifications leave out: limits, the idle timeout, data in records, tickets, dates and
+ * refusals.
+ */
 import {
   type NodeInvariant,
   type NodeStep,

@@ -1,6 +1,7 @@
 /**
- * The mapping to TlsRecord.tla, for the first three sessions that clients complete. Records come from the network, and keys and
- * sequence numbers from the two ends. What applications are given is hidden; streams.ts checks that.
+ * The mapping to TlsRecord.tla, for the first three sessions that clients complete. Records come
+ * from the network, and keys and sequence numbers from the two ends. What applications are given is
+ * hidden; streams.ts checks that.
  */
 import { type ActionOf, defineSignature, type MappingContext, type World } from 'lockstep/model';
 import type { Connection, TrafficState } from '../../impl/tls/connection.ts';

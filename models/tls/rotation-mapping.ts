@@ -1,6 +1,7 @@
 /**
- * The mapping to TlsRotation.tla, and its exhaustive scope. The workload plays the operator and the certificate authority. The
- * presented certificate is read from the server's real response to a ClientHello.
+ * The mapping to TlsRotation.tla, and its exhaustive scope. The workload plays the operator and the
+ * certificate authority. The presented certificate is read from the server's real response to a
+ * ClientHello.
  */
 import {
   defineSignature,

@@ -1,6 +1,7 @@
 /**
- * Certificate rotation in random histories. TlsRotation.tla has an operator who renews on schedule. This one installs certificates
- * at any time: twice on one day, the same one again, or before its validity begins.
+ * Certificate rotation in random histories. TlsRotation.tla has an operator who renews on schedule.
+ * This one installs certificates at any time: twice on one day, the same one again, or before its
+ * validity begins.
  */
 import { type Event, type NodeStep, nodeInvariant, stepProperty, type World } from 'lockstep/model';
 import type { Credential } from '../../impl/tls/connection.ts';
@@ -10,13 +11,18 @@ import type { HostInput } from '../../impl/tls/tls.ts';
 import { certificate, partsOfRecord } from './symbolic.ts';
 import { install, today } from './workload.ts';
 
-/** The server `shop` keeps its certificate, so that clients with a slow clock still get sessions. */
+/**
+ * The server `shop` keeps its certificate, so that clients with a slow clock still get sessions.
+ */
 const server = 'shop2';
 const key = '<key of shop>';
 const skewDays = 1;
 const validDays = 10;
 
-/** The operator's inputs: the next day, or a certificate whose validity begins yesterday, today or the day after tomorrow. */
+/**
+ * The operator's inputs: the next day, or a certificate whose validity begins yesterday, today or
+ * the day after tomorrow.
+ */
 export function rotations(world: World): readonly Event[] {
   const day = (world.nodes.get(server)?.state as Host | undefined)?.today;
   if (day === undefined || world.time % 7 !== 1) return [];
@@ -27,7 +33,10 @@ export function rotations(world: World): readonly Event[] {
   return [today(server, day + 1), ...renewals];
 }
 
-/** The certificate that is due on this day: the last one installed that is valid by every clock, or else the first. */
+/**
+ * The certificate that is due on this day: the last one installed that is valid by every clock, or
+ * else the first.
+ */
 function dueOn(day: number, installed: readonly Credential[]): string | undefined {
   const valid = installed.filter(({ from }) => day - from >= skewDays);
   return (valid.at(-1) ?? installed[0])?.chain.join();

@@ -34,7 +34,10 @@ const mallory =
     return changed === undefined ? [] : [say(changed)];
   };
 
-/** `alice: connected; shop: 'hello' and the end`: the result of each call, except successful writes and closes. */
+/**
+ * `alice: connected; shop: 'hello' and the end`: the result of each call, except successful writes
+ * and closes.
+ */
 function summary({ world }: FinishedRun): string {
   const words = world.history.flatMap(({ process, operation, outcome }) => {
     const { type } = operation as Operation;

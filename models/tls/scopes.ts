@@ -1,4 +1,7 @@
-/** The scopes of TLS: two clients, two servers and an attacker in random histories, and one of each in exhaustive ones. */
+/**
+ * The scopes of TLS: two clients, two servers and an attacker in random histories, and one of each
+ * in exhaustive ones.
+ */
 import { defineSettings, type World } from 'lockstep/model';
 import type { Setting } from '../../impl/tls/connection.ts';
 import { tls } from '../../impl/tls/tls.ts';
@@ -104,7 +107,10 @@ export const refinedResumed = {
   workload: twice,
 } as const;
 
-/** The cluster of `lockstep run`, with symbolic cryptography. Real nodes take their cryptography from impl/runtime/tls-crypto.ts. */
+/**
+ * The cluster of `lockstep run`, with symbolic cryptography. Real nodes take their cryptography
+ * from impl/runtime/tls-crypto.ts.
+ */
 export const running = {
   protocol: () =>
     tls(

@@ -1,4 +1,7 @@
-/** The soak of TLS: clients connect, often with a ticket and early data, send a request, and read the response to its end. */
+/**
+ * The soak of TLS: clients connect, often with a ticket and early data, send a request, and read
+ * the response to its end.
+ */
 import { defineSoak, type SoakClientView } from 'lockstep/model';
 import type { Host } from '../../impl/tls/host.ts';
 import { type Operation, type Received, tls } from '../../impl/tls/tls.ts';
@@ -9,11 +12,16 @@ const clients = ['alice', 'bob'];
 const servers = ['shop', 'shop2'];
 const idleTicks = 30;
 const thinkTicks = [1, 3] as const;
-/** Five calls of the client, four of a server that also serves the other client, and five messages. */
+/**
+ * Five calls of the client, four of a server that also serves the other client, and five messages.
+ */
 const sessionTicks = (5 + 4 * clients.length) * thinkTicks[1] + 5;
 const symbolicSize = { waived: 'a symbolic record spells out its key, so its size means nothing' };
 
-/** A client writes and closes at once, and a server when it has read all. No application polls, so a dead connection is idle. */
+/**
+ * A client writes and closes at once, and a server when it has read all. No application polls, so a
+ * dead connection is idle.
+ */
 function load({
   client: node,
   state,
@@ -61,7 +69,8 @@ export const soak = defineSoak({
   isError: ({ type }, { server }, { faulty }) => type !== 'ok' && !faulty.includes(server),
   survives: [{ kind: 'node down', among: ['shop2'] }],
   recoversFrom: ['node down', 'network outage', 'hung node'],
-  // A recovery lasts a quarter of a phase. Dead connections may fill a server, and a handshake that it then ignores times out.
+  // A recovery lasts a quarter of a phase. Dead connections may fill a server, and a handshake that
+  // it then ignores times out.
   ticks: 4 * (2 * idleTicks + 5),
   runs: 5,
   condition: true,
@@ -82,7 +91,8 @@ export const soak = defineSoak({
   bounds: {
     // The client's dead connection times out, and so do those that fill the server.
     recoveryTicks: 2 * idleTicks + 3 * sessionTicks,
-    // The open session and the two handshakes with the dead server time out. Then the other server has its turn.
+    // The open session and the two handshakes with the dead server time out. Then the other server
+    // has its turn.
     failoverTicks: 3 * idleTicks + 3 * sessionTicks,
     // A server gets one of any three consecutive sessions of a client.
     starvationTicks: 3 * sessionTicks,

@@ -1,6 +1,7 @@
 /**
- * What applications rely on. Each end of a session reads a prefix of what its peer wrote, and sees the end only after the last
- * byte. 0-RTT data is delivered at most once. The attacker can read none of it.
+ * What applications rely on. Each end of a session reads a prefix of what its peer wrote, and sees
+ * the end only after the last byte. 0-RTT data is delivered at most once. The attacker can read
+ * none of it.
  */
 import type { Condition, RecordedOperation, World } from 'lockstep/model';
 import type { Connected } from '../../impl/tls/host.ts';
@@ -24,8 +25,8 @@ interface End {
 }
 
 /**
- * The session of each connection, as the calls of each end returned it. An end that crashed in its first write has no result, so the
- * other end's session is used.
+ * The session of each connection, as the calls of each end returned it. An end that crashed in its
+ * first write has no result, so the other end's session is used.
  */
 function sessionsIn(history: readonly RecordedOperation[]): ReadonlyMap<string, string> {
   const sessions = new Map<string, string>();
@@ -87,8 +88,9 @@ function earlyIn(history: readonly RecordedOperation[]): readonly string[] {
 type Wrong = readonly [broken: string, words: string] | undefined;
 
 /**
- * The other end of the session. A server that crashed in its first operation has only a guessed session: it may have held a
- * replayed hello. So it is the peer only of the client, and only if no server has confirmed the session.
+ * The other end of the session. A server that crashed in its first operation has only a guessed
+ * session: it may have held a replayed hello. So it is the peer only of the client, and only if no
+ * server has confirmed the session.
  */
 function peerOf(end: End, ends: readonly End[]): End | undefined {
   const others = ends.filter((one) => one !== end && one.session === end.session);
@@ -143,7 +145,10 @@ export const secureStreams: Condition = {
   },
 };
 
-/** The next stronger condition: all data is delivered. TLS does not guarantee it, since an attacker can cut any connection. */
+/**
+ * The next stronger condition: all data is delivered. TLS does not guarantee it, since an attacker
+ * can cut any connection.
+ */
 export const completeDelivery: Condition = {
   name: 'complete delivery',
   judge(run) {
@@ -161,7 +166,10 @@ export const completeDelivery: Condition = {
 /** Secrets have the names of their nodes: `<fake 2 Strong>`. */
 const isHers = (secret: string) => hers.some((node) => secret.startsWith(`<${node} `));
 
-/** The first record of a client that Mallory can open. She gets all tickets at the end, so only 0-RTT data is exempt from forward secrecy. */
+/**
+ * The first record of a client that Mallory can open. She gets all tickets at the end, so only
+ * 0-RTT data is exempt from forward secrecy.
+ */
 function readByMallory(world: World): string | undefined {
   for (const { source, records } of genuineIn(world)) {
     if (!world.protocol.clients.includes(source) || source.startsWith('shop')) continue;

@@ -1,6 +1,7 @@
 /**
- * Symbolic cryptography. A key is a term that says how it was made, such as `expand(extract(0, <alice 1>), c e traffic, #12)`.
- * Nodes use terms as opaque values. `canMake` says which ones the attacker can derive.
+ * Symbolic cryptography. A key is a term that says how it was made, such as
+ * `expand(extract(0, <alice 1>), c e traffic, #12)`. Nodes use terms as opaque values. `canMake`
+ * says which ones the attacker can derive.
  */
 import { keyOf } from 'lockstep/model';
 import { murmur3 } from '../../impl/lib/hash/murmur3.ts';

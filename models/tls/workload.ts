@@ -94,7 +94,10 @@ function attacksWith(world: World, message: Message): readonly Message[] {
   ];
 }
 
-/** A client's date changes to one at which a ticket or the certificate is just valid, or just invalid. */
+/**
+ * A client's date changes to one at which a ticket or the certificate is just valid, or just
+ * invalid.
+ */
 function otherDays(world: World): readonly Event[] {
   // On day 9, the stolen key of `thief` would still be valid.
   const day = pickerOf(world)([9.875, 10, 17, 17, 18, 20, 20, 20.125]);

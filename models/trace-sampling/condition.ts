@@ -1,4 +1,7 @@
-/** What an engineer who reads a trace relies on, judged only from the requests that were made and the traces that were returned. */
+/**
+ * What an engineer who reads a trace relies on, judged only from the requests that were made and
+ * the traces that were returned.
+ */
 import type { Condition, RecordedOperation, World } from 'lockstep/model';
 import {
   gatewayNode,

@@ -1,4 +1,7 @@
-/** The mapping to specs/trace-sampling/TraceContext.tla. Contexts are read from the headers of the messages that were sent. */
+/**
+ * The mapping to specs/trace-sampling/TraceContext.tla. Contexts are read from the headers of the
+ * messages that were sent.
+ */
 import {
   type ActionOf,
   defineSignature,
@@ -28,7 +31,10 @@ const spec = defineSignature({
   },
 });
 
-/** Traces are numbered in the order in which the gateway starts them. An unknown ID has the number 0. */
+/**
+ * Traces are numbered in the order in which the gateway starts them. An unknown ID has the
+ * number 0.
+ */
 interface Names {
   readonly traces: Map<string, { readonly number: number; readonly tree: readonly number[] }>;
   readonly spans: Map<string | null, number>;
@@ -89,7 +95,9 @@ function exportsIn({ traces, spans }: Names, message: Message) {
   }));
 }
 
-/** The three sets depend only on the messages with jobs and spans, which most steps do not add to. */
+/**
+ * The three sets depend only on the messages with jobs and spans, which most steps do not add to.
+ */
 function setsOf(world: World) {
   const names = namesIn(world);
   const sets = { calls: new Set<object>(), queued: new Set<object>(), exported: new Set<object>() };

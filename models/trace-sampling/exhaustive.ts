@@ -1,4 +1,7 @@
-/** The scopes of refine: one collector, whose spans are given as inputs, and the services of one trace, whose collectors only listen. */
+/**
+ * The scopes of refine: one collector, whose spans are given as inputs, and the services of one
+ * trace, whose collectors only listen.
+ */
 import {
   type Effect,
   type Event,
@@ -33,7 +36,9 @@ import { clusterOf, fixed, type Setting } from './settings.ts';
 
 type AnyProgram = ReturnType<Protocol['program']>;
 
-/** The same entries in the same order, with positions from 0. Otherwise equal states would differ. */
+/**
+ * The same entries in the same order, with positions from 0. Otherwise equal states would differ.
+ */
 export function renumbered<T>(map: FifoMap<T>): FifoMap<T> {
   return oldestFirst(map).reduce<FifoMap<T>>(
     (all, [key, value]) => withValue(all, key, value),
@@ -41,7 +46,10 @@ export function renumbered<T>(map: FifoMap<T>): FifoMap<T> {
   );
 }
 
-/** Only these nodes, which take messages as inputs too. They store nothing, and send nothing to other nodes. */
+/**
+ * Only these nodes, which take messages as inputs too. They store nothing, and send nothing to
+ * other nodes.
+ */
 function part(
   setting: Setting,
   nodes: readonly string[],

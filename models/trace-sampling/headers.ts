@@ -1,4 +1,7 @@
-/** A second, plain reading of W3C Trace Context, which follows its grammar character by character, and headers at the edges of that grammar. */
+/**
+ * A second, plain reading of W3C Trace Context, which follows its grammar character by character,
+ * and headers at the edges of that grammar.
+ */
 import type { Fields } from '../../impl/lib/http-fields/fields.ts';
 
 export interface Carried {

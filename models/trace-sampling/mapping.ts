@@ -1,4 +1,7 @@
-/** The mapping to specs/trace-sampling/TailSampling.tla. A collector that is down, or not in the cluster, is empty. */
+/**
+ * The mapping to specs/trace-sampling/TailSampling.tla. A collector that is down, or not in the
+ * cluster, is empty.
+ */
 import {
   type ActionOf,
   defineSignature,

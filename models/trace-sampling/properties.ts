@@ -1,4 +1,7 @@
-/** The requirements that the specifications leave out: limits, delivery, the content of spans, the store and the timeouts. */
+/**
+ * The requirements that the specifications leave out: limits, delivery, the content of spans, the
+ * store and the timeouts.
+ */
 import {
   durableBeforeSent,
   type NodeChecks,
@@ -162,7 +165,10 @@ function bounded({
   ];
 }
 
-/** A trace may be evicted, forgotten and buffered again in one step, so an entry is identified by its position. */
+/**
+ * A trace may be evicted, forgotten and buffered again in one step, so an entry is identified by
+ * its position.
+ */
 const undecided = ({ buffer }: Collector): readonly string[] =>
   [...buffer.entries].map(([id, { position }]) => `${id} ${position}`);
 

@@ -1,4 +1,6 @@
-/** The call trees of the workloads, numbered as in TraceContext.tla, and the IDs of their traces. */
+/**
+ * The call trees of the workloads, numbered as in TraceContext.tla, and the IDs of their traces.
+ */
 
 import { murmur3 } from '../../impl/lib/hash/murmur3.ts';
 import type { Fields } from '../../impl/lib/http-fields/fields.ts';

@@ -1,4 +1,7 @@
-/** Scenarios of trace sampling. A result lists the stored spans, each with one `>` for each level below the top. */
+/**
+ * Scenarios of trace sampling. A result lists the stored spans, each with one `>` for each level
+ * below the top.
+ */
 import {
   call,
   type FinishedRun,

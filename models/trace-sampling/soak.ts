@@ -1,6 +1,7 @@
 /**
- * The soak: requests never end, and collectors join and leave all the time. Each client reads its older traces back. Without a
- * fault, the store must have exactly the traces that the policies ask for, and each of them whole.
+ * The soak: requests never end, and collectors join and leave all the time. Each client reads its
+ * older traces back. Without a fault, the store must have exactly the traces that the policies ask
+ * for, and each of them whole.
  */
 import { defineSoak, nodeNames, type SoakClientView, withSetup } from 'lockstep/model';
 import {

@@ -68,7 +68,9 @@ function requests(world: World, client: string, count: number): readonly Event[]
   });
 }
 
-/** A client makes four requests, and then reads two traces. It mostly waits until the store has one. */
+/**
+ * A client makes four requests, and then reads two traces. It mostly waits until the store has one.
+ */
 export function workload(callsMax: number): (world: World) => readonly Event[] {
   return (world) => {
     const { time, history, nodes } = world;

@@ -1,4 +1,7 @@
-/** Scenarios of two-phase commit: its cost without faults, a refusal, and what a party in doubt does. */
+/**
+ * Scenarios of two-phase commit: its cost without faults, a refusal, and what a party in doubt
+ * does.
+ */
 import {
   crash,
   type Event,

@@ -46,7 +46,8 @@ export const settings = defineSettings({
       eventsMax: 80,
       clock: { share: 0.6 },
       timed,
-      // No transaction commits without these nodes. `settled` states which participants may stay in doubt.
+      // No transaction commits without these nodes. `settled` states which participants may stay in
+      // doubt.
       survives: [[transaction.client], [transaction.coordinator]],
       constants: {
         RM: new Set(transaction.participants),

@@ -1,4 +1,6 @@
-/** The soak of two-phase commit: one transaction after another, each an instance of the protocol. */
+/**
+ * The soak of two-phase commit: one transaction after another, each an instance of the protocol.
+ */
 import { defineSoak, type Event } from 'lockstep/model';
 import type { Transaction } from '../../impl/two-phase-commit/transaction.ts';
 import { twoPhaseCommit } from '../../impl/two-phase-commit/two-phase-commit.ts';
@@ -23,7 +25,10 @@ const deadlineTicks = 40;
 /** Four messages in a row, and the client's pause. */
 const transactionTicks = 4 + 2;
 
-/** Four messages for each participant and three for the client. Every fifth transaction may be refused. */
+/**
+ * Four messages for each participant and three for the client. Every fifth transaction may be
+ * refused.
+ */
 const messagesPerCommit = ({ writers, readers }: Record<'writers' | 'readers', number>): number =>
   1.25 * (4 * (writers + readers) + 3);
 

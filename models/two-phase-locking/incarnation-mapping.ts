@@ -1,4 +1,7 @@
-/** The mapping to specs/two-phase-locking/Incarnations.tla. The open transactions come from memory, and the rest from messages. */
+/**
+ * The mapping to specs/two-phase-locking/Incarnations.tla. The open transactions come from memory,
+ * and the rest from messages.
+ */
 import {
   type ActionOf,
   defineSignature,

@@ -1,4 +1,7 @@
-/** The picture of the store: the locks that each transaction holds or waits for, and the committed values. */
+/**
+ * The picture of the store: the locks that each transaction holds or waits for, and the committed
+ * values.
+ */
 import type { Cell, Lesson, Widget, World } from 'lockstep/model';
 import { type Lock, type Locks, only } from '../../impl/two-phase-locking/locks.ts';
 import type { Store } from '../../impl/two-phase-locking/store.ts';

@@ -1,6 +1,7 @@
 /**
- * The wound-wait lock table alone, used as a sharded store uses it, for an exhaustive comparison with WoundWait.tla. The caller
- * learns of grants and wounds only from the results of `acquire` and `release`, so those are compared too.
+ * The wound-wait lock table alone, used as a sharded store uses it, for an exhaustive comparison
+ * with WoundWait.tla. The caller learns of grants and wounds only from the results of `acquire` and
+ * `release`, so those are compared too.
  */
 import {
   defineMapping,

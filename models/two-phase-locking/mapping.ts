@@ -1,6 +1,7 @@
 /**
- * Maps the store with deadlock detection to TwoPhaseLocking.tla. Locks of the code are on ranges, those of the specification on
- * keys. Under wound-wait this mapping stays in its initial state, and wound-wait-mapping.ts applies.
+ * Maps the store with deadlock detection to TwoPhaseLocking.tla. Locks of the code are on ranges,
+ * those of the specification on keys. Under wound-wait this mapping stays in its initial state, and
+ * wound-wait-mapping.ts applies.
  */
 import {
   defineMapping,
@@ -63,7 +64,10 @@ export const mapping = defineMapping({
 
 const unused = { up: true, state: undefined, records: [], crashes: 0 };
 
-/** Read committed needs other definitions, so read-committed.test.ts compares it with a configuration of its own. */
+/**
+ * Read committed needs other definitions, so read-committed.test.ts compares it with a
+ * configuration of its own.
+ */
 function isCompared(world: World): boolean {
   const { deadlocks, isolation } = settingOf(world);
   return deadlocks === 'detection' && isolation === 'serializable';
@@ -124,7 +128,10 @@ function isRefused({ before, after }: MappingContext, tx: Tx): boolean {
   return transactionIn(before) === transactionIn(after);
 }
 
-/** The state after the step shows which action it was. A crash in the step releases all locks anyway. */
+/**
+ * The state after the step shows which action it was. A crash in the step releases all locks
+ * anyway.
+ */
 function accessed({ before, after }: MappingContext, tx: Tx, access: Access): Mapped {
   const store = storeNode(after).state as Store | undefined;
   if (store === undefined) return stutter;

@@ -1,4 +1,7 @@
-/** Properties of the store below the specification: the values that it returns, its lock table, and its idle timeout. */
+/**
+ * Properties of the store below the specification: the values that it returns, its lock table, and
+ * its idle timeout.
+ */
 import {
   durableBeforeSent,
   type NodeChecks,

@@ -1,4 +1,7 @@
-/** The famous failures that locks prevent, and what they cost: waits, deadlocks, and locks whose holder has vanished. */
+/**
+ * The famous failures that locks prevent, and what they cost: waits, deadlocks, and locks whose
+ * holder has vanished.
+ */
 
 import { type Scenario, scenario } from 'lockstep/model';
 import { call, read, results, scan, timer, turns, write } from '../lib/transactions/moves.ts';

@@ -1,4 +1,7 @@
-/** The scopes of the model: clients with retries in fixed and drawn settings, and requests without a network for `refine`. */
+/**
+ * The scopes of the model: clients with retries in fixed and drawn settings, and requests without a
+ * network for `refine`.
+ */
 import { defineSettings, type Protocol, setupOf, usualFaults, withSetup } from 'lockstep/model';
 import type { Tx } from '../../impl/lib/transactions/names.ts';
 import type { DeadlockHandling, Isolation } from '../../impl/two-phase-locking/store.ts';

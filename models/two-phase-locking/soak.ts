@@ -1,4 +1,7 @@
-/** The soak of two-phase locking: transactions that deadlock, and clients that fail while they hold locks. */
+/**
+ * The soak of two-phase locking: transactions that deadlock, and clients that fail while they hold
+ * locks.
+ */
 import { defineSoak, usualFaults, withSetup } from 'lockstep/model';
 import type { DeadlockHandling, Store } from '../../impl/two-phase-locking/store.ts';
 import { twoPhaseLocking } from '../../impl/two-phase-locking/two-phase-locking.ts';
@@ -19,8 +22,8 @@ import { replayedSetting } from './scopes.ts';
 const attemptTicks = 12;
 
 /**
- * Under wound-wait a client waits at most for one transaction of each other client. The oldest transaction is never wounded,
- * and commits in the attempt after its current one.
+ * Under wound-wait a client waits at most for one transaction of each other client. The oldest
+ * transaction is never wounded, and commits in the attempt after its current one.
  */
 const turnTicks = 2 * attemptTicks * clients.length;
 
@@ -54,8 +57,9 @@ export const soak = defineSoak<Setting & { readonly deadlocks: DeadlockHandling 
     ...bounds,
     starvationTicks: ({ deadlocks }) =>
       deadlocks === 'wound-wait' ? turnTicks : bounds.starvationTicks,
-    // The locks of a silent client expire. A request may be lost, and a `Begin` that ends an older transaction is repeated.
-    // Under wound-wait both bounds hold for each client, which must also wait for its turn.
+    // The locks of a silent client expire. A request may be lost, and a `Begin` that ends an older
+    // transaction is repeated. Under wound-wait both bounds hold for each client, which must also
+    // wait for its turn.
     recoveryTicks: ({ deadlocks }) =>
       defaultIdleTicks + 2 * retryTicks + (deadlocks === 'wound-wait' ? turnTicks : 0),
     failoverTicks: ({ deadlocks }) =>

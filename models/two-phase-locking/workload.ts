@@ -9,7 +9,10 @@ import { numbersMax } from '../lib/transactions/names.ts';
 import { eventsOf, givingUp } from '../lib/transactions/workload.ts';
 import { settingOf } from './scopes.ts';
 
-/** Each client has as many transactions as the specification, and may give up while others wait behind it. */
+/**
+ * Each client has as many transactions as the specification, and may give up while others wait
+ * behind it.
+ */
 export function clients(world: World): readonly Event[] {
   const queue = (world.nodes.get(storeName)?.state as Store | undefined)?.locks.queue ?? [];
   const ahead = queue.slice(0, -1).map(({ tx }) => sessionOf(tx));
@@ -35,8 +38,8 @@ export function requests(world: World): readonly Event[] {
 }
 
 /**
- * WoundWait.tla has no log, and its transactions run again. Runs up to the first commit, with a second transaction after a
- * wound, reach all of its steps.
+ * WoundWait.tla has no log, and its transactions run again. Runs up to the first commit, with a
+ * second transaction after a wound, reach all of its steps.
  */
 export function requestsWithRetries(world: World): readonly Event[] {
   const node = world.nodes.get(storeName);
@@ -86,7 +89,10 @@ function requestsOf(world: World, store: Store, tx: Tx): readonly Request[] {
   ];
 }
 
-/** After the faults have stopped, no request waits for a lock, and every client that is up gets its answer. */
+/**
+ * After the faults have stopped, no request waits for a lock, and every client that is up gets its
+ * answer.
+ */
 export function settled(world: World): string | undefined {
   const store = world.nodes.get(storeName)?.state as Store | undefined;
   if (store === undefined) return 'the store is down';

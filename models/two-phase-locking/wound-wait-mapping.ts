@@ -1,6 +1,7 @@
 /**
- * Maps the store under wound-wait to WoundWait.tla. A transaction of the specification is a session of the code, since a retry
- * has a new number. With deadlock detection this mapping stays in its initial state.
+ * Maps the store under wound-wait to WoundWait.tla. A transaction of the specification is a session
+ * of the code, since a retry has a new number. With deadlock detection this mapping stays in its
+ * initial state.
  */
 import {
   defineMapping,

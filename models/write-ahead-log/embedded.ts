@@ -1,4 +1,7 @@
-/** The workload of a program that embeds the store: its transactions are inputs, and have no idle timeout. */
+/**
+ * The workload of a program that embeds the store: its transactions are inputs, and have no idle
+ * timeout.
+ */
 import type { Event, World } from 'lockstep/model';
 import { type Page, sessionOf, txOf } from '../../impl/write-ahead-log/record.ts';
 import { committedNumbers, type Store } from '../../impl/write-ahead-log/store.ts';
@@ -9,7 +12,10 @@ export const operationsMax = 6;
 
 const storeOf = (world: World) => world.nodes.get(storeName)?.state as Store | undefined;
 
-/** Each session runs one transaction at a time. Updates are offered more often than ends, so that the log fills. */
+/**
+ * Each session runs one transaction at a time. Updates are offered more often than ends, so that
+ * the log fills.
+ */
 export function embedded(sessions: readonly string[], pages: readonly Page[]) {
   return (world: World): readonly Event[] => {
     const store = storeOf(world);

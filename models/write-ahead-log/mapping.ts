@@ -1,7 +1,8 @@
 /**
  * Maps the store to WriteAheadLog.tla. Variables of the process are
- * fields of its state. The disk is decoded place by place, three times: as it is read, as a power failure would leave it
- * at the worst, and at the best; what is read and could not be left at the best was dropped by a failed sync.
+ * fields of its state. The disk is decoded place by place, three times: as it is read, as a power
+ * failure would leave it at the worst, and at the best; what is read and could not be left at the
+ * best was dropped by a failed sync.
  */
 
 import {
@@ -109,7 +110,10 @@ const { sent } = messageReaders<Message>();
 /** The answers to a request that is late, repeated or refused. */
 const notExecuted: readonly string[] = ['committed', 'ended', 'gone', 'locked', 'refused'];
 
-/** A new number of a session aborts its previous transaction. The request itself is executed when it is retransmitted. */
+/**
+ * A new number of a session aborts its previous transaction. The request itself is executed when it
+ * is retransmitted.
+ */
 function served(context: MappingContext, message: Message): Mapped {
   const { before, after } = context;
   if (message.type === 'Reply' || message.type === 'Read') return stutter;
@@ -124,7 +128,8 @@ function served(context: MappingContext, message: Message): Mapped {
   if (message.type !== 'Put') return [message.type, tx];
   const updates = store === undefined ? [] : updatesOf(store, tx);
   if (updates.some(([, { page }]) => page === message.page)) return stutter;
-  // If the log has no room, the put is not executed either, and the transaction of the first record is aborted.
+  // If the log has no room, the put is not executed either, and the transaction of the first record
+  // is aborted.
   const first = store?.log.entries[0]?.tx ?? tx;
   const hasToGo =
     store?.st.get(first) === 'active' && storeOf(after)?.st.get(first) === 'rolling back';
@@ -198,7 +203,10 @@ function beingSynced({ before, after }: MappingContext, tag: string): ReadonlySe
   }
 }
 
-/** The disk after a power failure shows which writes were kept or torn. If all were durable, a process crash equals a power failure. */
+/**
+ * The disk after a power failure shows which writes were kept or torn. If all were durable, a
+ * process crash equals a power failure.
+ */
 function crashed({ event, before, after }: MappingContext): Mapped {
   const kept = event.type === 'crash' ? event.kept?.writes : undefined;
   const was = diskOf(before, storeNode(before).disk);
@@ -304,7 +312,10 @@ function readControl(bytes: Bytes | undefined): unknown {
   });
 }
 
-/** The same object for the same bytes: to check the sums of all sectors of every disk would take most of the time. */
+/**
+ * The same object for the same bytes: to check the sums of all sectors of every disk would take
+ * most of the time.
+ */
 function remembered(known: Map<Bytes, unknown>, bytes: Bytes, read: () => unknown): unknown {
   let found = known.get(bytes);
   if (found === undefined) {

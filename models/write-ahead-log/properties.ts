@@ -1,4 +1,7 @@
-/** Properties below the specification: the exchange with clients, the room for rollbacks, and the idle timeout. */
+/**
+ * Properties below the specification: the exchange with clients, the room for rollbacks, and the
+ * idle timeout.
+ */
 import {
   type NodeChecks,
   type NodeInvariant,

@@ -1,4 +1,7 @@
-/** The scope of `lockstep run`: a log and pages of the usual sizes, and a longer workload than in the simulator. */
+/**
+ * The scope of `lockstep run`: a log and pages of the usual sizes, and a longer workload than in
+ * the simulator.
+ */
 import { callsOf, openOperation, type RunScopeDefinition, withSetup } from 'lockstep/model';
 import { writeAheadLog } from '../../impl/write-ahead-log/write-ahead-log.ts';
 import { replayedWal } from './scopes.ts';
@@ -6,7 +9,10 @@ import { operations } from './workload.ts';
 
 const { pages, clients, txs } = replayedWal;
 const options = { pages, clients, segments: 4, segmentFrames: 64 };
-/** The limit for each client: every operation with an unknown outcome makes the history harder to check. */
+/**
+ * The limit for each client: every operation with an unknown outcome makes the history harder to
+ * check.
+ */
 const callsMax = 200;
 
 export const run: RunScopeDefinition = {

@@ -60,7 +60,10 @@ const similar = { clients: similarSessions, blockBytes: sectorBytes, txs: simila
 
 const noClients = { clients: [] };
 
-/** Rings from the smallest that three pages allow, similar names, histories on a clock, and the store as an embedded library. */
+/**
+ * Rings from the smallest that three pages allow, similar names, histories on a clock, and the
+ * store as an embedded library.
+ */
 export const settings = defineSettings({
   draw: (fc) =>
     fc

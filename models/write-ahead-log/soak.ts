@@ -1,4 +1,7 @@
-/** The soak of the write-ahead log: a small ring is reused many times, through crashes, torn writes and failed syncs. */
+/**
+ * The soak of the write-ahead log: a small ring is reused many times, through crashes, torn writes
+ * and failed syncs.
+ */
 import { defineSoak, nodeNames, withSetup } from 'lockstep/model';
 import type { Store } from '../../impl/write-ahead-log/store.ts';
 import { writeAheadLog } from '../../impl/write-ahead-log/write-ahead-log.ts';
@@ -19,7 +22,10 @@ const pagesOf = ({ pages }: Setting): readonly string[] => nodeNames('p', pages)
 /** The timers of the store, and the longest sync. */
 const [flushTicks, checkpointTicks, syncTicks] = [12, 20, 1];
 
-/** A full log is truncated after its pages are flushed and a checkpoint is written. Then a client repeats its request. */
+/**
+ * A full log is truncated after its pages are flushed and a checkpoint is written. Then a client
+ * repeats its request.
+ */
 const truncationTicks = ({ pages }: Setting): number =>
   pages * (flushTicks + syncTicks) + checkpointTicks + 2 * syncTicks + retryTicks;
 
@@ -63,9 +69,11 @@ export const soak = defineSoak<Setting>({
   ticks: 300,
   stress: { extended: true, build: writeAheadLog },
   bounds: {
-    // Recovery, or the abort of a restarted client's transaction, comes before a truncation of the log.
+    // Recovery, or the abort of a restarted client's transaction, comes before a truncation of the
+    // log.
     recoveryTicks: (setting) => retryTicks + 2 * truncationTicks(setting),
-    // The failed client's transaction times out, and may have kept the log from being truncated until then.
+    // The failed client's transaction times out, and may have kept the log from being truncated
+    // until then.
     failoverTicks: (setting) => defaultIdleTicks + truncationTicks(setting),
     starvationTicks: {
       waived: 'locks have no queue, so a client may find its page locked every time',

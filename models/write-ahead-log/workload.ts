@@ -1,6 +1,7 @@
 /**
- * The workload: transactions of one or two puts, and reads of one or several pages. The history is checked as one object, a map on
- * which transactions are atomic. Each put writes the name of its transaction, so that a value identifies its writer.
+ * The workload: transactions of one or two puts, and reads of one or several pages. The history is
+ * checked as one object, a map on which transactions are atomic. Each put writes the name of its
+ * transaction, so that a value identifies its writer.
  */
 import {
   type Event,
@@ -19,7 +20,10 @@ import { settingOf, settings } from './scopes.ts';
 type State = ReadonlyMap<string, Value>;
 type Output = Readonly<Record<string, Value>> | null;
 
-/** Atomic and durable: all puts of a transaction at once, and forever; a read of several pages sees one moment. */
+/**
+ * Atomic and durable: all puts of a transaction at once, and forever; a read of several pages sees
+ * one moment.
+ */
 export const atomicMap: SequentialObject<State, Operation, Output> = {
   name: 'atomic map',
   initial: new Map(),
@@ -52,7 +56,9 @@ function textOf(values: Readonly<Record<string, Value>>): string {
     .join(' ');
 }
 
-/** Calls of clients that wait for nothing, and timeouts of those that wait for a store that is down. */
+/**
+ * Calls of clients that wait for nothing, and timeouts of those that wait for a store that is down.
+ */
 export function sessions(world: World): readonly Event[] {
   const { clients } = world.protocol;
   return clients.flatMap((client): Event[] => {
@@ -60,7 +66,8 @@ export function sessions(world: World): readonly Event[] {
     if (state === undefined) return [];
     const { number, askedToCommit } = state;
     if (openOperation(world, client) !== undefined) {
-      // A client that waits for a commit may find that it takes too long, most likely while the store is down.
+      // A client that waits for a commit may find that it takes too long, most likely while the
+      // store is down.
       const isDown = world.nodes.get(storeName)?.up !== true;
       // In a drawn setting one client also gives up between its puts.
       const quits = client === 'c' && state.step === 1 && settings.of(world) !== undefined;

@@ -88,7 +88,8 @@ function invariantsOf({
 }: CheckOptions): readonly string[] {
   const given = [inductive ?? [], inv].flat();
   if (tlc?.levelMax === undefined) return given;
-  // As in TLC 1.7.4, an invariant in a breadth-first search sees the level of the state's predecessor.
+  // As in TLC 1.7.4, an invariant in a breadth-first search sees the level of the state's
+  // predecessor.
   const bound = tlc.levelMax <= 1 ? 0 : tlc.levelMax - (simulate === true || dfs === true ? 0 : 1);
   return [
     ...given,
@@ -159,7 +160,10 @@ interface Found {
   readonly isEmpty: boolean;
 }
 
-/** `SPECIFICATION Spec` if the module defines it, else `INIT Init`, `NEXT Next`, else the assumptions alone. */
+/**
+ * `SPECIFICATION Spec` if the module defines it, else `INIT Init`, `NEXT Next`, else the
+ * assumptions alone.
+ */
 function behaviourOf(spec: string, options: CheckOptions): Found {
   const none = `there is no ${shortPath(spec.replace(/\.tla$/, '.cfg'))}`;
   try {

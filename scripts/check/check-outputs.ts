@@ -1,4 +1,7 @@
-/** The files that `lockstep check` writes beside its result: traces, graphs and states, in our formats and in TLC's. */
+/**
+ * The files that `lockstep check` writes beside its result: traces, graphs and states, in our
+ * formats and in TLC's.
+ */
 
 import { appendFileSync } from 'node:fs';
 import { basename } from 'node:path';
@@ -133,7 +136,10 @@ function traceText(
   return counterexampleModule(specification, basename(file, '.tla'), outcome);
 }
 
-/** Each behaviour of a simulation in a file of its own, named as TLC names those of its first worker. */
+/**
+ * Each behaviour of a simulation in a file of its own, named as TLC names those of its first
+ * worker.
+ */
 export function behaviourWriter(
   prefix: string,
 ): (spec: Specification, states: readonly (readonly Value[])[]) => void {

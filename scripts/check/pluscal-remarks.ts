@@ -1,4 +1,7 @@
-/** The remarks of `check` on a PlusCal algorithm whose translation is missing or stale: which of the two was checked. */
+/**
+ * The remarks of `check` on a PlusCal algorithm whose translation is missing or stale: which of the
+ * two was checked.
+ */
 import { findAlgorithm, type Specification } from '../../harness/tla/api.ts';
 import { command } from '../command/output.ts';
 

@@ -7,7 +7,9 @@ import type { Span } from '../../harness/tla/api.ts';
 import { plain, print } from '../command/output.ts';
 import { codes } from '../tlc/messages.ts';
 
-/** The codes of tlc2.output.EC that `check` writes. Editors reject a code that TLC does not have. */
+/**
+ * The codes of tlc2.output.EC that `check` writes. Editors reject a code that TLC does not have.
+ */
 export const toolCodes = {
   ...codes,
   assumptionEvaluationFailed: 2105,

@@ -1,4 +1,6 @@
-/** Writes the statistics of a search in TLC's `-tool` format: initial states, progress and coverage. */
+/**
+ * Writes the statistics of a search in TLC's `-tool` format: initial states, progress and coverage.
+ */
 import {
   type Definition,
   definitionLevel,

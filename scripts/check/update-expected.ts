@@ -42,7 +42,10 @@ export async function updateExpected(
   return model.recorded === undefined ? updated : [...updated, ...record(model, rest)];
 }
 
-/** Updates the length of the counterexample in a comment `EXPECT`, and returns the configuration if it has changed. */
+/**
+ * Updates the length of the counterexample in a comment `EXPECT`, and returns the configuration if
+ * it has changed.
+ */
 function updateComment(specs: string, result: CheckResult): readonly string[] {
   const path = locateConfig(`${specs}/${result.config}`);
   const [before = '', { states }] = [textOf(path), countsOf(result)];
@@ -120,7 +123,9 @@ function editsIn(
   return [...edits, { start: end, end, text }];
 }
 
-/** In the order of `ok(distinct, generated, depth)`; none where the verdict is not the expected one. */
+/**
+ * In the order of `ok(distinct, generated, depth)`; none where the verdict is not the expected one.
+ */
 export function countsOf(result: CheckResult): Readonly<Record<string, number>> {
   const { verdict, expected, distinct, generated, depth, violated, traceLength } = result;
   if (expected === undefined) return {};

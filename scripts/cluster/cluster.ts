@@ -64,7 +64,9 @@ export interface TimedOperation extends RecordedOperation {
 
 export class Cluster {
   readonly model: LocatedModel;
-  /** The protocol without the listener's clients, which workloads and `lockstep call` do not see. */
+  /**
+   * The protocol without the listener's clients, which workloads and `lockstep call` do not see.
+   */
   readonly protocol: Protocol;
   readonly members: ReadonlyMap<NodeId, Member>;
   /** The protocol that the nodes run. */
@@ -280,7 +282,9 @@ export class Cluster {
     return [...this.members.values(), ...this.listenerMembers.values()];
   }
 
-  /** The listener's clients do not connect to each other, which would take a thousand connections. */
+  /**
+   * The listener's clients do not connect to each other, which would take a thousand connections.
+   */
   #portsFor(member: Member): Ports {
     if (this.#options.places !== undefined) return this.#options.places.addresses;
     const members = this.listenerMembers.has(member.self)

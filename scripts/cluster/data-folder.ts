@@ -25,7 +25,10 @@ export interface ClusterFile {
   readonly pid: number;
   /** How often each node was started on these disks. */
   readonly starts: readonly (readonly [NodeId, number])[];
-  /** All nodes, also those on other machines. The first release wrote neither this field nor the next. */
+  /**
+   * All nodes, also those on other machines. The first release wrote neither this field nor the
+   * next.
+   */
   readonly nodes?: readonly NodeId[];
   /** The disks are meant to outlive the run. */
   readonly isKept?: boolean;
@@ -90,7 +93,10 @@ export function isClusterProcessAlive({ pid }: ClusterFile): boolean {
 export interface FolderUse {
   readonly protocol: string;
   readonly nodes: readonly NodeId[];
-  /** Whether a cluster of these nodes may continue with more. `isFirstRelease`: its file has no list of nodes. */
+  /**
+   * Whether a cluster of these nodes may continue with more. `isFirstRelease`: its file has no list
+   * of nodes.
+   */
   readonly mayGrowFrom?: (nodes: readonly NodeId[], isFirstRelease: boolean) => boolean;
   /** The nodes of this machine, if the cluster spans several. */
   readonly here: readonly NodeId[] | undefined;
@@ -118,8 +124,9 @@ export function holdsLastingData(folder: string, use: FolderUse): boolean {
 }
 
 /**
- * Prepares the folder for a run, and returns the file of the run that it continues, if there is one.
- * Throws CommandError if a cluster runs in the folder, or if the folder belongs to another cluster.
+ * Prepares the folder for a run, and returns the file of the run that it continues, if there is
+ * one. Throws CommandError if a cluster runs in the folder, or if the folder belongs to another
+ * cluster.
  */
 export async function takeFolder(folder: string, use: FolderUse): Promise<ClusterFile | undefined> {
   await refuseRunningCluster(folder);
@@ -146,7 +153,10 @@ function startedNodes({ starts }: ClusterFile): readonly NodeId[] {
   return starts.map(([node]) => node);
 }
 
-/** A file of the first release does not say. It counts as kept if it is from this machine's part of a cluster. */
+/**
+ * A file of the first release does not say. It counts as kept if it is from this machine's part of
+ * a cluster.
+ */
 function wasKept(before: ClusterFile, { here, isKept }: FolderUse): boolean {
   return before.isKept ?? (isKept && haveSameNodes(startedNodes(before), here ?? []));
 }

@@ -25,7 +25,9 @@ function defaultFolders(word: string): readonly [temporary: string, lasting: str
   return [join(outFolder('run'), fileNameOf(word)), resolve('lockstep-data', fileNameOf(word))];
 }
 
-/** The file of the cluster that `call` asks: the one in --data, or else one whose process is alive. */
+/**
+ * The file of the cluster that `call` asks: the one in --data, or else one whose process is alive.
+ */
 export function clusterToCall(word: string, data: string | undefined): ClusterFile | undefined {
   if (data !== undefined) return readClusterFile(resolve(data));
   const files = defaultFolders(word).map(readClusterFile);

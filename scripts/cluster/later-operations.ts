@@ -1,4 +1,7 @@
-/** The operations that a workload offers only after others, such as a read of what was written. They are found in simulated runs. */
+/**
+ * The operations that a workload offers only after others, such as a read of what was written. They
+ * are found in simulated runs.
+ */
 import { type Model, offersOf } from '../../harness/conformance/api.ts';
 import type { NodeId, Protocol } from '../../impl/protocol.ts';
 
@@ -10,7 +13,9 @@ export interface Example {
 const histories = 4;
 const found = new WeakMap<Model, readonly Example[]>();
 
-/** The calls of the model's replay scope and of `run.examples` that a client of `protocol` accepts. */
+/**
+ * The calls of the model's replay scope and of `run.examples` that a client of `protocol` accepts.
+ */
 export function laterOperations(model: Model, protocol: Protocol): readonly Example[] {
   const calls =
     found.get(model) ??

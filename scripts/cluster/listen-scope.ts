@@ -1,4 +1,7 @@
-/** The settings of `lockstep run --listen`, and the protocol that every node of such a run builds from them. */
+/**
+ * The settings of `lockstep run --listen`, and the protocol that every node of such a run builds
+ * from them.
+ */
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { isIP } from 'node:net';
@@ -51,7 +54,10 @@ export function protocolToServe(
   return protocol({ clients: listenerClients, servers, tickMillis, secret, cryptography });
 }
 
-/** The address to listen on, or undefined without --listen. Throws CommandError if the options do not fit the model. */
+/**
+ * The address to listen on, or undefined without --listen. Throws CommandError if the options do
+ * not fit the model.
+ */
 export function listenAddressOf(
   { name, run }: Model,
   { listen, origin, addresses }: ListenOptions & { readonly addresses?: string },

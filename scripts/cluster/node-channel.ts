@@ -1,4 +1,6 @@
-/** Where a node runs: in a child process, or in this process, which is cheaper but cannot be paused. */
+/**
+ * Where a node runs: in a child process, or in this process, which is cheaper but cannot be paused.
+ */
 import { fork } from 'node:child_process';
 import { join } from 'node:path';
 import { workerFlags } from '../../bin/v8-flags.js';

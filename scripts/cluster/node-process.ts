@@ -158,7 +158,8 @@ class NodeHost {
     const disk: FaultyDisk | undefined = hasFaultyDisk ? faultyDisk() : undefined;
     const { faults } = model.replay;
     this.#breakDisk = () => disk?.breakNext(faults.includes('failed sync') ? 'any' : 'records');
-    // The other nodes check each other's disks. Recording them in every client of the listener would take hundreds of syncs.
+    // The other nodes check each other's disks. Recording them in every client of the listener
+    // would take hundreds of syncs.
     const isListenerClient = listening !== undefined && listenerClients.includes(settings.self);
     const isOneMachine = settings.listen === undefined;
     const served = protocolToServe(model, { ...settings, servers, listening });

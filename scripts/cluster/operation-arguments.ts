@@ -89,8 +89,9 @@ function restOf(words: readonly string[], example: unknown): unknown {
 }
 
 /**
- * Text where the model's examples have text, else JSON. Examples that only have `null`, such as the expected value of a
- * first compare-and-set, do not show the type: there a word is text, unless it is a JSON string in quotes.
+ * Text where the model's examples have text, else JSON. Examples that only have `null`, such as the
+ * expected value of a first compare-and-set, do not show the type: there a word is text, unless it
+ * is a JSON string in quotes.
  */
 function fieldOf(word: string, known: readonly unknown[], name: string): unknown {
   if (word === 'null' && known.includes(null)) return null;

@@ -22,7 +22,9 @@ export function examplesIn(cluster: Cluster): readonly Example[] {
   );
 }
 
-/** Examples of all operations: those of an empty history, and others for the types that it lacks. */
+/**
+ * Examples of all operations: those of an empty history, and others for the types that it lacks.
+ */
 function allExamplesIn(cluster: Cluster): readonly Example[] {
   const first = examplesIn(cluster);
   const kinds = new Set(first.map(({ operation }) => kindOf(operation)));
@@ -107,7 +109,10 @@ async function called(cluster: Cluster, { words, at }: Question): Promise<Answer
   return { kind: 'refused', exitCode: exitCodes.unknown, message };
 }
 
-/** The clients on this machine that may be given the operation. Throws CommandError, with the cause, if there are none. */
+/**
+ * The clients on this machine that may be given the operation. Throws CommandError, with the cause,
+ * if there are none.
+ */
 function clientsFor(
   { protocol, members }: Cluster,
   operation: unknown,

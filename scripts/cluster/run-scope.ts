@@ -19,7 +19,10 @@ export function hasFixedSize({ run }: Model): boolean {
   return (run?.protocol?.length ?? 0) === 0;
 }
 
-/** Whether these were the nodes with fewer servers, and the further ones change nothing but the protocol's growing lists. */
+/**
+ * Whether these were the nodes with fewer servers, and the further ones change nothing but the
+ * protocol's growing lists.
+ */
 export function growsFrom(model: Model, earlier: readonly NodeId[], servers: number): boolean {
   const protocol = protocolToRun(model, servers);
   const { growing = [] } = protocol.options ?? {};
@@ -55,8 +58,9 @@ export function neverCrashes(model: Model): readonly NodeId[] {
 }
 
 /**
- * Whether the model shows that this node may come back with an empty disk. Under `disk loss` only servers may: a client would use
- * its request numbers again. An empty disk is also the oldest `old backup`.
+ * Whether the model shows that this node may come back with an empty disk. Under `disk loss` only
+ * servers may: a client would use its request numbers again. An empty disk is also the oldest
+ * `old backup`.
  */
 export function mayLoseDisk(model: Model, node: NodeId, isOneMachine: boolean): boolean {
   const { faults, crashable, protocol } = model.replay;
@@ -65,7 +69,10 @@ export function mayLoseDisk(model: Model, node: NodeId, isOneMachine: boolean): 
   return faults.includes('disk loss') && !protocol.clients.includes(node);
 }
 
-/** The count of a node's starts must survive. It is in the cluster's folder, which a machine of several may lose as a whole. */
+/**
+ * The count of a node's starts must survive. It is in the cluster's folder, which a machine of
+ * several may lose as a whole.
+ */
 export function toleratesOldBackups({ replay }: Model, isOneMachine: boolean): boolean {
   return isOneMachine && replay.faults.includes('old backup');
 }

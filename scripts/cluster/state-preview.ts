@@ -1,7 +1,8 @@
 /**
- * A node's state is copied to the cluster's process several times a second, for the model's `doing`, `outside` and `operator`.
- * Copying a store of 100 MB would stall the node for longer than an election timeout, so long texts of a large state are cut.
- * The preview has only built-in Maps and Sets: serialization would find those of impl/lib/collections empty.
+ * A node's state is copied to the cluster's process several times a second, for the model's
+ * `doing`, `outside` and `operator`. Copying a store of 100 MB would stall the node for longer than
+ * an election timeout, so long texts of a large state are cut. The preview has only built-in Maps
+ * and Sets: serialization would find those of impl/lib/collections empty.
  */
 
 /** A state with no more characters than this keeps its texts whole. */
@@ -28,7 +29,10 @@ function charactersIn(value: unknown, seen: Set<object>): number {
   return sum;
 }
 
-/** Keys and the elements of sets stay whole, so that sizes and look-ups are right. Shared parts stay shared. */
+/**
+ * Keys and the elements of sets stay whole, so that sizes and look-ups are right. Shared parts stay
+ * shared.
+ */
 function shortened(value: unknown, lengthMax: number, copies: Map<object, unknown>): unknown {
   if (typeof value === 'string') return value.slice(0, lengthMax);
   if (!isContainer(value)) return value;

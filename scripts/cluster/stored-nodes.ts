@@ -1,4 +1,7 @@
-/** What `lockstep run` learns from the nodes' folders before it starts any node. Nothing here changes a folder. */
+/**
+ * What `lockstep run` learns from the nodes' folders before it starts any node. Nothing here
+ * changes a folder.
+ */
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Model } from '../../harness/conformance/api.ts';
@@ -34,7 +37,10 @@ interface StoredNode extends Identity {
 /** By node: its folder, or undefined if that has no identity. */
 type StoredNodes = ReadonlyMap<NodeId, StoredNode | undefined>;
 
-/** Returns the nodes that must stay down, each with the reason. Throws CommandError if no node may start. */
+/**
+ * Returns the nodes that must stay down, each with the reason. Throws CommandError if no node may
+ * start.
+ */
 export function checkStoredNodes(
   folder: string,
   model: Model,
@@ -136,8 +142,8 @@ function wouldStop(own: StoredNode, peer: StoredNode, cause: 'new disk' | 'older
 }
 
 /**
- * Throws CommandError if a folder is older than another one shows. No node has run by then, so the right folder can still be put
- * in its place.
+ * Throws CommandError if a folder is older than another one shows. No node has run by then, so the
+ * right folder can still be put in its place.
  */
 function refuseOlderCopies(stored: StoredNodes): void {
   const nodes = [...stored.values()].filter((node) => node !== undefined);
@@ -170,8 +176,9 @@ function refuseOlderCopies(stored: StoredNodes): void {
 }
 
 /**
- * The nodes that another node knows with another disk, each with the reason. They must not start at all: peers that were
- * added later would admit them, and several empty servers could form a quorum of their own.
+ * The nodes that another node knows with another disk, each with the reason. They must not start at
+ * all: peers that were added later would admit them, and several empty servers could form a quorum
+ * of their own.
  */
 function lostNodes(
   model: Model,

@@ -1,6 +1,6 @@
 /**
- * Reports a full heap as one line. V8 aborts the process then, and nothing inside it can catch that, so a command whose
- * input may not fit runs again in a child process.
+ * Reports a full heap as one line. V8 aborts the process then, and nothing inside it can catch
+ * that, so a command whose input may not fit runs again in a child process.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -28,7 +28,9 @@ const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 /** The start of V8's report. */
 const crashReport = /\n?<--- Last few GCs --->|FATAL ERROR: |\n?#\n# Fatal /;
 
-/** Runs `lockstep <args>` and returns its exit code. Throws CommandError if it runs out of memory. */
+/**
+ * Runs `lockstep <args>` and returns its exit code. Throws CommandError if it runs out of memory.
+ */
 export async function runWithMemoryGuard(args: readonly string[]): Promise<number> {
   const flags = process.execArgv.filter((flag) => /^--max[-_]old[-_]space[-_]size=/.test(flag));
   const child = spawn(process.execPath, [...flags, join(root, 'bin', 'lockstep.js'), ...args], {

@@ -1,4 +1,6 @@
-/** The codes for the `unknown` and `vacuous` results of the model checkers and of a model's parts. */
+/**
+ * The codes for the `unknown` and `vacuous` results of the model checkers and of a model's parts.
+ */
 import {
   type CheckingPart,
   type CheckResult,

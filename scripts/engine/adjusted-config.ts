@@ -26,7 +26,10 @@ export interface AdjustedConfig {
 
 const word = /^(?:\w+!)*\w*[A-Za-z_]\w*$/;
 
-/** Throws CommandError for a constant without a value. `config` is the text of the .cfg to start from. */
+/**
+ * Throws CommandError for a constant without a value. `config` is the text of the .cfg to start
+ * from.
+ */
 export function adjustConfig(
   config: string,
   specModule: string,

@@ -1,4 +1,7 @@
-/** Configurations inside a .tla file, between `---- CONFIG Name ----` and `====`, as later releases of TLC read them. */
+/**
+ * Configurations inside a .tla file, between `---- CONFIG Name ----` and `====`, as later releases
+ * of TLC read them.
+ */
 import { basename } from 'node:path';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
@@ -7,7 +10,10 @@ import { readSpecText, shortPath } from '../repository.ts';
 const header = /^[ \t]*-{4,}[ \t]*CONFIG[ \t]+(\w+)[ \t]*-{3,}[ \t]*$/;
 const footer = /^[ \t]*={4,}/;
 
-/** The text of each section, by name. Blank lines precede it, so that messages give lines of the file. */
+/**
+ * The text of each section, by name. Blank lines precede it, so that messages give lines of the
+ * file.
+ */
 export function configSections(text: string): ReadonlyMap<string, () => string> {
   const lines = text.split('\n');
   const sections = new Map<string, () => string>();
@@ -23,7 +29,10 @@ export function configSections(text: string): ReadonlyMap<string, () => string> 
   return sections;
 }
 
-/** The text of a .cfg file, or of the section of a .tla file that has the file's name. Throws CommandError. */
+/**
+ * The text of a .cfg file, or of the section of a .tla file that has the file's name. Throws
+ * CommandError.
+ */
 export function readConfig(path: string): string {
   const text = readSpecText(path);
   if (!path.endsWith('.tla')) return text;

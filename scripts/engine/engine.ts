@@ -50,11 +50,16 @@ export interface EngineOptions extends Omit<CheckOptions, 'onProgress' | 'thread
   readonly interruptible?: boolean;
 }
 
-/** One specification with one configuration; the configuration as text, as it may come from the command line. */
+/**
+ * One specification with one configuration; the configuration as text, as it may come from the
+ * command line.
+ */
 export interface EngineInput {
   readonly specPath: string;
   readonly config: { readonly text: string; readonly file: string };
-  /** Where modules are looked for besides the specification's folder: the one of the configuration. */
+  /**
+   * Where modules are looked for besides the specification's folder: the one of the configuration.
+   */
   readonly folders?: readonly string[];
   /** A module that extends the specification and is checked in its place; it has no file. */
   readonly module?: { readonly name: string; readonly text: string };
@@ -79,7 +84,10 @@ export type EngineRun =
       readonly exitCode: number;
     };
 
-/** Model-checks one specification with one configuration. Errors in the texts are results, not exceptions. */
+/**
+ * Model-checks one specification with one configuration. Errors in the texts are results, not
+ * exceptions.
+ */
 export async function runEngine(
   specPath: string,
   configPath: string,

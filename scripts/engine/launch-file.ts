@@ -1,4 +1,7 @@
-/** The models of the TLA+ Toolbox on disk: `Spec.toolbox/Spec___Model.launch`, a flat list of attributes in XML. */
+/**
+ * The models of the TLA+ Toolbox on disk: `Spec.toolbox/Spec___Model.launch`, a flat list of
+ * attributes in XML.
+ */
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { filesIn } from '../../harness/files.ts';
@@ -26,7 +29,10 @@ export function specOfLaunch(path: string): string {
   return join(dirname(dirname(path)), `${basename(name)}.tla`);
 }
 
-/** The model from which the Toolbox generated `Spec.toolbox/Model/MC.tla`; undefined for any other module. */
+/**
+ * The model from which the Toolbox generated `Spec.toolbox/Model/MC.tla`; undefined for any other
+ * module.
+ */
 export function launchFileBehind(generated: string): string | undefined {
   const toolbox = dirname(dirname(generated));
   if (basename(generated) !== 'MC.tla' || !toolbox.endsWith('.toolbox')) return undefined;
@@ -38,7 +44,10 @@ export function malformedLaunch(path: string, why: string): CommandError {
   return new CommandError(exitCodes.usage, `${shortPath(path)} is not a Toolbox model: ${why}`);
 }
 
-/** The forms that Eclipse writes. Any other tag is refused, because skipping one could skip an invariant. */
+/**
+ * The forms that Eclipse writes. Any other tag is refused, because skipping one could skip an
+ * invariant.
+ */
 const knownTag =
   /^<(?:\?xml [^<>]*\?|\/\w+|launchConfiguration [^<>]*|mapEntry [^<]*|(\w+Attribute) key="([^"]*)"(?: value="([^"]*)")? ?\/?|(?:list|set)Entry value="([^"]*)" ?\/)>\s*$/;
 

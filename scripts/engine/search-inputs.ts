@@ -1,4 +1,6 @@
-/** Everything that determines the states of a search, so that a checkpoint resumes only the same. */
+/**
+ * Everything that determines the states of a search, so that a checkpoint resumes only the same.
+ */
 import { basename } from 'node:path';
 import type { CheckOptions, Host, Specification } from '../../harness/tla/api.ts';
 import { digestOf, type Inputs } from './search-folder.ts';

@@ -1,4 +1,6 @@
-/** The program of one thread of `--workers`: it serves the searches that search-threads.ts sends it. */
+/**
+ * The program of one thread of `--workers`: it serves the searches that search-threads.ts sends it.
+ */
 import { on } from 'node:events';
 import { parentPort } from 'node:worker_threads';
 import { grammarFiles } from '../../harness/files.ts';

@@ -1,6 +1,6 @@
 /**
- * The threads of `--workers`. Each runs this command line's hidden command `search-thread`. They start on first use,
- * serve one search after another, and never keep the process alive.
+ * The threads of `--workers`. Each runs this command line's hidden command `search-thread`. They
+ * start on first use, serve one search after another, and never keep the process alive.
  */
 import { join } from 'node:path';
 import {
@@ -12,7 +12,10 @@ import {
 import type { Channel, SpecificationFiles, Threads } from '../../harness/tla/api.ts';
 import { root } from '../repository.ts';
 
-/** The files of a specification as the main thread read them, so that an edit during the search changes nothing. */
+/**
+ * The files of a specification as the main thread read them, so that an edit during the search
+ * changes nothing.
+ */
 export interface RecordedFiles
   extends Pick<SpecificationFiles, 'specPath' | 'config' | 'constants' | 'keepsTranslation'> {
   readonly texts: Map<string, string | undefined>;
@@ -80,7 +83,8 @@ function threadOf(number: number): Worker {
   const worker = new Worker(join(root, 'bin', 'lockstep.js'), {
     argv: ['search-thread'],
     execArgv: [],
-    // No more than the main thread has, so that a recursion that is too deep there does not succeed here.
+    // No more than the main thread has, so that a recursion that is too deep there does not succeed
+    // here.
     resourceLimits: { stackSizeMb: 1 },
   });
   // The search does the batches of a dead thread itself, and reports one that never started.

@@ -1,6 +1,7 @@
 /**
- * Files that a specification names itself (CSVRead, JsonSerialize and so on). It may read beneath the working folder and
- * the paths of `--allow-read`. It may write only with `--allow-write`, and only beneath the working folder.
+ * Files that a specification names itself (CSVRead, JsonSerialize and so on). It may read beneath
+ * the working folder and the paths of `--allow-read`. It may write only with `--allow-write`, and
+ * only beneath the working folder.
  */
 import { constants, existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve, sep } from 'node:path';
@@ -57,7 +58,9 @@ function writeFile(
   }
 }
 
-/** The real path. Throws EvaluationError unless it is beneath the working folder or one of `others`. */
+/**
+ * The real path. Throws EvaluationError unless it is beneath the working folder or one of `others`.
+ */
 function permitted(path: string, others: readonly string[], hint: string): string {
   const place = realPath(resolve(process.cwd(), path));
   const isAllowed = [process.cwd(), ...others].some((root) =>

@@ -53,7 +53,9 @@ export async function findTargets(
   return folderTargets(folder, options);
 }
 
-/** Every configuration of a model that has an expected result: its own, and those of its mutants. */
+/**
+ * Every configuration of a model that has an expected result: its own, and those of its mutants.
+ */
 export function modelTargets(
   model: Model,
   folder: string,

@@ -1,4 +1,7 @@
-/** Turns a Toolbox model into what the Toolbox generates for TLC: a module that extends the specification, and a .cfg. */
+/**
+ * Turns a Toolbox model into what the Toolbox generates for TLC: a module that extends the
+ * specification, and a .cfg.
+ */
 import { basename } from 'node:path';
 import { type Launch, malformedLaunch } from './launch-file.ts';
 
@@ -72,7 +75,9 @@ class ModelWriter {
     this.launch = launch;
   }
 
-  /** The model values of a set such as `{a, b}` become constants, so that formulas can mention them. */
+  /**
+   * The model values of a set such as `{a, b}` become constants, so that formulas can mention them.
+   */
   declare(set: string): void {
     for (const name of set.match(/\w+/g) ?? [])
       if (identifier.test(name)) this.modelValues.add(name);

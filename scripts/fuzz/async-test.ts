@@ -1,4 +1,6 @@
-/** A file that exports `test`, the options of `lockstep/concurrent`, and one process's search of it. */
+/**
+ * A file that exports `test`, the options of `lockstep/concurrent`, and one process's search of it.
+ */
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, join } from 'node:path';
@@ -15,7 +17,10 @@ import { saveSeconds } from './campaign.ts';
 import { TestCorpus } from './test-corpus.ts';
 import type { TestJob, TestOutcome, TestProgress } from './test-job.ts';
 
-/** Undefined if the word means a model. Throws CommandError if the export is not an object of options. */
+/**
+ * Undefined if the word means a model. Throws CommandError if the export is not an object of
+ * options.
+ */
 export async function locateTest(word: string): Promise<Test | undefined> {
   const file = modelFile(word);
   if (file === undefined || basename(file).startsWith('model.')) return undefined;
@@ -59,7 +64,10 @@ function withoutServers(env: Env): Env {
   };
 }
 
-/** It uses the `lockstep/concurrent` that the test imports. Throws CommandError for a mistake in the test. */
+/**
+ * It uses the `lockstep/concurrent` that the test imports. Throws CommandError for a mistake in the
+ * test.
+ */
 export async function searchTest(
   word: string,
   { seed, seconds, events, shrinkSeconds, jobs, stored }: TestJob,

@@ -1,6 +1,6 @@
 /**
- * A campaign of `fuzz` is one search for each `--shard`, all with the same `--seed`. Each leaves its
- * result beside its corpus, and `--merge` adds those up.
+ * A campaign of `fuzz` is one search for each `--shard`, all with the same `--seed`. Each leaves
+ * its result beside its corpus, and `--merge` adds those up.
  */
 import { seedOfProcess } from '../../harness/conformance/api.ts';
 import { CommandError } from '../command/command-error.ts';
@@ -55,7 +55,9 @@ export function seedOfShard(seed: number, { index, count }: Shard): number {
   return count === 1 ? seed : seedOfProcess(seed, shardOffset + index);
 }
 
-/** Whether `later` continues the work of the search `earlier`. Other shards may still be running. */
+/**
+ * Whether `later` continues the work of the search `earlier`. Other shards may still be running.
+ */
 export function supersedes(later: Origin, earlier: Origin | undefined): boolean {
   if (earlier === undefined) return true;
   const isOther =

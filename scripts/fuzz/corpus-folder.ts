@@ -1,6 +1,7 @@
 /**
- * The folder of `fuzz --corpus`. Each process of a search leaves one file, named by the protocol or test, and a hash. A search
- * reads all files of its protocol and replaces them, except those of other shards, so the folders of several machines merge by copying.
+ * The folder of `fuzz --corpus`. Each process of a search leaves one file, named by the protocol or
+ * test, and a hash. A search reads all files of its protocol and replaces them, except those of
+ * other shards, so the folders of several machines merge by copying.
  */
 
 import { createHash } from 'node:crypto';
@@ -34,7 +35,10 @@ interface Content {
 const format = 1;
 const corpusFile = fileStarting('a corpus', /"format":\s*1\b/);
 
-/** Creates the folder if it is missing. Throws CommandError if it cannot be used, or one of its files is not a corpus. */
+/**
+ * Creates the folder if it is missing. Throws CommandError if it cannot be used, or one of its
+ * files is not a corpus.
+ */
 export function openCorpusFolder<Stored, Result>(
   folder: string,
   protocol: string,
@@ -87,7 +91,9 @@ export function openCorpusFolder<Stored, Result>(
   };
 }
 
-/** A shard that shares the folder may replace a file meanwhile, and then the reading starts again. */
+/**
+ * A shard that shares the folder may replace a file meanwhile, and then the reading starts again.
+ */
 function readAll(
   folder: string,
   prefix: string,

@@ -1,6 +1,6 @@
 /**
- * The processes of `lockstep fuzz`. Each searches by itself, from a seed of its own, and is replaced after each round.
- * The first failure stops them all.
+ * The processes of `lockstep fuzz`. Each searches by itself, from a seed of its own, and is
+ * replaced after each round. The first failure stops them all.
  */
 import {
   type Failure,

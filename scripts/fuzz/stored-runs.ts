@@ -23,7 +23,9 @@ import { exitCodes } from '../command/exit-codes.ts';
 import { type CorpusFolder, openCorpusFolder } from './corpus-folder.ts';
 
 export interface StoredRuns {
-  /** The number of searches so far. It changes the seeds, so that the same `--seed` gives new runs. */
+  /**
+   * The number of searches so far. It changes the seeds, so that the same `--seed` gives new runs.
+   */
   readonly searches: number;
   /** The latest first. */
   readonly failed: readonly Recipe[];
@@ -67,7 +69,10 @@ const storedRuns = section({
   rare: required(recipeList),
 });
 
-/** Many tests are called test.ts, so the files have the whole path. Throws CommandError if the corpus cannot be this test's. */
+/**
+ * Many tests are called test.ts, so the files have the whole path. Throws CommandError if the
+ * corpus cannot be this test's.
+ */
 export function openStoredRuns(
   path: string,
   file: string,
@@ -93,7 +98,10 @@ export function recipesOf(corpora: readonly StoredRuns[]): readonly Recipe[] {
   return corpora.flatMap(({ failed, rare }) => [...failed, ...rare]);
 }
 
-/** Each run goes to one process, even if several files have it. The first runs of all files come first. */
+/**
+ * Each run goes to one process, even if several files have it. The first runs of all files come
+ * first.
+ */
 export function sharesOf(corpora: readonly StoredRuns[], jobs: number): readonly StoredRuns[] {
   const searches = Math.max(0, ...corpora.map((one) => one.searches));
   const seen = new Set<string>();

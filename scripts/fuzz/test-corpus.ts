@@ -1,6 +1,7 @@
 /**
- * The corpus of one process that fuzzes a test of async code. It keeps the runs that failed, and those with the rarest behaviours. A
- * behaviour is three successive rows in one column of a report, without their values. It has no influence on new runs.
+ * The corpus of one process that fuzzes a test of async code. It keeps the runs that failed, and
+ * those with the rarest behaviours. A behaviour is three successive rows in one column of a report,
+ * without their values. It has no influence on new runs.
  */
 import type { Row } from '../../concurrent/run/recording.ts';
 import type { Corpus } from '../../concurrent/search/campaign.ts';
@@ -12,7 +13,10 @@ const [failedMax, rareMax] = [50, 200];
 /** Further behaviours are ignored, which bounds the memory. */
 const behavioursMax = 20_000;
 
-/** The first words, without the arguments of a call. A word with a digit is a name, such as `c1`, or a value. */
+/**
+ * The first words, without the arguments of a call. A word with a digit is a name, such as `c1`, or
+ * a value.
+ */
 function kindOf(row: Row): string {
   const words = row
     .text()
@@ -90,7 +94,9 @@ export class TestCorpus implements Corpus {
     return this.failed.length + this.rare.length - this.#unrepeated.size;
   }
 
-  /** Only a search that has passed and got beyond the stored runs can tell which of them to drop. */
+  /**
+   * Only a search that has passed and got beyond the stored runs can tell which of them to drop.
+   */
   stored(): StoredRuns {
     const searches = this.#searches + 1;
     const latest = this.#failure === undefined ? [] : [this.#failure];

@@ -1,4 +1,7 @@
-/** `lockstep fuzz` of a test of async code. Each process checks it from a seed of its own, and the first violation ends them all. */
+/**
+ * `lockstep fuzz` of a test of async code. Each process checks it from a seed of its own, and the
+ * first violation ends them all.
+ */
 
 import type { Result } from '../../concurrent/concurrent.ts';
 import type { Test } from '../../concurrent/options.ts';
@@ -175,7 +178,10 @@ async function search(
   }
 }
 
-/** One process that has tried everything is enough for `ok`. The accounts are left out, since they are those of one process. */
+/**
+ * One process that has tried everything is enough for `ok`. The accounts are left out, since they
+ * are those of one process.
+ */
 function merged(results: readonly Result[]): Result {
   const [worst = { verdict: 'unknown', runs: 0, steps: 0 }] = results.toSorted(
     (a, b) => worstFirst.indexOf(a.verdict) - worstFirst.indexOf(b.verdict),

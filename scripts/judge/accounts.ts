@@ -1,4 +1,7 @@
-/** What a verdict rests on: how the operations of each type ended, and whether an `ok` could have failed. */
+/**
+ * What a verdict rests on: how the operations of each type ended, and whether an `ok` could have
+ * failed.
+ */
 import type { OutcomeType, VacuityCheck } from '../../harness/consistency/api.ts';
 import { count, plain, table } from '../command/output.ts';
 import type { HistoryReport } from './history-report.ts';
@@ -39,7 +42,9 @@ export function withAccounts(
   };
 }
 
-/** The table of outcomes. A type that never succeeded is named, since Jepsen's `stats` fails for it. */
+/**
+ * The table of outcomes. A type that never succeeded is named, since Jepsen's `stats` fails for it.
+ */
 export function accountLines({ outcomes, verdict }: AccountedReport): readonly string[] {
   if (outcomes.size === 0) return [];
   const numbers = (['ok', 'fail', 'info'] as const).map((title) => ({

@@ -1,4 +1,7 @@
-/** The parameters of Jepsen's bank test that a history does not record: the total, and whether balances may be negative. */
+/**
+ * The parameters of Jepsen's bank test that a history does not record: the total, and whether
+ * balances may be negative.
+ */
 import {
   type AnyObject,
   type Balances,
@@ -18,7 +21,9 @@ import type { LevelOptions } from './judge-transactions.ts';
 /** The default of `:total-amount`. */
 const jepsenTotal = 100;
 
-/** The bank for `--level jepsen --negative-balances`. Only its conditions on single reads change. */
+/**
+ * The bank for `--level jepsen --negative-balances`. Only its conditions on single reads change.
+ */
 export function withNegativeBalances(bank: AnyObject, { initial }: LevelOptions): AnyObject {
   const given = (parsedInitial(initial) ?? undefined) as number | Balances | undefined;
   const [total, opening] = typeof given === 'object' ? [totalOf(given), given] : [given];

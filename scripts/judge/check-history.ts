@@ -1,6 +1,7 @@
 /**
- * Chooses the checker for a history: a sequential object (judge-object.ts), a replicated data type (judge-replicated.ts)
- * or unique identifiers. Transactions have no object and are checked against isolation levels (judge-transactions.ts).
+ * Chooses the checker for a history: a sequential object (judge-object.ts), a replicated data type
+ * (judge-replicated.ts) or unique identifiers. Transactions have no object and are checked against
+ * isolation levels (judge-transactions.ts).
  */
 import { isTransactional, startOf, vocabularies } from '../../harness/consistency/api.ts';
 import { CommandError } from '../command/command-error.ts';

@@ -1,6 +1,7 @@
 /**
- * Databases use some of our level names for weaker levels. A history that violates the named level, and satisfies the weaker
- * one, probably shows no bug. docs/consistency-levels.md has the whole table.
+ * Databases use some of our level names for weaker levels. A history that violates the named level,
+ * and satisfies the weaker one, probably shows no bug. docs/consistency-levels.md has the whole
+ * table.
  */
 import type { Judgement, LevelName } from '../../harness/consistency/api.ts';
 

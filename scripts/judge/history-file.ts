@@ -40,7 +40,10 @@ export function readHistoryFile(
   return { ...parsed.value, format, notes: notesOf(source, parsed.notes) };
 }
 
-/** The same file with its replies in the form that the object expects. `--convert` keeps them as they were written. */
+/**
+ * The same file with its replies in the form that the object expects. `--convert` keeps them as
+ * they were written.
+ */
 export function withRepliesOf(
   vocabulary: Vocabulary | undefined,
   source: HistorySource,

@@ -16,7 +16,10 @@ export interface HistoryReport {
   readonly flags: readonly string[];
 }
 
-/** Missing operations can hide a violation, and a missing write can cause one, so either verdict becomes `unknown`. */
+/**
+ * Missing operations can hide a violation, and a missing write can cause one, so either verdict
+ * becomes `unknown`.
+ */
 export function withGaps<Report extends HistoryReport>(
   report: Report,
   gaps: readonly string[],

@@ -1,4 +1,7 @@
-/** Resolves the arguments of `judge` to files: files themselves, `-` for standard input, or a store folder. */
+/**
+ * Resolves the arguments of `judge` to files: files themselves, `-` for standard input, or a store
+ * folder.
+ */
 import { readdirSync, type Stats, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import {
@@ -31,7 +34,10 @@ export function historyPaths(words: readonly string[]): readonly string[] {
   throw new CommandError(exitCodes.usage, `${twice} is named twice`);
 }
 
-/** Why the files may not be the whole history: one of them is empty, or a folder has records in a file that is not read. */
+/**
+ * Why the files may not be the whole history: one of them is empty, or a folder has records in a
+ * file that is not read.
+ */
 export function gapsIn(words: readonly string[], { files }: HistorySource): readonly string[] {
   const isEmpty = ({ start }: TextFile) => !/\S/.test(start);
   const empty = (files.every(isEmpty) ? [] : files.filter(isEmpty)).map(

@@ -1,6 +1,6 @@
 /**
- * The levels of banks and counters below linearizability: `--level jepsen`, the conditions of Jepsen's own checkers, which
- * need no search, and a bank's snapshot isolation.
+ * The levels of banks and counters below linearizability: `--level jepsen`, the conditions of
+ * Jepsen's own checkers, which need no search, and a bank's snapshot isolation.
  */
 import {
   type AnyObject,

@@ -1,4 +1,6 @@
-/** `--level jepsen` for sets and queues: what Jepsen's `set`, `set-full` and `total-queue` check. */
+/**
+ * `--level jepsen` for sets and queues: what Jepsen's `set`, `set-full` and `total-queue` check.
+ */
 import {
   type AnyObject,
   checkQueueLosses,

@@ -1,4 +1,7 @@
-/** The checks of `lockstep judge` that need no search: eventual consistency of sets and counters, unique identifiers and echoes. */
+/**
+ * The checks of `lockstep judge` that need no search: eventual consistency of sets and counters,
+ * unique identifiers and echoes.
+ */
 import {
   type AnyObject,
   checkConvergence,

@@ -68,7 +68,10 @@ function otherSetting(violation: Violation, asked: Asked): string | undefined {
   return `If ${initially.what}, this history is linearizable:\nadd ${command('--initial', initial)}`;
 }
 
-/** `same`: the first suggestion as it is. `merged`: the suggestions of several rounds, for several elements or keys. */
+/**
+ * `same`: the first suggestion as it is. `merged`: the suggestions of several rounds, for several
+ * elements or keys.
+ */
 function workingInitial(
   violation: Violation,
   asked: Asked,

@@ -1,7 +1,8 @@
 /**
- * `lockstep judge --object register --level causal-memory`, or `--all`: which levels of consistency a history of registers or
- * of a key-value store satisfies, from the session guarantees to linearizability. `--level staleness` takes a bound:
- * `staleness=2` in versions, `staleness=50t` in the history's units of time.
+ * `lockstep judge --object register --level causal-memory`, or `--all`: which levels of consistency
+ * a history of registers or of a key-value store satisfies, from the session guarantees to
+ * linearizability. `--level staleness` takes a bound: `staleness=2` in versions, `staleness=50t` in
+ * the history's units of time.
  */
 import {
   type AnyObject,

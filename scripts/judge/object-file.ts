@@ -14,7 +14,10 @@ export function objectInFile(file: string): Promise<AnyObject> {
   return file.endsWith('.tla') ? tlaModule(file) : ownObject(file);
 }
 
-/** A TLA+ module as harness/conformance/model/tla-object.ts describes it, with the .cfg of its name if there is one. */
+/**
+ * A TLA+ module as harness/conformance/model/tla-object.ts describes it, with the .cfg of its name
+ * if there is one.
+ */
 async function tlaModule(file: string): Promise<AnyObject> {
   const path = locateModule(resolve(file));
   readSpecText(locateModule(file));

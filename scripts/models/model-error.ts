@@ -1,6 +1,7 @@
 /**
- * What goes wrong while a model is at work, as the user's own affair where it is one: a file that is missing, a text that
- * cannot be read, a mapping that does not fit, a function of the model that throws. What is left is a bug of ours.
+ * What goes wrong while a model is at work, as the user's own affair where it is one: a file that
+ * is missing, a text that cannot be read, a mapping that does not fit, a function of the model that
+ * throws. What is left is a bug of ours.
  */
 import { basename } from 'node:path';
 import { unescape as percentDecoded } from 'node:querystring';
@@ -68,7 +69,10 @@ export function unreadableSpec({ diagnostics }: DiagnosticError): CommandError {
   return new CommandError(code, describeDiagnostics(diagnostics, textOf));
 }
 
-/** The specification has no value somewhere, most often because the mapping gives it what it cannot deal with. */
+/**
+ * The specification has no value somewhere, most often because the mapping gives it what it cannot
+ * deal with.
+ */
 async function withoutValue(error: EvaluationError, model: LocatedModel): Promise<CommandError> {
   const { project, mapping } = model;
   const refine = hasSpecification(model.refine) ? model.refine : model.replay;
@@ -86,8 +90,9 @@ function ownPlace(error: Error, root: string): string | undefined {
 }
 
 /**
- * The place as a path with forward slashes, if it is below `root` and not in our own code. A stack has either a path or the path
- * of a file URL, which is percent-encoded and on Windows begins with `/C:/`.
+ * The place as a path with forward slashes, if it is below `root` and not in our own code. A stack
+ * has either a path or the path of a file URL, which is percent-encoded and on Windows begins with
+ * `/C:/`.
  */
 export function placeBelow(place: string, root: string): string | undefined {
   const plain = (path: string): string =>

@@ -1,7 +1,7 @@
 /**
- * Loads a user's own JavaScript or TypeScript, on every version of Node, from ESM and CommonJS projects alike. What it
- * imports from `lockstep` is this very program, wherever that is installed: two copies of the harness would not know each
- * other's values.
+ * Loads a user's own JavaScript or TypeScript, on every version of Node, from ESM and CommonJS
+ * projects alike. What it imports from `lockstep` is this very program, wherever that is installed:
+ * two copies of the harness would not know each other's values.
  */
 import Module from 'node:module';
 import { dirname, resolve } from 'node:path';
@@ -13,7 +13,10 @@ import { readText, shortPath } from '../repository.ts';
 
 type Exports = Readonly<Record<string, unknown>>;
 
-/** The exports of a file. Throws CommandError with the file, the place and the cause where it cannot be loaded. With `mayAwait`, the file itself may use top-level `await`. */
+/**
+ * The exports of a file. Throws CommandError with the file, the place and the cause where it cannot
+ * be loaded. With `mayAwait`, the file itself may use top-level `await`.
+ */
 export async function loadOwnModule(file: string, { mayAwait = false } = {}): Promise<Exports> {
   readText(file);
   try {
@@ -57,7 +60,10 @@ export async function requireFrom(
   }
 }
 
-/** The first lines of what Node, the compiler or the module itself says, with the place if it is not in there. */
+/**
+ * The first lines of what Node, the compiler or the module itself says, with the place if it is not
+ * in there.
+ */
 function why(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const message = error.message.replaceAll(`${process.cwd()}/`, '');

@@ -26,7 +26,10 @@ export function recordedText({ states, costs, mutants }: Recorded): string {
   return `${header}export const recorded = {\n${sections.join('')}};\n`;
 }
 
-/** Returns a function that replaces sections of the file. Throws CommandError if the model has none, or one written by hand. */
+/**
+ * Returns a function that replaces sections of the file. Throws CommandError if the model has none,
+ * or one written by hand.
+ */
 export function recorderOf({
   name,
   project,

@@ -24,7 +24,10 @@ export interface AutomaticCommandOptions {
   readonly json?: boolean;
 }
 
-/** Returns the exit code; too many survivors, or a wrong entry of `equivalents`, make the run vacuous. */
+/**
+ * Returns the exit code; too many survivors, or a wrong entry of `equivalents`, make the run
+ * vacuous.
+ */
 export async function automaticMutants(
   name: string,
   options: AutomaticCommandOptions,

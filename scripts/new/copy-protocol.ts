@@ -1,6 +1,7 @@
 /**
- * The files of a bundled protocol, for `lockstep new <name> --copy`. They are copied unchanged, in the layout that they have
- * here. Shared code in impl/lib is copied too, since mutants patch it as a part of the implementation.
+ * The files of a bundled protocol, for `lockstep new <name> --copy`. They are copied unchanged, in
+ * the layout that they have here. Shared code in impl/lib is copied too, since mutants patch it as
+ * a part of the implementation.
  */
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -11,7 +12,10 @@ import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { modelPathOf, protocolNames, readText, root, textbookOf } from '../repository.ts';
 
-/** The specification, the model and everything that it imports, by path. Throws CommandError for an unknown protocol. */
+/**
+ * The specification, the model and everything that it imports, by path. Throws CommandError for an
+ * unknown protocol.
+ */
 export function bundledFiles(name: string): ReadonlyMap<string, string> {
   const names = protocolNames();
   if (!names.includes(name)) {
@@ -27,8 +31,9 @@ export function bundledFiles(name: string): ReadonlyMap<string, string> {
 }
 
 /**
- * The files that the project in `folder` still needs. It keeps the shared files that it has from an earlier copy, changed or
- * not. A file of the protocol itself is skipped only if it is identical, so that the caller refuses to overwrite it.
+ * The files that the project in `folder` still needs. It keeps the shared files that it has from an
+ * earlier copy, changed or not. A file of the protocol itself is skipped only if it is identical,
+ * so that the caller refuses to overwrite it.
  */
 export function filesToCopy(name: string, folder: string): Readonly<Record<string, string>> {
   const isNeeded = ([file, text]: readonly [string, string]): boolean => {

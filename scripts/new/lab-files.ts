@@ -1,4 +1,7 @@
-/** The labs of examples/labs, each as one folder that stands alone. `lockstep new` writes it, and the study site runs it. */
+/**
+ * The labs of examples/labs, each as one folder that stands alone. `lockstep new` writes it, and
+ * the study site runs it.
+ */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { readText, root } from '../repository.ts';
@@ -16,7 +19,9 @@ export interface LabFolder {
   readonly stages: readonly LabStage[];
 }
 
-/** The heading of a stage in a README: `## Stage 2: ...`, `## Invariant: ...` or `## Module: ...`. */
+/**
+ * The heading of a stage in a README: `## Stage 2: ...`, `## Invariant: ...` or `## Module: ...`.
+ */
 export const stageHeading = /^## (?:Stage )?(\d+|Invariant|Module): (.*)\n/gm;
 
 export const solutionOf = ({ file }: LabStage): string =>

@@ -1,4 +1,7 @@
-/** The specification and the configuration that `lockstep new` writes. Their lines end up in people's projects: they teach. */
+/**
+ * The specification and the configuration that `lockstep new` writes. Their lines end up in
+ * people's projects: they teach.
+ */
 
 export function specText(module: string): string {
   return String.raw`---- MODULE ${module} ----

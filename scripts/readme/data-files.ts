@@ -92,7 +92,10 @@ export function anomaliesFile(): string {
   );
 }
 
-/** The book's sections with a new third column: the protocols whose models name the section, or a part of it. */
+/**
+ * The book's sections with a new third column: the protocols whose models name the section, or a
+ * part of it.
+ */
 export function bookFile(old: string, models: readonly Model[]): string {
   return old.replace(/^([\d.]+),([^,]*),[^,]*/gm, (_, section: string, title: string) => {
     const names = models

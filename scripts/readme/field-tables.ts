@@ -1,4 +1,7 @@
-/** The manual's tables of fields, from the doc comments of the types. A comment states a default as `Default: 3.` */
+/**
+ * The manual's tables of fields, from the doc comments of the types. A comment states a default as
+ * `Default: 3.`
+ */
 import { join } from 'node:path';
 import { type JSDoc, Node, Project, type SourceFile, SyntaxKind } from 'ts-morph';
 import { readText, root } from '../repository.ts';
@@ -6,7 +9,10 @@ import { markdownTable } from './tables.ts';
 
 const model = 'harness/conformance/model';
 
-/** For each section of the page, its files with their declarations. `Moves` stands for all exported constants. */
+/**
+ * For each section of the page, its files with their declarations. `Moves` stands for all exported
+ * constants.
+ */
 const sections: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'Async code and services': {
     'concurrent/options.ts':
@@ -92,7 +98,10 @@ function commentOf(node: { getJsDocs(): readonly JSDoc[] }): string {
   return node.getJsDocs().at(-1)?.getDescription().trim() ?? '';
 }
 
-/** The fields of an object type that is written in place follow their parent, as in `replay.histories`. */
+/**
+ * The fields of an object type that is written in place follow their parent, as in
+ * `replay.histories`.
+ */
 function rowsOf(
   members: readonly Node[],
   prefix: string,

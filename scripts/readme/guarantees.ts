@@ -1,6 +1,6 @@
 /**
- * The guarantee of each bundled protocol in one line, for the manual and the study site. A line may claim only what the protocol's
- * model checks: its invariants, properties, object or condition.
+ * The guarantee of each bundled protocol in one line, for the manual and the study site. A line may
+ * claim only what the protocol's model checks: its invariants, properties, object or condition.
  */
 export const guarantees: ReadonlyMap<string, string> = new Map(
   Object.entries({

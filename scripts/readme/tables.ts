@@ -14,7 +14,9 @@ export function inBookOrder<T extends Listed>(models: readonly T[]): readonly T[
   );
 }
 
-/** One row for each protocol, with its guarantee. Throws CommandError for a protocol that has none. */
+/**
+ * One row for each protocol, with its guarantee. Throws CommandError for a protocol that has none.
+ */
 export function protocolList(
   models: readonly Listed[],
   guarantees: ReadonlyMap<string, string>,
@@ -68,7 +70,10 @@ export function markdownTable(
     .join('\n');
 }
 
-/** Replaces the text between the markers of the named table. Throws CommandError if `file` lacks them. */
+/**
+ * Replaces the text between the markers of the named table. Throws CommandError if `file` lacks
+ * them.
+ */
 export function withTable(text: string, name: string, markdown: string, file: string): string {
   const [begin, end] = [`<!-- ${name}: npm run readme -->`, `<!-- /${name} -->`];
   const from = text.indexOf(begin);

@@ -22,12 +22,18 @@ import { writeOwned } from '../command/owned-path.ts';
 import { outFolder, readText } from '../repository.ts';
 import { eventProblem } from './event-shape.ts';
 
-/** An event list, with its protocol and revision, its setting and the nodes that stay down, if it has them. */
+/**
+ * An event list, with its protocol and revision, its setting and the nodes that stay down, if it
+ * has them.
+ */
 export interface StoredRun extends Provenance, Variation {
   readonly events: readonly Event[];
 }
 
-/** The JSON of a run: `{ protocol, revision, ...variation, events }`, or the list alone if it has no other field. */
+/**
+ * The JSON of a run: `{ protocol, revision, ...variation, events }`, or the list alone if it has no
+ * other field.
+ */
 export function textOfRun(run: StoredRun, separator = '\n'): string {
   const events = run.events.map((event) => JSON.stringify(event)).join(`,${separator}`);
   const list = `[${separator}${events}${separator}]`;
@@ -36,7 +42,10 @@ export function textOfRun(run: StoredRun, separator = '\n'): string {
   return head === '{}' ? list : `${head.slice(0, -1)},"events":${list}}`;
 }
 
-/** Writes the events to out/failures/ in the working folder and returns the path of the file; undefined if it cannot. */
+/**
+ * Writes the events to out/failures/ in the working folder and returns the path of the file;
+ * undefined if it cannot.
+ */
 export function saveFailure(protocol: string, failure: Failure): string | undefined {
   const text = `${textOfRun(failure)}\n`;
   const hash = createHash('sha256').update(text).digest('hex').slice(0, 8);
@@ -61,7 +70,10 @@ export function fileNameOf(protocol: string): string {
   return name.replace(/[^\w.-]+/g, '-').slice(0, 100);
 }
 
-/** Parses a stored run. `from` names its source in messages. Throws CommandError if the text is not one. */
+/**
+ * Parses a stored run. `from` names its source in messages. Throws CommandError if the text is not
+ * one.
+ */
 export function parseRun(text: string, from: string): StoredRun {
   const data = dataOf(text, from);
   if (typeof data !== 'object' || data === null || !('events' in data))

@@ -1,4 +1,7 @@
-/** Brings a stored event list to the model's current revision: names are translated, and a run that no longer fits is migrated. */
+/**
+ * Brings a stored event list to the model's current revision: names are translated, and a run that
+ * no longer fits is migrated.
+ */
 
 import { existsSync, statSync } from 'node:fs';
 import {
@@ -91,7 +94,10 @@ function migratedIfNeeded(
   }
 }
 
-/** Replaces the file, and returns the path of a copy of the original, which a migrated list cannot restore. Throws CommandError. */
+/**
+ * Replaces the file, and returns the path of a copy of the original, which a migrated list cannot
+ * restore. Throws CommandError.
+ */
 export function saveUpgraded(file: string, run: StoredRun, { recorded }: OlderList): string {
   if (!statSync(file).isFile())
     throw new CommandError(exitCodes.usage, `--upgrade needs a regular file, but ${file} is none`);

@@ -1,7 +1,8 @@
 /**
- * Workloads change between versions, so a stored event list may have calls and inputs that the model no longer offers.
- * Such a list is replayed whole if it passes all checks. If it does not, that may be because it leaves the bounds of the
- * specification, which the workload respects. Then only the offered events are replayed.
+ * Workloads change between versions, so a stored event list may have calls and inputs that the
+ * model no longer offers. Such a list is replayed whole if it passes all checks. If it does not,
+ * that may be because it leaves the bounds of the specification, which the workload respects. Then
+ * only the offered events are replayed.
  */
 
 import { leftOut, replayEvents } from '../../harness/conformance/api.ts';

@@ -19,9 +19,9 @@ export interface PartialRun {
 }
 
 /**
- * The same run, except that the messages ahead of this one were lost when their sender crashed: a killed process may not have sent
- * all that was in its queue. Returns the run unchanged if no crash explains it. The newest message is dropped first, since the
- * oldest ones leave a queue first.
+ * The same run, except that the messages ahead of this one were lost when their sender crashed: a
+ * killed process may not have sent all that was in its queue. Returns the run unchanged if no crash
+ * explains it. The newest message is dropped first, since the oldest ones leave a queue first.
  */
 export function withoutUnsent(first: World, run: PartialRun, message: Envelope): PartialRun {
   const { world, events } = run;
@@ -40,8 +40,9 @@ export function withoutUnsent(first: World, run: PartialRun, message: Envelope):
 }
 
 /**
- * The same run, except that the receiver is back before the message is sent. Returns the run unchanged if that is impossible.
- * Journals note when a step begins, and its messages leave later: so two steps of nearly the same time may be in the wrong order.
+ * The same run, except that the receiver is back before the message is sent. Returns the run
+ * unchanged if that is impossible. Journals note when a step begins, and its messages leave later:
+ * so two steps of nearly the same time may be in the wrong order.
  */
 export function withEarlierReturn(first: World, run: PartialRun, message: Envelope): PartialRun {
   const { events } = run;

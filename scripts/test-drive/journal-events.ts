@@ -108,8 +108,9 @@ function eventsOf(world: World, taken: Taken): readonly Event[] {
 }
 
 /**
- * Data that a failed sync has lost is gone when the node starts again. The simulator keeps it in the cache until the machine
- * crashes. So the machine crashes here, too, with all other writes on the disk.
+ * Data that a failed sync has lost is gone when the node starts again. The simulator keeps it in
+ * the cache until the machine crashes. So the machine crashes here, too, with all other writes on
+ * the disk.
  */
 function unread(world: World, node: NodeId): readonly Event[] {
   const disk = world.nodes.get(node)?.disk ?? emptyDisk;

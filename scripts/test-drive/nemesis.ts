@@ -104,7 +104,10 @@ export function createNemesis(): Nemesis {
   };
 }
 
-/** The nodes that may fail. Servers appear three times, because a client crash affects only one operation. */
+/**
+ * The nodes that may fail. Servers appear three times, because a client crash affects only one
+ * operation.
+ */
 function weightedTargets({ model, protocol: { nodes, clients } }: Cluster): readonly NodeId[] {
   const immortal = neverCrashes(model);
   const mortal = nodes.filter((node) => !immortal.includes(node));

@@ -1,4 +1,6 @@
-/** The figures that every test drive reports: operations by outcome, latency, and injected faults. */
+/**
+ * The figures that every test drive reports: operations by outcome, latency, and injected faults.
+ */
 import type { OutcomeType } from '../../harness/consistency/api.ts';
 import { count, plural } from '../command/output.ts';
 import type { FaultKind, NemesisFault } from './schedule.ts';

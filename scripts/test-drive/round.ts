@@ -31,7 +31,10 @@ export interface Round {
 
 /** The workload is exhausted if it offers no operation for this long. */
 const idleMillis = 200;
-/** The same before the first success, because a workload may be waiting for the system to become ready. */
+/**
+ * The same before the first success, because a workload may be waiting for the system to become
+ * ready.
+ */
 const startupIdleMillis = 1_500;
 
 /**

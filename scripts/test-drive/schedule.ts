@@ -1,4 +1,7 @@
-/** The fault schedule of every test drive: quiet periods alternate with faults, and the end of the run has none. */
+/**
+ * The fault schedule of every test drive: quiet periods alternate with faults, and the end of the
+ * run has none.
+ */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Fault } from '../../harness/consistency/api.ts';
 
@@ -41,7 +44,10 @@ export class FaultSchedule {
     return this.#ending.signal.aborted;
   }
 
-  /** Calls `inject` after each quiet period, until `end`. It must resolve after its fault has healed. */
+  /**
+   * Calls `inject` after each quiet period, until `end`. It must resolve after its fault has
+   * healed.
+   */
   async run(quietMillis: Range, inject: () => Promise<unknown>): Promise<void> {
     for (await this.wait(quietMillis); !this.isOver; await this.wait(quietMillis)) await inject();
   }
@@ -51,7 +57,10 @@ export class FaultSchedule {
     await sleep(between(millis), undefined, { signal: this.#ending.signal }).catch(() => {});
   }
 
-  /** Records that a fault begins. The returned function records its end. `position` reads the history's clock. */
+  /**
+   * Records that a fault begins. The returned function records its end. `position` reads the
+   * history's clock.
+   */
   begin(kind: FaultKind, node: string, position: () => number): () => void {
     const fault = { kind, label: `${node} ${words[kind]}`, from: position(), to: null };
     const index = this.#faults.push(fault) - 1;

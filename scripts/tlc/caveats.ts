@@ -1,4 +1,7 @@
-/** The cases in which TLC finds no error although it checked no state, or a text other than the PlusCal algorithm. */
+/**
+ * The cases in which TLC finds no error although it checked no state, or a text other than the
+ * PlusCal algorithm.
+ */
 import { grammarFiles } from '../../harness/files.ts';
 import { loadGrammar, loadModules, noInitialState, parseConfig } from '../../harness/tla/api.ts';
 import { translateCommand } from '../check/pluscal-remarks.ts';

@@ -146,7 +146,8 @@ const unboundWarning =
   'TLC listens on all interfaces, without authentication. Listening only on --host needs a JDK, and this Java has no compiler.';
 
 /**
- * A result for a false assumption, a stale translation, or a property that TLC would skip. Undefined if TLC can run.
+ * A result for a false assumption, a stale translation, or a property that TLC would skip.
+ * Undefined if TLC can run.
  */
 function refusal(specification: Specification): EngineRun | undefined {
   const { liveness, postconditions, possible } = specification;

@@ -35,8 +35,8 @@ const worker = 'tlc2.tool.distributed.TLCWorker';
 const reportMilliseconds = 5000;
 
 /**
- * Workers ask the server for the configuration by its name alone, and the server looks for it as for
- * a module. So it gets a copy on its library path, under a name that no other file has.
+ * Workers ask the server for the configuration by its name alone, and the server looks for it as
+ * for a module. So it gets a copy on its library path, under a name that no other file has.
  */
 export function configCopy(folder: string): string {
   return join(folder, `${basename(folder)}.cfg`);

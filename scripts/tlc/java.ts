@@ -28,7 +28,10 @@ export function findJava({ java, env = process.env }: JavaOptions = {}): string 
 const startFailure =
   /^(?:Error: (?:Could not (?:find or load main class|create the Java)|LinkageError|A JNI error|Unable to initialize main class)|Error occurred during initialization of ).*(?:\n.+)?/m;
 
-/** Throws CommandError if this output of a failed run shows that Java never reached the program in the jar. */
+/**
+ * Throws CommandError if this output of a failed run shows that Java never reached the program in
+ * the jar.
+ */
 export function refuseFailedStart(output: string, jar: string): void {
   const [cause] = startFailure.exec(output) ?? [];
   if (cause === undefined) return;

@@ -56,7 +56,9 @@ export function outcomeOf(run: TlcRun): TlcResult {
   };
 }
 
-/** As the engine's result has it: an evaluation error is a finding, which `reported` calls an error. */
+/**
+ * As the engine's result has it: an evaluation error is a finding, which `reported` calls an error.
+ */
 function searchVerdict(exitCode: number, messages: readonly TlcMessage[]): CheckResult['verdict'] {
   if (exitCode === exitCodes.ok && !has(messages, codes.success)) return 'unknown';
   const verdict = verdictOf(exitCode);
@@ -127,7 +129,8 @@ export interface Counts {
   readonly depth: number;
 }
 
-// A search that a temporal property stops reports no depth; its last progress report has it, in parentheses.
+// A search that a temporal property stops reports no depth; its last progress report has it, in
+// parentheses.
 function countsOf(messages: readonly TlcMessage[]): Counts {
   const progress = textOf(messages, codes.progress);
   const others = [codes.depthFirstStats, codes.simulationStats].map((code) =>

@@ -35,7 +35,9 @@ export interface TlcOptions {
   readonly flags?: readonly string[];
   /** Words for Java's command line, such as `-Xmx8g`. */
   readonly javaFlags?: readonly string[];
-  /** Called with the folder of TLC's states if it did not finish. Without this, they are removed. */
+  /**
+   * Called with the folder of TLC's states if it did not finish. Without this, they are removed.
+   */
   readonly onKept?: (folder: string) => void;
   readonly onProgress?: OnProgress;
   /** Ends TLC, and with it the run. */
@@ -78,7 +80,8 @@ export function jvmArguments(
     ...(options.small === true
       ? ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1']
       : ['-XX:+UseParallelGC']),
-    // TLC unpacks its standard modules here; two runs at once would read each other's half-written ones.
+    // TLC unpacks its standard modules here; two runs at once would read each other's half-written
+    // ones.
     `-Djava.io.tmpdir=${folder}`,
     // Numbers and dates in TLC's messages depend on the locale.
     '-Duser.language=en',

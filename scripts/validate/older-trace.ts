@@ -1,4 +1,7 @@
-/** A trace of an older revision of its protocol. If the specification has changed since, a rejection proves nothing about the system. */
+/**
+ * A trace of an older revision of its protocol. If the specification has changed since, a rejection
+ * proves nothing about the system.
+ */
 import {
   currentName,
   gapLines,
@@ -34,8 +37,8 @@ export type AsRecorded = <S extends Spec>(spec: S) => S;
 type Result = ValidateResult & { readonly skipped: number; readonly older?: RevisionGap };
 
 /**
- * Runs `check`, and corrects its verdict for the revision of the trace. `check` must read the trace with `asRecorded(spec)`.
- * Throws TraceError if the trace is not for this model.
+ * Runs `check`, and corrects its verdict for the revision of the trace. `check` must read the trace
+ * with `asRecorded(spec)`. Throws TraceError if the trace is not for this model.
  */
 export async function inItsRevision(
   model: Model | undefined,

@@ -1,4 +1,7 @@
-/** The specification that `validate` checks against: a .tla file, or that of a protocol. A trace's header adjusts it. */
+/**
+ * The specification that `validate` checks against: a .tla file, or that of a protocol. A trace's
+ * header adjusts it.
+ */
 import { basename, dirname, join } from 'node:path';
 import { specInScope } from '../../harness/conformance/api.ts';
 import { grammarFiles, locateConfig, topFolder } from '../../harness/files.ts';
@@ -86,7 +89,9 @@ async function loadOfModel(
   return { spec: specInScope(spec, model.mapping, model.replay) as typeof spec, config };
 }
 
-/** `replay --record` runs with the constants of the replay scope, which its header does not list. */
+/**
+ * `replay --record` runs with the constants of the replay scope, which its header does not list.
+ */
 function isFromReplay({ replay }: LocatedModel, header: TraceHeader): boolean {
   const { config, constants, unmentioned, initial } = header;
   const isWhole = unmentioned === 'unchanged' && initial !== undefined;

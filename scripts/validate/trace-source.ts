@@ -1,4 +1,7 @@
-/** The files that `validate` reads: one trace in Lockstep's format, or the logs of a service with their mapping. */
+/**
+ * The files that `validate` reads: one trace in Lockstep's format, or the logs of a service with
+ * their mapping.
+ */
 import { resolve } from 'node:path';
 import { readPieces } from '../../harness/files.ts';
 import {

@@ -1,6 +1,6 @@
 /**
- * How a command shows a failure: a notice as soon as it is found, the best so far on Ctrl-C, and a brief
- * report.
+ * How a command shows a failure: a notice as soon as it is found, the best so far on Ctrl-C, and a
+ * brief report.
  */
 
 import {
@@ -33,7 +33,10 @@ export interface FailureFlags {
 
 const defaultShrinkSeconds = 10;
 
-/** The time for shrinking and explaining a failure. Throws CommandError if the flags contradict each other. */
+/**
+ * The time for shrinking and explaining a failure. Throws CommandError if the flags contradict each
+ * other.
+ */
 export function shrinkSecondsOf({ shrink, shrinkSeconds }: FailureFlags): number {
   if (shrink !== false) return shrinkSeconds ?? defaultShrinkSeconds;
   if (shrinkSeconds === undefined) return 0;
@@ -74,7 +77,10 @@ interface Found {
   readonly failure: Failure | SoakFailure;
 }
 
-/** The failures that workers have found, and that the command has not reported yet: the best one of each protocol. */
+/**
+ * The failures that workers have found, and that the command has not reported yet: the best one of
+ * each protocol.
+ */
 export class PendingFailures {
   readonly shrinkSeconds: number;
   readonly #found = new Map<string, Found>();

@@ -11,8 +11,8 @@ import { untilInterrupted } from './interruption.ts';
 import { type AloneOptions, type AlonePart, partPool, type ResultAlone } from './part-pool.ts';
 
 /**
- * `protocol`: the command-line argument. With `flags`, a failure is announced at once, and its shrinking has a time limit.
- * Throws CommandError for invalid input and on Ctrl-C.
+ * `protocol`: the command-line argument. With `flags`, a failure is announced at once, and its
+ * shrinking has a time limit. Throws CommandError for invalid input and on Ctrl-C.
  */
 export async function runAlone<P extends AlonePart>(
   part: P,

@@ -66,8 +66,8 @@ import { reproducePart } from './reproduce.ts';
 import { uncheckedLines } from './unchecked-report.ts';
 
 /**
- * The summary line, followed by the parts that failed or have remarks. Of several failures, the first gets a brief
- * report and the others one line each. `showsAll` includes every part in full.
+ * The summary line, followed by the parts that failed or have remarks. Of several failures, the
+ * first gets a brief report and the others one line each. `showsAll` includes every part in full.
  */
 export function protocolLines(result: ProtocolResult, showsAll: boolean): readonly string[] {
   const shown = allParts.filter(
@@ -110,7 +110,10 @@ export function briefPartLines<P extends PartFailure['part']>(
   return failures.length === 0 ? partLines(part, result) : foldedLines(failures);
 }
 
-/** Ends a command that runs one part: prints its result, the verdict and the command that repeats it. Returns the exit code. */
+/**
+ * Ends a command that runs one part: prints its result, the verdict and the command that repeats
+ * it. Returns the exit code.
+ */
 export function printPart<P extends Exclude<PartFailure['part'], 'check'>>(
   part: P,
   name: string,

@@ -1,4 +1,7 @@
-/** All protocols side by side, from result types only: the table at the end of `verify`, and its slowest parts. */
+/**
+ * All protocols side by side, from result types only: the table at the end of `verify`, and its
+ * slowest parts.
+ */
 import {
   byTopic,
   outcomesOf,

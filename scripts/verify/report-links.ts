@@ -1,4 +1,7 @@
-/** The links from `report.html` to each protocol's study page and, for a bundled protocol, to its sources. */
+/**
+ * The links from `report.html` to each protocol's study page and, for a bundled protocol, to its
+ * sources.
+ */
 
 import { existsSync, mkdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -16,8 +19,8 @@ export type Links = Readonly<Record<string, string>>;
 const plainName = /^(?=.{1,48}$)[a-z0-9]+(-[a-z0-9]+)*$/;
 
 /**
- * `word` is the protocol's command-line argument, and `folder` the report's. If the study page has not been built, a page
- * with the command that builds it takes its place.
+ * `word` is the protocol's command-line argument, and `folder` the report's. If the study page has
+ * not been built, a page with the command that builds it takes its place.
  */
 export function linksOf(name: string, word: string, folder: string): Links {
   const to = (path: string): string =>

@@ -41,7 +41,10 @@ export function reproducePart<P extends CheckingPart>(
   return failure ? reproduceFailure(name, failure) : lockstep([part, name], flags(result, asked));
 }
 
-/** Saves the events of a failure, and returns the command that replays them. If no file can be written, they are inlined. */
+/**
+ * Saves the events of a failure, and returns the command that replays them. If no file can be
+ * written, they are inlined.
+ */
 export function reproduceFailure(name: string, failure: Failure): string {
   if (failure.unstorable)
     return 'The events are not saved, because an operation or input is not JSON, or is outside the scope.';

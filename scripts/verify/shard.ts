@@ -14,7 +14,10 @@ export function parseShard(text: string): Shard {
   return { index, count };
 }
 
-/** Deals out the sorted names in turn. So the order of the arguments does not matter, and sizes differ by at most one. */
+/**
+ * Deals out the sorted names in turn. So the order of the arguments does not matter, and sizes
+ * differ by at most one.
+ */
 export function namesInShard(names: readonly string[], { index, count }: Shard): readonly string[] {
   return names.toSorted().filter((_, position) => position % count === index - 1);
 }

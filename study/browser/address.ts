@@ -1,4 +1,7 @@
-/** The URL fragment of a page. It selects a view, and what the view shows, so that every step and every edit has a link. */
+/**
+ * The URL fragment of a page. It selects a view, and what the view shows, so that every step and
+ * every edit has a link.
+ */
 
 import type { Variation } from '../../harness/conformance/model/settings.ts';
 import { variationOf } from '../../harness/conformance/run/variation.ts';
@@ -15,7 +18,8 @@ const fields = [
   'task',
   // The run's setting and the nodes that stay down, as JSON.
   'variation',
-  // `settled`: after the events, faults stop and the system settles. Some failures appear only then.
+  // `settled`: after the events, faults stop and the system settles. Some failures appear only
+  // then.
   'end',
   // A lab's stage: `invariant`, `module`, or its number.
   'stage',
@@ -61,7 +65,10 @@ export function packEvents(events: readonly Event[]): Promise<string> {
   return forAddress(JSON.stringify(events));
 }
 
-/** The setting and the nodes that stay down, which a link has as `variation`. Undefined if it is invalid. */
+/**
+ * The setting and the nodes that stay down, which a link has as `variation`. Undefined if it is
+ * invalid.
+ */
 export function variationIn({ variation }: Address): Variation | undefined {
   try {
     return variation === undefined ? undefined : variationOf(JSON.parse(variation));

@@ -1,6 +1,6 @@
 /**
- * The entry point of study.js, for pages with live figures. The URL fragment selects the view, so the browser's history
- * works. In a worker, the same script runs the checks.
+ * The entry point of study.js, for pages with live figures. The URL fragment selects the view, so
+ * the browser's history works. In a worker, the same script runs the checks.
  */
 import { readAddress, viewOf } from './address.ts';
 import { all, isTyping, onClick, one } from './dom.ts';

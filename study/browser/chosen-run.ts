@@ -1,4 +1,7 @@
-/** Resolves a URL fragment to a run. A truncated, outdated or mistyped link falls back to the first scenario. */
+/**
+ * Resolves a URL fragment to a run. A truncated, outdated or mistyped link falls back to the first
+ * scenario.
+ */
 
 import { variationOf } from '../../harness/conformance/run/variation.ts';
 import type { Bug, ScenarioData, Script } from '../player/data.ts';

@@ -17,7 +17,9 @@ export function fill(element: Element, content: Markup | undefined): void {
   element.innerHTML = content?.text ?? '';
 }
 
-/** Handles clicks on the elements with this `data-` attribute, now and later, and passes its value. */
+/**
+ * Handles clicks on the elements with this `data-` attribute, now and later, and passes its value.
+ */
 export function onClick(
   root: Element,
   name: string,

@@ -1,4 +1,7 @@
-/** The entry point of editor.js, which is loaded when the reader opens the Code view or a lab: CodeMirror, and the TypeScript compiler. */
+/**
+ * The entry point of editor.js, which is loaded when the reader opens the Code view or a lab:
+ * CodeMirror, and the TypeScript compiler.
+ */
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { javascriptLanguage } from '@codemirror/lang-javascript';
 import {
@@ -32,7 +35,10 @@ export interface EditorEvents {
 }
 
 export interface Editor {
-  /** Shows a file with the cursor on a line. Its undo history stays as long as the file and its text are the same. */
+  /**
+   * Shows a file with the cursor on a line. Its undo history stays as long as the file and its text
+   * are the same.
+   */
   open(file: string, text: string, line: number): void;
   /** Replaces the whole text, as an edit that can be undone. */
   replace(text: string): void;

@@ -1,4 +1,7 @@
-/** The Explore view: renders the run that the URL selects, and turns the reader's events and faults into new URLs. */
+/**
+ * The Explore view: renders the run that the URL selects, and turns the reader's events and faults
+ * into new URLs.
+ */
 import type { Model } from '../../harness/conformance/model/model.ts';
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
 import { variationOf } from '../../harness/conformance/run/variation.ts';
@@ -21,7 +24,10 @@ import { atArrow, atCluster, atGap, type Choice } from './faults.ts';
 import { protocolBugs } from './protocol.ts';
 import { Stepper } from './stepper.ts';
 
-/** A run that plays by itself grows by this many events at a time, and each time is replayed from its start. */
+/**
+ * A run that plays by itself grows by this many events at a time, and each time is replayed from
+ * its start.
+ */
 const batch = 40;
 const eventsMax = 600;
 /** A delayed message is overtaken by this many events. */
@@ -38,7 +44,10 @@ export class Explore {
   readonly #stepper: Stepper;
   readonly #first: ScenarioData | undefined;
   #shown: Shown | undefined;
-  /** The URL fragment of the run on screen. If the URL has another one, a link is about to be followed. */
+  /**
+   * The URL fragment of the run on screen. If the URL has another one, a link is about to be
+   * followed.
+   */
   #hash = '';
 
   constructor(player: Player) {

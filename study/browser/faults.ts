@@ -1,4 +1,7 @@
-/** The faults that a reader injects by clicking on the diagram: on a node, on the gap between two lanes, or on a message. */
+/**
+ * The faults that a reader injects by clicking on the diagram: on a node, on the gap between two
+ * lanes, or on a message.
+ */
 import type { Scope } from '../../harness/conformance/model/model.ts';
 import type { Arrow } from '../../harness/conformance/result/scene.ts';
 import type { Event } from '../../harness/simulation/event.ts';

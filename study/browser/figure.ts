@@ -1,4 +1,7 @@
-/** The stepper of a lesson's figure. The first figure of a page plays by itself, and a fault continues the run in Explore. */
+/**
+ * The stepper of a lesson's figure. The first figure of a page plays by itself, and a fault
+ * continues the run in Explore.
+ */
 import type { Figure } from '../player/figure.ts';
 import type { Play } from '../player/player.ts';
 import { packEvents, readAddress, writeAddress } from './address.ts';

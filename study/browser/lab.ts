@@ -1,4 +1,6 @@
-/** A lab's page. The URL selects the stage. Drafts never come from a link, and run only in a worker. */
+/**
+ * A lab's page. The URL selects the stage. Drafts never come from a link, and run only in a worker.
+ */
 import { markup } from '../../harness/conformance/report/markup.ts';
 import type { LabStage } from '../../scripts/new/lab-stage.ts';
 import { codeView } from '../page/step-view.ts';

@@ -1,4 +1,7 @@
-/** Makes the README's figures live: its runs, charts, commands and switches. Each starts when the reader comes near it. */
+/**
+ * Makes the README's figures live: its runs, charts, commands and switches. Each starts when the
+ * reader comes near it.
+ */
 import { markup } from '../../harness/conformance/report/markup.ts';
 import { chartView, slidersView } from '../page/chart-view.ts';
 import { openedView } from '../page/step-view.ts';

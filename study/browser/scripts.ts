@@ -1,4 +1,7 @@
-/** Loads scripts when they are needed. `lockstep study` opens the site before it has written all of them, so a missing one is retried. */
+/**
+ * Loads scripts when they are needed. `lockstep study` opens the site before it has written all of
+ * them, so a missing one is retried.
+ */
 import { bytesOf } from './packed.ts';
 
 declare global {

@@ -1,4 +1,7 @@
-/** The entry point of search.js, which every page loads. The index is loaded when the reader first uses the field. */
+/**
+ * The entry point of search.js, which every page loads. The index is loaded when the reader first
+ * uses the field.
+ */
 import MiniSearch, { type SearchResult } from 'minisearch';
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
 import type { SearchDocument } from '../page/search-index.ts';

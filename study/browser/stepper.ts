@@ -19,7 +19,10 @@ export interface StepperOptions {
   readonly hasFaults?: boolean;
 }
 
-/** How long a stop is shown at normal speed after its messages have travelled, and how much longer for each character of its caption. */
+/**
+ * How long a stop is shown at normal speed after its messages have travelled, and how much longer
+ * for each character of its caption.
+ */
 const stopMilliseconds = 600;
 const characterMilliseconds = 40;
 
@@ -153,7 +156,10 @@ export class Stepper {
     this.#timer = setTimeout(() => void this.#advance(true), 0);
   }
 
-  /** At the last stop, a run goes on if it can. Otherwise playing ends, or begins again if the reader has just started it. */
+  /**
+   * At the last stop, a run goes on if it can. Otherwise playing ends, or begins again if the
+   * reader has just started it.
+   */
   async #advance(isFirst: boolean): Promise<void> {
     const timer = this.#timer;
     const isLast =

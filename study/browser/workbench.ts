@@ -1,6 +1,6 @@
 /**
- * The Code view: the specification beside the code, both editable. Edits are kept in the URL. Edits from a link are
- * shown at once, but run only after the reader has agreed, and only in a worker.
+ * The Code view: the specification beside the code, both editable. Edits are kept in the URL. Edits
+ * from a link are shown at once, but run only after the reader has agreed, and only in a worker.
  */
 import { markup } from '../../harness/conformance/report/markup.ts';
 import { diffView } from '../page/step-view.ts';

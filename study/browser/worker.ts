@@ -1,6 +1,7 @@
 /**
- * The worker, in which the model checker, edited code and charts run, so that the page stays responsive and can stop
- * them. A worker cannot load a script from disk, so it receives the text of the running script.
+ * The worker, in which the model checker, edited code and charts run, so that the page stays
+ * responsive and can stop them. A worker cannot load a script from disk, so it receives the text of
+ * the running script.
  */
 import type { Series } from '../page/chart-view.ts';
 import { type CheckPlan, type CheckResult, runChecks } from '../player/check-edits.ts';

@@ -1,7 +1,7 @@
 /**
- * Compiles the model and its imports, except the harness, so that the page can evaluate them with the module graph used
- * for mutants. Fields of the model that the page never reads are removed; it has scenarios and mutants as plain events
- * and patches.
+ * Compiles the model and its imports, except the harness, so that the page can evaluate them with
+ * the module graph used for mutants. Fields of the model that the page never reads are removed; it
+ * has scenarios and mutants as plain events and patches.
  */
 import type { ts } from 'ts-morph';
 import { importedFile } from '../../harness/conformance/mutants/imported-file.ts';
@@ -48,8 +48,8 @@ const unusedFields: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * Empties these fields in the model, which is the object literal with a mapping, scenarios or mutants.
- * The compiler then drops the unused imports.
+ * Empties these fields in the model, which is the object literal with a mapping, scenarios or
+ * mutants. The compiler then drops the unused imports.
  */
 function withoutUnusedFields(text: string, compiler: Compiler): string {
   const source = compiler.createSourceFile('model.ts', text, compiler.ScriptTarget.ES2022, true);

@@ -1,6 +1,6 @@
 /**
- * The runs of faulty code in which the site looks for a bug's harm. Every search is seeded and bounded by a number of
- * events, so the same sources give the same runs.
+ * The runs of faulty code in which the site looks for a bug's harm. Every search is seeded and
+ * bounded by a number of events, so the same sources give the same runs.
  */
 import fc from 'fast-check';
 import { replay } from '../../harness/conformance/checks/replay.ts';
@@ -45,7 +45,9 @@ export function scenarioScript({ model, session }: Bound, scenario: Scenario): S
   return { events };
 }
 
-/** A random history in which some check fails. A bug that needs one of the longer searches has none. */
+/**
+ * A random history in which some check fails. A bug that needs one of the longer searches has none.
+ */
 export function failingHistory(
   model: Model,
   hint: Mutant['shownBy'],
@@ -63,7 +65,10 @@ export function failingHistory(
   return failure && { ...variationOf(failure), events: failure.events };
 }
 
-/** A check usually notices a bug at a refused step, long before a client could. From there the run goes on at random. */
+/**
+ * A check usually notices a bug at a refused step, long before a client could. From there the run
+ * goes on at random.
+ */
 export function* continuations({ model, session }: Bound, first: Script): Generator<Script> {
   const checks = noChecks({
     ...model,

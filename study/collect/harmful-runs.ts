@@ -1,4 +1,7 @@
-/** Finds a short run that ends in a bug's harm, and that the correct code passes. A bug without one is not shown. */
+/**
+ * Finds a short run that ends in a bug's harm, and that the correct code passes. A bug without one
+ * is not shown.
+ */
 import { callModel } from '../../harness/conformance/mapping/dictionary.ts';
 import type { Model } from '../../harness/conformance/model/model.ts';
 import type { Mutant } from '../../harness/conformance/model/mutant.ts';
@@ -32,7 +35,10 @@ export interface Versions {
 
 export type Runs = Pick<Bug, 'script' | 'shortRun' | 'harm'>;
 
-/** A run that needs more events than this, hidden ones included, will not become short enough. Shrinking gives up there. */
+/**
+ * A run that needs more events than this, hidden ones included, will not become short enough.
+ * Shrinking gives up there.
+ */
 const causesMax = 60;
 
 type Pair = readonly [faulty: Bound, correct: Bound];
@@ -59,8 +65,9 @@ export function demonstrated(mutant: Mutant, versions: Versions): Runs {
 }
 
 /**
- * Continues a random history in which a check notices the bug, or else its demonstration. Such a run may end in another
- * harm than the mutant describes, so it gets the mutant's sentence only if it violates the mutant's own invariant.
+ * Continues a random history in which a check notices the bug, or else its demonstration. Such a
+ * run may end in another harm than the mutant describes, so it gets the mutant's sentence only if
+ * it violates the mutant's own invariant.
  */
 export function searched(mutant: Mutant, versions: Versions, known: Runs): Runs {
   const first =
@@ -79,7 +86,10 @@ export function searched(mutant: Mutant, versions: Versions, known: Runs): Runs 
   return {};
 }
 
-/** The run up to its worst harm, or else up to its earliest violated invariant. An author's run is shrunk only if it is too long. */
+/**
+ * The run up to its worst harm, or else up to its earliest violated invariant. An author's run is
+ * shrunk only if it is too long.
+ */
 function shortRun(
   pair: Pair,
   { script, run }: { readonly script: Script; readonly run: Run },
@@ -123,7 +133,10 @@ function isShown(pair: Pair, script: Script): boolean {
 
 type Steps = readonly Applied[];
 
-/** Plays the events of `rest` after `prefix`. Returns the steps that happen, if they end in the harm. */
+/**
+ * Plays the events of `rest` after `prefix`. Returns the steps that happen, if they end in the
+ * harm.
+ */
 type Attempt = (prefix: Steps, rest: Steps) => Steps | undefined;
 
 function attemptFor(faulty: Bound, { kind, found }: Located): Attempt {
@@ -135,7 +148,8 @@ function attemptFor(faulty: Bound, { kind, found }: Located): Attempt {
   return (prefix, rest) => {
     const open = startRun(faulty.session, checks, prefix);
     for (const { event, before } of rest) {
-      // The workload offers an input only if the protocol's assumptions allow it, so one that it offered must stay so.
+      // The workload offers an input only if the protocol's assumptions allow it, so one that it
+      // offered must stay so.
       const mode = mayHappen(faulty.session.scope, before, event) ? undefined : 'scripted';
       const similar = open.take(event, mode) ? undefined : similarEvent(open.world, event);
       if (similar !== undefined) open.take(similar, mode);
@@ -145,7 +159,9 @@ function attemptFor(faulty: Bound, { kind, found }: Located): Attempt {
   };
 }
 
-/** Clients are checked only at the end of a run, so the step of their harm is found by bisection. */
+/**
+ * Clients are checked only at the end of a run, so the step of their harm is found by bisection.
+ */
 function untilHarm(steps: Steps, attempt: Attempt): Steps {
   let [low, high] = [1, steps.length];
   while (low < high) {
@@ -157,8 +173,8 @@ function untilHarm(steps: Steps, attempt: Attempt): Steps {
 }
 
 /**
- * Removes the steps that the harm does not need, in a few passes from the end. Unlike the shrinker of failures,
- * it plays only what follows a removed step, which keeps the build short.
+ * Removes the steps that the harm does not need, in a few passes from the end. Unlike the shrinker
+ * of failures, it plays only what follows a removed step, which keeps the build short.
  */
 function causesOf(all: Steps, attempt: Attempt): Steps {
   let steps = all;

@@ -39,7 +39,8 @@ export async function collectBugs(model: Model, project: ProjectPaths): Promise<
       if (find === searched && planted.filter(({ runs }) => runs.shortRun).length >= shownMin)
         break;
       const faulty = defineModel((await graph.load(file, each.texts)).model as Model);
-      // Faulty code may fail to start, or reach a state in which its model throws. It then has no run.
+      // Faulty code may fail to start, or reach a state in which its model throws. It then has no
+      // run.
       orThrown(() => {
         Object.assign(each.runs, find(each.mutant, { faulty, correct: model, spec }, each.runs));
         return undefined;

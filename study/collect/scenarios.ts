@@ -48,7 +48,10 @@ export function scenariosOf(model: Model, session: Session): readonly PlayedScen
   });
 }
 
-/** The page tries every value of an action's arguments. A larger number, such as a timestamp, has too many. */
+/**
+ * The page tries every value of an action's arguments. A larger number, such as a timestamp, has
+ * too many.
+ */
 const argumentMax = 100;
 
 /**

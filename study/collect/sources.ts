@@ -1,4 +1,7 @@
-/** The files of one protocol that its page shows, by their paths in the project. Nothing else is published. */
+/**
+ * The files of one protocol that its page shows, by their paths in the project. Nothing else is
+ * published.
+ */
 import { join, posix } from 'node:path';
 import type { Model } from '../../harness/conformance/model/model.ts';
 import { withImports } from '../../harness/conformance/mutants/imported-file.ts';

@@ -1,4 +1,7 @@
-/** The parts and chapters of the book (Vitillo, *Understanding Distributed Systems*, 2nd edition), in its order. */
+/**
+ * The parts and chapters of the book (Vitillo, *Understanding Distributed Systems*, 2nd edition),
+ * in its order.
+ */
 
 export interface Chapter {
   readonly number: number;
@@ -72,7 +75,10 @@ export function sectionsIn({ book: sections }: Entry, { number }: Chapter): read
   return sections.filter((section) => Number.parseInt(section, 10) === number);
 }
 
-/** The chapter of the protocol's first section. If it has sections in several chapters, its topic may choose among them. */
+/**
+ * The chapter of the protocol's first section. If it has sections in several chapters, its topic
+ * may choose among them.
+ */
 export function placeInBook(entry: Entry): BookPlace | undefined {
   const own = places.filter(({ chapter }) => sectionsIn(entry, chapter).length > 0);
   const first = Number.parseInt(entry.book[0] ?? '', 10);
@@ -82,7 +88,9 @@ export function placeInBook(entry: Entry): BookPlace | undefined {
   );
 }
 
-/** By chapter and section. Within a section, a protocol precedes those whose names extend its own. */
+/**
+ * By chapter and section. Within a section, a protocol precedes those whose names extend its own.
+ */
 export function inBookOrder(entries: readonly Entry[]): readonly Entry[] {
   const rank = (entry: Entry): number => {
     const { chapter } = placeInBook(entry) ?? {};

@@ -31,7 +31,10 @@ function bugsView({ mutants }: Model): Markup | false {
   );
 }
 
-/** Some models have a kind of requirement only in their drawn settings. `verify` reports a setting that throws. */
+/**
+ * Some models have a kind of requirement only in their drawn settings. `verify` reports a setting
+ * that throws.
+ */
 function requirementsOf(model: Model): readonly { readonly name: string }[] {
   const { settings } = model.replay;
   let drawn = model;

@@ -1,6 +1,6 @@
 /**
- * The cluster: two rows of nodes with their state inside, and the network between them. Each frame is complete
- * when it stands still. The style sheet adds the motion from the previous one.
+ * The cluster: two rows of nodes with their state inside, and the network between them. Each frame
+ * is complete when it stands still. The style sheet adds the motion from the previous one.
  */
 import type { Cell, Row } from '../../harness/conformance/model/lesson.ts';
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
@@ -9,7 +9,9 @@ import type { ClientOperation } from '../player/history.ts';
 import type { Drawing, Frame } from '../player/playback.ts';
 import { cellView } from './picture-view.ts';
 
-/** The course of a link, in percent of the network's box. One within a row bends towards the middle. */
+/**
+ * The course of a link, in percent of the network's box. One within a row bends towards the middle.
+ */
 interface Course {
   readonly x: number;
   readonly y: number;
@@ -72,7 +74,10 @@ const letterWidth = 1.85;
 const labelHeight = 15;
 const labelsMax = 4;
 
-/** A message is a dot if it has no room for its label, or if it never arrives or is one of a crowd, unless it has just been sent. */
+/**
+ * A message is a dot if it has no room for its label, or if it never arrives or is one of a crowd,
+ * unless it has just been sent.
+ */
 function flightsView(cluster: Cluster): readonly Markup[] {
   const taken: { x: number; y: number; width: number }[] = [];
   const active = cluster.rows.flat().find(({ isActive }) => isActive)?.name;
@@ -108,7 +113,10 @@ function flightsView(cluster: Cluster): readonly Markup[] {
 
 type NodeState = Omit<Row, 'label'>;
 
-/** A node's row of the `nodes` widget. Without that widget: the first column of its row in a table, or the end of its log. */
+/**
+ * A node's row of the `nodes` widget. Without that widget: the first column of its row in a table,
+ * or the end of its log.
+ */
 function stateIn(picture: readonly Drawing[], node: string): NodeState | undefined {
   const own = picture.filter(({ kind }) => kind === 'nodes');
   for (const drawing of own.length > 0 ? own : picture) {
@@ -137,7 +145,10 @@ function differenceView(right: NodeState | undefined, faulty: NodeState | undefi
 
 const cardTextMax = 22;
 
-/** A client without a state in the picture shows its latest operation. The history has the long texts. */
+/**
+ * A client without a state in the picture shows its latest operation. The history has the long
+ * texts.
+ */
 function callView({ operation, outcome, isConflicting }: ClientOperation): Markup {
   const short = (text: string): string =>
     text.length > cardTextMax ? `${text.split(/[ :=]/, 1)[0]?.slice(0, cardTextMax)} …` : text;

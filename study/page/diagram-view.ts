@@ -31,7 +31,10 @@ function toneOf(phase: Phase | undefined, phases: readonly string[]): string {
   return phase.name === 'down' ? 'tone-down' : `tone-${phases.indexOf(phase.name) % 8}`;
 }
 
-/** The node names, each with its phase at this stop. With `hasFaults`, they and the gaps between them are buttons. */
+/**
+ * The node names, each with its phase at this stop. With `hasFaults`, they and the gaps between
+ * them are buttons.
+ */
 export function headsView({ lanes, phases }: Diagram, stop: number, hasFaults: boolean): Markup {
   const crowded = lanes.length > 5 ? ' crowded' : '';
   return markup`${lanes.map(({ node, phases: all }, index) => {

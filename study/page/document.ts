@@ -9,7 +9,9 @@ export interface Frame {
   readonly crumbs?: Markup | undefined;
   /** For the page of a protocol: its name, which is also that of its data scripts. */
   readonly protocol?: string;
-  /** For a page with a figure from a lesson: its protocol, to whose page the figure's links lead. */
+  /**
+   * For a page with a figure from a lesson: its protocol, to whose page the figure's links lead.
+   */
   readonly borrows?: string | undefined;
 }
 

@@ -1,4 +1,7 @@
-/** The front page: a running figure, a path for a beginner, the labs, the ideas, and the book's table of contents. */
+/**
+ * The front page: a running figure, a path for a beginner, the labs, the ideas, and the book's
+ * table of contents.
+ */
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
 import { book, type Chapter, type Entry, placeInBook, sectionsIn } from './book.ts';
 import { documentOf } from './document.ts';
@@ -8,7 +11,10 @@ import type { Lab } from './lab-page.ts';
 import type { Rendered } from './markdown.ts';
 import { proseMarkup } from './text.ts';
 
-/** A path through the protocols, each with the problem that it solves. The first needs no other chapter of the book. */
+/**
+ * A path through the protocols, each with the problem that it solves. The first needs no other
+ * chapter of the book.
+ */
 const path: Readonly<Record<string, string>> = {
   'two-phase-commit': 'Commit in two databases, or in neither.',
   tcp: 'Deliver bytes in order over a network that loses them.',
@@ -92,7 +98,10 @@ function inSentence(title: string): string {
 
 const summaryMin = 60;
 
-/** The README's first sentence, and the second too if the first is short. It often states the problem. */
+/**
+ * The README's first sentence, and the second too if the first is short. It often states the
+ * problem.
+ */
 function summaryOf(promise: string): string {
   const [first = '', second = ''] = promise.replaceAll('**', '').split(/(?<=[.!?]) (?=[A-Z`])/);
   return first.length < summaryMin ? `${first} ${second}` : first;

@@ -1,4 +1,7 @@
-/** The pages that belong to no protocol: the ideas, "How to read TLA+", the playground, and the table of guarantees. */
+/**
+ * The pages that belong to no protocol: the ideas, "How to read TLA+", the playground, and the
+ * table of guarantees.
+ */
 import { guaranteesOf } from '../../harness/conformance/analysis/guarantees.ts';
 import type { Model } from '../../harness/conformance/model/model.ts';
 import { markup } from '../../harness/conformance/report/markup.ts';
@@ -73,7 +76,9 @@ function playgroundPage(): Guide {
   return { name, title, page, documents: documentsOf(name, title, help).slice(0, 1) };
 }
 
-/** `lessons` are by page. An idea has its figure only if the site has the lesson that it comes from. */
+/**
+ * `lessons` are by page. An idea has its figure only if the site has the lesson that it comes from.
+ */
 export function ideaPage(idea: Idea, lessons: ReadonlyMap<string, Rendered>): Guide {
   const { name, title, text, figure } = idea;
   const unlinked = new Set(ideas.filter((other) => other !== idea));

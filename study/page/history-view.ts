@@ -1,4 +1,7 @@
-/** The client history: a bar for each operation, from its call to its return. The axis keeps the order of events, not their distance. */
+/**
+ * The client history: a bar for each operation, from its call to its return. The axis keeps the
+ * order of events, not their distance.
+ */
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
 import type { ClientOperation } from '../player/history.ts';
 import { valueMarkup } from './text.ts';
@@ -6,7 +9,10 @@ import { valueMarkup } from './text.ts';
 const operationsMax = 5;
 const positionsMin = 5;
 
-/** Shows the operations that conflict, then those whose outcome is not the same in `others`, then the latest. */
+/**
+ * Shows the operations that conflict, then those whose outcome is not the same in `others`, then
+ * the latest.
+ */
 export function historyView(
   all: readonly ClientOperation[],
   others?: readonly ClientOperation[],

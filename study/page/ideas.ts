@@ -1,4 +1,7 @@
-/** The pages on the ideas that many lessons assume. Each borrows one live figure from a protocol's lesson. */
+/**
+ * The pages on the ideas that many lessons assume. Each borrows one live figure from a protocol's
+ * lesson.
+ */
 
 export interface Idea {
   /** Its page, without the extension. */

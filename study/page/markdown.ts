@@ -1,6 +1,7 @@
 /**
- * Renders a README. Its diagrams become live runs, its charts get sliders, its `lockstep check` commands get a button,
- * and its links lead to the page's own files. The text is untrusted: HTML in it stays text.
+ * Renders a README. Its diagrams become live runs, its charts get sliders, its `lockstep check`
+ * commands get a button, and its links lead to the page's own files. The text is untrusted: HTML in
+ * it stays text.
  */
 import { posix } from 'node:path';
 import { lexer, type MarkedToken, type Token, type Tokens } from 'marked';
@@ -174,7 +175,10 @@ function tableView({ header, rows }: Tokens.Table, around: Surroundings): Markup
   )}</tbody></table></div>`;
 }
 
-/** The columns are a rule, what goes wrong without it, and the configuration that lacks it. Undefined if a row names none. */
+/**
+ * The columns are a rule, what goes wrong without it, and the configuration that lacks it.
+ * Undefined if a row names none.
+ */
 function switchesView({ header, rows }: Tokens.Table, around: Surroundings): Markup | undefined {
   const configs = rows.map((row) => configNamed(row[2]?.text.replaceAll('`', '') ?? '', around));
   if (configs.includes(undefined)) return undefined;

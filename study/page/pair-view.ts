@@ -1,4 +1,7 @@
-/** A definition beside its function, where a README has the comment `<!-- pair: ... -->`. study/README.md has its form. */
+/**
+ * A definition beside its function, where a README has the comment `<!-- pair: ... -->`.
+ * study/README.md has its form.
+ */
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
 import type { ConfigData, Passage, Patch } from '../player/data.ts';
 import { definitionOf, functionOf, taggedFunctionOf, withNames } from '../player/definitions.ts';
@@ -15,7 +18,10 @@ interface Side {
 export interface LessonPair {
   readonly spec: Side;
   readonly code: Side;
-  /** The configuration that shows what happens without the rule, and the edit that it needs for that. */
+  /**
+   * The configuration that shows what happens without the rule, and the edit that it needs for
+   * that.
+   */
   readonly config: string | undefined;
   readonly patches: readonly Patch[];
   /** What is checked while the switch is off. */

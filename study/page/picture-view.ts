@@ -1,4 +1,6 @@
-/** Draws a model's picture with the shared widgets. What differs from the previous picture is lit. */
+/**
+ * Draws a model's picture with the shared widgets. What differs from the previous picture is lit.
+ */
 import type { Cell, Row, TreeNode } from '../../harness/conformance/model/lesson.ts';
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
 import type { Drawing } from '../player/playback.ts';

@@ -1,4 +1,7 @@
-/** The page of a protocol. Its lesson is readable without any script. The URL selects one of its other views. */
+/**
+ * The page of a protocol. Its lesson is readable without any script. The URL selects one of its
+ * other views.
+ */
 
 import type { Model } from '../../harness/conformance/model/model.ts';
 import { provenanceOf } from '../../harness/conformance/model/revision.ts';

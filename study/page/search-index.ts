@@ -1,4 +1,7 @@
-/** What the search finds: each section of each page, with the book's section numbers and the names in the specification. */
+/**
+ * What the search finds: each section of each page, with the book's section numbers and the names
+ * in the specification.
+ */
 import { type Entry, placeInBook } from './book.ts';
 import type { Section } from './markdown.ts';
 

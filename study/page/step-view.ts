@@ -134,7 +134,10 @@ function isFalse(passage: Passage, index: number, verdict: Verdict): boolean {
   return index > 0 && within !== undefined && new RegExp(`\\b${within}\\b`).test(text);
 }
 
-/** A line of TypeScript wraps, indented past its own start. A line of TLA+ wraps only on a phone, and past its bullets, because their alignment has a meaning. */
+/**
+ * A line of TypeScript wraps, indented past its own start. A line of TLA+ wraps only on a phone,
+ * and past its bullets, because their alignment has a meaning.
+ */
 export function lineView(
   { text, inks = [] }: Line,
   language: Language,

@@ -1,4 +1,7 @@
-/** The stepper: controls, a timeline, and the parts that show one frame. browser/stepper.ts fills the parts. */
+/**
+ * The stepper: controls, a timeline, and the parts that show one frame. browser/stepper.ts fills
+ * the parts.
+ */
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
 import type { Frame, Lamp, Verdict, View } from '../player/playback.ts';
 import type { StateTable } from '../player/state-tables.ts';
@@ -9,7 +12,10 @@ import { captionMarkup } from './sequence-view.ts';
 import { changeList, sourcesView, spaced } from './step-view.ts';
 import { valueMarkup, wordsMarkup } from './text.ts';
 
-/** A lesson's figure has its `timeline` from the start, folded below the frame. `more` is added there, and opens the details. */
+/**
+ * A lesson's figure has its `timeline` from the start, folded below the frame. `more` is added
+ * there, and opens the details.
+ */
 export function stepperView(timeline?: Markup, more?: Markup): Markup {
   const open = more && markup` open`;
   const lamps = markup`<div data-part="lamps"></div>`;

@@ -60,7 +60,10 @@ const tokens = {
 
 export type Language = keyof typeof tokens;
 
-/** One line with its colours. Each operator of TLA+ has its meaning as a tooltip, and each of `names` is a button. */
+/**
+ * One line with its colours. Each operator of TLA+ has its meaning as a tooltip, and each of
+ * `names` is a button.
+ */
 export function codeMarkup(
   text: string,
   language: Language,

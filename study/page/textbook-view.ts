@@ -76,7 +76,10 @@ function linesOf(file: string, texts: Texts, marked: readonly Passage[]): readon
 
 type Cut = readonly [spec: number, code: number];
 
-/** Where the rows begin: at the most actions that both sides have in the same order, and after the last. */
+/**
+ * Where the rows begin: at the most actions that both sides have in the same order, and after the
+ * last.
+ */
 function cutsOf(module: string, texts: Texts, { spec, code }: TextbookRow): readonly Cut[] {
   const name = module.replace(/^.*\/|\.tla$/g, '');
   const pairs = spec.flatMap(({ text }) => {

@@ -1,4 +1,7 @@
-/** The text of "How to read TLA+", as Markdown. Its blocks of TLA+ together are one module, which the page model-checks. */
+/**
+ * The text of "How to read TLA+", as Markdown. Its blocks of TLA+ together are one module, which
+ * the page model-checks.
+ */
 import { type ProtocolData, withoutCode } from '../player/data.ts';
 import type { SharedSpecification } from '../player/shared-specification.ts';
 import { operators } from './tla-operators.ts';

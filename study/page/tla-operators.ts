@@ -1,4 +1,7 @@
-/** The notation of TLA+ that the specifications use, for tooltips and for the table in "How to read TLA+". */
+/**
+ * The notation of TLA+ that the specifications use, for tooltips and for the table in "How to read
+ * TLA+".
+ */
 
 /** Each row has its symbols, an example, and the meaning. */
 export const operators: readonly (readonly [symbols: string, example: string, meaning: string])[] =

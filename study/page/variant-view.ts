@@ -13,7 +13,9 @@ export interface Difference extends Pick<Passage, 'file' | 'line'> {
   readonly lines: readonly { readonly text: string; readonly kind: '' | 'removed' | 'added' }[];
 }
 
-/** The replaced definitions, and then the configuration itself. Empty if there is none of this name. */
+/**
+ * The replaced definitions, and then the configuration itself. Empty if there is none of this name.
+ */
 export function variantOf(
   name: string,
   texts: Texts,
@@ -49,7 +51,9 @@ export function variantOf(
   return [...replaced, { title, file: config.path, line: 1, lines }];
 }
 
-/** The lines that choose the system. Those that only list properties do not change its behaviour. */
+/**
+ * The lines that choose the system. Those that only list properties do not change its behaviour.
+ */
 function settingsOf({ path }: ConfigData, texts: Texts): readonly string[] {
   return (texts.get(path) ?? '')
     .split('\n')
@@ -70,7 +74,9 @@ function textsOf(passage: Passage | undefined): readonly string[] {
   return passage?.lines.map(({ text }) => text) ?? [];
 }
 
-/** All lines of both texts in their order. A line of `after` that `before` has later on is common. */
+/**
+ * All lines of both texts in their order. A line of `after` that `before` has later on is common.
+ */
 function compared(before: readonly string[], after: readonly string[]): Difference['lines'] {
   const lines: Difference['lines'][number][] = [];
   const add = (kind: 'removed' | 'added', all: readonly string[]): void => {
@@ -100,7 +106,9 @@ export function variantView(differences: readonly Difference[]): Markup {
   )}</div>`;
 }
 
-/** The same for a switch that edits the specification. `passage` is the definition that it changes. */
+/**
+ * The same for a switch that edits the specification. `passage` is the definition that it changes.
+ */
 export function editOf(passage: Passage, guard: string, instead: string): Difference {
   const before = textsOf(passage);
   const after = before

@@ -1,6 +1,7 @@
 /**
- * Aligns the rows of a README's diagram with the steps of a run, in order. A row scores 0 at a step that contradicts
- * it. Only nodes, message types, a leading action with its arguments, and `NOT ALLOWED` can contradict: prose is not understood.
+ * Aligns the rows of a README's diagram with the steps of a run, in order. A row scores 0 at a step
+ * that contradicts it. Only nodes, message types, a leading action with its arguments, and
+ * `NOT ALLOWED` can contradict: prose is not understood.
  */
 import type { Applied } from '../../harness/simulation/apply.ts';
 import type { Envelope } from '../../impl/protocol.ts';
@@ -51,14 +52,19 @@ const leadingName = /^(\w+)(?:$|[(:,]| NOT ALLOWED)/;
 /** An alignment in which more rows match is better than one in which fewer match well. */
 const matchScore = 100;
 
-/** The cost of giving a row the step of the row before it. A note belongs with its message, and other rows rarely share a step. */
+/**
+ * The cost of giving a row the step of the row before it. A note belongs with its message, and
+ * other rows rarely share a step.
+ */
 function sharingPenalty(before: SequenceRow | undefined, row: SequenceRow | undefined): number {
   if (before === undefined || row === undefined) return 0;
   if (before.kind === 'message' && row.kind === 'note' && row.from === before.to) return -0.5;
   return row.kind === before.kind || (row.kind === 'message' && before.kind === 'note') ? 1 : 0;
 }
 
-/** The step of each row, never decreasing, with the highest total score. Ties go to earlier steps. */
+/**
+ * The step of each row, never decreasing, with the highest total score. Ties go to earlier steps.
+ */
 function aligned(rows: readonly SequenceRow[], scores: readonly (readonly number[])[]): number[] {
   const origins: number[][] = [];
   let totals: readonly number[] = (scores[0] ?? []).map(() => 0);
@@ -104,7 +110,10 @@ function noteScore(
   return isThere ? 0.5 + fit + (actions.length > 0 ? 0.2 : 0) : 0;
 }
 
-/** Whether the arguments at the start of a note are those of this call. The note may leave out the last ones. */
+/**
+ * Whether the arguments at the start of a note are those of this call. The note may leave out the
+ * last ones.
+ */
 function agrees(note: string, call: string | undefined): boolean {
   const [, given] = /^(\w+\([^()]*)\)/.exec(note.replaceAll('"', '')) ?? [];
   if (given === undefined || call === undefined || /[?…]/.test(call)) return true;

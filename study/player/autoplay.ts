@@ -1,6 +1,7 @@
 /**
- * Continues a run without the reader: syncs complete, messages arrive in order, clients keep calling, and timers fire
- * when they are due. Unlike settling, it repairs nothing: a crashed node stays down until the reader restarts it.
+ * Continues a run without the reader: syncs complete, messages arrive in order, clients keep
+ * calling, and timers fire when they are due. Unlike settling, it repairs nothing: a crashed node
+ * stays down until the reader restarts it.
  */
 import type { Scope } from '../../harness/conformance/model/model.ts';
 import { orThrown } from '../../harness/conformance/run/step-checker.ts';
@@ -69,8 +70,9 @@ function inOrder(scope: Scope, world: World, schedule: Schedule): readonly Event
 }
 
 /**
- * The due times of timers in a run without a clock, where time passes only when a timer fires. Also the messages that a
- * `set` network, which never forgets one, has delivered since they were last sent.
+ * The due times of timers in a run without a clock, where time passes only when a timer fires. Also
+ * the messages that a `set` network, which never forgets one, has delivered since they were last
+ * sent.
  */
 class Schedule {
   readonly #due = new Map<string, number>();

@@ -1,8 +1,14 @@
-/** An action with its arguments, short enough for a heading: `HandleRequestVoteRequest(s1, RequestVoteRequest)`. */
+/**
+ * An action with its arguments, short enough for a heading:
+ * `HandleRequestVoteRequest(s1, RequestVoteRequest)`.
+ */
 import { show } from '../../harness/tla/values/print.ts';
 import type { Value } from '../../harness/tla/values/value.ts';
 
-/** `withNodes` is for a run without a diagram, where nothing else shows a message's sender and receiver. */
+/**
+ * `withNodes` is for a run without a diagram, where nothing else shows a message's sender and
+ * receiver.
+ */
 export function callText(
   action: string,
   args: readonly (Value | undefined)[],
@@ -15,7 +21,9 @@ export function callText(
 
 const shownMax = 24;
 
-/** A long message is named by its type, and a record by its `id`. Any other long value is left out. */
+/**
+ * A long message is named by its type, and a record by its `id`. Any other long value is left out.
+ */
 function inShort(value: Value | undefined, withNodes: boolean): string {
   if (value === undefined) return '?';
   const text = show(value);

@@ -1,4 +1,7 @@
-/** What a step changed in the specification and in the code: the changed leaves, grouped by category. */
+/**
+ * What a step changed in the specification and in the code: the changed leaves, grouped by
+ * category.
+ */
 
 import type { Applied } from '../../harness/simulation/apply.ts';
 import { describeEffect, showValue } from '../../harness/simulation/describe.ts';

@@ -1,4 +1,7 @@
-/** The checks that a reader can start: the model checker, and histories of the code. They run in a worker. */
+/**
+ * The checks that a reader can start: the model checker, and histories of the code. They run in a
+ * worker.
+ */
 
 import type { ReplayOptions } from '../../harness/conformance/checks/replay.ts';
 import { replay } from '../../harness/conformance/checks/replay.ts';
@@ -55,7 +58,10 @@ export type Check = readonly [
 const limits = { statesMax: 3_000_000, secondsMax: 300, depthMax: 10_000 };
 const printedMax = 50;
 const historiesMax = 40;
-/** The page's copy of a model lacks these. It has the events of the scenarios, but not their assertions. */
+/**
+ * The page's copy of a model lacks these. It has the events of the scenarios, but not their
+ * assertions.
+ */
 const notInPage = (
   ['configs', 'scenarios', 'soak.checks', 'soak.bounds', 'soak.stress'] as const
 ).map((kind): Account => ({ kind, name: '', count: 0, required: false }));

@@ -1,4 +1,7 @@
-/** The checks of a lab's stage. Their effort is counted in events, so a seed gives the same verdict on every machine. */
+/**
+ * The checks of a lab's stage. Their effort is counted in events, so a seed gives the same verdict
+ * on every machine.
+ */
 import { fuzz } from '../../harness/conformance/checks/fuzz.ts';
 import { replay, replayEvents } from '../../harness/conformance/checks/replay.ts';
 import { searchScenarios } from '../../harness/conformance/checks/replay-scenarios.ts';
@@ -29,14 +32,20 @@ export interface LabPlan {
   readonly stage: number;
   readonly seed: number;
   readonly regressions: readonly Regression[];
-  /** Whether the learner's module has passed, or was edited since. Without one, code is checked alone. */
+  /**
+   * Whether the learner's module has passed, or was edited since. Without one, code is checked
+   * alone.
+   */
   readonly module?: 'passed' | 'edited' | undefined;
   /** Of the guided search. */
   readonly events?: number;
   readonly shrinkTriesMax?: number;
 }
 
-/** As in the command for a terminal. A draft that retries a few times fails only after as many losses in a row. */
+/**
+ * As in the command for a terminal. A draft that retries a few times fails only after as many
+ * losses in a row.
+ */
 const searchEvents = 50_000;
 const brief = { buildsReport: false, shrinkTriesMax: 500 };
 
@@ -49,7 +58,10 @@ export const subjects = {
   guided: 'Guided search',
 } as const;
 
-/** The quick checks come first. A stage has the faults of all earlier ones, and so their regression runs. */
+/**
+ * The quick checks come first. A stage has the faults of all earlier ones, and so their regression
+ * runs.
+ */
 export function checkLab(lab: Player, plan: LabPlan, report: Report): Promise<void> {
   const { stages = [] } = lab.data;
   const { id, check = '', comparison } = stages[plan.stage] ?? {};
@@ -80,12 +92,16 @@ export function checkLab(lab: Player, plan: LabPlan, report: Report): Promise<vo
 const isNondeterminism = (failure: Failure | undefined): boolean =>
   failure?.kind === 'nondeterminism' || /not deterministic/.test(failure?.summary ?? '');
 
-/** A draft that the simulator cannot copy or repeat may be a correct protocol, so it is an error and no violation. */
+/**
+ * A draft that the simulator cannot copy or repeat may be a correct protocol, so it is an error and
+ * no violation.
+ */
 async function refutation(player: Player, failure: Failure): Promise<Outcome> {
   const { kind, summary } = failure;
   if (kind === 'exception' && /JSON cannot carry|not plain data/.test(summary))
     return { verdict: 'error', words: summary.replace(/^.*?ProgramError: /, '') };
-  // Earlier runs may have filled a variable of the module. Only in a new copy does this run change it.
+  // Earlier runs may have filled a variable of the module. Only in a new copy does this run change
+  // it.
   const model = inVariation(await player.withModel(player.data.model).model(), failure);
   const again = replayEvents(model, player.spec(model.replay.config), failure.events, brief);
   if (![failure, again].some(isNondeterminism)) return shownFailure(player, failure);
@@ -135,7 +151,9 @@ async function playRandom(player: Player, plan: LabPlan): Promise<Outcome> {
   return { verdict, words: `${[passed + calls, ...remarks].join('; ')}.` };
 }
 
-/** The stage's runs by links, of silence and of length. One that fits the stage's bounds is shrunk. */
+/**
+ * The stage's runs by links, of silence and of length. One that fits the stage's bounds is shrunk.
+ */
 async function playDirected(player: Player, plan: LabPlan): Promise<Outcome> {
   const model = await player.model();
   const spec = player.spec(model.replay.config);
@@ -159,7 +177,10 @@ async function playDirected(player: Player, plan: LabPlan): Promise<Outcome> {
   };
 }
 
-/** Shrinking can end in a long run from which no event can go. A second search may then find a shorter one. */
+/**
+ * Shrinking can end in a long run from which no event can go. A second search may then find a
+ * shorter one.
+ */
 async function shortest(find: typeof search, player: Player, plan: LabPlan): Promise<Outcome> {
   const first = await find(player, plan);
   const length = first.recording?.frames.length ?? 0;

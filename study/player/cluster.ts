@@ -1,4 +1,7 @@
-/** A run as a cluster, in plain data: two rows of nodes, and the messages that travel between them from one stop to the next. */
+/**
+ * A run as a cluster, in plain data: two rows of nodes, and the messages that travel between them
+ * from one stop to the next.
+ */
 import { arrowsOf } from '../../harness/conformance/explain/scene-of-run.ts';
 import type { Arrow } from '../../harness/conformance/result/scene.ts';
 import type { Applied } from '../../harness/simulation/apply.ts';
@@ -29,7 +32,9 @@ export interface ClusterNode {
 export interface Flight {
   readonly arrow: Arrow;
   readonly text: string;
-  /** `passed`: delivered on the way to this stop. `arrived`: the last delivery to the active node. */
+  /**
+   * `passed`: delivered on the way to this stop. `arrived`: the last delivery to the active node.
+   */
   readonly state: 'flying' | 'passed' | 'arrived' | 'lost';
   /** It was sent after the previous stop. */
   readonly isNew: boolean;
@@ -49,7 +54,10 @@ export interface Cluster {
   readonly flights: readonly Flight[];
 }
 
-/** Returns the cluster of these nodes after the step `index`, with what has moved after the step `since`. */
+/**
+ * Returns the cluster of these nodes after the step `index`, with what has moved after the step
+ * `since`.
+ */
 export function clusterOf(
   { run: { steps, initial }, model: { lesson } }: Pick<Play, 'run' | 'model'>,
   nodes: readonly string[],
@@ -116,7 +124,10 @@ const joins = (links: ReadonlySet<string>, one: string, other: string): boolean 
 
 const rowMax = 5;
 
-/** The chosen nodes stand above the others, as far as those fit in a row. Among equals, each goes opposite most of its peers. */
+/**
+ * The chosen nodes stand above the others, as far as those fit in a row. Among equals, each goes
+ * opposite most of its peers.
+ */
 function rowsOf(
   nodes: readonly string[],
   routes: ReadonlySet<string>,
@@ -198,7 +209,10 @@ function timerOf(
   return timers.sort((a, b) => a.left - b.left)[0];
 }
 
-/** A run without a clock has only an order. There a timer runs down towards the step that fires it, if one does. */
+/**
+ * A run without a clock has only an order. There a timer runs down towards the step that fires it,
+ * if one does.
+ */
 function shareLeft(
   steps: readonly Applied[],
   index: number,

@@ -76,14 +76,20 @@ export interface Script extends Variation {
   readonly events: readonly Event[];
   /** After the events, the faults stop and the system settles. */
   readonly settles?: boolean;
-  /** Set for a bug's demonstration, in which another answer or a higher cost than the correct code's is a harm. */
+  /**
+   * Set for a bug's demonstration, in which another answer or a higher cost than the correct code's
+   * is a harm.
+   */
   readonly comparesAnswers?: boolean;
 }
 
 /** The visible steps in which a bug must reach its harm. */
 export const shownStepsMax = 25;
 
-/** Which check made a finding: the client history's, an invariant, a cost, a property of the code, or the comparison of steps. */
+/**
+ * Which check made a finding: the client history's, an invariant, a cost, a property of the code,
+ * or the comparison of steps.
+ */
 export type FindingKind = 'clients' | 'invariant' | 'cost' | 'code' | 'specification';
 
 /** A named mutant. Bugs are in a script of their own, because their runs take long to find. */
@@ -130,7 +136,10 @@ export interface ProtocolData {
   /** The file that exports the model, and its compiled imports, except the harness. */
   readonly model: string;
   readonly modules: readonly (readonly [file: string, text: string])[];
-  /** By path: the specification's modules and configurations, the sources, and the files that the README links to. */
+  /**
+   * By path: the specification's modules and configurations, the sources, and the files that the
+   * README links to.
+   */
   readonly texts: readonly (readonly [path: string, text: string])[];
   readonly configs: readonly ConfigData[];
   /** A lab's stages, the class that each of its nodes runs, and the limit of its model checker. */
@@ -156,6 +165,9 @@ export interface ConfigData {
   readonly path: string;
   /** The path of its root module. */
   readonly root: string;
-  /** Its distinct states, if the model expects it to pass and it is small; 0 if they are not recorded. */
+  /**
+   * Its distinct states, if the model expects it to pass and it is small; 0 if they are not
+   * recorded.
+   */
   readonly states?: number;
 }

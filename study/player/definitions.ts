@@ -1,4 +1,7 @@
-/** Finds definitions and functions by their layout, so that a page can show them before any parser has loaded. */
+/**
+ * Finds definitions and functions by their layout, so that a page can show them before any parser
+ * has loaded.
+ */
 import type { Passage } from './data.ts';
 import { fileOfModule, type Texts } from './edits.ts';
 import { proseAbove } from './passages.ts';
@@ -6,7 +9,10 @@ import { proseAbove } from './passages.ts';
 /** A name of TLA+, also one of an instance: `Send`, `LWW!Join`. Record fields do not match. */
 export const namePattern = /(?<![.\w\\!])[A-Za-z]\w*(?:![A-Za-z]\w*)?\b(?! *\|->)/;
 
-/** The top-level definition that `name` means in this file: its own, or one of a module that it extends. */
+/**
+ * The top-level definition that `name` means in this file: its own, or one of a module that it
+ * extends.
+ */
 export function definitionOf(name: string, from: string, texts: Texts): Passage | undefined {
   const [first = '', inner] = name.split('!');
   if (inner !== undefined) {

@@ -1,4 +1,7 @@
-/** A run as a space-time diagram, in plain data: a lane for each node that takes part, and a row for each stop. */
+/**
+ * A run as a space-time diagram, in plain data: a lane for each node that takes part, and a row for
+ * each stop.
+ */
 import { sceneOf } from '../../harness/conformance/explain/scene-of-run.ts';
 import type { Arrow } from '../../harness/conformance/result/scene.ts';
 import type { Applied } from '../../harness/simulation/apply.ts';
@@ -31,7 +34,10 @@ export interface Diagram {
   readonly phases: readonly string[];
 }
 
-/** For a stop at which a disk sync completes: the hidden step of the same node that began it. The two are shown as one. */
+/**
+ * For a stop at which a disk sync completes: the hidden step of the same node that began it. The
+ * two are shown as one.
+ */
 export function causeOf(
   steps: readonly Applied[],
   stops: readonly number[],

@@ -1,4 +1,7 @@
-/** A reader's edits of a protocol's files: what they affect, and how the specification and the code refer to each other. */
+/**
+ * A reader's edits of a protocol's files: what they affect, and how the specification and the code
+ * refer to each other.
+ */
 import type { ConfigData, Patch, ProtocolData } from './data.ts';
 
 export type Texts = ReadonlyMap<string, string>;
@@ -24,7 +27,10 @@ export function readPatches(json: unknown, texts: Texts): readonly Patch[] | und
   return isValid && new Set(json.map(({ file }) => file)).size === json.length ? json : undefined;
 }
 
-/** The configurations that can show what these edits do, the default ones first, and otherwise the smallest. Without edits, the first of all. */
+/**
+ * The configurations that can show what these edits do, the default ones first, and otherwise the
+ * smallest. Without edits, the first of all.
+ */
 export function affectedConfigs(
   { configs }: ProtocolData,
   texts: Texts,

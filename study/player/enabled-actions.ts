@@ -1,6 +1,7 @@
 /**
  * For each action that a node was seen to take: the steps that the specification allows in this
- * state, or the first false conjunct. An action whose arguments come from an infinite set is left out.
+ * state, or the first false conjunct. An action whose arguments come from an infinite set is left
+ * out.
  */
 import { whyDisabled } from '../../harness/conformance/mapping/allowed-steps.ts';
 import { EvaluationError } from '../../harness/tla/diagnostic.ts';

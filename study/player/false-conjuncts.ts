@@ -6,8 +6,8 @@ import { show } from '../../harness/tla/values/print.ts';
 import { code, listed, value, type Words } from './words.ts';
 
 /**
- * `phase[TM] = "collecting" is false, as phase[TM] is "aborted"`. `action`: the requested action, without the
- * definitions that enclose it.
+ * `phase[TM] = "collecting" is false, as phase[TM] is "aborted"`. `action`: the requested action,
+ * without the definitions that enclose it.
  */
 export function refusal(falsehood: Falsehood, action: string): Words {
   if (falsehood.inNext === 'missing')
@@ -33,7 +33,9 @@ export function refusal(falsehood: Falsehood, action: string): Words {
   return [value(text), ' is false, as ', value(left.text), ' is ', value(show(left.value))];
 }
 
-/** The false guard of an action in a reader's module, with advice if it was meant as an assignment. */
+/**
+ * The false guard of an action in a reader's module, with advice if it was meant as an assignment.
+ */
 export function whyNotEnabled(guard: Falsehood, action: string): Words {
   const advice = guardAdvice(guard.text);
   const bound = new Map(guard.bindings.map((each) => [each.name, show(each.value)]));

@@ -1,6 +1,6 @@
 /**
- * A README's diagram as a live run. Its rows are aligned with the steps of the run that it names, in order, so that
- * each note becomes the caption of the step that it describes.
+ * A README's diagram as a live run. Its rows are aligned with the steps of the run that it names,
+ * in order, so that each note becomes the caption of the step that it describes.
  */
 import { alignmentOf, type StepFacts } from './alignment.ts';
 import { framesOf } from './frames.ts';
@@ -20,7 +20,10 @@ export interface Figure extends Playback {
   readonly unmatched: readonly string[];
 }
 
-/** `harm` gives the words for a bug's harm. One that comes after the diagram's last row gets a further stop. */
+/**
+ * `harm` gives the words for a bug's harm. One that comes after the diagram's last row gets a
+ * further stop.
+ */
 export function figureOf(sequence: Sequence, play: Play, harm = ''): Figure {
   const actions = new Set([
     ...sessionsOf(play).flatMap(({ spec }) => [...spec.actions.keys()]),
@@ -50,7 +53,8 @@ export function figureOf(sequence: Sequence, play: Play, harm = ''): Figure {
   const isOver = (index: number): boolean => earlier[index]?.outcome !== undefined;
   const focused = <V extends View>(view: V): V => focusedView(view, isHidden, isOver);
   const [ending] = harmsIn(findings).map((each) => verdictOf(each, play));
-  // A lesson makes one point at a time: one verdict, and the comparison with the correct code at the end.
+  // A lesson makes one point at a time: one verdict, and the comparison with the correct code at
+  // the end.
   const frame = (stop: number): Frame => {
     const [whole, row] = [frameAt(stop), rows[last[stop] ?? 0] as SequenceRow];
     const isLast = stop === stops.length - 1;
@@ -78,7 +82,10 @@ export function figureOf(sequence: Sequence, play: Play, harm = ''): Figure {
 /** Only a diagram that names a refused step shows what the specification says before its end. */
 const isRefusal = ({ text }: SequenceRow): boolean => text.includes('NOT ALLOWED');
 
-/** Clients are checked at the end of a run. The finding holds at an earlier step if its operations have returned by then. */
+/**
+ * Clients are checked at the end of a run. The finding holds at an earlier step if its operations
+ * have returned by then.
+ */
 function knownBy(finding: Located, { run: { world }, model }: Play, step: number): Located {
   const ends = conflictOf(finding.found, world, model.lesson).map(
     (index) => world.history[index]?.return ?? Infinity,
@@ -86,7 +93,10 @@ function knownBy(finding: Located, { run: { world }, model }: Play, step: number
   return ends.length > 1 && Math.max(...ends) <= step ? { ...finding, index: step } : finding;
 }
 
-/** A picture with state in its nodes leaves out the rows of hidden nodes, and the operations that ended before the figure begins. */
+/**
+ * A picture with state in its nodes leaves out the rows of hidden nodes, and the operations that
+ * ended before the figure begins.
+ */
 function focusedView<V extends View>(
   view: V,
   isHidden: (name: string) => boolean,
@@ -115,7 +125,10 @@ function factsOf(play: Play): readonly StepFacts[] {
   });
 }
 
-/** A note without its action's name, which stands in the timeline. A message has a caption if its label says more than its type. */
+/**
+ * A note without its action's name, which stands in the timeline. A message has a caption if its
+ * label says more than its type.
+ */
 function captionOf(
   { kind, text }: SequenceRow,
   nodes: ReadonlyMap<string, unknown>,

@@ -1,4 +1,7 @@
-/** Turns a run of the code into a playback. Only its stops are shown: the steps that matter, or those that a README names. */
+/**
+ * Turns a run of the code into a playback. Only its stops are shown: the steps that matter, or
+ * those that a README names.
+ */
 
 import { abstractionOf } from '../../harness/conformance/mapping/dictionary.ts';
 import type { Session } from '../../harness/conformance/mapping/session.ts';
@@ -28,8 +31,9 @@ import { lampsAt, verdictOf } from './verdicts.ts';
 import type { Words } from './words.ts';
 
 /**
- * The steps in which the specification moves, something fails, or a client or the network sees something. The steps
- * before the specification first moves, such as the syncs of a starting node, are left out. Without a specification, the code's steps count.
+ * The steps in which the specification moves, something fails, or a client or the network sees
+ * something. The steps before the specification first moves, such as the syncs of a starting node,
+ * are left out. Without a specification, the code's steps count.
  */
 export function keySteps({
   run,
@@ -160,7 +164,9 @@ function handlerOf({ event }: Applied): Frame['handler'] {
   return input !== undefined && 'node' in event ? { node: event.node, input } : undefined;
 }
 
-/** The correct code's world and picture at each stop. `later` is its last world, if it has run on. */
+/**
+ * The correct code's world and picture at each stop. `later` is its last world, if it has run on.
+ */
 function correctSide(play: Play, stops: readonly number[]) {
   const { counterpart, run, model } = play;
   const besides = stops.map((index) => counterpart?.worlds[index] ?? run.initial);
@@ -188,7 +194,10 @@ function pairsAt(play: Play, index: number, ran: readonly TaggedFunction[]): rea
   }));
 }
 
-/** Undefined if faulty code has reached a state that the mapping cannot read. Hidden variables are shown as `"?"`. */
+/**
+ * Undefined if faulty code has reached a state that the mapping cannot read. Hidden variables are
+ * shown as `"?"`.
+ */
 export function stateOf(session: Session, world: World): State | undefined {
   try {
     if (!session.infers) return session.stateOf(world);
@@ -200,7 +209,10 @@ export function stateOf(session: Session, world: World): State | undefined {
   }
 }
 
-/** The model's picture at each stop, drawn on first use. Changed code may break its assumptions, and then has none. */
+/**
+ * The model's picture at each stop, drawn on first use. Changed code may break its assumptions, and
+ * then has none.
+ */
 function pictures(
   { lesson }: Model,
   worlds: readonly World[],

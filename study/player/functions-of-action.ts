@@ -1,4 +1,6 @@
-/** Finds the code of an action. Two modules of one protocol may each have an action of that name. */
+/**
+ * Finds the code of an action. Two modules of one protocol may each have an action of that name.
+ */
 import type { TaggedFunction } from './data.ts';
 
 /** The functions that are tagged with it. Those that name one of `modules` take precedence. */

@@ -1,4 +1,7 @@
-/** The harm of a bug that breaks no guarantee: in its demonstration, one of the lesson's costs is higher than with the correct code. */
+/**
+ * The harm of a bug that breaks no guarantee: in its demonstration, one of the lesson's costs is
+ * higher than with the correct code.
+ */
 
 import { callModel } from '../../harness/conformance/mapping/dictionary.ts';
 import type { Finding } from '../../harness/conformance/mapping/finding.ts';
@@ -7,7 +10,10 @@ import type { Run } from '../../harness/conformance/run/run.ts';
 
 const sum = (all: readonly number[]): number => all.reduce((total, each) => total + each, 0);
 
-/** The first such cost, at the last step that adds to it. Each version of the code is measured by its own model. */
+/**
+ * The first such cost, at the last step that adds to it. Each version of the code is measured by
+ * its own model.
+ */
 export function higherCost(
   faulty: readonly [Model, Run],
   correct: readonly [Model, Run],

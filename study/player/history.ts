@@ -1,4 +1,7 @@
-/** The client history of a world as bars in time, and the operations in it that contradict each other. */
+/**
+ * The client history of a world as bars in time, and the operations in it that contradict each
+ * other.
+ */
 
 import { callModel } from '../../harness/conformance/mapping/dictionary.ts';
 import type { Finding } from '../../harness/conformance/mapping/finding.ts';
@@ -64,7 +67,10 @@ function contradictingPair({ history }: World, lesson: Lesson | undefined): read
   return [];
 }
 
-/** The indices of the operations that a finding rests on. Only the linearizability checker names them itself. */
+/**
+ * The indices of the operations that a finding rests on. Only the linearizability checker names
+ * them itself.
+ */
 export function conflictOf(found: Finding, world: World, lesson?: Lesson): readonly number[] {
   if (found.kind === 'condition') return contradictingPair(world, lesson);
   if (found.kind !== 'consistency') return [];

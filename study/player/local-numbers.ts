@@ -1,6 +1,6 @@
 /**
- * JavaScript engines differ in the last digit of functions such as `Math.pow`. An event names a message by its content, so
- * a run that was recorded in Node could lose a delivery in the browser.
+ * JavaScript engines differ in the last digit of functions such as `Math.pow`. An event names a
+ * message by its content, so a run that was recorded in Node could lose a delivery in the browser.
  */
 import { orThrown } from '../../harness/conformance/run/step-checker.ts';
 import { apply } from '../../harness/simulation/apply.ts';

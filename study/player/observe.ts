@@ -1,6 +1,7 @@
 /**
- * Plays a run to its end. The harness stops at the first finding, which for a bug is usually a refused step. Here the
- * faulty code goes on, so that the reader sees which properties break next, and what clients lose.
+ * Plays a run to its end. The harness stops at the first finding, which for a bug is usually a
+ * refused step. Here the faulty code goes on, so that the reader sees which properties break next,
+ * and what clients lose.
  */
 
 import type { Explained } from '../../harness/conformance/mapping/explained.ts';
@@ -142,8 +143,9 @@ export function invariantsIn(
 }
 
 /**
- * The findings that are a harm, worst first: what clients see, then the named invariants, of which a later one follows
- * from an earlier one, and last a wrong final state or a cost. A refused step or a property of the code is only a symptom.
+ * The findings that are a harm, worst first: what clients see, then the named invariants, of which
+ * a later one follows from an earlier one, and last a wrong final state or a cost. A refused step
+ * or a property of the code is only a symptom.
  */
 export function harmsIn(findings: readonly Located[]): readonly Located[] {
   const clients = findings.filter(({ kind }) => kind === 'clients');
@@ -198,7 +200,10 @@ export function similarEvent(world: World, event: Event): Event | undefined {
   return message && { ...event, message };
 }
 
-/** Observes faulty code beside the correct code. A failure of clients that both have is not the bug's doing. */
+/**
+ * Observes faulty code beside the correct code. A failure of clients that both have is not the
+ * bug's doing.
+ */
 export function observeBeside(
   faulty: Bound,
   correct: Bound,

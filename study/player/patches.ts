@@ -38,7 +38,10 @@ export function patched(
 
 const contextLines = 3;
 
-/** The tagged function that contains the change of a file, or else the changed lines with their context. */
+/**
+ * The tagged function that contains the change of a file, or else the changed lines with their
+ * context.
+ */
 export function changedFunctionOf(
   file: string,
   [was, is]: readonly [string, string],

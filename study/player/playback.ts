@@ -1,6 +1,7 @@
 /**
- * What the stepper shows: a timeline, and a frame for each of its stops. Frames are plain data, so a run of the code
- * and a counterexample of the model checker look alike, and a worker can send either.
+ * What the stepper shows: a timeline, and a frame for each of its stops. Frames are plain data, so
+ * a run of the code and a counterexample of the model checker look alike, and a worker can send
+ * either.
  */
 import type { Widget } from '../../harness/conformance/model/lesson.ts';
 import type { ChangeRow } from './changes.ts';
@@ -86,7 +87,10 @@ export interface Frame extends View {
   readonly verdicts: readonly Verdict[];
   /** What a planted bug has changed in the code. */
   readonly planted: readonly ChangedFunction[];
-  /** The unchanged code after the same events, from the first finding on, and how the specification's state differs from it. */
+  /**
+   * The unchanged code after the same events, from the first finding on, and how the
+   * specification's state differs from it.
+   */
   readonly correct?:
     | (View & { readonly differences: readonly Words[]; readonly hasRunOn: boolean })
     | undefined;

@@ -1,6 +1,7 @@
 /**
- * Runs a protocol's precompiled code against its specification, in the browser or in Node. Each tagged function records
- * a mark when it returns a step, so that the page can name the function that ran.
+ * Runs a protocol's precompiled code against its specification, in the browser or in Node. Each
+ * tagged function records a mark when it returns a step, so that the page can name the function
+ * that ran.
  */
 
 import { bind, sharedCache } from '../../harness/conformance/mapping/session.ts';
@@ -44,7 +45,9 @@ export interface Player {
   play(script: Script, change?: CodeChange): Promise<Play>;
 }
 
-/** Modules of the harness that the model shares with the page, by path or by the name of a package. */
+/**
+ * Modules of the harness that the model shares with the page, by path or by the name of a package.
+ */
 export type SharedModules = (specifier: string) => Promise<object>;
 
 /** `loadGrammar` must have settled. */
@@ -121,7 +124,10 @@ function specificationFiles(data: ProtocolData, config: string): SpecificationFi
   };
 }
 
-/** Function declarations are hoisted, so they can be wrapped first. The exports that follow get the wrapped functions. */
+/**
+ * Function declarations are hoisted, so they can be wrapped first. The exports that follow get the
+ * wrapped functions.
+ */
 function withMarks(path: string, code: string, functions: readonly TaggedFunction[]): string {
   const wraps = [...functions.entries()]
     .filter(([, { file }]) => file === path)

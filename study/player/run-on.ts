@@ -1,4 +1,7 @@
-/** Where faulty code has answered and the correct code still waits, the comparison goes on until the correct code answers. */
+/**
+ * Where faulty code has answered and the correct code still waits, the comparison goes on until the
+ * correct code answers.
+ */
 import type { Lesson } from '../../harness/conformance/model/lesson.ts';
 import { orThrown } from '../../harness/conformance/run/step-checker.ts';
 import { settle } from '../../harness/simulation/settle.ts';
@@ -7,7 +10,10 @@ import { historyOf } from './history.ts';
 
 const eventsMax = 400;
 
-/** The correct code's later world. Undefined if it owes no answer, gives none, or then looks like the faulty code's. */
+/**
+ * The correct code's later world. Undefined if it owes no answer, gives none, or then looks like
+ * the faulty code's.
+ */
 export function runOn(
   correct: World,
   faulty: World,

@@ -16,7 +16,10 @@ export interface StateCell {
   readonly isChanged: boolean;
 }
 
-/** The variables that are functions on the same nodes. The table of all other variables has no columns. */
+/**
+ * The variables that are functions on the same nodes. The table of all other variables has no
+ * columns.
+ */
 export interface StateTable {
   readonly columns: readonly string[];
   readonly rows: readonly { readonly name: string; readonly cells: readonly StateCell[] }[];

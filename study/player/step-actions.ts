@@ -21,7 +21,10 @@ export function sessionsOf({ session, model }: Play): readonly Session[] {
   return [session, ...furtherSessions(session, model)];
 }
 
-/** A refused action comes first. Further mappings with hidden variables are left out, because they need the whole run. */
+/**
+ * A refused action comes first. Further mappings with hidden variables are left out, because they
+ * need the whole run.
+ */
 export function actionsAt(play: Play, index: number): readonly StepAction[] {
   const { run, session: main } = play;
   const actions = sessionsOf(play).flatMap((session) => {

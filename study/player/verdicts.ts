@@ -56,7 +56,10 @@ function titleOf({ kind }: Finding, { run, counterpart, model }: Play): string {
   return kind === 'condition' && isUnseen ? 'A guarantee is broken.' : titles[kind];
 }
 
-/** A check's message is written for the model's author. Its first sentence is shown, unless it contains data. */
+/**
+ * A check's message is written for the model's author. Its first sentence is shown, unless it
+ * contains data.
+ */
 function readable(message: string): string | undefined {
   const [first = ''] = message.split(/\n\n|\n(?= )|\.\s/);
   return /[{}[\]]/.test(first) ? undefined : first.replace(/\s+/g, ' ').replace(/[.:]$/, '');

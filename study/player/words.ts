@@ -25,7 +25,10 @@ export function listed(parts: readonly Part[]): Words {
   });
 }
 
-/** `{type: put, key: x}` as `put key=x`. A part of several words stands in parentheses, and fields without a value are left out. */
+/**
+ * `{type: put, key: x}` as `put key=x`. A part of several words stands in parentheses, and fields
+ * without a value are left out.
+ */
 export function showAsked(asked: unknown): string {
   if (typeof asked !== 'object') return showValue(asked);
   const part = (each: unknown): string => {

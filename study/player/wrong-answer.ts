@@ -1,4 +1,7 @@
-/** A harm that no check states: in a bug's demonstration, a client gets another answer than the correct code gives. */
+/**
+ * A harm that no check states: in a bug's demonstration, a client gets another answer than the
+ * correct code gives.
+ */
 import type { Finding } from '../../harness/conformance/mapping/finding.ts';
 import type { Model } from '../../harness/conformance/model/model.ts';
 import type { Run } from '../../harness/conformance/run/run.ts';

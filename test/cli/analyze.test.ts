@@ -6,7 +6,10 @@ import { OwnFolder } from './own-folder.ts';
 const own = new OwnFolder();
 afterAll(() => own.remove());
 
-/** The faults that show a bug in the protocol of `lockstep new`. The report's last line must reproduce the violation. */
+/**
+ * The faults that show a bug in the protocol of `lockstep new`. The report's last line must
+ * reproduce the violation.
+ */
 async function violatedAfter(name: string, find: string, text: string) {
   await own.create(name, [`${name}.ts`, find, text]);
   const { status, stdout } = await own.run('analyze', `./${name}`, '--only', 'errors');

@@ -1,4 +1,6 @@
-/** docs/data/book.csv has a complete row for every section of the book, and agrees with the models. */
+/**
+ * docs/data/book.csv has a complete row for every section of the book, and agrees with the models.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

@@ -1,4 +1,7 @@
-/** A command as a person types it, but in this process: to start one takes longer than most of what is asked here. */
+/**
+ * A command as a person types it, but in this process: to start one takes longer than most of what
+ * is asked here.
+ */
 import { vi } from 'vitest';
 import { run } from '../../scripts/lockstep.ts';
 import { root } from '../../scripts/repository.ts';

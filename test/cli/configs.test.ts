@@ -1,4 +1,6 @@
-/** Configurations that come from another one are what their first comment says (npm run configs). */
+/**
+ * Configurations that come from another one are what their first comment says (npm run configs).
+ */
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';

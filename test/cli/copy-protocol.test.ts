@@ -1,4 +1,6 @@
-/** `lockstep new <name> --copy`. test/package.test.ts verifies a copy against the installed package. */
+/**
+ * `lockstep new <name> --copy`. test/package.test.ts verifies a copy against the installed package.
+ */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';

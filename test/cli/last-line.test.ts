@@ -1,4 +1,7 @@
-/** The last line of a failure is a command. It is pasted into a shell here, and must show the same failure again. */
+/**
+ * The last line of a failure is a command. It is pasted into a shell here, and must show the same
+ * failure again.
+ */
 import { spawnSync } from 'node:child_process';
 import { copyFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

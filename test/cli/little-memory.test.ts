@@ -1,4 +1,7 @@
-/** Where a system gives few addresses, as batch systems do, a command says so and calls it no bug of its own. */
+/**
+ * Where a system gives few addresses, as batch systems do, a command says so and calls it no bug of
+ * its own.
+ */
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { root } from '../../scripts/repository.ts';

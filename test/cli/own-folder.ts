@@ -1,4 +1,7 @@
-/** A folder of a stranger's, with what `lockstep new` writes and nothing of this repository around it. */
+/**
+ * A folder of a stranger's, with what `lockstep new` writes and nothing of this repository around
+ * it.
+ */
 import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -14,7 +17,10 @@ export class OwnFolder {
     return lockstep(args, this.path);
   }
 
-  /** Writes a protocol of this name with the full model, and with changes: in a file, one text for another. */
+  /**
+   * Writes a protocol of this name with the full model, and with changes: in a file, one text for
+   * another.
+   */
   async create(name: string, ...changes: Change[]) {
     await this.run('new', name, '--full');
     for (const [file, find, text] of changes) this.change(`${name}/${file}`, find, text);

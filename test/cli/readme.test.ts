@@ -1,4 +1,7 @@
-/** The manual agrees with the program: its commands, exit codes, snippets, links, and the README's failing example. */
+/**
+ * The manual agrees with the program: its commands, exit codes, snippets, links, and the README's
+ * failing example.
+ */
 import {
   existsSync,
   mkdtempSync,

@@ -1,4 +1,7 @@
-/** `validate` reads the line formats of services, and gives no verdict that rests on a line that it could not read. */
+/**
+ * `validate` reads the line formats of services, and gives no verdict that rests on a line that it
+ * could not read.
+ */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { matchOf, patternOf } from '../../harness/validation/logs/pattern.ts';
 import { election, electionConfig, ValidateFolder } from './validate-folder.ts';

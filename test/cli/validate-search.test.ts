@@ -1,4 +1,7 @@
-/** What `validate` checks of a configuration, where a log may begin, and how it copes with coarse times and long logs. */
+/**
+ * What `validate` checks of a configuration, where a log may begin, and how it copes with coarse
+ * times and long logs.
+ */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -102,7 +105,10 @@ describe('whole seconds from six nodes', () => {
   const files = range(6).map((node) => `${node}.log`);
   const rules = ['--event', 'wrote=Write(node)', '--event', 'read=Read(value)'];
 
-  /** Each node writes its number twelve times in a second. Node 6 reads a value in each following second. */
+  /**
+   * Each node writes its number twelve times in a second. Node 6 reads a value in each following
+   * second.
+   */
   function write(values: readonly number[]): void {
     own.specify(
       `VARIABLE last

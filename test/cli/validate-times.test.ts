@@ -1,4 +1,7 @@
-/** `validate` finds the time and the message in the layouts of common loggers, and refuses times that it cannot compare. */
+/**
+ * `validate` finds the time and the message in the layouts of common loggers, and refuses times
+ * that it cannot compare.
+ */
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { election, electionConfig, ValidateFolder } from './validate-folder.ts';
 
@@ -11,7 +14,10 @@ afterEach(() => own.remove());
 
 const rules = ['--event', 'won=Elect(node, _)', '--event', 'quit=Resign(node)'];
 
-/** Node a leads from the first line to the second, and b wins in the third. `%` is the message, by default at the end. */
+/**
+ * Node a leads from the first line to the second, and b wins in the third. `%` is the message, by
+ * default at the end.
+ */
 function check(lines: readonly string[], ...words: string[]) {
   const [won = '', quit = '', rival = ''] = lines.map((line, i) =>
     (line.includes('%') ? line : `${line} %`).replace('%', i === 1 ? 'quit' : 'won'),

@@ -1,4 +1,7 @@
-/** Time, randomness and asynchronous context are under control, and whatever is not gives `unknown` with its line. */
+/**
+ * Time, randomness and asynchronous context are under control, and whatever is not gives `unknown`
+ * with its line.
+ */
 import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks';
 import { generatePrime, pbkdf2, pbkdf2Sync, randomBytes, randomInt, randomUUID } from 'node:crypto';
 import { EventEmitter, once } from 'node:events';

@@ -1,4 +1,7 @@
-/** The corpus of `lockstep fuzz`: a stored run repeats exactly, and stays within what the test allows today. */
+/**
+ * The corpus of `lockstep fuzz`: a stored run repeats exactly, and stays within what the test
+ * allows today.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Env, Options } from '../../concurrent/concurrent.ts';

@@ -1,4 +1,7 @@
-/** Unchanged clients of real PostgreSQL and Redis servers are scheduled. A test is skipped if its server is missing. */
+/**
+ * Unchanged clients of real PostgreSQL and Redis servers are scheduled. A test is skipped if its
+ * server is missing.
+ */
 import { once } from 'node:events';
 import { createClient } from '@redis/client';
 import { drizzle } from 'drizzle-orm/node-postgres';

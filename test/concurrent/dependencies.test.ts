@@ -1,4 +1,7 @@
-/** Whatever shape a dependency has, a race through it is found, or the verdict says what was not scheduled. */
+/**
+ * Whatever shape a dependency has, a race through it is found, or the verdict says what was not
+ * scheduled.
+ */
 import { Readable } from 'node:stream';
 import { describe, expect, test } from 'vitest';
 import type { Env } from '../../concurrent/concurrent.ts';

@@ -9,7 +9,9 @@ import type { Env } from '../../concurrent/concurrent.ts';
 import { Cache, MemoryStore } from '../../examples/concurrent/cache.ts';
 import { asStore, check, sleep, summary } from './support.ts';
 
-/** Runs the program in a new process, beside `code.mjs`, and returns the JSON lines that it prints. */
+/**
+ * Runs the program in a new process, beside `code.mjs`, and returns the JSON lines that it prints.
+ */
 function run(code: string, program: string): readonly unknown[] {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-inspector-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));

@@ -1,4 +1,7 @@
-/** A host's files behave like real ones, never change the real disk, and lose unsynced writes in a power loss. */
+/**
+ * A host's files behave like real ones, never change the real disk, and lose unsynced writes in a
+ * power loss.
+ */
 import fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -11,7 +11,10 @@ import { simulate, sleep } from './support.ts';
 
 const words = (text: string): readonly string[] => text.trim().split(/\s+/);
 
-/** They read no clock and no random numbers, and schedule only microtasks or work that a run waits for. */
+/**
+ * They read no clock and no random numbers, and schedule only microtasks or work that a run waits
+ * for.
+ */
 const pure = words(`
   AbortController AggregateError Array ArrayBuffer AsyncDisposableStack BigInt BigInt64Array
   BigUint64Array Blob Boolean Buffer ByteLengthQueuingStrategy CompressionStream CountQueuingStrategy

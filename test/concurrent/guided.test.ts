@@ -1,4 +1,7 @@
-/** `strategy: 'guided'`: it finds what needs several delays in a row, within the test's limits and the orders that Node keeps. */
+/**
+ * `strategy: 'guided'`: it finds what needs several delays in a row, within the test's limits and
+ * the orders that Node keeps.
+ */
 import http from 'node:http';
 import net from 'node:net';
 import { expect, test } from 'vitest';
@@ -19,7 +22,10 @@ test('the longest log must not win a view change, and the correct code passes th
   expect(summary(await check({ ...replicationTest(), replay }))).toBe('[ok]');
 }, 120_000);
 
-/** A primary copies each write to its backup over HTTP, and wrongly takes it for dead after three timeouts. */
+/**
+ * A primary copies each write to its backup over HTTP, and wrongly takes it for dead after three
+ * timeouts.
+ */
 async function primaryAndBackup(env: Env) {
   const backup = await env.host('backup', () => {
     const app = { value: 0, version: 0 };

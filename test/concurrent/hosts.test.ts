@@ -1,4 +1,7 @@
-/** Hosts have a network that behaves like Node's, the scheduler crashes and partitions them, and nothing leaves the simulation. */
+/**
+ * Hosts have a network that behaves like Node's, the scheduler crashes and partitions them, and
+ * nothing leaves the simulation.
+ */
 import dgram from 'node:dgram';
 import dns from 'node:dns/promises';
 import { once } from 'node:events';

@@ -1,6 +1,7 @@
 /**
- * Concurrency bugs that were published on npm and later fixed. Each test names methods, options and a property, and no
- * order of calls. The packages are development dependencies, under aliases with their versions.
+ * Concurrency bugs that were published on npm and later fixed. Each test names methods, options and
+ * a property, and no order of calls. The packages are development dependencies, under aliases with
+ * their versions.
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -22,7 +23,9 @@ async function load(name: string): Promise<Untyped> {
   return { ...module.default, ...module };
 }
 
-/** DirtyHairy/async-mutex #27: once the lock has been handed to a waiter, `release()` does nothing. */
+/**
+ * DirtyHairy/async-mutex #27: once the lock has been handed to a waiter, `release()` does nothing.
+ */
 const mutexTest = ({ Mutex }: Untyped): Options<Untyped> => ({
   create() {
     const mutex = new Mutex();
@@ -32,7 +35,10 @@ const mutexTest = ({ Mutex }: Untyped): Options<Untyped> => ({
   object: specFile('BlockingMutex'),
 });
 
-/** sindresorhus/p-memoize #34: two calls both miss an asynchronous cache, and the function runs twice. */
+/**
+ * sindresorhus/p-memoize #34: two calls both miss an asynchronous cache, and the function runs
+ * twice.
+ */
 const memoizeTest = ({ default: memoize }: Untyped): Options<Untyped> => ({
   create(env) {
     let version = 0;
@@ -90,7 +96,10 @@ const breakerTest = ({ default: Breaker }: Untyped): Options<Untyped> => ({
   spec: { file: specFile('Circuit') },
 });
 
-/** isaacs/node-lru-cache #389: with `ignoreFetchAbort`, a value that arrives after its caller gave up is lost. */
+/**
+ * isaacs/node-lru-cache #389: with `ignoreFetchAbort`, a value that arrives after its caller gave
+ * up is lost.
+ */
 const lruTest = ({ LRUCache }: Untyped): Options<Untyped> => ({
   create(env) {
     const fetched: string[] = [];

@@ -1,4 +1,6 @@
-/** A host that runs a file has its own modules and its own `process`, and they behave as under Node. */
+/**
+ * A host that runs a file has its own modules and its own `process`, and they behave as under Node.
+ */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import http from 'node:http';

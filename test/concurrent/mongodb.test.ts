@@ -1,4 +1,7 @@
-/** `env.database` and the adapter of `lockstep race` on a real MongoDB. The tests are skipped without mongod. */
+/**
+ * `env.database` and the adapter of `lockstep race` on a real MongoDB. The tests are skipped
+ * without mongod.
+ */
 import { type Collection, Decimal128, Double, Long, MongoClient, ObjectId, UUID } from 'mongodb';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { Env } from '../../concurrent/concurrent.ts';

@@ -1,4 +1,7 @@
-/** `env.database` and the adapter of `lockstep race` on a real MariaDB. The tests are skipped without mariadbd. */
+/**
+ * `env.database` and the adapter of `lockstep race` on a real MariaDB. The tests are skipped
+ * without mariadbd.
+ */
 import knex from 'knex';
 import mariadb from 'mariadb';
 import mysql from 'mysql2/promise';

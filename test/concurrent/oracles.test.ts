@@ -1,4 +1,7 @@
-/** Each oracle can fail, too little evidence is `vacuous`, and a mistake in a test is refused by name. */
+/**
+ * Each oracle can fail, too little evidence is `vacuous`, and a mistake in a test is refused by
+ * name.
+ */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {

@@ -1,4 +1,7 @@
-/** `env.database` changes only a database that is the test's own. A test is skipped if its server is missing. */
+/**
+ * `env.database` changes only a database that is the test's own. A test is skipped if its server is
+ * missing.
+ */
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,4 +1,7 @@
-/** Tests on PostgreSQL in a process of their own: the manual's first one, and checks that are interrupted. */
+/**
+ * Tests on PostgreSQL in a process of their own: the manual's first one, and checks that are
+ * interrupted.
+ */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

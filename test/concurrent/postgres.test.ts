@@ -1,4 +1,7 @@
-/** PostgreSQL under Lockstep has the races, answers and times of the server alone. The tests are skipped if it is missing. */
+/**
+ * PostgreSQL under Lockstep has the races, answers and times of the server alone. The tests are
+ * skipped if it is missing.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import fc from 'fast-check';
 import pg from 'pg';

@@ -1,4 +1,7 @@
-/** What can only be seen in a new process: the loaded modules, the setup entry, and a loop that never ends. */
+/**
+ * What can only be seen in a new process: the loaded modules, the setup entry, and a loop that
+ * never ends.
+ */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -50,7 +53,8 @@ test('the entry does not import the TLA+ engine statically', () => {
   const heavy = Object.keys(metafile.inputs).filter((path) =>
     /^harness\/(tla|conformance|simulation)/.test(path),
   );
-  // These files have the seeded generator and the rules of options and of `sometimes`, and import nothing else.
+  // These files have the seeded generator and the rules of options and of `sometimes`, and import
+  // nothing else.
   expect(heavy.sort()).toEqual([
     'harness/conformance/model/check-results.ts',
     'harness/conformance/model/validation/rule.ts',

@@ -1,4 +1,7 @@
-/** What a protocol on hosts needs: faults of datagrams, links and time, its assumptions, and a bound on its recovery. */
+/**
+ * What a protocol on hosts needs: faults of datagrams, links and time, its assumptions, and a bound
+ * on its recovery.
+ */
 import dgram from 'node:dgram';
 import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';

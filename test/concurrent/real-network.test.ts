@@ -1,4 +1,7 @@
-/** TCP, Unix sockets and HTTP are the same in a host as on real Node. Each operation awaits its own effect, so load changes no outcome. */
+/**
+ * TCP, Unix sockets and HTTP are the same in a host as on real Node. Each operation awaits its own
+ * effect, so load changes no outcome.
+ */
 import dgram from 'node:dgram';
 import { type EventEmitter, once } from 'node:events';
 import fs from 'node:fs';

@@ -27,7 +27,9 @@ export async function outcome(body: () => unknown): Promise<unknown> {
 
 type Operations<State> = Record<string, (state: State, a: number, b: number) => unknown>;
 
-/** Runs seeded random sequences of the operations, each on a new state, and compares every outcome. */
+/**
+ * Runs seeded random sequences of the operations, each on a new state, and compares every outcome.
+ */
 export function expectSamePrograms<State>(
   numRuns: number,
   open: (id: number) => State | Promise<State>,

@@ -25,7 +25,9 @@ const busyHangs = [
   'scheduling.test.ts: a retry loop that never ends is a hang, with a table of bounded length',
 ];
 
-/** For each release that has `lockstep/concurrent`: the tests whose expectation was corrected since. */
+/**
+ * For each release that has `lockstep/concurrent`: the tests whose expectation was corrected since.
+ */
 const releases: Readonly<Record<string, readonly string[]>> = {
   '1a9120b16ede0d2804e1562afff33c408b9b9534': [
     // It was `unknown`. A run now waits for that work.
@@ -55,7 +57,10 @@ const releases: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** The examples that the async tests do not use: a command, and its exit code in every release that has the file. */
+/**
+ * The examples that the async tests do not use: a command, and its exit code in every release that
+ * has the file.
+ */
 const commands: readonly (readonly [string, number])[] = [
   ['check examples/two-generals/TwoGenerals.tla', 12],
   ['check examples/inductive-invariant/Voting.tla', 0],

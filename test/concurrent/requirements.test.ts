@@ -1,6 +1,7 @@
 /**
- * Each way to state a requirement fails when it is false, under each way to run, and nothing that was declared and never
- * tried passes. The tables have a row for every option and every member of `Env`, so a new one does not compile without it.
+ * Each way to state a requirement fails when it is false, under each way to run, and nothing that
+ * was declared and never tried passes. The tables have a row for every option and every member of
+ * `Env`, so a new one does not compile without it.
  */
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Requirement } from '../../concurrent/accounts.ts';

@@ -1,4 +1,7 @@
-/** Where hosts share memory or a disk in a way that could hide a race, the verdict is not `ok`. Correct sharing passes. */
+/**
+ * Where hosts share memory or a disk in a way that could hide a race, the verdict is not `ok`.
+ * Correct sharing passes.
+ */
 import fs from 'node:fs';
 import net from 'node:net';
 import { Mutex } from 'async-mutex-0.2.6';

@@ -36,7 +36,10 @@ export function summary({ verdict, story, reasonCode }: Result): string {
   return story === undefined ? `[${verdict}]` : `[${verdict}] ${story}`;
 }
 
-/** Runs `body` as the `create` of a few runs. It has the default schedule, and whatever it throws fails the test. */
+/**
+ * Runs `body` as the `create` of a few runs. It has the default schedule, and whatever it throws
+ * fails the test.
+ */
 export async function simulate(body: (env: Env) => Promise<unknown>): Promise<string> {
   const create = (env: Env) => body(env).then(() => ({ act: () => env.work() }));
   const { verdict, story } = await check({ create, calls: { act: {} }, runs: 1 });

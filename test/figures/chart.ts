@@ -8,8 +8,8 @@ interface Scale {
 }
 
 /**
- * A row for each series, a column for each value, all on one scale. Series that are longer than 60 values should be thinned
- * out first, see `means`.
+ * A row for each series, a column for each value, all on one scale. Series that are longer than 60
+ * values should be thinned out first, see `means`.
  */
 export function columns(
   series: Readonly<Record<string, readonly number[]>>,

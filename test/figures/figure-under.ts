@@ -1,4 +1,7 @@
-/** Figures in READMEs are measured by tests: `expect(chart).toBe(figureUnder('specs/tcp/README.md', 'A heading'))`. */
+/**
+ * Figures in READMEs are measured by tests: `expect(chart).toBe(figureUnder('specs/tcp/README.md',
+ * 'A heading'))`.
+ */
 import { readFileSync } from 'node:fs';
 
 /** The first block of text (```text) behind a heading of a page. */

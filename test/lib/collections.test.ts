@@ -1,4 +1,7 @@
-/** Sorted maps and sets behave as the built-in ones do, at every size, and the harness sees only their contents. */
+/**
+ * Sorted maps and sets behave as the built-in ones do, at every size, and the harness sees only
+ * their contents.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { keyOf } from '../../harness/simulation/key.ts';

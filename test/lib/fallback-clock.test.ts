@@ -1,4 +1,6 @@
-/** Programs that read the clock work, and their cache entries expire, where they are given no time. */
+/**
+ * Programs that read the clock work, and their cache entries expire, where they are given no time.
+ */
 
 import { describe, expect, test } from 'vitest';
 import { timedRun } from '../../harness/model-api.ts';

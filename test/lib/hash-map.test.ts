@@ -1,4 +1,7 @@
-/** Every version of a hash map keeps its content, in whatever order the versions are read and updated. */
+/**
+ * Every version of a hash map keeps its content, in whatever order the versions are read and
+ * updated.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { withSlot } from '../../impl/lib/collections/hash-map.ts';

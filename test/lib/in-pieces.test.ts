@@ -1,4 +1,7 @@
-/** Records and messages that are larger than a frame: they arrive whole or not at all, and stores may grow beyond a frame. */
+/**
+ * Records and messages that are larger than a frame: they arrive whole or not at all, and stores
+ * may grow beyond a frame.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import { test as property } from '@fast-check/vitest';
 import fc from 'fast-check';
@@ -20,7 +23,10 @@ property.prop([fc.anything({ withMap: true, withSet: true, withUnicodeString: tr
 
 type Note = Envelope & { readonly text: string };
 
-/** An input is an effect to carry out. The state lists the records that were found and the texts that have arrived. */
+/**
+ * An input is an effect to carry out. The state lists the records that were found and the texts
+ * that have arrived.
+ */
 const program: Program<{ readonly got: readonly unknown[] }, Note> = {
   start: (_self, records) => ({ state: { got: records }, effects: [] }),
   receive: ({ got }, { text }) => ({ state: { got: [...got, text] }, effects: [] }),

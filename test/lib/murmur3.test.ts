@@ -1,4 +1,7 @@
-/** Other implementations test with these texts too, so rings that were computed elsewhere agree with ours. */
+/**
+ * Other implementations test with these texts too, so rings that were computed elsewhere agree with
+ * ours.
+ */
 import { expect, test } from 'vitest';
 import { murmur3 } from '../../impl/lib/hash/murmur3.ts';
 

@@ -1,4 +1,7 @@
-/** RFC 6298 in numbers: each expectation is worked out by hand from the formula of the section that is named. */
+/**
+ * RFC 6298 in numbers: each expectation is worked out by hand from the formula of the section that
+ * is named.
+ */
 import { expect, test } from 'vitest';
 import {
   afterRoundTrip,

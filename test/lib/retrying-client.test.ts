@@ -1,4 +1,7 @@
-/** The retrying client, alone and with a deduplicating server over a network that loses, duplicates and reorders messages. */
+/**
+ * The retrying client, alone and with a deduplicating server over a network that loses, duplicates
+ * and reorders messages.
+ */
 import { fc, test } from '@fast-check/vitest';
 import { expect } from 'vitest';
 import { backoffTicks, jitteredTicks } from '../../impl/lib/client/backoff.ts';
@@ -57,7 +60,10 @@ function program(changes: Partial<ClientDefinition<Client, Message, string>> = {
   });
 }
 
-/** A started client. Each method returns the effects of its input, or undefined if the input is ignored. */
+/**
+ * A started client. Each method returns the effects of its input, or undefined if the input is
+ * ignored.
+ */
 function driver(changes: Parameters<typeof program>[0] = {}) {
   const client = program(changes);
   const records: BlockTaken[] = [];

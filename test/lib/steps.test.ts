@@ -1,4 +1,7 @@
-/** Composed steps pass the state on, keep the order of effects, and skip actions that are not enabled. */
+/**
+ * Composed steps pass the state on, keep the order of effects, and skip actions that are not
+ * enabled.
+ */
 import { fc, test } from '@fast-check/vitest';
 import { expect } from 'vitest';
 import { type Persist, persist } from '../../impl/lib/effects.ts';

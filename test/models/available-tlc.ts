@@ -1,6 +1,6 @@
 /**
- * Is there a TLC to compare with? Tests that need one skip, visibly, when there is none; nothing is downloaded here. It is
- * asked where CI is set: all its answers take minutes.
+ * Is there a TLC to compare with? Tests that need one skip, visibly, when there is none; nothing is
+ * downloaded here. It is asked where CI is set: all its answers take minutes.
  */
 import { findJar } from '../../scripts/tlc/jar.ts';
 import { findJava } from '../../scripts/tlc/java.ts';

@@ -1,4 +1,7 @@
-/** What replay caches is compared with the plain computation, on seeded histories and scenarios of every protocol. */
+/**
+ * What replay caches is compared with the plain computation, on seeded histories and scenarios of
+ * every protocol.
+ */
 import { expect, test } from 'vitest';
 import { replay } from '../../harness/conformance/checks/replay.ts';
 import { loadFor } from '../../harness/project-paths.ts';

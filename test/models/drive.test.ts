@@ -5,7 +5,8 @@ import { expectNothingToReproduce, models } from './models.ts';
 
 const stepsMin = 20;
 
-// Three walks each, or more where they are short, since a connection may end at any time: that the code can be driven at all. The edge cover is for `verify --thorough` and `lockstep drive`.
+// Three walks each, or more where they are short, since a connection may end at any time: that the
+// code can be driven at all. The edge cover is for `verify --thorough` and `lockstep drive`.
 test.runIf(isWhole).each(models)(
   '$name: the code performs behaviours that the specification chooses',
   async (model) => {

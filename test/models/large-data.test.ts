@@ -1,4 +1,7 @@
-/** Stores are given more data than a frame carries. No message, record or compacted record may exceed a frame. */
+/**
+ * Stores are given more data than a frame carries. No message, record or compacted record may
+ * exceed a frame.
+ */
 import { expect, test } from 'vitest';
 import { offersOf } from '../../harness/conformance/replay/offers.ts';
 import { applyDetailed } from '../../harness/simulation/apply.ts';

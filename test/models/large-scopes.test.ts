@@ -1,4 +1,7 @@
-/** The large scopes of refinement, which have three peers or more faults. They take too long for every commit. */
+/**
+ * The large scopes of refinement, which have three peers or more faults. They take too long for
+ * every commit.
+ */
 import { expect, test } from 'vitest';
 import { refineModel } from '../../harness/parts.ts';
 import { isNightly } from '../effort.ts';

@@ -1,4 +1,7 @@
-/** What the study site takes from each model: its picture, its charts, and the runs that the README's diagrams name. */
+/**
+ * What the study site takes from each model: its picture, its charts, and the runs that the
+ * README's diagrams name.
+ */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { bind } from '../../harness/conformance/mapping/session.ts';

@@ -1,6 +1,6 @@
 /**
- * The suite that is made from the models: every folder under models/ is a protocol, and every protocol is judged in the
- * same way. Nothing here knows one by name.
+ * The suite that is made from the models: every folder under models/ is a protocol, and every
+ * protocol is judged in the same way. Nothing here knows one by name.
  */
 import { expect } from 'vitest';
 import type { CheckingPart, PartResult } from '../../harness/conformance/result/verify-result.ts';
@@ -18,7 +18,9 @@ export const textbooks: readonly LocatedModel[] = await Promise.all(
   selectedProtocols.flatMap(textbookOf).map(locateModel),
 );
 
-/** A part is as it must be when there is nothing to reproduce; else the whole story is the message. */
+/**
+ * A part is as it must be when there is nothing to reproduce; else the whole story is the message.
+ */
 export function expectNothingToReproduce<P extends CheckingPart>(
   part: P,
   result: PartResult<P>,

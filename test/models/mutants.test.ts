@@ -19,7 +19,8 @@ test.each(all)('$name: there are bugs to plant, and they fit the code', async (m
     if (code !== undefined) expect(applyPatches(code, read, compiler).size).toBeGreaterThan(0);
 });
 
-// A patch that outlives a renaming is still killed, but not for the bug that it names. Other type errors are often intended.
+// A patch that outlives a renaming is still killed, but not for the bug that it names. Other type
+// errors are often intended.
 test.runIf(isWhole).each(all)('$name: patches use only names that exist', async (model) => {
   const compiler = await loadCompiler();
   const mutants = model.mutants.flatMap(({ name, code = [] }) =>

@@ -1,4 +1,7 @@
-/** Users choose their keys. Names of JavaScript's own members, spaces, digits and the empty text are names like any other. */
+/**
+ * Users choose their keys. Names of JavaScript's own members, spaces, digits and the empty text are
+ * names like any other.
+ */
 import { expect, test } from 'vitest';
 import { applyDetailed } from '../../harness/simulation/apply.ts';
 import { settle } from '../../harness/simulation/settle.ts';

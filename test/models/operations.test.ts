@@ -1,6 +1,6 @@
 /**
- * Operations and inputs, for every protocol: those of its model are valid, and a malformed one is refused with its cause or
- * runs without any node throwing, also after a restart.
+ * Operations and inputs, for every protocol: those of its model are valid, and a malformed one is
+ * refused with its cause or runs without any node throwing, also after a restart.
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -83,7 +83,10 @@ function trialsOf(scope: Scope, count: number): readonly Trial[] {
 
 const rest = (world: World): World => settle(world, { eventsMax: 60 }).world;
 
-/** All nodes crash and restart, which compacts their records, and get the later calls. Throws ProgramError if one throws. */
+/**
+ * All nodes crash and restart, which compacts their records, and get the later calls. Throws
+ * ProgramError if one throws.
+ */
 function restartAndGoOn(world: World, later: readonly Given[]): void {
   const all = (type: 'crash' | 'restart'): readonly Event[] =>
     world.protocol.nodes.map((node) => ({ type, node }));
@@ -92,7 +95,10 @@ function restartAndGoOn(world: World, later: readonly Given[]): void {
   rest(applyAll(rest(applyAll(silent, all('restart')).world), later).world);
 }
 
-/** As in a runtime without validation: a node halts where it throws, or sends to a node that does not exist. */
+/**
+ * As in a runtime without validation: a node halts where it throws, or sends to a node that does
+ * not exist.
+ */
 function unvalidated(protocol: Protocol): Protocol {
   const halt: Effect = { kind: 'halt', reason: 'the program threw' };
   const halting =

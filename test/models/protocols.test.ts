@@ -1,6 +1,7 @@
 /**
  * Checks every protocol: a changed one with all of `verify`, and the others with the quick check.
- * The work is done by the worker processes of `verify`, which load harness and models as one bundle.
+ * The work is done by the worker processes of `verify`, which load harness and models as one
+ * bundle.
  */
 import { availableParallelism } from 'node:os';
 import { test } from '@fast-check/vitest';

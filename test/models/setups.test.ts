@@ -1,4 +1,6 @@
-/** Workloads read the setup of a protocol, and `verify` builds none of those that real clusters run. */
+/**
+ * Workloads read the setup of a protocol, and `verify` builds none of those that real clusters run.
+ */
 import { expect, test } from 'vitest';
 import { createWorld } from '../../harness/simulation/start.ts';
 import { protocolToServe } from '../../scripts/cluster/listen-scope.ts';

@@ -1,4 +1,7 @@
-/** An answer of TLC is asked for anew when what it is about has changed, and not because of a comment. */
+/**
+ * An answer of TLC is asked for anew when what it is about has changed, and not because of a
+ * comment.
+ */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

@@ -1,9 +1,10 @@
 /**
- * What the official TLC answered, kept beside the tests: to ask it about hundreds of configurations takes longer than all
- * other tests. An answer counts as long as the texts that it is about are the same but for comments. Only a run of TLC
- * writes one.
+ * What the official TLC answered, kept beside the tests: to ask it about hundreds of configurations
+ * takes longer than all other tests. An answer counts as long as the texts that it is about are the
+ * same but for comments. Only a run of TLC writes one.
  *
- * `TLC=all` asks TLC about everything, `TLC=record` about what has no answer yet, and writes it down.
+ * `TLC=all` asks TLC about everything, `TLC=record` about what has no answer yet, and writes it
+ * down.
  */
 
 import { createHash } from 'node:crypto';
@@ -82,7 +83,10 @@ function withoutComments(source: Source): string {
     .join('\n');
 }
 
-/** A module reaches each one whose name is a word of its text, or of what it reaches: rather one too many. */
+/**
+ * A module reaches each one whose name is a word of its text, or of what it reaches: rather one too
+ * many.
+ */
 export function hashOf(spec: string, config: string): string {
   const modules = new Map(
     [library, dirname(spec)].flatMap(modulesIn).map((path) => [basename(path, '.tla'), path]),

@@ -1,4 +1,7 @@
-/** Installs this repository, as it lies here, in empty folders: with plain npm, and with nothing of its own settings. */
+/**
+ * Installs this repository, as it lies here, in empty folders: with plain npm, and with nothing of
+ * its own settings.
+ */
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';

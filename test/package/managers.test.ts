@@ -1,6 +1,7 @@
 /**
  * The manual's commands to install Lockstep, as they are written, with the newest npm and pnpm and
- * with the npm that came with Node. Each installation from git builds the package, so this is nightly.
+ * with the npm that came with Node. Each installation from git builds the package, so this is
+ * nightly.
  */
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';

@@ -1,7 +1,10 @@
 /** The table-driven test of a protocol's option validation. */
 import { expect } from 'vitest';
 
-/** `create` throws a RangeError with the text for each case, and accepts the `valid` options, which are just inside a limit. */
+/**
+ * `create` throws a RangeError with the text for each case, and accepts the `valid` options, which
+ * are just inside a limit.
+ */
 export function expectRefusedOptions<Options>(
   create: (options: Options) => unknown,
   cases: readonly (readonly [options: NoInfer<Options>, text: string])[],

@@ -1,4 +1,6 @@
-/** Progress and cost on slow links and under steady load, in situations that the soaks do not draw. */
+/**
+ * Progress and cost on slow links and under steady load, in situations that the soaks do not draw.
+ */
 
 import { expect, test } from 'vitest';
 import {

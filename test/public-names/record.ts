@@ -1,4 +1,7 @@
-/** Records the public names of a release in released.json. The argument is its checkout, with the dependencies installed. */
+/**
+ * Records the public names of a release in released.json. The argument is its checkout, with the
+ * dependencies installed.
+ */
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { surfaceOf } from './surface.ts';

@@ -1,4 +1,7 @@
-/** Reads the public names of a checkout: exports, fields of types and models, commands, flags, exit codes and scripts. */
+/**
+ * Reads the public names of a checkout: exports, fields of types and models, commands, flags, exit
+ * codes and scripts.
+ */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
@@ -33,7 +36,10 @@ export async function surfaceOf(checkout: string): Promise<Surface> {
 
 const load = (checkout: string, file: string) => import(pathToFileURL(join(checkout, file)).href);
 
-/** `--help` omits older names, and no release exports its commands, so they are taken from the call that parses. */
+/**
+ * `--help` omits older names, and no release exports its commands, so they are taken from the call
+ * that parses.
+ */
 async function commandsOf(checkout: string): Promise<readonly Subject[]> {
   const { run } = await load(checkout, 'scripts/lockstep.ts');
   const { prototype } = createRequire(join(checkout, 'package.json'))('commander').Command;
@@ -100,7 +106,8 @@ async function exportsOf(checkout: string): Promise<readonly Subject[]> {
       Object.keys(await import(pathToFileURL(file.getFilePath()).href)),
     ]);
     subjects.push([`types of ${entry}`, types.map(({ name }) => name)]);
-    // `lockstep` has the types of `lockstep/model` too. The states and messages of a protocol may change with its revision.
+    // `lockstep` has the types of `lockstep/model` too. The states and messages of a protocol may
+    // change with its revision.
     for (const { name, target } of entry === 'lockstep/model' ? [] : types)
       if (!entry.includes('/protocols/') || name.endsWith('Options'))
         subjects.push([
@@ -115,7 +122,10 @@ async function exportsOf(checkout: string): Promise<readonly Subject[]> {
   return subjects;
 }
 
-/** The paths of the fields, through unions and arrays, without those of libraries and of the language. */
+/**
+ * The paths of the fields, through unions and arrays, without those of libraries and of the
+ * language.
+ */
 function fieldsOf(checker: ts.TypeChecker, type: ts.Type, depth: number): readonly string[] {
   if (type.isUnion()) return type.types.flatMap((each) => fieldsOf(checker, each, depth));
   if (checker.isArrayLikeType(type)) {

@@ -1,6 +1,6 @@
 /**
- * What impl/protocol.ts promises to programs, asked of the simulated machine and of the real one alike: else the simulator would
- * prove things about a world that there is not.
+ * What impl/protocol.ts promises to programs, asked of the simulated machine and of the real one
+ * alike: else the simulator would prove things about a world that there is not.
  */
 import fc from 'fast-check';
 import { describe, expect, onTestFinished, test } from 'vitest';

@@ -1,4 +1,7 @@
-/** A folder from a copy of the cluster stops no healthy node, and a node whose folder is gone confirms nothing. */
+/**
+ * A folder from a copy of the cluster stops no healthy node, and a node whose folder is gone
+ * confirms nothing.
+ */
 import { cpSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';

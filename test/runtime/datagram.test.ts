@@ -1,4 +1,7 @@
-/** Messages that may be lost: which of them are datagrams, and what becomes of datagrams that are none of ours. All on sockets of this test. */
+/**
+ * Messages that may be lost: which of them are datagrams, and what becomes of datagrams that are
+ * none of ours. All on sockets of this test.
+ */
 import { createSocket, Socket } from 'node:dgram';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { Effect, Envelope } from '../../impl/protocol.ts';

@@ -1,4 +1,6 @@
-/** A node refuses a folder or a peer with other fixed options, and accepts other changeable ones. */
+/**
+ * A node refuses a folder or a peer with other fixed options, and accepts other changeable ones.
+ */
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
@@ -138,7 +140,10 @@ test('a long list that was recorded as fixed may grow', () => {
   expect([spares, [...spares, 'y'], ['y', ...spares]].map(fits)).toEqual([true, true, false]);
 });
 
-/** What `lockstep run` of version 0.2.0 records in users' folders. Add a new protocol, but never change a value. */
+/**
+ * What `lockstep run` of version 0.2.0 records in users' folders. Add a new protocol, but never
+ * change a value.
+ */
 const recorded: Record<string, Record<string, unknown>> = JSON.parse(
   readFileSync(join(import.meta.dirname, 'data-folders', 'recorded', 'fixed-options.json'), 'utf8'),
 );

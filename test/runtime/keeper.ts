@@ -1,4 +1,7 @@
-/** A small protocol for tests of real nodes: a node stores each operation as a record, and `a` also sends it to `b`. */
+/**
+ * A small protocol for tests of real nodes: a node stores each operation as a record, and `a` also
+ * sends it to `b`.
+ */
 import { onTestFinished } from 'vitest';
 import type { Effect, Envelope, Program, Protocol } from '../../impl/protocol.ts';
 import { type NodeOptions, openNode, type RealNode } from '../../impl/runtime/node.ts';
@@ -30,7 +33,9 @@ export interface Watched {
   readonly warnings: readonly string[];
 }
 
-/** Opens node `a`, unless the options name another, and closes it after the test. It is not started. */
+/**
+ * Opens node `a`, unless the options name another, and closes it after the test. It is not started.
+ */
 export async function openKeeper(
   folder: string,
   options: Partial<NodeOptions> = {},

@@ -1,6 +1,7 @@
 /**
- * The two machines that a protocol may stand on, the simulated one and the real one, with the same few handles. The program on
- * them does what it is told: an operation is the list of effects that it asks for, and its state is what it has heard.
+ * The two machines that a protocol may stand on, the simulated one and the real one, with the same
+ * few handles. The program on them does what it is told: an operation is the list of effects that
+ * it asks for, and its state is what it has heard.
  */
 import { applyDetailed } from '../../harness/simulation/apply.ts';
 import { pendingSyncs } from '../../harness/simulation/disk.ts';
@@ -66,7 +67,10 @@ export interface Machine {
   /** The process dies and is started again; the system lives on. */
   restart(node: NodeId): Promise<void>;
   isUp(node: NodeId): boolean;
-  /** What the program has heard when there is nothing more to hear; the real one is given time until `isAll`. */
+  /**
+   * What the program has heard when there is nothing more to hear; the real one is given time until
+   * `isAll`.
+   */
   state(node: NodeId, isAll?: (state: Told) => boolean): Promise<Told>;
   end(): void;
 }

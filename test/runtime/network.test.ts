@@ -1,4 +1,7 @@
-/** The way between two nodes: it breaks and comes back, and whoever does not belong to it is cut off. All on sockets of this test. */
+/**
+ * The way between two nodes: it breaks and comes back, and whoever does not belong to it is cut
+ * off. All on sockets of this test.
+ */
 import { connect } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Envelope } from '../../impl/protocol.ts';

@@ -1,4 +1,7 @@
-/** Real nodes and their peers: invalid operations, lost disks, wrong secrets, and connections that never speak. All on loopback. */
+/**
+ * Real nodes and their peers: invalid operations, lost disks, wrong secrets, and connections that
+ * never speak. All on loopback.
+ */
 
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, Socket } from 'node:net';

@@ -1,4 +1,7 @@
-/** Nodes on file systems that refuse what Windows and macOS refuse. The refusals are simulated on top of the real one. */
+/**
+ * Nodes on file systems that refuse what Windows and macOS refuse. The refusals are simulated on
+ * top of the real one.
+ */
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
@@ -10,8 +13,8 @@ import { keeper, openKeeper, startKeeper } from './keeper.ts';
 import { systemError, temporaryFolder } from './temporary-folder.ts';
 
 /**
- * Both systems refuse a second exclusive open. Windows also refuses to sync a folder or a file that is open only for reading, and
- * to replace a file that is open.
+ * Both systems refuse a second exclusive open. Windows also refuses to sync a folder or a file that
+ * is open only for reading, and to replace a file that is open.
  */
 function pretend(platform: 'win32' | 'darwin'): FileCalls {
   const real = process.platform;

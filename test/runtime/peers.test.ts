@@ -1,4 +1,7 @@
-/** No peer, and no message from or to one, stops a node. Peers of older versions are still understood. */
+/**
+ * No peer, and no message from or to one, stops a node. Peers of older versions are still
+ * understood.
+ */
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';

@@ -1,4 +1,7 @@
-/** File calls that remember what was synced, so that a test can write out what a power failure might leave of a node's folder. */
+/**
+ * File calls that remember what was synced, so that a test can write out what a power failure might
+ * leave of a node's folder.
+ */
 import {
   closeSync,
   fstatSync,
@@ -84,7 +87,8 @@ export function volatileDisk(folder: string, beforeSync: () => void): VolatileDi
         if (ino === undefined) continue;
         const now = readAll(systemCalls, held.get(ino) as number);
         const old = contents.get(ino) ?? Buffer.alloc(0);
-        // The format of records relies on sectors of 512 bytes, and record-file.test.ts tears those.
+        // The format of records relies on sectors of 512 bytes, and record-file.test.ts tears
+        // those.
         const bytes = name === 'records' ? (isLost() ? old : now) : mixed(old, now, isLost);
         writeFileSync(join(target, relative(folder, path), name), bytes);
       }

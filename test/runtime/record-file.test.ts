@@ -1,4 +1,7 @@
-/** What `persist` promises of its file: whole records in their order, whatever a crash left behind the last of them. */
+/**
+ * What `persist` promises of its file: whole records in their order, whatever a crash left behind
+ * the last of them.
+ */
 import {
   appendFileSync,
   readdirSync,

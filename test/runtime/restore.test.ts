@@ -36,7 +36,10 @@ async function expectHeard(nodes: Nodes, note: string): Promise<void> {
 const expectRefused = (nodes: Nodes, self: string) =>
   soon(() => expect(nodes.at(self).halts).toEqual([expect.stringMatching(olderCopy)]));
 
-/** Both nodes have stopped. The folder of `a` is a copy that was taken while it ran, and lacks one record. */
+/**
+ * Both nodes have stopped. The folder of `a` is a copy that was taken while it ran, and lacks one
+ * record.
+ */
 async function restored(protocol: Protocol = keeper, options: Partial<NodeOptions> = {}) {
   const nodes = await nodesOf(protocol, options);
   await expectHeard(nodes, 'kept');

@@ -1,4 +1,6 @@
-/** A node's folder has an identity and a lock, and a folder that does not fit is refused unchanged. */
+/**
+ * A node's folder has an identity and a lock, and a folder that does not fit is refused unchanged.
+ */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,7 @@
-/** What is the same on every page of the study site, tested on that of two-phase commit. site.test.ts runs it. */
+/**
+ * What is the same on every page of the study site, tested on that of two-phase commit.
+ * site.test.ts runs it.
+ */
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';

@@ -1,4 +1,7 @@
-/** The cluster and the history in a lesson's figure, tested on the page of two-phase commit. site.test.ts runs it. */
+/**
+ * The cluster and the history in a lesson's figure, tested on the page of two-phase commit.
+ * site.test.ts runs it.
+ */
 import type { Page } from 'puppeteer-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { clickFor, follow, type Site, startFigures, textOf, textsOf } from './open-site.ts';

@@ -1,10 +1,15 @@
-/** What a learner may write in each lab: the solution of each stage, and model-labelled mistakes. */
+/**
+ * What a learner may write in each lab: the solution of each stage, and model-labelled mistakes.
+ */
 import { type LabFolder, solutionOf as solutionFile } from '../../scripts/new/lab-files.ts';
 
 export type Edit = readonly [find: string | RegExp, replace: string];
 
 interface Answers {
-  /** For each stage but the first, the edits that take its solution back to that of the stage before. */
+  /**
+   * For each stage but the first, the edits that take its solution back to that of the stage
+   * before.
+   */
   readonly undo: readonly (readonly Edit[])[];
   /** Each is an edit of the solution of a stage, counted from 1, which must then fail. */
   readonly mistakes: Readonly<Record<string, readonly [stage: number, ...edits: Edit[]]>>;

@@ -1,4 +1,7 @@
-/** The grading of a lab's invariant and module, and of code against that module. The drafts are model-labelled. */
+/**
+ * The grading of a lab's invariant and module, and of code against that module. The drafts are
+ * model-labelled.
+ */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { grammarFiles } from '../../harness/files.ts';
 import { loadGrammar } from '../../harness/tla/syntax/grammar.ts';

@@ -1,4 +1,6 @@
-/** The grading of the labs' numbered stages, without a browser. The nightly suite has five seeds. */
+/**
+ * The grading of the labs' numbered stages, without a browser. The nightly suite has five seeds.
+ */
 import { copyFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';

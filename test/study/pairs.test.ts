@@ -1,4 +1,7 @@
-/** The specification in the lessons: every README's pairs match the sources, and every switch has a counterexample. */
+/**
+ * The specification in the lessons: every README's pairs match the sources, and every switch has a
+ * counterexample.
+ */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { grammarFiles } from '../../harness/files.ts';
 import { check } from '../../harness/tla/check.ts';

@@ -1,4 +1,7 @@
-/** The study site in a real browser, opened from disk. This file has what must hold for every protocol. */
+/**
+ * The study site in a real browser, opened from disk. This file has what must hold for every
+ * protocol.
+ */
 import type { Page } from 'puppeteer-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { selectedProtocols } from '../selected-protocols.ts';

@@ -36,7 +36,8 @@ function readImports(tree: Tree): readonly Import[] {
 /** `harness/tla`, `impl/raft`, `models`: the unit that may or may not be imported. */
 function partOf(path: string): string {
   const [first = '', second = '', third] = path.split('/');
-  // Each part of the shared library stands alone, so that one part may build on a protocol that uses another.
+  // Each part of the shared library stands alone, so that one part may build on a protocol that
+  // uses another.
   if (first === 'impl' && second === 'lib') return `impl/lib/${third}`;
   const isPart = (first === 'harness' || first === 'impl') && third !== undefined;
   return isPart ? `${first}/${second}` : first;
@@ -72,7 +73,8 @@ function allows(from: string, to: string): boolean {
   if (part === 'harness/conformance') return [part, ...closedParts].includes(other);
   if (part === 'harness/validation') return other.startsWith('harness/');
   if (part === 'harness') return other.startsWith('harness');
-  // `lockstep/concurrent` needs `node:` modules, so it is outside the harness. It builds on the harness, never the reverse.
+  // `lockstep/concurrent` needs `node:` modules, so it is outside the harness. It builds on the
+  // harness, never the reverse.
   if (part === 'concurrent') return other === part || other.startsWith('harness');
   if (from === 'examples/api.ts')
     return ['concurrent/concurrent.ts', 'harness/system.ts'].includes(to);
@@ -130,7 +132,9 @@ export function importLayers(tree: Tree): readonly Finding[] {
   ];
 }
 
-/** The layers of concurrent/README.md, from the lowest. A file's own entry precedes its folder's. */
+/**
+ * The layers of concurrent/README.md, from the lowest. A file's own entry precedes its folder's.
+ */
 const concurrentLayers: readonly (readonly string[])[] = [
   [
     'control/',
@@ -161,7 +165,10 @@ export function concurrentImports(tree: Tree): readonly Finding[] {
     .map(({ from, to, line }) => ({ path: from, line, message: `${to} is above it` }));
 }
 
-/** `node:` and packages, where there is no I/O: the harness also runs in a browser, protocols run anywhere. */
+/**
+ * `node:` and packages, where there is no I/O: the harness also runs in a browser, protocols run
+ * anywhere.
+ */
 export function nodeImports(tree: Tree): readonly Finding[] {
   return importsOf(tree)
     .filter(({ inside }) => !inside)
@@ -199,7 +206,10 @@ function edges(
   return graph;
 }
 
-/** One cycle for each node that a depth-first search finds itself under; enough to name what is wrong. */
+/**
+ * One cycle for each node that a depth-first search finds itself under; enough to name what is
+ * wrong.
+ */
 function cyclesOf(graph: ReadonlyMap<string, ReadonlySet<string>>): readonly string[][] {
   const cycles: string[][] = [];
   const done = new Set<string>();

@@ -1,6 +1,7 @@
 /**
- * `npm ci` refuses a lock file that leaves out an optional dependency, and `npm install` leaves out those that the
- * registry at hand does not have (binaries for other machines). Then they must be entered by hand, without integrity.
+ * `npm ci` refuses a lock file that leaves out an optional dependency, and `npm install` leaves out
+ * those that the registry at hand does not have (binaries for other machines). Then they must be
+ * entered by hand, without integrity.
  */
 import { type Finding, filesLike, type Tree } from './tree.ts';
 

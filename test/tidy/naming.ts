@@ -1,7 +1,8 @@
 /**
- * One name in three places. `@spec Raft!BecomeLeader` over a function says that it is that action: the operator must be
- * in the protocol's Raft.tla, and lower-first is the whole naming rule. The other way round, every action of the
- * specification's Next must be somewhere: as such a tag, or in the mapping, if it is the environment's.
+ * One name in three places. `@spec Raft!BecomeLeader` over a function says that it is that action:
+ * the operator must be in the protocol's Raft.tla, and lower-first is the whole naming rule. The
+ * other way round, every action of the specification's Next must be somewhere: as such a tag, or in
+ * the mapping, if it is the environment's.
  */
 import { basename } from 'node:path';
 import { ts } from 'ts-morph';

@@ -1,4 +1,6 @@
-/** Paths are removed and replaced in one place, which asks for evidence that they are Lockstep's. */
+/**
+ * Paths are removed and replaced in one place, which asks for evidence that they are Lockstep's.
+ */
 import { type Case, type Finding, filesLike, lineAt, type Tree } from './tree.ts';
 
 const removing = ['rm', 'rmdir', 'unlink', 'rename'];

@@ -1,6 +1,7 @@
 /**
- * Protocols are functions: the same input gives the same step, on every machine and every time. What would break that is
- * not to be named in impl/<protocol>; time, chance and identity arrive as input.
+ * Protocols are functions: the same input gives the same step, on every machine and every time.
+ * What would break that is not to be named in impl/<protocol>; time, chance and identity arrive as
+ * input.
  */
 import { ts } from 'ts-morph';
 import { implementationLike } from './syntax.ts';

@@ -1,4 +1,7 @@
-/** How files look: size, names, exports, the opening comment, what TLA+ text may hold, and no binaries. */
+/**
+ * How files look: size, names, exports, the opening comment, what TLA+ text may hold, and no
+ * binaries.
+ */
 import { ts } from 'ts-morph';
 import { type Finding, filesLike, lineAt, type Tree } from './tree.ts';
 
@@ -30,15 +33,15 @@ export function openings(tree: Tree): readonly Finding[] {
 }
 
 /**
- * Tools for developers read our own files; a jar is no text, what is translated keeps its bytes, and
- * owned-path.ts opens files only to write them.
+ * Tools for developers read our own files; a jar is no text, what is translated keeps its bytes,
+ * and owned-path.ts opens files only to write them.
  */
 const ownFiles =
   /^scripts\/(dev\/(bench|corpus|fuzz[a-z-]*)\/|(tlc\/jar|translate|command\/owned-path)\.ts$)/;
 
 /**
- * Files that users name come in through harness/files.ts, which knows encodings and limits. What else reads bytes is named
- * here by its function, or is a whole module of them.
+ * Files that users name come in through harness/files.ts, which knows encodings and limits. What
+ * else reads bytes is named here by its function, or is a whole module of them.
  */
 export function oneReader(tree: Tree): readonly Finding[] {
   return filesLike(tree, /^(harness|scripts)\/.*\.ts$/)

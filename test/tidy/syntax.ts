@@ -1,4 +1,6 @@
-/** The syntax trees of the protocols' code. Several rules ask for them, and they are parsed once. */
+/**
+ * The syntax trees of the protocols' code. Several rules ask for them, and they are parsed once.
+ */
 import { ts } from 'ts-morph';
 import { filesLike, type Tree } from './tree.ts';
 

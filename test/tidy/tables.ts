@@ -1,6 +1,7 @@
 /**
- * State keyed by text that users choose lives in maps: a plain object also answers to `constructor` and `__proto__`. Names of
- * nodes and of configured objects may be keys of plain objects; what travels as JSON is `NamedValues` (impl/protocol.ts).
+ * State keyed by text that users choose lives in maps: a plain object also answers to `constructor`
+ * and `__proto__`. Names of nodes and of configured objects may be keys of plain objects; what
+ * travels as JSON is `NamedValues` (impl/protocol.ts).
  */
 import { ts } from 'ts-morph';
 import { implementationLike } from './syntax.ts';

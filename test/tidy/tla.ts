@@ -1,6 +1,7 @@
 /**
- * As much of TLA+ as the tidy rules need: definitions by name with their bodies, comments and strings taken out. Not a
- * parser, and on purpose not the engine's: a rule must not be wrong with what it watches.
+ * As much of TLA+ as the tidy rules need: definitions by name with their bodies, comments and
+ * strings taken out. Not a parser, and on purpose not the engine's: a rule must not be wrong with
+ * what it watches.
  */
 
 export interface Definition {
@@ -8,7 +9,9 @@ export interface Definition {
   readonly body: string;
 }
 
-/** The text with comments and the insides of strings replaced by blanks; lines stay where they are. */
+/**
+ * The text with comments and the insides of strings replaced by blanks; lines stay where they are.
+ */
 export function withoutComments(text: string): string {
   let depth = 0;
   let result = '';
@@ -34,7 +37,10 @@ export function withoutComments(text: string): string {
   return result;
 }
 
-/** The operators that a module defines at the beginning of a line, with everything up to the next one. */
+/**
+ * The operators that a module defines at the beginning of a line, with everything up to the next
+ * one.
+ */
 export function definitionsOf(text: string): ReadonlyMap<string, Definition> {
   const clean = withoutComments(text);
   const heads = [
@@ -63,9 +69,10 @@ export function withExtended(
 }
 
 /**
- * The named actions of the next-state relation. A definition that only chooses between others (a disjunction without a
- * prime of its own) is looked into; the first one on the way that does more is the action. A step that changes nothing
- * (`UNCHANGED vars` and nothing else) is TLC's way to say that a run may end, and no action.
+ * The named actions of the next-state relation. A definition that only chooses between others (a
+ * disjunction without a prime of its own) is looked into; the first one on the way that does more
+ * is the action. A step that changes nothing (`UNCHANGED vars` and nothing else) is TLC's way to
+ * say that a run may end, and no action.
  */
 export function actionsOfNext(text: string, next = 'Next'): readonly string[] {
   const definitions = definitionsOf(text);

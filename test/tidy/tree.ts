@@ -1,6 +1,6 @@
 /**
- * The repository as the tidy rules see it: paths and texts, nothing else, so that a rule runs on a tree that somebody made
- * up as well. The real one is what git tracks or would track.
+ * The repository as the tidy rules see it: paths and texts, nothing else, so that a rule runs on a
+ * tree that somebody made up as well. The real one is what git tracks or would track.
  */
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
@@ -22,7 +22,10 @@ export function treeOf(files: Readonly<Record<string, string>>): Tree {
   return new Map(Object.entries(files));
 }
 
-/** Every file of the checkout that is not ignored; bytes above 127 of what is not UTF-8 become U+FFFD. */
+/**
+ * Every file of the checkout that is not ignored; bytes above 127 of what is not UTF-8 become
+ * U+FFFD.
+ */
 export function readTree(): Tree {
   const listed = execFileSync('git', ['ls-files', '-co', '--exclude-standard', '-z'], {
     cwd: root,

@@ -1,6 +1,7 @@
 /**
- * The manual uses the field's terms. This rule lists private words that it must not use, each with its replacement. Words that
- * also have an ordinary use (`outside`, `bit`, `kept`) are matched only in their private sense.
+ * The manual uses the field's terms. This rule lists private words that it must not use, each with
+ * its replacement. Words that also have an ordinary use (`outside`, `bit`, `kept`) are matched only
+ * in their private sense.
  */
 import { type Finding, filesLike, lineAt, type Tree } from './tree.ts';
 
@@ -48,7 +49,9 @@ export function retiredWords(tree: Tree): readonly Finding[] {
 const retiredName =
   /\b(?:const|let|function\*?|class|interface|type) (\w*(?:(?<![Hh]i)[Ss]tor(?:y|ies)|[Bb]itten|[Ee]xcuse|[Rr]ealised|[Gg]uilty|[Cc]omplaint|Home)\w*)/g;
 
-/** The same for declarations in the code. Fields are exempt, because those of `--json` are released. */
+/**
+ * The same for declarations in the code. Fields are exempt, because those of `--json` are released.
+ */
 export function retiredNames(tree: Tree): readonly Finding[] {
   return filesLike(tree, /^(?:harness|concurrent|scripts|study)\/.*\.ts$/).flatMap(([path, text]) =>
     [...text.matchAll(retiredName)].map((match) => ({

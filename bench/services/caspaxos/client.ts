@@ -1,4 +1,6 @@
-/** A client makes one call at a time. It asks its nearest node, and the next one after each timeout. */
+/**
+ * A client makes one call at a time. It asks its nearest node, and the next one after each timeout.
+ */
 import dgram from 'node:dgram';
 import { type Operation, port } from './replica.ts';
 

@@ -1,6 +1,7 @@
 /**
- * A node of CASPaxos (Rystsov, 2018), both proposer and acceptor, with UDP, timers and a journal. There is no leader and no log
- * of instances: each request is a round of Paxos on one register, which holds all appends.
+ * A node of CASPaxos (Rystsov, 2018), both proposer and acceptor, with UDP, timers and a journal.
+ * There is no leader and no log of instances: each request is a round of Paxos on one register,
+ * which holds all appends.
  */
 import dgram from 'node:dgram';
 import { once } from 'node:events';
@@ -136,7 +137,10 @@ export class Replica {
     return (await this.ask({ type: 'Accept', ballot, value })) && value;
   }
 
-  /** The answers of a majority, unless one refuses or time runs out. The local acceptor is first, so no restart reuses a ballot. */
+  /**
+   * The answers of a majority, unless one refuses or time runs out. The local acceptor is first, so
+   * no restart reuses a ballot.
+   */
   private async ask(question: Question): Promise<Answer[] | undefined> {
     const own = await this.answer(question);
     if (!own.ok) return undefined;

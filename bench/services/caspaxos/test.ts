@@ -1,4 +1,7 @@
-/** Three replicas under faults. Every change of their state must be a step of CasPaxos.tla, and the history linearizable. */
+/**
+ * Three replicas under faults. Every change of their state must be a step of CasPaxos.tla, and the
+ * history linearizable.
+ */
 import { kv, type Options } from '../../../concurrent/concurrent.ts';
 import {
   type Cluster,

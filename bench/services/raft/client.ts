@@ -1,4 +1,7 @@
-/** A client makes one call at a time. It asks the server that last answered, and all servers after a timeout. */
+/**
+ * A client makes one call at a time. It asks the server that last answered, and all servers after a
+ * timeout.
+ */
 import { Connections, clientPort, type Operation } from './transport.ts';
 
 type Reply = { source: string; number: number; result: string | null };

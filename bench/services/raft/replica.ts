@@ -1,4 +1,7 @@
-/** A Raft server (Ongaro and Ousterhout, 2014) for a key-value store, with TCP, a timer and a file. Reads go through the log. */
+/**
+ * A Raft server (Ongaro and Ousterhout, 2014) for a key-value store, with TCP, a timer and a file.
+ * Reads go through the log.
+ */
 import { once } from 'node:events';
 import fs from 'node:fs';
 import net from 'node:net';

@@ -30,7 +30,9 @@ function extendMocha(script: string): void {
 
 const isRepeating = (): boolean => current.getStore()?.isRepetition === true;
 
-/** A repetition's calls go into a record that no test can see, and use up no `mockReturnValueOnce`. */
+/**
+ * A repetition's calls go into a record that no test can see, and use up no `mockReturnValueOnce`.
+ */
 function hideCallsFromJest(prototype: object): void {
   patch(
     prototype,

@@ -71,8 +71,8 @@ export interface Adapter<State extends Saved = Saved> {
    */
   restore(state: State, marksSequences?: boolean): Promise<void>;
   /**
-   * After the last `restore`, on a server that reuses the places of deleted rows: stores the rows in
-   * their former order, with no gaps, which a query without `ORDER BY` would show.
+   * After the last `restore`, on a server that reuses the places of deleted rows: stores the rows
+   * in their former order, with no gaps, which a query without `ORDER BY` would show.
    */
   reorder?(state: State): Promise<void>;
   /** Closes Lockstep's connection, so that the suite may drop the database. */

@@ -1,4 +1,6 @@
-/** Follows one connection to PostgreSQL. https://www.postgresql.org/docs/current/protocol-flow.html */
+/**
+ * Follows one connection to PostgreSQL. https://www.postgresql.org/docs/current/protocol-flow.html
+ */
 import { mayWrite } from '../../services/databases/postgres-commit.ts';
 import {
   messagesOf,

@@ -7,7 +7,9 @@ import type { Adapter } from './adapter.ts';
 import { PostgresRows, type PostgresState } from './postgres-rows.ts';
 import { PostgresWire } from './postgres-wire.ts';
 
-/** Values must survive their text form, and a lock of the suite must not block Lockstep for ever. */
+/**
+ * Values must survive their text form, and a lock of the suite must not block Lockstep for ever.
+ */
 const settings = `set extra_float_digits = 3; set datestyle = iso; set timezone = utc; set jit = off;
   set synchronous_commit = off; set statement_timeout = 0; set lock_timeout = '5s'`;
 const portsQuery = `select coalesce(client_port, 0) as port from pg_stat_activity

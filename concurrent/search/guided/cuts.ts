@@ -7,7 +7,10 @@ import { type Cut, isHost, type Packet, rank } from './packets.ts';
 
 type Holds = (packet: Packet) => boolean;
 
-/** The first packet of each kind to this host is late. A retry overtakes it, so it can return as a stale answer. */
+/**
+ * The first packet of each kind to this host is late. A retry overtakes it, so it can return as a
+ * stale answer.
+ */
 export function straggling(victim: string): Cut {
   const first = remembered(
     ({ kind }: Packet) => kind,

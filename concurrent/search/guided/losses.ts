@@ -1,6 +1,7 @@
 /**
- * Notices when a list in a host's `app` becomes shorter, as when a log is truncated. A peer soon repairs such a loss, so it does harm
- * only if that peer fails at once. No getter or proxy is called, which could change the run.
+ * Notices when a list in a host's `app` becomes shorter, as when a log is truncated. A peer soon
+ * repairs such a loss, so it does harm only if that peer fails at once. No getter or proxy is
+ * called, which could change the run.
  */
 import { types } from 'node:util';
 

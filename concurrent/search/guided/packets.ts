@@ -1,4 +1,7 @@
-/** The packets in flight in a guided run, and which of them may arrive. Their types are guesses, and a wrong one only weakens the search. */
+/**
+ * The packets in flight in a guided run, and which of them may arrive. Their types are guesses, and
+ * a wrong one only weakens the search.
+ */
 import type { Event, Route } from '../../run/events.ts';
 
 export interface Packet extends Route {
@@ -8,7 +11,10 @@ export interface Packet extends Route {
   readonly kind: string;
 }
 
-/** The ranks of events. A `held` packet waits for the next cut, and a `late` one until it is released. `local` work is no packet. */
+/**
+ * The ranks of events. A `held` packet waits for the next cut, and a `late` one until it is
+ * released. `local` work is no packet.
+ */
 export const rank = { late: 0, held: 1, free: 2, local: 3, start: 4 } as const;
 
 /** Gives a packet its rank. */
@@ -20,7 +26,10 @@ export const isHost = (end: Route['source']): end is string => typeof end === 's
 
 const headBytes = 160;
 
-/** A tag in JSON, or else the first words: the method and path of HTTP, a command, or names of fields. */
+/**
+ * A tag in JSON, or else the first words: the method and path of HTTP, a command, or names of
+ * fields.
+ */
 function typeOf({ bytes }: Route): string {
   const head = Buffer.from(bytes?.subarray(0, headBytes) ?? []).toString('latin1');
   return (

@@ -1,6 +1,6 @@
 /**
- * Shrinks a guided run. The removal of one step renumbers the later packets, so whole phases go first: the others then make their
- * decisions anew. Calls and steps follow.
+ * Shrinks a guided run. The removal of one step renumbers the later packets, so whole phases go
+ * first: the others then make their decisions anew. Calls and steps follow.
  */
 import { seededRandom } from '../../../harness/tla/modules/host.ts';
 import type { Test } from '../../options.ts';

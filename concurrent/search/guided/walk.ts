@@ -1,6 +1,7 @@
 /**
- * The chooser of a guided run. As in the fuzzer of models, a phase is one disturbance, and then all that follows from it while a cut
- * holds some packets back. It chooses only among the scheduler's events, so timers fire in their order, and TCP stays ordered.
+ * The chooser of a guided run. As in the fuzzer of models, a phase is one disturbance, and then all
+ * that follows from it while a cut holds some packets back. It chooses only among the scheduler's
+ * events, so timers fire in their order, and TCP stays ordered.
  */
 
 import { createRandom, type Random } from '../../../harness/conformance/run/random.ts';
@@ -43,7 +44,10 @@ const likenesses: readonly (readonly (keyof Packet)[])[] = [
   ['source', 'dest'],
 ];
 
-/** No phase begins after this many steps, or with this many packets in flight. They must all arrive within `stepsMax`. */
+/**
+ * No phase begins after this many steps, or with this many packets in flight. They must all arrive
+ * within `stepsMax`.
+ */
 const [walkStepsMax, backlogMax] = [2000, 300];
 
 export function drawPhases(random: () => number, length = 20): readonly number[] {
@@ -66,7 +70,10 @@ export class Walk implements Chooser {
   #enabled: readonly Event[] = [];
   #hosts: readonly string[] = [];
   #victim: string | undefined;
-  /** The last host from which each host got a packet, and the one whose packet has just cost its receiver some data. */
+  /**
+   * The last host from which each host got a packet, and the one whose packet has just cost its
+   * receiver some data.
+   */
   readonly #senders = new Map<string, string>();
   #culprit: string | undefined;
   #steps = 0;
@@ -195,7 +202,10 @@ export class Walk implements Chooser {
     );
   }
 
-  /** A host mostly restarts at once. It may get the answers to its former self, or leave some for its next one. */
+  /**
+   * A host mostly restarts at once. It may get the answers to its former self, or leave some for
+   * its next one.
+   */
   *#reboot(crash: Event): Steps {
     const [host, mix, { chance }] = [crash.target!, this.#mix, this.#random];
     const echoes = this.#crashed.includes(host) && chance(odds.echoAfterReboot);
@@ -226,7 +236,9 @@ export class Walk implements Chooser {
     );
   }
 
-  /** Lets a waiting packet arrive, rather one of a rare type, and mostly others that are like it. */
+  /**
+   * Lets a waiting packet arrive, rather one of a rare type, and mostly others that are like it.
+   */
   #release(): boolean {
     const [{ pick }, { waiting, counts }] = [this.#random, this.#packets];
     if (waiting.length === 0) return false;
@@ -275,7 +287,10 @@ export class Walk implements Chooser {
     }
   }
 
-  /** Time passes until each timer has had its turn since the last new kind of packet. A delay of packets counts once. */
+  /**
+   * Time passes until each timer has had its turn since the last new kind of packet. A delay of
+   * packets counts once.
+   */
   #timers(waits: boolean): () => Event | undefined {
     const { kinds, inFlight } = this.#packets;
     let [known, millisLeft, timersLeft, isCounted] = [-1, 0, 0, false];

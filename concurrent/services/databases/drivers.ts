@@ -1,4 +1,7 @@
-/** Finds the driver for Lockstep's own connection. It is an optional peer, which the tested project usually has. */
+/**
+ * Finds the driver for Lockstep's own connection. It is an optional peer, which the tested project
+ * usually has.
+ */
 import { join } from 'node:path';
 import { nodeModule, nodeRequire } from '../../control/real-process.ts';
 import { Refusal } from './server.ts';

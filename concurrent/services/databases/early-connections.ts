@@ -15,7 +15,9 @@ import { startupOf } from './postgres-messages.ts';
 const databaseOf = (bytes: Buffer): string | undefined =>
   startupOf(bytes)?.database ?? databaseOfLogin(bytes) ?? databaseOfCommand(bytes);
 
-/** Adds the names of the databases that were reached to `reached`. Returns a function that stops. */
+/**
+ * Adds the names of the databases that were reached to `reached`. Returns a function that stops.
+ */
 export function watchEarlyConnections(control: Control, reached: Set<string>): () => void {
   return around(Socket.prototype, 'write', (original, socket: Socket, [bytes]) => {
     const database = control.owner && Buffer.isBuffer(bytes) ? databaseOf(bytes) : undefined;

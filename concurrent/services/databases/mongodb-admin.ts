@@ -1,4 +1,7 @@
-/** Lockstep's own connection to MongoDB. It works with the application's driver, from version 3.6 on. */
+/**
+ * Lockstep's own connection to MongoDB. It works with the application's driver, from version 3.6
+ * on.
+ */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Db, MongoClient } from 'mongodb';
 import type { Address } from '../network.ts';
@@ -42,7 +45,10 @@ export class MongoAdmin {
     return (await this.#client).db(name);
   }
 
-  /** A document that the driver writes as these same bytes. A Map keeps the order of fields such as `1`. */
+  /**
+   * A document that the driver writes as these same bytes. A Map keeps the order of fields such as
+   * `1`.
+   */
   exact(document: Buffer): Map<string, unknown> {
     const bson = this.#require('bson');
     const reader = bson.deserialize ? bson : new bson();

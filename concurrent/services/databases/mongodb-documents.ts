@@ -72,7 +72,10 @@ export async function rehearseDocuments(admin: MongoAdmin): Promise<void> {
   }
 }
 
-/** A collection that has changed is written anew, because a query without a sort returns its documents in that order. */
+/**
+ * A collection that has changed is written anew, because a query without a sort returns its
+ * documents in that order.
+ */
 export async function restoreDocuments(admin: MongoAdmin, saved: SavedDocuments): Promise<void> {
   const collections = new Map((await collectionsOf(admin)).map((one) => [one.name, one]));
   for (const name of new Set([...collections.keys(), ...saved.documents.keys()])) {

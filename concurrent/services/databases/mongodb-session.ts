@@ -96,7 +96,8 @@ export class MongoSession extends Session {
     const { bytes, document, body } = parse(Buffer.from(message.bytes));
     // A write that wants no answer gets one here, or nobody would know when it has taken effect.
     if (message.hasMoreToCome) bytes[flagsAt]! &= ~moreToComeFlag;
-    // The ids of sessions are seeded, and the server would take a write for the retry of an earlier run's.
+    // The ids of sessions are seeded, and the server would take a write for the retry of an earlier
+    // run's.
     const session = elementOf(document, 'lsid')?.value;
     const id = session && elementOf(session, 'id')?.value.subarray(-this.#run.salt.length);
     for (const [at, byte] of this.#run.salt.entries()) if (id) id[at]! ^= byte;

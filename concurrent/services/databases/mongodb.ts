@@ -1,4 +1,7 @@
-/** A real MongoDB server. A connection of Lockstep's own resets the data, and asks which commands wait. */
+/**
+ * A real MongoDB server. A connection of Lockstep's own resets the data, and asks which commands
+ * wait.
+ */
 import { randomBytes } from 'node:crypto';
 import { showAddress } from '../network.ts';
 import type { Document } from './bson.ts';
@@ -30,7 +33,10 @@ function fixedFields(filter: Document): readonly string[] {
   });
 }
 
-/** The server runs an upsert as a query and an insert, between which Lockstep cannot run another one. */
+/**
+ * The server runs an upsert as a query and an insert, between which Lockstep cannot run another
+ * one.
+ */
 async function checkUpserts(admin: MongoAdmin, run: Run): Promise<void> {
   for (const [name, filter] of run.rivals.splice(0)) {
     const fields = fixedFields(filter);

@@ -9,7 +9,9 @@ export type Rows = readonly (readonly (string | null)[])[];
 
 /** A thread is still listed as waiting for a moment after it got its lock. */
 const wakeMillis = 10;
-/** In seconds. Lockstep's statements must not wait for ever for a transaction that was left open. */
+/**
+ * In seconds. Lockstep's statements must not wait for ever for a transaction that was left open.
+ */
 const lockTimeouts = 'set lock_wait_timeout = 10, innodb_lock_wait_timeout = 10';
 const lockStates = /^(Waiting for .*lock|User lock)$/i;
 
@@ -58,7 +60,10 @@ export class MysqlAdmin {
     return hosts.map(([host]) => Number(/:(\d+)$/.exec(host ?? '')?.[1] ?? 0));
   }
 
-  /** Whether each connection waits for a lock. Those that are `closed` may not have released theirs yet. */
+  /**
+   * Whether each connection waits for a lock. Those that are `closed` may not have released theirs
+   * yet.
+   */
   async areWaiting(ids: readonly number[], closed: readonly number[] = []): Promise<boolean> {
     const first = await this.#waits(ids, closed);
     if (first !== 'probably') return first === 'certainly';

@@ -120,7 +120,9 @@ export class MysqlProtocol {
     if (reading !== undefined) this.#owed.push({ command, reader, reading });
   }
 
-  /** Takes the whole packets from what the server has sent, each with the command that it answers. */
+  /**
+   * Takes the whole packets from what the server has sent, each with the command that it answers.
+   */
   *received(backlog: Backlog): Generator<readonly [Buffer, Command | undefined]> {
     for (const { bytes, payload } of packetsOf(backlog)) {
       const [owed] = this.#owed;

@@ -19,7 +19,9 @@ export interface SavedRows {
 }
 
 const mode = 'NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES';
-/** MySQL 8 caches the counters. MariaDB takes that comment for a version that it has not reached. */
+/**
+ * MySQL 8 caches the counters. MariaDB takes that comment for a version that it has not reached.
+ */
 const setup = `set sql_mode = '${mode}', time_zone = '+00:00', foreign_key_checks = 0, autocommit = 1,
   sql_safe_updates = 0 /*!80003 , information_schema_stats_expiry = 0 */;
   set session transaction isolation level read committed`;

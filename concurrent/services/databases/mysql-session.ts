@@ -1,4 +1,6 @@
-/** A connection to MySQL or MariaDB in a run. It keeps the code in its database, and sets its clock. */
+/**
+ * A connection to MySQL or MariaDB in a run. It keeps the code in its database, and sets its clock.
+ */
 import type { Address } from '../network.ts';
 import { type Command, MysqlProtocol } from './mysql-protocol.ts';
 import { type Catalogue, described, keywordsOf, namedDatabases } from './mysql-text.ts';

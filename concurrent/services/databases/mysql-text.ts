@@ -9,7 +9,9 @@ export interface Token {
   readonly followsSpace: boolean;
 }
 
-/** Space or a comment, a quote, a number, a word, or one character. The server runs `/*!` comments. */
+/**
+ * Space or a comment, a quote, a number, a word, or one character. The server runs `/*!` comments.
+ */
 const lexeme =
   /(\s+|(?:#|--(?=\s|$))[^\n]*|\/\*M?!\d*|\*\/(?!\*)|\/\*.*?(?:\*\/|$))|(['"`])|((?:0x[\da-f]+|\d+(?:\.\d+)?(?:e[+-]?\d+)?)(?![\w$]))|([\w$\x80-\uffff]+)|./isy;
 
@@ -83,7 +85,9 @@ const beforeDatabase = /\b(create|replace|drop|alter) (database|schema)( if( not
 const databaseOption = /^(default|character|charset|collate|comment|encryption|read)$/;
 const beforeObject = /^(table|view|exists|to|as|call|procedure|function|trigger|event|sequence)$/;
 
-/** The databases that the SQL names. In `a.b`, `a` may also be an alias, so the catalogue decides. */
+/**
+ * The databases that the SQL names. In `a.b`, `a` may also be an alias, so the catalogue decides.
+ */
 export function namedDatabases(sql: string, catalogue: Catalogue): readonly string[] {
   const tokens = tokensOf(sql);
   const words = wordsOf(tokens);

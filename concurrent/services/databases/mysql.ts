@@ -1,4 +1,7 @@
-/** A real MySQL or MariaDB server. Connections of Lockstep's own reset the data, and ask which statements wait for locks. */
+/**
+ * A real MySQL or MariaDB server. Connections of Lockstep's own reset the data, and ask which
+ * statements wait for locks.
+ */
 import { MysqlAdmin, quoted } from './mysql-admin.ts';
 import { MysqlRows, type SavedRows } from './mysql-rows.ts';
 import { stringLiteral, tableFilter } from './mysql-schema.ts';
@@ -7,7 +10,10 @@ import type { Catalogue } from './mysql-text.ts';
 import { countedRowsMax, migrationLogs } from './ownership.ts';
 import { Refusal, type RunContext, realYears, type Server } from './server.ts';
 
-/** MySQL has no comment on a database, so the mark is that of an empty procedure. It names the server and the database, so a copy is not marked. */
+/**
+ * MySQL has no comment on a database, so the mark is that of an empty procedure. It names the
+ * server and the database, so a copy is not marked.
+ */
 const markName = 'lockstep_disposable';
 const markQueries = `select concat('Lockstep: tests may reset ', database(), ' (', sha2(concat(@@hostname, @@datadir), 256), ').');
   select routine_comment from information_schema.routines where routine_schema = database() and routine_name = '${markName}'`;

@@ -75,7 +75,10 @@ export class Ownership {
     await this.#noteLeftovers();
   }
 
-  /** Ends the check. It ignores errors: without mark and note, the next check at worst asks for the option `disposable`. */
+  /**
+   * Ends the check. It ignores errors: without mark and note, the next check at worst asks for the
+   * option `disposable`.
+   */
   async leave(): Promise<void> {
     await this.#markIfDeserved().catch(() => {});
     await this.#noteLeftovers();
@@ -151,7 +154,10 @@ export class Ownership {
   }
 }
 
-/** A server in a container, or on a Unix socket, sees none of our ports, and PostgreSQL hides those of other users. These can only be counted. */
+/**
+ * A server in a container, or on a Unix socket, sees none of our ports, and PostgreSQL hides those
+ * of other users. These can only be counted.
+ */
 export function hasOtherClient(server: Address, clientPorts: readonly number[]): boolean {
   const own = ownPorts(server);
   const others = clientPorts.filter((port) => !own.includes(port));

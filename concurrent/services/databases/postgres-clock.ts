@@ -1,7 +1,8 @@
 /**
- * PostgreSQL on the virtual clock. For the length of a check, a schema has twins of `now()` and its relatives, and the column
- * defaults, views, functions, constraints, policies and rules of the database call those. A twin reads a setting of its session.
- * Without the setting it returns the real time, so an interrupted check leaves a database that works, and the next one restores it.
+ * PostgreSQL on the virtual clock. For the length of a check, a schema has twins of `now()` and its
+ * relatives, and the column defaults, views, functions, constraints, policies and rules of the
+ * database call those. A twin reads a setting of its session. Without the setting it returns the
+ * real time, so an interrupted check leaves a database that works, and the next one restores it.
  */
 import type { Client } from 'pg';
 import { type Clock, Refusal } from './server.ts';
@@ -19,7 +20,10 @@ interface Definition {
   readonly rest: string | null;
 }
 
-/** The setting has the start of the transaction and of the statement, and the name of a sequence with the current time. */
+/**
+ * The setting has the start of the transaction and of the statement, and the name of a sequence
+ * with the current time.
+ */
 const part = (at: number): string =>
   `nullif(split_part(current_setting('lockstep.time', true), ' ', ${at}), '')`;
 const timeOf = (micros: string, real: string): string =>
@@ -143,8 +147,8 @@ export class PostgresClock {
   }
 
   /**
-   * The time of a new request, in microseconds. As on a real server, no two are equal. Each reading of `clock_timestamp()` takes
-   * a microsecond too.
+   * The time of a new request, in microseconds. As on a real server, no two are equal. Each reading
+   * of `clock_timestamp()` takes a microsecond too.
    */
   async advance(): Promise<number> {
     this.#micros = Math.max(this.#micros + 1, 1000 * this.#clock!.now());
@@ -187,7 +191,10 @@ export class PostgresClock {
     return rewritten;
   }
 
-  /** Throws a `Refusal` if a statement of the code would see the real time through a definition or a parameter. */
+  /**
+   * Throws a `Refusal` if a statement of the code would see the real time through a definition or a
+   * parameter.
+   */
   examine(sql: string, values: readonly string[]): void {
     if (this.#isOff) return;
     if (values.some((value) => /^now\(\)$/i.test(value)))

@@ -1,6 +1,7 @@
 /**
- * Separates a request from the commit that ends it, so that other statements can run in between, as they do on a busy server.
- * The server commits an implicit transaction at Sync, so it gets a Flush first. The client receives the same bytes as without this.
+ * Separates a request from the commit that ends it, so that other statements can run in between, as
+ * they do on a busy server. The server commits an implicit transaction at Sync, so it gets a Flush
+ * first. The client receives the same bytes as without this.
  */
 import { bodyOf, encode, extendedQuery, flush, sync, typeOf } from './postgres-messages.ts';
 import { statementsOf, type Token, unquoted } from './sql-text.ts';
@@ -54,7 +55,9 @@ async function hasCommit(
   return false;
 }
 
-/** Whether a request may write and commit before its end, which no other statement can come between. */
+/**
+ * Whether a request may write and commit before its end, which no other statement can come between.
+ */
 export async function mayCommitWithin(sql: string, procedures: Procedures): Promise<boolean> {
   if (!/\b(call|commit|spi_commit|end)\b/i.test(sql)) return false;
   const statements = statementsOf(sql);
@@ -85,7 +88,10 @@ function joinSimple(first: readonly Buffer[], second: readonly Buffer[]): readon
   ];
 }
 
-/** The halves of a request that is made outside a transaction, if it may write. `executed` is the SQL of its Binds. */
+/**
+ * The halves of a request that is made outside a transaction, if it may write. `executed` is the
+ * SQL of its Binds.
+ */
 export function halvesOf(
   batch: readonly Buffer[],
   executed: readonly string[],

@@ -1,4 +1,7 @@
-/** The mark of a test's database: a line of its comment. It has the name and the id, so a copy is not marked. */
+/**
+ * The mark of a test's database: a line of its comment. It has the name and the id, so a copy is
+ * not marked.
+ */
 import type { Client } from 'pg';
 
 const query = `select format('Lockstep: tests may reset %s (%s).', datname, oid) as mark, quote_ident(datname) as name,

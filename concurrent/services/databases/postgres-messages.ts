@@ -1,4 +1,7 @@
-/** The framing of PostgreSQL's messages. https://www.postgresql.org/docs/current/protocol-message-formats.html */
+/**
+ * The framing of PostgreSQL's messages.
+ * https://www.postgresql.org/docs/current/protocol-message-formats.html
+ */
 import { excerpt } from '../world.ts';
 import type { Backlog } from './server.ts';
 
@@ -45,7 +48,10 @@ export function startupOf(bytes: Buffer): { user: string; database: string } | u
   return user === undefined ? undefined : { user, database: database || user };
 }
 
-/** Only the first messages of a client have no type. They begin with the high byte of their length, which is 0. */
+/**
+ * Only the first messages of a client have no type. They begin with the high byte of their length,
+ * which is 0.
+ */
 export function* messagesOf(backlog: Backlog): Generator<Buffer> {
   for (let { bytes } = backlog; bytes.length >= 5; { bytes } = backlog) {
     const length = bytes[0] === 0 ? Math.max(8, bytes.readUInt32BE(0)) : 1 + bytes.readUInt32BE(1);

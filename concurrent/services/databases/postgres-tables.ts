@@ -25,7 +25,10 @@ const relationsQuery = (kinds: string): string => `select c.oid::regclass::text 
   order by 1`;
 export const tablesQuery = relationsQuery('r');
 
-/** For each foreign key: SQL that adds the row to which the row `t` refers. A generated id cannot be compared, but that row can. */
+/**
+ * For each foreign key: SQL that adds the row to which the row `t` refers. A generated id cannot be
+ * compared, but that row can.
+ */
 const referencesQuery = `select conrelid::regclass::text as name,
     format(' || jsonb_build_object(%L, (select to_jsonb(r.*) from %s r where %s limit 1))',
       conname, confrelid::regclass, string_agg(format('r.%I = t.%I', r.attname, t.attname), ' and ')) as sql
@@ -51,7 +54,10 @@ async function countIn(admin: Client, kinds: string): Promise<number> {
   return total;
 }
 
-/** Foreign tables and large objects count too. Materialized views mostly repeat rows, so they count only if they have more. */
+/**
+ * Foreign tables and large objects count too. Materialized views mostly repeat rows, so they count
+ * only if they have more.
+ */
 export async function countRows(admin: Client): Promise<number> {
   const { rows } = await admin.query('select count(*)::int from pg_largeobject_metadata');
   const own = rows[0].count + (await countIn(admin, 'r')) + (await countIn(admin, 'f'));
@@ -114,8 +120,8 @@ export async function readTables(admin: Client): Promise<Tables> {
 }
 
 /**
- * A second connection sends the statements at once, and they wait for a lock of the first. So the server also executes them
- * if this process is killed. Returns a function that lets them run.
+ * A second connection sends the statements at once, and they wait for a lock of the first. So the
+ * server also executes them if this process is killed. Returns a function that lets them run.
  */
 async function defer(
   admin: Client,
@@ -142,7 +148,8 @@ export async function markSequences(admin: Client, second: Client): Promise<() =
     where schemaname <> '${schema}' and ${sequenceMark} between min_value and max_value`);
   let [mark, undo] = ['', ''];
   for (const { name, literal } of rows) {
-    // pg_sequences has no value for a sequence that was restarted. No setval is rolled back, so none may fail.
+    // pg_sequences has no value for a sequence that was restarted. No setval is rolled back, so
+    // none may fail.
     const query = `select last_value::text as value, is_called as called, allowed from ${name}, has_sequence_privilege(${literal}, 'update') allowed`;
     const [{ value, called, allowed }] = (await admin.query(query)).rows;
     if (!allowed)

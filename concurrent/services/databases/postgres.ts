@@ -1,4 +1,7 @@
-/** A real PostgreSQL server. A connection of Lockstep's own resets the data, and asks which statements wait for locks. */
+/**
+ * A real PostgreSQL server. A connection of Lockstep's own resets the data, and asks which
+ * statements wait for locks.
+ */
 import type { Client } from 'pg';
 import { driverModules } from './drivers.ts';
 import { PostgresClock } from './postgres-clock.ts';
@@ -18,7 +21,10 @@ function clientFor(url: string): Client {
   return new driver.Client({ connectionString: url }).on('error', () => {});
 }
 
-/** Whether each waiter leads to a session of the run that is idle. The server itself ends a cycle, as a deadlock. */
+/**
+ * Whether each waiter leads to a session of the run that is idle. The server itself ends a cycle,
+ * as a deadlock.
+ */
 function areStuck(
   waits: readonly { id: number; blockers: number[] }[],
   own: readonly number[],
@@ -46,7 +52,8 @@ async function areBlocked(
       ...blockersQuery,
       values: [busy.map(({ id }) => id)],
     });
-    // The waiter has its snapshot by now. With a second waiter, the server would choose their order.
+    // The waiter has its snapshot by now. With a second waiter, the server would choose their
+    // order.
     const holder = sessions.find(
       ({ id, isUncommitted }) =>
         isUncommitted && rows.some(({ blockers }) => blockers.includes(id)),
@@ -67,7 +74,10 @@ async function areBlocked(
 const settingsQuery = `select usename as "superuser" from pg_user where usename = current_user and usesuper;
   select name from pg_settings where name ~ '^(lock|statement|transaction|idle_in_transaction_session)_timeout$' and setting <> '0'`;
 
-/** A name that is not valid must reach the server, which refuses it. So this only ignores quotes and case. */
+/**
+ * A name that is not valid must reach the server, which refuses it. So this only ignores quotes and
+ * case.
+ */
 const proceduresQuery = `select prosrc from pg_proc where prokind = 'p' and lower(translate(proname, '"', '')) = lower(translate($1, '"', '')::name)`;
 
 /** The type of another user's connection is hidden. */

@@ -1,4 +1,7 @@
-/** Keeps a virtual timer for the earliest deadline among the keys of a run, and expires the keys that are due. */
+/**
+ * Keeps a virtual timer for the earliest deadline among the keys of a run, and expires the keys
+ * that are due.
+ */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { excerpt } from '../world.ts';
 import { eventsSetting } from './redis-neighbours.ts';
@@ -33,7 +36,10 @@ export class Expiry {
     else this.#changed.push(...keys);
   }
 
-  /** All keys are read only if the earliest deadline has changed, or if the changed keys are not known. */
+  /**
+   * All keys are read only if the earliest deadline has changed, or if the changed keys are not
+   * known.
+   */
   async update(): Promise<void> {
     const { named, clock } = this.#run;
     const changed = this.#changed;
@@ -73,7 +79,10 @@ export class Expiry {
     return keys.length === 0 ? undefined : `${excerpt(keys.join(', '), 32)} expires`;
   }
 
-  /** Subscribers must get `expired` and no other event, so the key gets a short real deadline while events are off. */
+  /**
+   * Subscribers must get `expired` and no other event, so the key gets a short real deadline while
+   * events are off.
+   */
   async #expire(database: Word, key: Word): Promise<void> {
     const admin = this.#admin;
     await admin.ask('SELECT', database);

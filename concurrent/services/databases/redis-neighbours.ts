@@ -1,4 +1,7 @@
-/** Keeps a test from the other users of its Redis server. Channels and settings belong to no database. */
+/**
+ * Keeps a test from the other users of its Redis server. Channels and settings belong to no
+ * database.
+ */
 import { hasOtherClient } from './ownership.ts';
 import type { Word } from './resp.ts';
 import { Refusal, type Server } from './server.ts';
@@ -13,7 +16,9 @@ export interface Subscriber {
   readonly channels: ReadonlySet<string>;
 }
 
-/** The channels on which others listen. Redis does not list patterns, so a pattern counts for all. */
+/**
+ * The channels on which others listen. Redis does not list patterns, so a pattern counts for all.
+ */
 export type Channels = readonly string[] | 'all';
 
 export const stoppedMessage =

@@ -2,7 +2,10 @@
 import type { Channels } from './redis-neighbours.ts';
 import type { Word } from './resp.ts';
 
-/** These use no key, so a client may send them before it has selected its database. See redis-neighbours.ts for their limits. */
+/**
+ * These use no key, so a client may send them before it has selected its database. See
+ * redis-neighbours.ts for their limits.
+ */
 const keyless =
   /^(HELLO|AUTH|CLIENT|INFO|QUIT|RESET|PING|ECHO|TIME|COMMAND|CONFIG|SCRIPT|ROLE|MULTI|EXEC|DISCARD|PUBSUB|S?PUBLISH|\w*SUBSCRIBE)$/;
 

@@ -1,4 +1,7 @@
-/** One connection to a real Redis server. It keeps the commands within the test's data, and on the virtual clock. */
+/**
+ * One connection to a real Redis server. It keeps the commands within the test's data, and on the
+ * virtual clock.
+ */
 import { createHash } from 'node:crypto';
 import type { Address } from '../network.ts';
 import { excerpt } from '../world.ts';
@@ -207,7 +210,8 @@ export class RedisSession extends Session {
     this.#noteDeadlines(name, words, translated !== undefined);
     this.result = '';
     this.send(encode(translated ?? this.#withVirtualTimeout(name, words)));
-    // A subscription has one answer for each channel, and QUIT is complete when the connection has closed.
+    // A subscription has one answer for each channel, and QUIT is complete when the connection has
+    // closed.
     if (name.endsWith('SUBSCRIBE')) this.poll();
     this.#isSubscriber ||= name === 'QUIT';
   }

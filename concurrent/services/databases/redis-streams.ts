@@ -1,13 +1,17 @@
 /**
- * Puts the ids and idle times of Redis streams on the virtual clock, in Lua. The server accepts only delivery times in the past,
- * so a pending entry stores its virtual time less five decades. An entry with a real time has just been delivered.
+ * Puts the ids and idle times of Redis streams on the virtual clock, in Lua. The server accepts
+ * only delivery times in the past, so a pending entry stores its virtual time less five decades. An
+ * entry with a real time has just been delivered.
  */
 
 const offsetMillis = 1.5e12;
 /** Stored times lie between these two, and real ones above. */
 const [storedMin, storedMax] = [1e11, 1.5e12];
 
-/** Functions over `real` and `now`. To claim an entry that has been deleted would drop it, so those keep their times. */
+/**
+ * Functions over `real` and `now`. To claim an entry that has been deleted would drop it, so those
+ * keep their times.
+ */
 const helpers = `
   local function whole(number) return string.format('%.0f', number) end
   local function field(list, name) for at = 1, #list, 2 do if list[at] == name then return list[at + 1] end end return {} end
@@ -27,8 +31,9 @@ export const stamping = `${helpers}
   local function stampDeliveries(key) eachPending(key, function(_, _, time) return time end) end`;
 
 /**
- * `streams[name](call, words)` runs a command. For one that asks for a minimum idle time, the entries which have it are made
- * older than all others for the moment, and the command asks for that age.
+ * `streams[name](call, words)` runs a command. For one that asks for a minimum idle time, the
+ * entries which have it are made older than all others for the moment, and the command asks for
+ * that age.
  */
 export const streamCommands = `${helpers}
   local function withIdleTimes(words, at)

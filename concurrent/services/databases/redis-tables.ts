@@ -1,4 +1,7 @@
-/** Reads all keys of a Redis database as rows, for `object: 'serial'`. The ids of streams are left out. */
+/**
+ * Reads all keys of a Redis database as rows, for `object: 'serial'`. The ids of streams are left
+ * out.
+ */
 import type { Tables } from '../../oracles/generated.ts';
 import { offsetMillis } from './redis-time.ts';
 

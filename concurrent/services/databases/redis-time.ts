@@ -1,6 +1,7 @@
 /**
- * Puts the expiry of Redis keys on the virtual clock. A key's deadline is stored as its virtual time plus three centuries,
- * so the server never removes it, and a virtual timer does. Scripts set deadlines too, so the translation is in Lua.
+ * Puts the expiry of Redis keys on the virtual clock. A key's deadline is stored as its virtual
+ * time plus three centuries, so the server never removes it, and a virtual timer does. Scripts set
+ * deadlines too, so the translation is in Lua.
  */
 import { type Scope, scriptGuard } from './redis-scope.ts';
 import { stamping, streamCommands } from './redis-streams.ts';
@@ -9,7 +10,10 @@ import type { RunContext } from './server.ts';
 
 export const offsetMillis = 1e13;
 
-/** Shadows `redis` in a script. The last argument is the virtual time. It is one line, so errors keep their line numbers. */
+/**
+ * Shadows `redis` in a script. The last argument is the virtual time. It is one line, so errors
+ * keep their line numbers.
+ */
 const prelude = (scope: Scope, words: readonly Word[]): string =>
   `
 local redis = (function(real, now)
@@ -48,7 +52,10 @@ local redis = (function(real, now)
   return setmetatable({ call = translated(real.call), pcall = translated(real.pcall) }, { __index = real })
 end)(redis, tonumber(table.remove(ARGV)));`.replace(/\s+/g, ' ');
 
-/** With their least and most words. The server must itself refuse any other number, since that aborts a MULTI. */
+/**
+ * With their least and most words. The server must itself refuse any other number, since that
+ * aborts a MULTI.
+ */
 const timedCommands: readonly (readonly [RegExp, number, number])[] = [
   [/^TIME$/, 1, 1],
   [/^P?(TTL|EXPIRETIME)$/, 2, 2],
@@ -94,7 +101,10 @@ for at = 2, #ARGV do
 end
 return result`;
 
-/** Dates new deliveries, and answers with the next deadline or 0, its key, and then the database and name of each key that is due. Keys with a real deadline stay. */
+/**
+ * Dates new deliveries, and answers with the next deadline or 0, its key, and then the database and
+ * name of each key that is due. Keys with a real deadline stay.
+ */
 export function findDue(now: number, databases: Iterable<string>): readonly Word[] {
   return ['EVAL', expiry, 0, now, ...databases];
 }

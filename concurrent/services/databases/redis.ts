@@ -1,4 +1,7 @@
-/** A real Redis server, from version 7 on. A connection of Lockstep's own resets the data, expires keys and ends blocking commands. */
+/**
+ * A real Redis server, from version 7 on. A connection of Lockstep's own resets the data, expires
+ * keys and ends blocking commands.
+ */
 import { isUtf8 } from 'node:buffer';
 import { Expiry } from './redis-expiry.ts';
 import { clientPortsOf, eventsSetting, Neighbours, stoppedMessage } from './redis-neighbours.ts';
@@ -25,7 +28,10 @@ class RedisServer implements Server {
   readonly #neighbours: Neighbours;
   /** Resolves to the server's section of INFO. */
   readonly #ready: Promise<string>;
-  /** The further databases that the code selects, if the URL names none. Each was empty, and is emptied again. */
+  /**
+   * The further databases that the code selects, if the URL names none. Each was empty, and is
+   * emptied again.
+   */
   readonly #borrowed = new Set<string>();
   /** The setting for keyspace events, if the test changes it. */
   #events: string | undefined;

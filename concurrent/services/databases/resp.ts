@@ -1,4 +1,7 @@
-/** The framing of Redis's protocol, RESP2 and RESP3. Clients' parsers do not say where a message ends, which the bridge must know. */
+/**
+ * The framing of Redis's protocol, RESP2 and RESP3. Clients' parsers do not say where a message
+ * ends, which the bridge must know.
+ */
 import type { Backlog } from './server.ts';
 
 export type Word = Buffer | string | number;

@@ -1,6 +1,7 @@
 /**
- * Logs in with SCRAM (RFC 5802) on behalf of a client, which gives its password over the simulated connection. A driver's own
- * exchange takes many steps, and thousands of hashes for each connection of each run. The server still decides.
+ * Logs in with SCRAM (RFC 5802) on behalf of a client, which gives its password over the simulated
+ * connection. A driver's own exchange takes many steps, and thousands of hashes for each connection
+ * of each run. The server still decides.
  */
 import { createHash, createHmac, pbkdf2Sync, randomBytes } from 'node:crypto';
 import { encode, stringsOf } from './postgres-messages.ts';

@@ -8,7 +8,10 @@ import type { Server } from './server.ts';
 import { isSqlite, sqliteAdvice } from './sqlite.ts';
 import { checkUrlParameters } from './url-parameters.ts';
 
-/** What the URL asks for that is not supported, with advice. The URL may hold a password, so it is left out. */
+/**
+ * What the URL asks for that is not supported, with advice. The URL may hold a password, so it is
+ * left out.
+ */
 export function unsupportedIn(url: string): readonly [what: string, advice: string] | undefined {
   if (isSqlite(url)) return ['SQLite', sqliteAdvice];
   if (/^rediss:|^(mysql|mariadb|mongodb):.*[?&](ssl|tls|sslaccept|sslcert)=(?!false)/i.test(url))

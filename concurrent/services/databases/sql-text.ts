@@ -1,6 +1,7 @@
 /**
- * Reads SQL as tokens, by the chapter "Lexical Structure" of PostgreSQL's manual. It needs no grammar, and keeps the positions,
- * so that everything which is not rewritten reaches the server unchanged.
+ * Reads SQL as tokens, by the chapter "Lexical Structure" of PostgreSQL's manual. It needs no
+ * grammar, and keeps the positions, so that everything which is not rewritten reaches the server
+ * unchanged.
  */
 import { excerpt } from '../world.ts';
 

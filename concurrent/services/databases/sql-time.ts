@@ -1,4 +1,7 @@
-/** Rewrites SQL so that it reads the virtual clock, and back. `now()` becomes `lockstep_clock.now()`, so a result keeps its column name. */
+/**
+ * Rewrites SQL so that it reads the virtual clock, and back. `now()` becomes
+ * `lockstep_clock.now()`, so a result keeps its column name.
+ */
 import { statementsOf, type Token, unquoted } from './sql-text.ts';
 
 export const schema = 'lockstep_clock';
@@ -55,7 +58,10 @@ function realReading(tokens: readonly Token[], at: number): string | undefined {
     : undefined;
 }
 
-/** `onReal` is told what stays on the real clock. Strings are data, except a function's body and the SQL that it executes. */
+/**
+ * `onReal` is told what stays on the real clock. Strings are data, except a function's body and the
+ * SQL that it executes.
+ */
 export function onVirtualClock(
   sql: string,
   onReal: (what: string) => void,

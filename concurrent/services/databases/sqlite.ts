@@ -1,4 +1,7 @@
-/** SQLite is refused: it runs inside the process, so there is no connection on which to hold a statement back. */
+/**
+ * SQLite is refused: it runs inside the process, so there is no connection on which to hold a
+ * statement back.
+ */
 
 export const sqliteAdvice =
   'It runs inside the process, where no statement can be held back. ' +

@@ -12,7 +12,9 @@ const redis =
 const mysql =
   /^(socket(Path)?|charset|collation|timezone|\w*timeout|connection_?limit|pool\w*|queueLimit|waitForConnections|multipleStatements|dateStrings|decimalNumbers|(support)?bigNumber\w*|namedPlaceholders|allowPublicKeyRetrieval|statement_cache_size)$/i;
 
-/** Throws TypeError. The message has no value but a schema's name, because one may be a password. */
+/**
+ * Throws TypeError. The message has no value but a schema's name, because one may be a password.
+ */
 export function checkUrlParameters(url: string): void {
   const parameters = new URLSearchParams(/\?([^#]*)/.exec(url)?.[1]);
   // MongoDB's driver knows its parameters, and none of them chooses data.

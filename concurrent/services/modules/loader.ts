@@ -1,4 +1,7 @@
-/** The modules of one simulated process: its `require` and its `import`. Packages are evaluated again too, so no state is shared. */
+/**
+ * The modules of one simulated process: its `require` and its `import`. Packages are evaluated
+ * again too, so no state is shared.
+ */
 import { basename, dirname, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { compileFunction } from 'node:vm';

@@ -1,7 +1,8 @@
 /**
- * Starts a host from a file, as `node server.js` would. Such a program does not say when it is ready.
- * It may listen long after its modules have been evaluated, or await a loop at the top level for ever. So a warm-up run observes
- * how it starts, and later starts wait for just that. The first jobs of a worker are then scheduled with the calls.
+ * Starts a host from a file, as `node server.js` would. Such a program does not say when it is
+ * ready. It may listen long after its modules have been evaluated, or await a loop at the top level
+ * for ever. So a warm-up run observes how it starts, and later starts wait for just that. The first
+ * jobs of a worker are then scheduled with the calls.
  */
 import { Server } from 'node:net';
 import { dirname, resolve } from 'node:path';

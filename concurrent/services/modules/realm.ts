@@ -1,6 +1,7 @@
 /**
- * What the modules of a run's hosts have in common with the test: the global object and Node's own modules. Each process
- * gets its own global variables. A function of Node that a service replaces is named, and restored after the run.
+ * What the modules of a run's hosts have in common with the test: the global object and Node's own
+ * modules. Each process gets its own global variables. A function of Node that a service replaces
+ * is named, and restored after the run.
  */
 import { runInThisContext } from 'node:vm';
 import type { AnyFunction } from '../../control/globals.ts';
@@ -10,7 +11,10 @@ import type { World } from '../world.ts';
 /** Where the modules look up plain names. Under Jest the test has another one. */
 const realGlobal: object = runInThisContext('globalThis');
 
-/** Libraries keep their singletons under symbols, and names such as `__db`, and a test may have loaded the same ones. */
+/**
+ * Libraries keep their singletons under symbols, and names such as `__db`, and a test may have
+ * loaded the same ones.
+ */
 const nodeGlobals = new Set<unknown>([
   ...Object.getOwnPropertyNames(globalThis),
   Symbol.toStringTag,

@@ -1,7 +1,8 @@
 /**
- * Rewrites a module as the body of a function, because Node evaluates an ES module only once and never frees it. Each line
- * keeps its number. Imports are the getters of a `with` scope, so they stay live. The module becomes a generator that
- * declares its exports and then pauses, so that its functions exist before a cyclic import calls them.
+ * Rewrites a module as the body of a function, because Node evaluates an ES module only once and
+ * never frees it. Each line keeps its number. Imports are the getters of a `with` scope, so they
+ * stay live. The module becomes a generator that declares its exports and then pauses, so that its
+ * functions exist before a cyclic import calls them.
  */
 import type { AnyNode, ExportDefaultDeclaration, Identifier, Literal, Program } from 'acorn';
 import { nodeRequire } from '../../control/real-process.ts';
@@ -148,7 +149,10 @@ class Rewriter {
       if (child?.type !== undefined) this.#visit(child, isTopLevel && !type.includes('Function'));
   }
 
-  /** A function of a `with` scope would get that scope as `this`. A statement must not begin with a parenthesis. */
+  /**
+   * A function of a `with` scope would get that scope as `this`. A statement must not begin with a
+   * parenthesis.
+   */
   #unbind(callee: AnyNode): void {
     if (callee.type !== 'Identifier' || !this.#imported.has(callee.name)) return;
     const { start, end, name } = callee;

@@ -1,4 +1,7 @@
-/** Finds and compiles the files of services, once for a check. They are read from the real disk, whatever the test runner mocks. */
+/**
+ * Finds and compiles the files of services, once for a check. They are read from the real disk,
+ * whatever the test runner mocks.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -17,11 +20,16 @@ import {
 import { isTypeScript, TypeScript } from './typescript.ts';
 
 export interface Source {
-  /** Takes the loader's hooks, the global object twice, `process`, and the variables of CommonJS. */
+  /**
+   * Takes the loader's hooks, the global object twice, `process`, and the variables of CommonJS.
+   */
   readonly body: AnyFunction;
   /** Only an ES module has them. */
   readonly dependencies?: readonly Dependency[] | undefined;
-  /** TypeScript with `import` in a CommonJS project, which may also use `require` and expects `__esModule` to count. */
+  /**
+   * TypeScript with `import` in a CommonJS project, which may also use `require` and expects
+   * `__esModule` to count.
+   */
   readonly isMixed?: boolean;
 }
 

@@ -1,6 +1,7 @@
 /**
- * Compiles a service's TypeScript, without checking types. The project's own compiler is preferred, because decorators,
- * class fields and the order of imports depend on its tsconfig.json. TypeScript 7 has no API, so sucrase is the fallback.
+ * Compiles a service's TypeScript, without checking types. The project's own compiler is preferred,
+ * because decorators, class fields and the order of imports depend on its tsconfig.json. TypeScript
+ * 7 has no API, so sucrase is the fallback.
  */
 import { dirname } from 'node:path';
 import type { ts } from 'ts-morph';

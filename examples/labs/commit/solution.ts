@@ -1,4 +1,7 @@
-/** Two-phase commit. The coordinator saves each phase, and repeats its message until both databases have replied. */
+/**
+ * Two-phase commit. The coordinator saves each phase, and repeats its message until both databases
+ * have replied.
+ */
 import { type Message, Node } from '../node.ts';
 import { Database } from './database.ts';
 

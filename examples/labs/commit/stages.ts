@@ -26,7 +26,10 @@ const commit = call('coordinator', { type: 'commit' });
 
 const calls = (world: World): readonly Event[] => freeClients(world, 1).map(() => commit);
 
-/** A run has few messages, and rarely loses one twice. So those to a prepared database are lost more often. */
+/**
+ * A run has few messages, and rarely loses one twice. So those to a prepared database are lost more
+ * often.
+ */
 function withLosses(world: World): readonly Event[] {
   const statuses = statusesIn(world);
   const lost = world.network.inFlight.filter(

@@ -18,7 +18,10 @@ const alone = silentRuns(['s3'], [suspect('s3')], true).map((run) => ({
   name: `alone, ${run.name}`,
 }));
 
-/** Two leaders of a term need not lead at the same time. So each win leaves its term on the disk, hidden from the server. */
+/**
+ * Two leaders of a term need not lead at the same time. So each win leaves its term on the disk,
+ * hidden from the server.
+ */
 function withWins(protocol: Protocol): Protocol {
   const { start, receive, timeout } = protocol.program('s1');
   const noted = (before: Server | undefined, step: Step<Server> | undefined): Step<Server> => {

@@ -1,4 +1,7 @@
-/** The register of Attiya, Bar-Noy and Dolev, for several writers: query a majority, then store at a majority. */
+/**
+ * The register of Attiya, Bar-Noy and Dolev, for several writers: query a majority, then store at a
+ * majority.
+ */
 import { type Message, Node } from '../node.ts';
 
 const servers = ['s1', 's2', 's3'];

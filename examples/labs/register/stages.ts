@@ -31,7 +31,10 @@ function calls(world: World, writers: readonly string[]): readonly Event[] {
 const oneAtATime = (world: World): readonly Event[] =>
   openOperations(world).length > 0 ? [] : calls(world, ['alice']);
 
-/** While clients ask all servers, only a crash of all can lose a value. So that happens after the first call. */
+/**
+ * While clients ask all servers, only a crash of all can lose a value. So that happens after the
+ * first call.
+ */
 function withPowerFailure(world: World): readonly Event[] {
   const node = servers.find((name) => world.nodes.get(name)?.crashes === 0);
   const isDue = node !== undefined && world.history[0]?.outcome !== undefined;
@@ -117,7 +120,10 @@ const copied = (client: string, operation: object): Moves => [
   ),
 ];
 
-/** The copies arrive in a later call, in each of its rounds. That call then ends, or its requests go on waiting. */
+/**
+ * The copies arrive in a later call, in each of its rounds. That call then ends, or its requests go
+ * on waiting.
+ */
 const lateReplies = (name: string, client: string, opening: Moves) =>
   [0, 1].flatMap((before) =>
     [0, 2].map((after) =>

@@ -1,4 +1,7 @@
-/** `analyze`: what can be computed from a model about its failures, leaks and scaling. See docs/soak.md. */
+/**
+ * `analyze`: what can be computed from a model about its failures, leaks and scaling. See
+ * docs/soak.md.
+ */
 import { ProgramError } from '../../simulation/program-error.ts';
 import type { Spec } from '../../tla/spec.ts';
 import type { ReportOptions } from '../explain/failure.ts';
@@ -20,7 +23,10 @@ export interface AnalyzeOptions {
   readonly seed?: number | undefined;
   /** Default: all. */
   readonly analyses?: readonly Analysis[] | undefined;
-  /** For `scaling`. Default: the fields and values of the soak's `draw` that change the number of nodes. */
+  /**
+   * For `scaling`. Default: the fields and values of the soak's `draw` that change the number of
+   * nodes.
+   */
   readonly vary?: Varied | undefined;
   readonly onProgress?: OnProgress | undefined;
 }
@@ -42,7 +48,10 @@ export interface AnalysisResult {
 
 const fromSoak: readonly Analysis[] = ['availability', 'leaks', 'scaling'];
 
-/** `spec` has the configuration of `model.replay`. Throws SoakError if `analyses` names one that needs a missing soak. */
+/**
+ * `spec` has the configuration of `model.replay`. Throws SoakError if `analyses` names one that
+ * needs a missing soak.
+ */
 export function analyze(
   model: Model,
   spec: Spec,

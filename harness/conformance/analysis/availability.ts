@@ -1,14 +1,22 @@
-/** Single points of failure: stops each server in turn under load, and finds the operations that still succeed. */
+/**
+ * Single points of failure: stops each server in turn under load, and finds the operations that
+ * still succeed.
+ */
 import type { NodeId } from '../../../impl/protocol.ts';
 import type { Plan } from '../soak/plan.ts';
 import { type Call, Experiment } from './experiment.ts';
 
-/** `degraded`: some calls succeed, but others hang, or the success rate is below 80 % of the usual one. */
+/**
+ * `degraded`: some calls succeed, but others hang, or the success rate is below 80 % of the usual
+ * one.
+ */
 export type Service = 'available' | 'degraded' | 'unavailable' | 'not tried';
 
 export interface Outage {
   readonly node: NodeId;
-  /** By type of operation. A protocol that measures progress by its steps has the entry `progress`. */
+  /**
+   * By type of operation. A protocol that measures progress by its steps has the entry `progress`.
+   */
   readonly operations: Readonly<Record<string, Service>>;
   /** The successes under the mixed load, divided by those of the same period without the outage. */
   readonly throughput: number;
@@ -76,7 +84,10 @@ function observe(experiment: Experiment): Period {
   return { calls, hung, successes: session.meter.phase.successes - before };
 }
 
-/** A client that hangs in one operation tries no other. So this run begins the outage with idle clients, and calls one type. */
+/**
+ * A client that hangs in one operation tries no other. So this run begins the outage with idle
+ * clients, and calls one type.
+ */
 function observeAlone(plan: Plan, node: NodeId, type: string): Period {
   const experiment = warmedUp(plan);
   experiment.admits = () => false;

@@ -1,6 +1,7 @@
 /**
- * Error paths: takes a history without faults, and repeats it once for each message with that message lost, and once for
- * each disk operation with that operation failing. Every repetition gets all the checks of replay.
+ * Error paths: takes a history without faults, and repeats it once for each message with that
+ * message lost, and once for each disk operation with that operation failing. Every repetition gets
+ * all the checks of replay.
  */
 import fc from 'fast-check';
 import type { Effect } from '../../../impl/protocol.ts';
@@ -27,7 +28,10 @@ export interface ErrorPath {
   readonly violations: number;
   /** The runs that a checker could not decide. */
   readonly unknown: number;
-  /** The faults that the model excludes: a loss on a reliable link, or a disk error that it does not list. */
+  /**
+   * The faults that the model excludes: a loss on a reliable link, or a disk error that it does not
+   * list.
+   */
   readonly excluded: number;
 }
 
@@ -87,7 +91,9 @@ export function analyzeErrorPaths(
   };
 }
 
-/** The history with the most kinds of messages and disk operations, up to its last completed call. */
+/**
+ * The history with the most kinds of messages and disk operations, up to its last completed call.
+ */
 function mostVariedHistory({ session, checks }: Stage, seed: number): readonly Applied[] {
   const { model } = checks;
   const coverage = new Coverage();
@@ -109,7 +115,10 @@ function mostVariedHistory({ session, checks }: Stage, seed: number): readonly A
 
 const isCompletion = ({ kind }: Effect): boolean => kind === 'complete';
 
-/** A failed sync is reported to the program. Any other disk error stops the node at that effect, as in the runtime. */
+/**
+ * A failed sync is reported to the program. Any other disk error stops the node at that effect, as
+ * in the runtime.
+ */
 function injectionsAt({ replay }: Model, { event, node, effects }: Applied): readonly Injection[] {
   const has = (fault: Fault): boolean => replay.faults.includes(fault);
   const mayStop =
@@ -137,7 +146,10 @@ function describe(effect: Effect): string {
   return typeof type === 'string' ? `persist ${type}` : effect.kind;
 }
 
-/** Later events that the fault has disabled are skipped. Undefined if the fault itself cannot happen. */
+/**
+ * Later events that the fault has disabled are skipped. Undefined if the fault itself cannot
+ * happen.
+ */
 function runWith(
   { session, checks }: Stage,
   before: readonly Event[],

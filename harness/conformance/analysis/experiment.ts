@@ -1,4 +1,7 @@
-/** A run of a soak's cluster and load that only measures: it has no phases, no faults of its own and no checks. */
+/**
+ * A run of a soak's cluster and load that only measures: it has no phases, no faults of its own and
+ * no checks.
+ */
 import type { NodeId } from '../../../impl/protocol.ts';
 import type { RecordedOperation } from '../../simulation/world.ts';
 import type { SoakScope } from '../model/soak-scope.ts';
@@ -59,7 +62,10 @@ export class Experiment {
       .map((client) => this.#callOf(driver.lastCall(client) as RecordedOperation));
   }
 
-  /** Stops a node for good. One that the model assumes never to crash hangs instead, since the model may read its state. */
+  /**
+   * Stops a node for good. One that the model assumes never to crash hangs instead, since the model
+   * may read its state.
+   */
   stop(node: NodeId): void {
     const { driver, plan } = this.session;
     this.#stopped.add(node);

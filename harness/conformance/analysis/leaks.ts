@@ -25,7 +25,10 @@ export interface GrowingPart {
 
 export interface Leaks {
   readonly rests: readonly Rest[];
-  /** The parts that grow in proportion to the load. A table that has not reached its limit looks the same. */
+  /**
+   * The parts that grow in proportion to the load. A table that has not reached its limit looks the
+   * same.
+   */
   readonly growing: readonly GrowingPart[];
 }
 

@@ -1,4 +1,7 @@
-/** Scaling: the cost and latency of an operation while one field of the soak's setting changes the size of the cluster. */
+/**
+ * Scaling: the cost and latency of an operation while one field of the soak's setting changes the
+ * size of the cluster.
+ */
 import { type Plan, planOf } from '../soak/plan.ts';
 import { SoakError } from '../soak/soak-error.ts';
 import { Experiment } from './experiment.ts';
@@ -9,7 +12,10 @@ export interface Varied {
   readonly values: readonly unknown[];
 }
 
-/** The figures are null if no operation succeeded, and the latencies also if the protocol has no calls. */
+/**
+ * The figures are null if no operation succeeded, and the latencies also if the protocol has no
+ * calls.
+ */
 export interface ScalingPoint {
   readonly value: unknown;
   readonly nodes: number;
@@ -20,7 +26,10 @@ export interface ScalingPoint {
   readonly p99Ticks: number | null;
 }
 
-/** `field` is null if no field changes the number of nodes. The one point is then the run's own setting. */
+/**
+ * `field` is null if no field changes the number of nodes. The one point is then the run's own
+ * setting.
+ */
 export interface ScalingCurve {
   readonly field: string | null;
   readonly points: readonly ScalingPoint[];
@@ -82,7 +91,10 @@ function sizeFields(plan: Plan): readonly Varied[] {
   });
 }
 
-/** Undefined if the value does not fit the other fields, such as a quorum that is larger than the cluster. */
+/**
+ * Undefined if the value does not fit the other fields, such as a quorum that is larger than the
+ * cluster.
+ */
 function sizeWith(plan: Plan, field: string, value: unknown): number | undefined {
   try {
     return planWith(plan, field, value).protocol.nodes.length;

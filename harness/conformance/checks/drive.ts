@@ -1,7 +1,8 @@
 /**
- * Drive: the spec chooses a behaviour, and the code must perform it. Every edge is taken once if the state graph can be
- * enumerated; otherwise random walks are used. An edge that the code cannot take is reported with the reason. Replay
- * and refine work in the other direction: they choose events and check them against the spec.
+ * Drive: the spec chooses a behaviour, and the code must perform it. Every edge is taken once if
+ * the state graph can be enumerated; otherwise random walks are used. An edge that the code cannot
+ * take is reported with the reason. Replay and refine work in the other direction: they choose
+ * events and check them against the spec.
  */
 
 import type { Event } from '../../simulation/event.ts';
@@ -43,7 +44,9 @@ export interface DriveOptions extends ReportOptions {
   /** The number of walks (default 6), and of edges requested in each (default 40). */
   readonly walks?: number;
   readonly stepsMax?: number;
-  /** The limit on spec states and on worlds for edge coverage. Default: `model.refine.worldsMax`. */
+  /**
+   * The limit on spec states and on worlds for edge coverage. Default: `model.refine.worldsMax`.
+   */
   readonly worldsMax?: number;
   readonly onProgress?: OnProgress;
   /** Milliseconds, from any origin. */
@@ -53,7 +56,9 @@ export interface DriveOptions extends ReportOptions {
 const walksDefault = 6;
 const stepsDefault = 40;
 
-/** Runs edge coverage and random walks. Throws MappingError if the mapping does not match a spec. */
+/**
+ * Runs edge coverage and random walks. Throws MappingError if the mapping does not match a spec.
+ */
 export function drive(model: Model, specs: DriveSpecs, options: DriveOptions = {}): DriveResult {
   const { clock = () => performance.now() } = options;
   const begun = clock();

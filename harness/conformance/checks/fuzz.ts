@@ -50,12 +50,15 @@ export interface FuzzProgress extends Progress {
 }
 
 /**
- * A round ends at this effort, after a few minutes. The tables of a specification's states only grow, so a longer search
- * must continue from the corpus, in a new process.
+ * A round ends at this effort, after a few minutes. The tables of a specification's states only
+ * grow, so a longer search must continue from the corpus, in a new process.
  */
 const effortMax = 15_000_000;
 const pauseSeconds = 0.1;
-/** After this share of the budget, random histories run while an account is zero, up to twice the model's number. They have every check and fault. */
+/**
+ * After this share of the budget, random histories run while an account is zero, up to twice the
+ * model's number. They have every check and fault.
+ */
 const catchUpFrom = 0.6;
 const catchingUp: readonly Search[] = ['histories', 'down', 'drawn', 'timed'];
 
@@ -119,7 +122,9 @@ export async function fuzz(model: Model, spec: Spec, options: FuzzOptions): Prom
   return { ...round, failure: shrinkAndReport(session, checks, run, options) };
 }
 
-/** A model may leave a property or a mapping to its scenarios. The search then only names its zero. */
+/**
+ * A model may leave a property or a mapping to its scenarios. The search then only names its zero.
+ */
 function besideScenarios(ledger: Ledger, model: Model, spec: Spec): readonly Account[] {
   if (!ledger.hasShortfalls()) return ledger.total();
   const scripted = new Ledger(model, 'sample');

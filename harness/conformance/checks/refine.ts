@@ -1,7 +1,8 @@
 /**
- * Refine: an exhaustive, bounded bisimulation check between the code and its spec. Every step that the code can take in
- * the `refine` scope must be allowed as the mapped action, and the code must be able to take every required step.
- * Both directions are counted. Client histories are left to replay, whose runs are longer.
+ * Refine: an exhaustive, bounded bisimulation check between the code and its spec. Every step that
+ * the code can take in the `refine` scope must be allowed as the mapped action, and the code must
+ * be able to take every required step. Both directions are counted. Client histories are left to
+ * replay, whose runs are longer.
  */
 
 import type { Event } from '../../simulation/event.ts';
@@ -35,7 +36,9 @@ export interface RefineOptions extends ReportOptions {
   readonly onProgress?: OnProgress;
   /** Default: the model's. */
   readonly worldsMax?: number;
-  /** Stop at the first forbidden step, which is enough to kill a mutant. Default: count all steps. */
+  /**
+   * Stop at the first forbidden step, which is enough to kill a mutant. Default: count all steps.
+   */
   readonly failFast?: boolean;
   /** Run every handler twice, and compare the results. */
   readonly twice?: boolean | undefined;
@@ -48,7 +51,8 @@ export interface RefineOptions extends ReportOptions {
 const listedMax = 3;
 
 /**
- * `spec` must be loaded with the configuration of `model.refine`. Throws MappingError if the mapping does not match it.
+ * `spec` must be loaded with the configuration of `model.refine`. Throws MappingError if the
+ * mapping does not match it.
  */
 export function refine(stated: Model, spec: Spec, options: RefineOptions = {}): RefineResult {
   // Until a specification is loaded, a mapping by name is only called after a configuration.
@@ -86,7 +90,8 @@ export function refine(stated: Model, spec: Spec, options: RefineOptions = {}): 
     exact?.compare(forward.expanded) ??
     forward.coverage.compare(session.spec, forward.expanded, symmetry?.twins);
   const { waived: waivers = {}, protocol, faults, crashesMax } = model.refine;
-  // After an incomplete or pruned search, an uncovered edge may still be possible, so none is reported.
+  // After an incomplete or pruned search, an uncovered edge may still be possible, so none is
+  // reported.
   const sawAll = forward.walk.complete && forward.wrong === undefined;
   const uncovered = sawAll ? backward.missing : [];
   const missing = requiredEdges(session, model, uncovered);
@@ -163,8 +168,8 @@ export function together(results: readonly [RefineResult, ...RefineResult[]]): R
 }
 
 /**
- * Runs an event list in the refine scope, and returns its failure, if any. Replay cannot run such a list, because it
- * relies on a network that keeps every message.
+ * Runs an event list in the refine scope, and returns its failure, if any. Replay cannot run such a
+ * list, because it relies on a network that keeps every message.
  */
 export function refineEvents(
   model: Model,
@@ -179,7 +184,8 @@ export function refineEvents(
   return found === undefined ? undefined : reportRun(session, checks, { ...run, found }, options);
 }
 
-// The sequential object stays, because the search for the consequences of a failure checks client histories.
+// The sequential object stays, because the search for the consequences of a failure checks client
+// histories.
 function refineChecks(model: Model): Checks {
   return {
     ...checksOf({ ...withRefineChecks(model), mappings: [] }),
@@ -231,8 +237,8 @@ function backwardFailure(
 }
 
 /**
- * A waiver must match the number of uncovered edges exactly. Otherwise it could hide a regression, or stay in the model
- * after the code has begun to cover the edges.
+ * A waiver must match the number of uncovered edges exactly. Otherwise it could hide a regression,
+ * or stay in the model after the code has begun to cover the edges.
  */
 function wrongWaiver(
   waivers: Readonly<Record<string, Waiver>>,

@@ -1,4 +1,7 @@
-/** The scenarios of replay. As in a random history, a check of the model must fail again on the same events. */
+/**
+ * The scenarios of replay. As in a random history, a check of the model must fail again on the same
+ * events.
+ */
 import { type ReportOptions, reportRun } from '../explain/failure.ts';
 import { reportUnrepeatable, withStorability } from '../explain/unrepeatable.ts';
 import type { Scenario } from '../model/scenario.ts';
@@ -20,7 +23,8 @@ export function searchScenarios(
     let hidden: Failure | undefined;
     const failing = failingScenario(session, checks, [scenario], (run) => {
       onRun(run, scenario.name);
-      // This comes before the assertion, which may fail because of hidden state, or reorder the steps.
+      // This comes before the assertion, which may fail because of hidden state, or reorder the
+      // steps.
       if (options.twice && run.found === undefined) hidden = runAgain(stage, run);
     });
     hidden ??= failing && unrepeatable(stage, scenario, failing, options);

@@ -1,4 +1,7 @@
-/** Searches the random histories of the fixed replay scope for a failure, and lets fast-check shrink its plan. */
+/**
+ * Searches the random histories of the fixed replay scope for a failure, and lets fast-check shrink
+ * its plan.
+ */
 import fc from 'fast-check';
 import { begin, offerRun, type ReportOptions } from '../explain/failure.ts';
 import { type BeforeHistory, Coverage } from '../replay/coverage.ts';
@@ -11,12 +14,18 @@ import type { Stage } from '../run/stage.ts';
 import type { IsOver } from '../shrink/investigation.ts';
 
 export interface SearchOptions {
-  /** The number of histories in the fixed scope. Default: the model's. Varied histories follow in proportion. */
+  /**
+   * The number of histories in the fixed scope. Default: the model's. Varied histories follow in
+   * proportion.
+   */
   readonly histories?: number;
   /** Check only the history with this number, counted from 1. */
   readonly only?: number;
   readonly onProgress?: OnProgress;
-  /** The limit on runs for each phase of shrinking: first the plan (fast-check), then the event list. */
+  /**
+   * The limit on runs for each phase of shrinking: first the plan (fast-check), then the event
+   * list.
+   */
   readonly shrinkTriesMax?: number;
   /** Run every history twice, and compare. See run-twice.ts. */
   readonly twice?: boolean | undefined;
@@ -51,12 +60,12 @@ export function searchFailure(
   let tries = 0;
   let isOver: IsOver = () => false;
   /**
-   * The coverage of all passing histories, so that a plan being shrunk starts from the same coverage as the failing
-   * one.
+   * The coverage of all passing histories, so that a plan being shrunk starts from the same
+   * coverage as the failing one.
    */
   let covered = new Coverage();
-  // fast-check treats an exception as a failure, and its report is not read here. Without this list, a workload or
-  // condition that throws would end the search early and pass.
+  // fast-check treats an exception as a failure, and its report is not read here. Without this
+  // list, a workload or condition that throws would end the search early and pass.
   const thrown: unknown[] = [];
   const holds = (plan: Plan): boolean => {
     const coverage = beforeHistory(new Coverage(covered));
@@ -106,7 +115,8 @@ export function searchFailure(
   const property = fc.property(plans(session.scope, model.replay.eventsMax), attempt);
   if (numRuns > 0) fc.check(property, { seed, numRuns, endOnFailure: triesMax === 0 });
   if (thrown.length > 0) throw thrown[0];
-  // Removing events cannot turn a second request into a first one. A new, shorter history may reach the failure sooner.
+  // Removing events cannot turn a second request into a first one. A new, shorter history may reach
+  // the failure sooner.
   tries = 0;
   for (let other = 1; failing !== undefined && other <= Math.min(triesMax, othersMax); other++) {
     if (isOver()) break;

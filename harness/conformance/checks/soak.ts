@@ -1,6 +1,7 @@
 /**
- * The soak: long simulated runs on an exact clock, under steady load and lasting faults, against the bounds that the
- * model states. It finds faults of progress and of cost. It needs no specification. See docs/soak.md.
+ * The soak: long simulated runs on an exact clock, under steady load and lasting faults, against
+ * the bounds that the model states. It finds faults of progress and of cost. It needs no
+ * specification. See docs/soak.md.
  */
 
 import { defineModel } from '../model/define-model.ts';
@@ -24,15 +25,22 @@ import { Summary } from '../soak/summary.ts';
 export interface SoakOptions {
   /** Default: a fixed seed. */
   readonly seed?: number | undefined;
-  /** The number of runs. Default: the model's, and further ones while a fault, bound or property has not been reached. */
+  /**
+   * The number of runs. Default: the model's, and further ones while a fault, bound or property has
+   * not been reached.
+   */
   readonly runs?: number | undefined;
   /** Make only the run with this number. The first is 0. */
   readonly run?: number | undefined;
   /** A factor on the length of the phases. Default: 1. */
   readonly scale?: number | undefined;
-  /** Three times the model's runs at three times the length, unless `runs` and `scale` are given. */
+  /**
+   * Three times the model's runs at three times the length, unless `runs` and `scale` are given.
+   */
   readonly thorough?: boolean | undefined;
-  /** In place of the usual runs, compare the costs at a size n and at 8n, with the setting of `run`. */
+  /**
+   * In place of the usual runs, compare the costs at a size n and at 8n, with the setting of `run`.
+   */
   readonly growth?: boolean | undefined;
   /** Stop at the first violation, and do not reduce it. */
   readonly failFast?: boolean | undefined;
@@ -46,11 +54,13 @@ const thoroughFactor = 3;
 const reducedMax = 3;
 
 /**
- * Runs a model's soak, and checks its bounds, its invariants, its timed properties and the client histories.
+ * Runs a model's soak, and checks its bounds, its invariants, its timed properties and the client
+ * histories.
  *
  * @param model A model that has `soak`.
  * @param options The seed, and the number and length of the runs.
- * @returns The figures, the status of each bound, and the first violation of each. The same options give the same result.
+ * @returns The figures, the status of each bound, and the first violation of each. The same options
+ * give the same result.
  * @throws SoakError if the model has no `soak`, and TypeError if it has a malformed one.
  * @example
  * const { verdict, failures } = soakModel(model, { seed: 7 });

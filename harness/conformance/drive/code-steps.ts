@@ -1,6 +1,7 @@
 /**
- * The steps that the code can take in a world, each with the spec actions that it maps to. Drive searches them for the
- * step that it wants. Every enabled event is tried, because the action is known only after the step has run.
+ * The steps that the code can take in a world, each with the spec actions that it maps to. Drive
+ * searches them for the step that it wants. Every enabled event is tried, because the action is
+ * known only after the step has run.
  */
 import { type Applied, applyDetailed } from '../../simulation/apply.ts';
 import type { Event, EventType } from '../../simulation/event.ts';
@@ -23,7 +24,10 @@ export interface Option {
   readonly answer: Explained;
 }
 
-/** Tries every enabled event. `thrown` is the first event at which the program, the mapping or the spec throws. */
+/**
+ * Tries every enabled event. `thrown` is the first event at which the program, the mapping or the
+ * spec throws.
+ */
 export function optionsIn(session: Session, world: World): Options {
   return optionsOf(session, world, eventsIn(session.scope, world));
 }
@@ -44,7 +48,10 @@ function optionsOf(session: Session, world: World, events: readonly Event[]): Op
   return { options, thrown };
 }
 
-/** Applies one event. Returns undefined if it is not enabled, such as a call that the program refuses. */
+/**
+ * Applies one event. Returns undefined if it is not enabled, such as a call that the program
+ * refuses.
+ */
 export function optionFor(
   session: Session,
   world: World,
@@ -80,9 +87,10 @@ export interface StutterWorld extends Options {
 }
 
 /**
- * Yields this world, then the worlds that the code reaches from it by stuttering steps. For example, a message may be
- * in flight only after a client has retried. Deliveries and restarts are tried first; timers and client calls cost
- * more. Faults are injected only in the first world, because they would make the search infinite.
+ * Yields this world, then the worlds that the code reaches from it by stuttering steps. For
+ * example, a message may be in flight only after a client has retried. Deliveries and restarts are
+ * tried first; timers and client calls cost more. Faults are injected only in the first world,
+ * because they would make the search infinite.
  */
 export function* stutterWorlds(
   session: Session,
@@ -91,7 +99,8 @@ export function* stutterWorlds(
 ): Generator<StutterWorld> {
   const waiting: QueueEntry[] = [{ world, path: [], cost: 0 }];
   const seen = new Set<string>();
-  // A declared stutter takes no edge. If it is also a fault, it is not followed to another world either.
+  // A declared stutter takes no edge. If it is also a fault, it is not followed to another world
+  // either.
   const isOfUse = ({ type }: Event): boolean =>
     session.mapping.actions[type] !== 'stutter' || costs[type] !== undefined;
   for (let count = 0; count < worldsMax && waiting.length > 0; count++) {

@@ -1,7 +1,8 @@
 /**
- * Edge coverage of a spec's state graph by the code. In every state that the code has reached, each outgoing edge is
- * searched for among the enabled events, and taken. Worlds are immutable, so backtracking is free. Usually one world
- * covers all edges of its state. Otherwise more worlds are tried, and an edge is uncovered only when none is left.
+ * Edge coverage of a spec's state graph by the code. In every state that the code has reached, each
+ * outgoing edge is searched for among the enabled events, and taken. Worlds are immutable, so
+ * backtracking is free. Usually one world covers all edges of its state. Otherwise more worlds are
+ * tried, and an edge is uncovered only when none is left.
  */
 import type { Event } from '../../simulation/event.ts';
 import { numberedWorldKeys } from '../../simulation/key.ts';
@@ -35,7 +36,10 @@ export interface Cover {
 
 export interface CoverOptions {
   readonly worldsMax: number;
-  /** How many edges of an action may stay uncovered. Its edges are searched for only while more are open. */
+  /**
+   * How many edges of an action may stay uncovered. Its edges are searched for only while more are
+   * open.
+   */
   readonly waived: (action: string) => number;
   readonly onProgress?: ((taken: number, total: number) => void) | undefined;
 }
@@ -62,7 +66,10 @@ class Coverer {
   readonly #total: number;
   readonly #visits = new Map<State, Visit[]>();
   readonly #named = new Set<string>();
-  /** `#waiting` has worlds of states with uncovered edges. `#spare` has worlds that may lead to more of them. */
+  /**
+   * `#waiting` has worlds of states with uncovered edges. `#spare` has worlds that may lead to more
+   * of them.
+   */
   readonly #waiting: Visit[] = [];
   readonly #spare: Visit[] = [];
   /** The number of uncovered edges out of the reached states, by action. */

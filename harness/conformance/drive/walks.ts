@@ -1,8 +1,8 @@
 /**
- * Random walks over the spec's state graph, performed by the code. In each state one outgoing edge is chosen,
- * preferring rarely requested actions, and the code must have an event that takes it. Steps that random events rarely
- * reach are thus requested as often as any other. The graph is that of the replay scope, which is far too large to
- * enumerate.
+ * Random walks over the spec's state graph, performed by the code. In each state one outgoing edge
+ * is chosen, preferring rarely requested actions, and the code must have an event that takes it.
+ * Steps that random events rarely reach are thus requested as often as any other. The graph is that
+ * of the replay scope, which is far too large to enumerate.
  */
 import fc from 'fast-check';
 import type { Event } from '../../simulation/event.ts';
@@ -26,8 +26,9 @@ export interface WalkOptions {
 }
 
 /**
- * Limits for one step of a walk: the actions tried before any enabled event is taken instead; the edges tried for each
- * action (a workload has fewer values than the spec); and the worlds searched through stuttering steps.
+ * Limits for one step of a walk: the actions tried before any enabled event is taken instead; the
+ * edges tried for each action (a workload has fewer values than the spec); and the worlds searched
+ * through stuttering steps.
  */
 const triesMax = 3;
 const edgesMax = 12;
@@ -117,7 +118,8 @@ class Walker {
 
   /** Takes one step of the walk. Returns false at a dead end. */
   #step(run: OpenRun, choice: number, events: Event[]): boolean {
-    // Occasionally take a stuttering step, such as a duplicated or lost message or a client's retry.
+    // Occasionally take a stuttering step, such as a duplicated or lost message or a client's
+    // retry.
     if (((choice >> 20) & 3) === 0) this.#stutter(run, choice, events);
     if (run.found !== undefined) return false;
     const state = this.#session.stateOf(run.world);
@@ -134,7 +136,10 @@ class Walker {
     return this.#goAnywhere(run, choice, { worlds, events });
   }
 
-  /** Chooses an action, preferring rarely requested ones, and returns its edges from a random offset. */
+  /**
+   * Chooses an action, preferring rarely requested ones, and returns its edges from a random
+   * offset.
+   */
   #choose(edges: readonly Edge[], choice: number): readonly Edge[] {
     const all = [...new Set(edges.map(({ action }) => action))];
     const preferred = all.filter((action) => !hasTooManyMisses(this.#tally(action)));

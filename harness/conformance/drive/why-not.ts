@@ -1,7 +1,7 @@
 /**
- * Explains why the code cannot take an edge of the spec. Either no event maps to the action; or such events exist but
- * are disabled or ignored in this state; or one leads to a different state. The last case is the most informative, so
- * it takes precedence.
+ * Explains why the code cannot take an edge of the spec. Either no event maps to the action; or
+ * such events exist but are disabled or ignored in this state; or one leads to a different state.
+ * The last case is the most informative, so it takes precedence.
  */
 
 import { describeEvent } from '../../simulation/describe.ts';
@@ -68,7 +68,10 @@ function whyNot(session: Session, edge: Edge, { worlds, named }: Asked): Reason 
       };
 }
 
-/** Whether the event maps to the edge's action. Arguments are compared if the mapping and Next give the same number. */
+/**
+ * Whether the event maps to the edge's action. Arguments are compared if the mapping and Next give
+ * the same number.
+ */
 function names(session: Session, { step, answer }: Option, edge: Edge): boolean {
   // An event that changes nothing needs no rule.
   if (session.mapping.actions[step.event.type] === undefined) return false;

@@ -107,7 +107,10 @@ function sent(message: Envelope): string {
   return whole.length <= sentMax ? whole : '';
 }
 
-/** Leaves out the cancelling of a timer that is not set and, without a clock, the setting of one that is. */
+/**
+ * Leaves out the cancelling of a timer that is not set and, without a clock, the setting of one
+ * that is.
+ */
 function withoutIdleTimers({ event, effects, node, before }: Applied): readonly Effect[] {
   const set = new Set(before.nodes.get(node)?.timers.keys());
   if (event.type === 'timer') set.delete(event.timer);

@@ -1,4 +1,7 @@
-/** Assigns blame for a step that the specification allows and the code cannot take. See decide-blame.ts. */
+/**
+ * Assigns blame for a step that the specification allows and the code cannot take. See
+ * decide-blame.ts.
+ */
 import type { Session } from '../mapping/session.ts';
 import type { Model } from '../model/model.ts';
 import type { Edge } from '../refine/edges.ts';
@@ -7,7 +10,10 @@ import { type Blame, type Means, undecided } from './decide-blame.ts';
 import { ifDefined, searchViolation, statesMax } from './search-violation.ts';
 import { findSpecProblem } from './spec-self-check.ts';
 
-/** Either the specification allows too much, or the code omits something. `uncovered` counts the edges of its action, if they are known. */
+/**
+ * Either the specification allows too much, or the code omits something. `uncovered` counts the
+ * edges of its action, if they are known.
+ */
 export function blameUncovered(
   session: Session,
   model: Model,

@@ -1,7 +1,8 @@
 /**
- * Searches for the consequences of a forbidden step. The code continues from that step, or starts afresh, in many
- * random runs that are not compared with the spec's actions. The other checks still apply: client history, settling and
- * scenarios, then the invariants. The search is bounded, so finding nothing proves nothing.
+ * Searches for the consequences of a forbidden step. The code continues from that step, or starts
+ * afresh, in many random runs that are not compared with the spec's actions. The other checks still
+ * apply: client history, settling and scenarios, then the invariants. The search is bounded, so
+ * finding nothing proves nothing.
  */
 import fc from 'fast-check';
 import type { Applied } from '../../simulation/apply.ts';
@@ -31,7 +32,10 @@ const continuations = 60;
 const freshRuns = 240;
 const triesMax = 2_000;
 
-/** The client history is checked first: it is stronger evidence than an invariant, and cheaper to check. */
+/**
+ * The client history is checked first: it is stronger evidence than an invariant, and cheaper to
+ * check.
+ */
 export function findConsequence(
   session: Session,
   checks: Checks,
@@ -47,7 +51,10 @@ export function findConsequence(
   );
 }
 
-/** Runs the code from its initial world, always in the replay scope. A failure here cannot be the spec's fault. */
+/**
+ * Runs the code from its initial world, always in the replay scope. A failure here cannot be the
+ * spec's fault.
+ */
 export function findInSeparateRun(
   session: Session,
   model: Model,

@@ -1,22 +1,26 @@
 /**
- * Decides which side is at fault when code and spec disagree at one step. The properties that both must satisfy decide:
- * the spec's invariants and action properties, client consistency, the condition after settling, and the model's
- * scenarios. The side that violates one is blamed. This is a heuristic over bounded searches, so each answer gives its
- * evidence. In order:
+ * Decides which side is at fault when code and spec disagree at one step. The properties that both
+ * must satisfy decide: the spec's invariants and action properties, client consistency, the
+ * condition after settling, and the model's scenarios. The side that violates one is blamed. This
+ * is a heuristic over bounded searches, so each answer gives its evidence. In order:
  *
- * 0. The mapping, if it returns a record where a function was meant, and the run passes once that is fixed.
- * 1. The specification, if its own steps violate a property from the last state on which both sides agreed. Also if it
- *    fails in another of its configurations (spec-self-check.ts), unless clients or scenarios show the code to be
- *    wrong.
- * 2. The implementation, if a property is violated by its step, by the rest of its run, by a separate run, or by the
- *    spec's steps from the resulting state.
- * 3. The mapping, if it gives every such step the same wrong name (misnamed-step.ts), or if it threw.
- * 4. Otherwise undecided: the spec may be stricter than its properties, or a property may be missing.
+ * 0. The mapping, if it returns a record where a function was meant, and the run passes once that
+ *    is fixed.
+ * 1. The specification, if its own steps violate a property from the last state on which both sides
+ *    agreed. Also if it fails in another of its configurations (spec-self-check.ts), unless clients
+ *    or scenarios show the code to be wrong.
+ * 2. The implementation, if a property is violated by its step, by the rest of its run, by a
+ *    separate run, or by the spec's steps from the resulting state.
+ * 3. The mapping, if it gives every such step the same wrong name (misnamed-step.ts), or if it
+ *    threw.
+ * 4. Otherwise undecided: the spec may be stricter than its properties, or a property may be
+ *    missing.
  *
- * If every step was allowed, the two sides agree. A violated invariant is then the specification's fault, because its
- * own actions lead there. An inconsistent history is `consistency only`; it is the implementation's fault if the run
- * passes without the crash, or if the code also fails a scenario. A failure to settle is the implementation's fault: a
- * spec that allows stuttering guarantees no progress, and the code must provide it.
+ * If every step was allowed, the two sides agree. A violated invariant is then the specification's
+ * fault, because its own actions lead there. An inconsistent history is `consistency only`; it is
+ * the implementation's fault if the run passes without the crash, or if the code also fails a
+ * scenario. A failure to settle is the implementation's fault: a spec that allows stuttering
+ * guarantees no progress, and the code must provide it.
  */
 
 import { actsOn } from '../../simulation/event.ts';
@@ -136,7 +140,10 @@ function blameThrower(
   };
 }
 
-/** A record in place of a function can make every property look violated, so this is ruled out first. */
+/**
+ * A record in place of a function can make every property look violated, so this is ruled out
+ * first.
+ */
 function blameRecordMistake(session: Session, checks: Checks, run: Run): Blame | undefined {
   const { spec, mapping, scope, initial } = session;
   const world = run.steps.at(-1)?.after ?? initial;
@@ -152,8 +159,8 @@ function blameRecordMistake(session: Session, checks: Checks, run: Run): Blame |
 }
 
 /**
- * Blame for an inconsistent history of allowed steps. If it needs a crash, the code acknowledged something that was not
- * durable.
+ * Blame for an inconsistent history of allowed steps. If it needs a crash, the code acknowledged
+ * something that was not durable.
  */
 function blameSharedFailure(session: Session, checks: Checks, run: Run, isOver: IsOver): Blame {
   const events = run.steps.slice(0, run.chosen).map(({ event }) => event);
@@ -258,7 +265,8 @@ export function undecided(reason: string, fault: SpecProblem | undefined): Blame
 }
 
 /**
- * Whether clients, settling or a scenario show the failure. An invariant belongs to the spec, and may itself be wrong.
+ * Whether clients, settling or a scenario show the failure. An invariant belongs to the spec, and
+ * may itself be wrong.
  */
 function isSeenByOthers(consequence: Consequence | undefined): boolean {
   return consequence !== undefined && consequence.run.found?.kind !== 'invariant';
@@ -281,7 +289,10 @@ function evidenceAgainstCode(
   return `from the resulting state, the specification's steps violate ${beyond.broken} at depth ${beyond.depth}`;
 }
 
-/** An action property applies to one action. If more actions follow in the same event, its target state is unknown. */
+/**
+ * An action property applies to one action. If more actions follow in the same event, its target
+ * state is unknown.
+ */
 function brokenByStep(
   spec: Spec,
   { actions, failing, from, after }: Forbidden,
@@ -290,9 +301,13 @@ function brokenByStep(
   return ifDefined(() => spec.violatedStep(from, after));
 }
 
-/** Blame for an evaluation error: in the spec's own steps, or only in the state that the code reached. */
+/**
+ * Blame for an evaluation error: in the spec's own steps, or only in the state that the code
+ * reached.
+ */
 function blameEvaluationError(session: Session, run: Run, searches: Searches): Blame {
-  // With hidden variables, a world does not determine the state from which the spec's own steps could be tried.
+  // With hidden variables, a world does not determine the state from which the spec's own steps
+  // could be tried.
   if (session.infers)
     return specOrUndecided(
       'the specification cannot be evaluated in a state that matches the run',

@@ -1,6 +1,7 @@
 /**
- * Formats the events of a run as a text table. Long cells are truncated so that the columns line up in a terminal. With
- * `isWhole`, their full text is appended to the line. The brief table continues a row below it, to fit the width of the screen.
+ * Formats the events of a run as a text table. Long cells are truncated so that the columns line up
+ * in a terminal. With `isWhole`, their full text is appended to the line. The brief table continues
+ * a row below it, to fit the width of the screen.
  */
 
 import { printable } from '../../printable.ts';
@@ -98,7 +99,10 @@ function firstCells(step: Applied, eventMax: number): readonly string[] {
   return [String(before.time), ...timeCell(step), node || '*', cut(describeEvent(event), eventMax)];
 }
 
-/** The widths of the event and of the action in a brief table. Without a specification, the event has both. */
+/**
+ * The widths of the event and of the action in a brief table. Without a specification, the event
+ * has both.
+ */
 const briefEventMax = 44;
 const briefActionMax = 26;
 /** A run of up to this many events is shown whole. */
@@ -203,7 +207,10 @@ const ordinary: readonly string[] = [
   'startClock',
 ];
 
-/** The indexes of the most telling steps: the last ones, then calls and faults of nodes, then those of the last step's node. */
+/**
+ * The indexes of the most telling steps: the last ones, then calls and faults of nodes, then those
+ * of the last step's node.
+ */
 function selection(steps: readonly Applied[], most: number): readonly number[] {
   const rank = ({ event, node }: Applied, index: number): number => {
     if (index >= steps.length - lastSteps) return 3;

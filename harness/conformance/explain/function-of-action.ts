@@ -1,6 +1,7 @@
 /**
- * Finds the function that implements an action. If several do, the one in a file that the node's other actions use is
- * chosen. For example, coordinator and participant both recover, but only the coordinator collects votes.
+ * Finds the function that implements an action. If several do, the one in a file that the node's
+ * other actions use is chosen. For example, coordinator and participant both recover, but only the
+ * coordinator collects votes.
  */
 import fc from 'fast-check';
 import type { NodeId } from '../../../impl/protocol.ts';

@@ -1,6 +1,7 @@
 /**
- * Finds the actions of a step that a crash interrupted. The specification often sees nothing of such a step and rejects
- * a later one, although the bug is in the order of effects here. So the report names the action that was interrupted.
+ * Finds the actions of a step that a crash interrupted. The specification often sees nothing of
+ * such a step and rejects a later one, although the bug is in the order of effects here. So the
+ * report names the action that was interrupted.
  */
 import { type Applied, applyDetailed } from '../../simulation/apply.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
@@ -8,7 +9,9 @@ import { EvaluationError } from '../../tla/diagnostic.ts';
 import { isInterrupted, MappingError, type NamedAction } from '../mapping/dictionary.ts';
 import type { Session } from '../mapping/session.ts';
 
-/** The actions of the complete step. Empty if it was not interrupted, or would have been a stutter. */
+/**
+ * The actions of the complete step. Empty if it was not interrupted, or would have been a stutter.
+ */
 export function actionsWithoutCrash(session: Session, step: Applied): readonly NamedAction[] {
   if (!isInterrupted(step.event) || step.skipped.length === 0) return [];
   const { crashAfter: _, ...event } = step.event as Extract<

@@ -1,6 +1,7 @@
 /**
- * Evidence against the mapping. A step that the spec allows under another name proves little: code that takes the wrong
- * branch takes another action too. A mapping is a table, however, and a wrong entry is wrong every time.
+ * Evidence against the mapping. A step that the spec allows under another name proves little: code
+ * that takes the wrong branch takes another action too. A mapping is a table, however, and a wrong
+ * entry is wrong every time.
  */
 import fc from 'fast-check';
 import type { Applied } from '../../simulation/apply.ts';
@@ -20,8 +21,9 @@ const eventsMax = 100;
 const stepsMin = 10;
 
 /**
- * Whether the mapping misnames the step of this event: in random histories, the name is wrong for all such events, each
- * of them is the action `instead`, and the code takes the named action elsewhere. Otherwise the code may lack that action.
+ * Whether the mapping misnames the step of this event: in random histories, the name is wrong for
+ * all such events, each of them is the action `instead`, and the code takes the named action
+ * elsewhere. Otherwise the code may lack that action.
  */
 export function isAlwaysMisnamed(
   session: Session,

@@ -1,4 +1,7 @@
-/** The steps that the spec allows from a state, ordered by their similarity to the step that the code took. */
+/**
+ * The steps that the spec allows from a state, ordered by their similarity to the step that the
+ * code took.
+ */
 
 import type { Spec, State } from '../../tla/spec.ts';
 import { showAction } from '../mapping/dictionary.ts';
@@ -34,8 +37,9 @@ export function sameStep(
 const sequenceMax = 3;
 
 /**
- * A sequence of the spec's steps that leads to the same state as the forbidden one, if a bounded search finds one. A state
- * may have thousands of successors, so the search continues first from those that differ least from the target.
+ * A sequence of the spec's steps that leads to the same state as the forbidden one, if a bounded
+ * search finds one. A state may have thousands of successors, so the search continues first from
+ * those that differ least from the target.
  */
 export function sameSteps(
   spec: Spec,
@@ -60,8 +64,8 @@ export function sameSteps(
 }
 
 /**
- * The spec's steps from `before`, sorted by the number of variables, then of paths, that differ from `after`. Undefined
- * if they cannot be listed, as when Next ranges over an infinite set.
+ * The spec's steps from `before`, sorted by the number of variables, then of paths, that differ
+ * from `after`. Undefined if they cannot be listed, as when Next ranges over an infinite set.
  */
 export function nearestSteps(
   spec: Spec,

@@ -76,8 +76,9 @@ function codeOf(place: SourcePlace | undefined): Pick<SceneStep, 'code'> {
 type Open = { -readonly [Key in keyof Arrow]: Arrow[Key] };
 
 /**
- * Matches each delivery with its send. Equal copies are indistinguishable, so the oldest is assumed to arrive first. In
- * a `set` network a message stays deliverable, and each further delivery gets its own arrow from the same send.
+ * Matches each delivery with its send. Equal copies are indistinguishable, so the oldest is assumed
+ * to arrive first. In a `set` network a message stays deliverable, and each further delivery gets
+ * its own arrow from the same send.
  */
 export function arrowsOf(steps: readonly Applied[]): readonly Arrow[] {
   const arrows: Open[] = [];

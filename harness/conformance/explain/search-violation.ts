@@ -7,7 +7,10 @@ import type { IsOver } from '../shrink/investigation.ts';
 /** The budget of a search, in states. */
 export const statesMax = 4_000;
 
-/** Returns undefined on an evaluation error, which can occur in states that the spec itself never reaches. */
+/**
+ * Returns undefined on an evaluation error, which can occur in states that the spec itself never
+ * reaches.
+ */
 export function ifDefined<T>(compute: () => T): T | undefined {
   try {
     return compute();

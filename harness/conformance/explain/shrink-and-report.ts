@@ -57,7 +57,8 @@ export function shrinkAndReport(
 }
 
 /**
- * If the last step is also forbidden without the crash that interrupts it, drop the crash, which would only distract.
+ * If the last step is also forbidden without the crash that interrupts it, drop the crash, which
+ * would only distract.
  */
 function uncut(session: Session, checks: Checks, failing: Run): Run | undefined {
   const events = eventListOf(failing);

@@ -1,6 +1,7 @@
 /**
- * Checks whether the specification still satisfies its own properties, by model-checking its small configurations
- * again. A bug in the code cannot affect them, so an unexpected result is the specification's fault.
+ * Checks whether the specification still satisfies its own properties, by model-checking its small
+ * configurations again. A bug in the code cannot affect them, so an unexpected result is the
+ * specification's fault.
  */
 
 import type { ModelConfig } from '../model/model.ts';
@@ -8,11 +9,15 @@ import { differencesFrom } from '../result/expectation.ts';
 import type { CheckResult } from '../result/result.ts';
 import { type IsOver, until } from '../shrink/investigation.ts';
 
-/** Checks one configuration of the model, up to `statesMax` states. Returns undefined if the file is missing. */
+/**
+ * Checks one configuration of the model, up to `statesMax` states. Returns undefined if the file is
+ * missing.
+ */
 export type CheckConfig = (config: string, statesMax: number) => CheckResult | undefined;
 
 /**
- * `broken`: the specification violates a property, or cannot reach a required state. Otherwise only its counts changed.
+ * `broken`: the specification violates a property, or cannot reach a required state. Otherwise only
+ * its counts changed.
  */
 export interface SpecProblem {
   readonly broken: boolean;
@@ -20,14 +25,17 @@ export interface SpecProblem {
 }
 
 /**
- * The budget of all checks together, in generated states. Loading a configuration is charged as a fixed number of them.
+ * The budget of all checks together, in generated states. Loading a configuration is charged as a
+ * fixed number of them.
  */
 const generatedMax = 120_000;
 const generatedByLoading = 10_000;
 /** The limit on distinct states of one check. A broken specification may be infinite. */
 const statesMax = 20_000;
 
-/** Returns the first violated property, or else the first count that differs from the recorded one. */
+/**
+ * Returns the first violated property, or else the first count that differs from the recorded one.
+ */
 export function findSpecProblem(
   configs: readonly ModelConfig[],
   check: CheckConfig | undefined,
@@ -49,8 +57,8 @@ export function findSpecProblem(
 }
 
 /**
- * Skips `...Broken...` configurations, which contain a deliberate bug. A `...Debug...` one asserts that a state is
- * reachable.
+ * Skips `...Broken...` configurations, which contain a deliberate bug. A `...Debug...` one asserts
+ * that a state is reachable.
  */
 function smallestFirst(configs: readonly ModelConfig[]): readonly ModelConfig[] {
   const holding = configs.filter(

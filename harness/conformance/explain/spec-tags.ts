@@ -1,7 +1,7 @@
 /**
- * Finds the function that implements a spec action by its `@spec Module!Action` tag. The caller supplies the source
- * texts, because the harness reads no files. The text is scanned, not parsed, so that reporting a failure needs no
- * compiler.
+ * Finds the function that implements a spec action by its `@spec Module!Action` tag. The caller
+ * supplies the source texts, because the harness reads no files. The text is scanned, not parsed,
+ * so that reporting a failure needs no compiler.
  */
 
 export interface SourceFile {
@@ -56,8 +56,9 @@ function declarationAfter(text: string, from: number): { name: string; line: num
 }
 
 /**
- * Lists the tags that name no definition, with their locations. A function with such a tag never appears in a report.
- * `moduleText` returns the source of a module, or undefined if it does not exist.
+ * Lists the tags that name no definition, with their locations. A function with such a tag never
+ * appears in a report. `moduleText` returns the source of a module, or undefined if it does not
+ * exist.
  */
 export function unknownTags(
   files: readonly SourceFile[],

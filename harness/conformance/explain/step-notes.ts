@@ -1,4 +1,7 @@
-/** What a report says about steps beyond their events: the fields that they changed, and the final states. */
+/**
+ * What a report says about steps beyond their events: the fields that they changed, and the final
+ * states.
+ */
 import type { Applied } from '../../simulation/apply.ts';
 import { showValue } from '../../simulation/describe.ts';
 import type { World } from '../../simulation/world.ts';
@@ -13,7 +16,10 @@ const listMax = 30;
 const valueMax = 60;
 const stateLinesMax = 5;
 
-/** `[total: 0 -> 1, busy: true -> false]`. Empty if the state is unchanged, or the node is down before or after the step. */
+/**
+ * `[total: 0 -> 1, busy: true -> false]`. Empty if the state is unchanged, or the node is down
+ * before or after the step.
+ */
 export function changesOf({ node, before, after }: Applied, isWhole = false): string {
   const [was, is] = [before.nodes.get(node), after.nodes.get(node)];
   if (was?.up !== true || is?.up !== true) return '';
@@ -53,7 +59,10 @@ function kindOfStep(step: Applied): string {
   return [kindOf(step.event), step.ignored, ...new Set(fields)].join();
 }
 
-/** The steps of a cycle are told apart by their nodes too, since one node may be the one that is stuck. */
+/**
+ * The steps of a cycle are told apart by their nodes too, since one node may be the one that is
+ * stuck.
+ */
 export function repeatedSteps(
   steps: readonly Applied[],
   from: number,
@@ -86,7 +95,9 @@ export function tellingSteps(
   return [...changing, ...others].slice(0, most).sort((a, b) => a - b);
 }
 
-/** The state of each node. With `initial`, a long one has only the fields that have changed since. */
+/**
+ * The state of each node. With `initial`, a long one has only the fields that have changed since.
+ */
 export function finalStateLines({ nodes }: World, initial?: World): readonly string[] {
   const states = [...nodes].flatMap(([name, { up, state }]) => {
     const whole = `${name}: ${up ? unlessCyclic(() => showValue(state)) : 'down'}`;

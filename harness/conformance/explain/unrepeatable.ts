@@ -1,6 +1,7 @@
 /**
- * A failure that does not recur when its events are run again. If the code reaches other states, the code is not
- * deterministic. If it reaches the same states, a check of the model has changed its answer, and the code is not to blame.
+ * A failure that does not recur when its events are run again. If the code reaches other states,
+ * the code is not deterministic. If it reaches the same states, a check of the model has changed
+ * its answer, and the code is not to blame.
  */
 
 import { isJson } from '../../simulation/strict.ts';
@@ -51,7 +52,10 @@ export function reportUnrepeatable(session: Session, run: Run, options: ReportOp
   };
 }
 
-/** Marks a run whose events would pass if they were saved: JSON loses `-0` and `undefined`, and a scenario may leave the scope. */
+/**
+ * Marks a run whose events would pass if they were saved: JSON loses `-0` and `undefined`, and a
+ * scenario may leave the scope.
+ */
 export function withStorability(
   { session, checks }: Stage,
   run: FailingRun,

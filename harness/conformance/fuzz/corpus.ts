@@ -1,6 +1,6 @@
 /**
- * The corpus: for each abstract state, a world that is in it. Walks start from the worlds of rare states, so a bug that
- * needs several unlikely steps is reached one step at a time.
+ * The corpus: for each abstract state, a world that is in it. Walks start from the worlds of rare
+ * states, so a bug that needs several unlikely steps is reached one step at a time.
  */
 import { crashCount } from '../../simulation/enabled.ts';
 import type { Feature } from '../replay/features.ts';
@@ -14,7 +14,10 @@ interface Entry {
   /** The cheapest world. */
   place: Place;
   cost: number;
-  /** The latest world that cost little more. The cheapest one has nothing that the state does not need, such as a write to lose. */
+  /**
+   * The latest world that cost little more. The cheapest one has nothing that the state does not
+   * need, such as a write to lose.
+   */
   latest: Place;
   /** How often the state has been reached, or chosen as a start. */
   visits: number;
@@ -37,7 +40,10 @@ const [rivals, visitsOfStart] = [5, 4];
 /** The cost by which the latest world of a state may exceed the cheapest. */
 const slack = 50;
 
-/** Lower is better. Without the cost, long and chaotic runs would win, because their states are all rare. */
+/**
+ * Lower is better. Without the cost, long and chaotic runs would win, because their states are all
+ * rare.
+ */
 const scoreOf = ({ visits, cost }: Entry): number => visits * (cost + 10);
 
 /** A world that has used less of the scope's budgets has more futures. */
@@ -103,7 +109,10 @@ export class Corpus {
     return chance(odds.cheapestStart) ? best.place : best.latest;
   }
 
-  /** Up to `limit` worlds: one for each view, so that no predicate is lost, and then those of the rarest states. */
+  /**
+   * Up to `limit` worlds: one for each view, so that no predicate is lost, and then those of the
+   * rarest states.
+   */
   rarest(limit: number): readonly Place[] {
     const all = [...this.#views.values()].map(({ entries }) => entries);
     const byRarity = all.flat().sort((a, b) => a.visits - b.visits);

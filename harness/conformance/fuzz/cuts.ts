@@ -1,4 +1,6 @@
-/** Cuts hold messages back. A message may be late on any link, so a cut needs no fault of the scope. */
+/**
+ * Cuts hold messages back. A message may be late on any link, so a cut needs no fault of the scope.
+ */
 import type { Envelope, NodeId, Protocol } from '../../../impl/protocol.ts';
 import { type Random, remembered } from '../run/random.ts';
 import type { Mix } from './mix.ts';
@@ -38,7 +40,8 @@ export function drawCut(
     () => isolating([pick(servers), ...protocol.clients.filter(() => chance(odds.isolateClient))]),
     () => byCoin(({ source, dest }) => `${source} ${dest}`),
     () => byCoin((message) => message),
-    // Each type of message misses another server, so that each round of an operation meets another quorum.
+    // Each type of message misses another server, so that each round of an operation meets another
+    // quorum.
     () => {
       const missed = remembered(
         ({ type }: Envelope) => type,

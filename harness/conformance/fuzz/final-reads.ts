@@ -1,4 +1,7 @@
-/** The reads at the end of a walk. They come before the faults stop, because repair may hide that a write is lost. */
+/**
+ * The reads at the end of a walk. They come before the faults stop, because repair may hide that a
+ * write is lost.
+ */
 import type { NodeId } from '../../../impl/protocol.ts';
 import { openOperation } from '../../simulation/history.ts';
 import type { World } from '../../simulation/world.ts';
@@ -30,7 +33,10 @@ export function readByAll(walk: Walk, random: Random): void {
     if (!openOperation(walk.world, client)) read(walk, random, { client });
 }
 
-/** Makes a call that the workload offers, a read if the object knows one. Returns whether it was answered. */
+/**
+ * Makes a call that the workload offers, a read if the object knows one. Returns whether it was
+ * answered.
+ */
 export function read(
   walk: Walk,
   { pick }: Random,

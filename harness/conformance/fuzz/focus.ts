@@ -1,7 +1,7 @@
 /**
- * The kind of requirement that a guided search aims at. `clients`: the history of calls. `nodes`: the
- * states of the nodes, such as a ring that must heal. What helps one of them dilutes the corpus of
- * the other, so a model with a client history gets a search for each.
+ * The kind of requirement that a guided search aims at. `clients`: the history of calls. `nodes`:
+ * the states of the nodes, such as a ring that must heal. What helps one of them dilutes the corpus
+ * of the other, so a model with a client history gets a search for each.
  */
 import type { Model } from '../model/model.ts';
 

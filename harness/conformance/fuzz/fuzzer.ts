@@ -1,8 +1,8 @@
 /**
- * A portfolio of searches for one failing run: the random histories of replay, the guided search in the fixed scope and
- * in drawn settings, checked runs of what that has reached, and runs with one preemption. Only a checked run of an ordinary
- * event list can fail, so every failure replays. The searches take turns by counted effort and never by time, so a seed
- * determines all runs.
+ * A portfolio of searches for one failing run: the random histories of replay, the guided search in
+ * the fixed scope and in drawn settings, checked runs of what that has reached, and runs with one
+ * preemption. Only a checked run of an ordinary event list can fail, so every failure replays. The
+ * searches take turns by counted effort and never by time, so a seed determines all runs.
  */
 
 import type { Spec } from '../../tla/spec.ts';
@@ -36,7 +36,10 @@ export interface FuzzerOptions {
   readonly isSample?: boolean | undefined;
 }
 
-/** The share of the effort that each search gets, if the model allows it. Each has its first run before any has a second. */
+/**
+ * The share of the effort that each search gets, if the model allows it. Each has its first run
+ * before any has a second.
+ */
 const shares = {
   // Random histories (history-kinds.ts).
   histories: 15,
@@ -49,7 +52,8 @@ const shares = {
   // Earlier walks, repeated and settled: without the specification, and with it.
   settled: 10,
   checked: 20,
-  // Walks with one preemption, and walks that aim at the nodes' states if the others aim at the client history.
+  // Walks with one preemption, and walks that aim at the nodes' states if the others aim at the
+  // client history.
   preempted: 10,
   converging: 15,
 };
@@ -57,16 +61,28 @@ export type Search = keyof typeof shares;
 
 const allSearches = Object.keys(shares) as readonly Search[];
 
-/** The effort of one event, relative to one of a walk: with the simulator's strict checks and a specification, and without. */
+/**
+ * The effort of one event, relative to one of a walk: with the simulator's strict checks and a
+ * specification, and without.
+ */
 const [checkedEffort, settledEffort] = [12, 4];
 /** The effort of drawing a batch that has no history of its kind. */
 const emptyBatchEffort = 5_000;
-/** The share of all events up to which `unsettled` walks are settled at once. A slow protocol has many that then pass. */
+/**
+ * The share of all events up to which `unsettled` walks are settled at once. A slow protocol has
+ * many that then pass.
+ */
 const confirmationShare = 0.2;
-/** The walks in one setting get this share of all events so far, so that a search grows both wider and deeper. */
+/**
+ * The walks in one setting get this share of all events so far, so that a search grows both wider
+ * and deeper.
+ */
 const [settingShare, settingEventsMin] = [0.04, 1_000];
 
-/** A guided search, with the stage on which its runs are checked. A setting's is made on demand, because that compiles the specification. */
+/**
+ * A guided search, with the stage on which its runs are checked. A setting's is made on demand,
+ * because that compiles the specification.
+ */
 interface Guided {
   readonly model: Model;
   readonly explorer: Explorer;
@@ -75,13 +91,19 @@ interface Guided {
 
 export class Fuzzer {
   readonly counts = noCounts();
-  /** Of walks it counts only the properties of nodes and `sometimes`. The rest counts once a walk is settled or checked. */
+  /**
+   * Of walks it counts only the properties of nodes and `sometimes`. The rest counts once a walk is
+   * settled or checked.
+   */
   readonly ledger: Ledger;
   failing: Staged | undefined;
   readonly #spec: Spec;
   readonly #options: FuzzerOptions;
   readonly #random: Random;
-  /** A second stream, so that the main searches draw the same numbers whichever others the model has. */
+  /**
+   * A second stream, so that the main searches draw the same numbers whichever others the model
+   * has.
+   */
   readonly #sideRandom: Random;
   readonly #spent = Object.fromEntries(allSearches.map((each) => [each, 0])) as typeof shares;
   #confirmationEvents = 0;
@@ -98,7 +120,9 @@ export class Fuzzer {
   /** The latest walk of each kind that has had no checked run. */
   readonly #waiting = new Map<Outcome['kind'], readonly [Guided, Outcome]>();
 
-  /** `spec` must be loaded with the configuration of `model.replay`. Throws what `replay` throws. */
+  /**
+   * `spec` must be loaded with the configuration of `model.replay`. Throws what `replay` throws.
+   */
   constructor(model: Model, spec: Spec, options: FuzzerOptions) {
     this.#spec = spec;
     this.#options = options;
@@ -128,7 +152,9 @@ export class Fuzzer {
     return Object.values(this.#spent).reduce((sum, each) => sum + each, this.#trailEffort);
   }
 
-  /** Makes one run of the search that is furthest behind its share. One of them must be possible. */
+  /**
+   * Makes one run of the search that is furthest behind its share. One of them must be possible.
+   */
   next(among = allSearches): void {
     const search = among
       .filter((each) => this.#isPossible(each))
@@ -153,7 +179,10 @@ export class Fuzzer {
     this.#spent[search] += effort * (1 + this.counts.events - before);
   }
 
-  /** Adds the worlds of a stored corpus, one part of a trail at a time. Events that the scope does not allow are left out. */
+  /**
+   * Adds the worlds of a stored corpus, one part of a trail at a time. Events that the scope does
+   * not allow are left out.
+   */
   *restore(corpus: StoredCorpus): Generator<void> {
     if (!this.#isPossible('fixed')) return;
     for (const suspect of restore(corpus, this.#fixed.explorer)) {
@@ -253,7 +282,10 @@ export class Fuzzer {
     return outcome;
   }
 
-  /** What the corpus has kept always meets the specification. Checks of other walks get effort in proportion to their finds. */
+  /**
+   * What the corpus has kept always meets the specification. Checks of other walks get effort in
+   * proportion to their finds.
+   */
   #checkWalk(guided: Guided, outcome: Outcome, kept: readonly (Trail | undefined)[]): void {
     const { walks, checks } = this.#yields;
     const isKept = kept.length > 0;

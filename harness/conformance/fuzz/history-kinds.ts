@@ -1,6 +1,6 @@
 /**
- * The random histories of replay, in one series for each kind. A short search has time for only a few
- * histories, and would never reach the later kinds in replay's order.
+ * The random histories of replay, in one series for each kind. A short search has time for only a
+ * few histories, and would never reach the later kinds in replay's order.
  */
 import type { Spec } from '../../tla/spec.ts';
 import type { Model } from '../model/model.ts';
@@ -9,7 +9,9 @@ import { histories } from '../replay/histories.ts';
 import { type Staged, variedHistories } from '../replay/varied-histories.ts';
 import type { Stage } from '../run/stage.ts';
 
-/** In the fixed scope; there, but always on a clock; in a drawn setting; with nodes that stay down. */
+/**
+ * In the fixed scope; there, but always on a clock; in a drawn setting; with nodes that stay down.
+ */
 export type HistoryKind = 'histories' | 'timed' | 'drawn' | 'down';
 
 /** The histories that share their coverage and caches. */

@@ -28,7 +28,9 @@ export class Predicates {
     this.#names = Object.keys(model.sometimes ?? {});
   }
 
-  /** A predicate may hold for one step only, so a world is kept as soon as its run has reached one. */
+  /**
+   * A predicate may hold for one step only, so a world is kept as soon as its run has reached one.
+   */
   afterStep(walk: Walk, isRecorded: boolean): void {
     if (this.#names.length === 0 || walk.isSuspect) return;
     for (const name of reachedIn(this.#model, [walk.world])) {
@@ -41,7 +43,9 @@ export class Predicates {
     }
   }
 
-  /** Adds abstract states of this world to its run's predicates. Undefined if it has reached none. */
+  /**
+   * Adds abstract states of this world to its run's predicates. Undefined if it has reached none.
+   */
   adder(place: Place): ((view: View, state: Feature) => void) | undefined {
     if (place.reached.length === 0) return undefined;
     const holding = this.#featureOf(reachedIn(this.#model, [place.world]));

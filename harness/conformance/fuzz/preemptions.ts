@@ -1,7 +1,7 @@
 /**
- * Runs with one preemption, as in context-bounded testing: calls run one at a time, except that one is stopped at some
- * step while other clients complete theirs. Phases seldom get there if an operation takes many rounds, because they also
- * disturb the calls before and after it.
+ * Runs with one preemption, as in context-bounded testing: calls run one at a time, except that one
+ * is stopped at some step while other clients complete theirs. Phases seldom get there if an
+ * operation takes many rounds, because they also disturb the calls before and after it.
  */
 import type { NodeId } from '../../../impl/protocol.ts';
 import { enabledTimers } from '../../simulation/enabled.ts';
@@ -43,7 +43,10 @@ export function* preemptions(explorer: Explorer, random: Random): Generator<Outc
   }
 }
 
-/** Other clients complete their calls. The client's own call resumes, possibly after timeouts, and a read follows. */
+/**
+ * Other clients complete their calls. The client's own call resumes, possibly after timeouts, and a
+ * read follows.
+ */
 function overtake(walk: Walk, random: Random, client: NodeId): void {
   const cut = isolating([client]);
   if (random.chance(odds.delayPreempted)) walk.delay();

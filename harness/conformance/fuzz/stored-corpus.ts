@@ -1,6 +1,7 @@
 /**
- * A corpus as plain data: the trails of its rarest worlds, as a tree. It is only advice. The code and the model may have
- * changed since it was stored, so a move is taken only if the scope offers it now.
+ * A corpus as plain data: the trails of its rarest worlds, as a tree. It is only advice. The code
+ * and the model may have changed since it was stored, so a move is taken only if the scope offers
+ * it now.
  */
 import { crashPointsOf, enabledEvents } from '../../simulation/enabled.ts';
 import { sameData } from '../../simulation/same.ts';
@@ -10,7 +11,9 @@ import type { Explorer } from './explorer.ts';
 import type { Move, Trail } from './trail.ts';
 import type { Place, Walk } from './walk.ts';
 
-/** Each part of a trail continues an earlier part, given by its index, or the initial world (-1). */
+/**
+ * Each part of a trail continues an earlier part, given by its index, or the initial world (-1).
+ */
 export type StoredCorpus = readonly (readonly [before: number, moves: readonly unknown[]])[];
 
 const placesMax = 500;
@@ -38,7 +41,10 @@ export function isStoredCorpus(data: unknown): data is StoredCorpus {
   return Array.isArray(data) && data.every(isPart);
 }
 
-/** Walks each part, and adds its world to the explorer's corpus. Yields after each part, with its trail if that is suspect. */
+/**
+ * Walks each part, and adds its world to the explorer's corpus. Yields after each part, with its
+ * trail if that is suspect.
+ */
 export function* restore(corpus: StoredCorpus, explorer: Explorer): Generator<Trail | undefined> {
   const places: Place[] = [];
   for (const [before, moves] of corpus) {

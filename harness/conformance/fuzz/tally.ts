@@ -26,7 +26,10 @@ export class FuzzTally {
   #seconds = 0;
   #events = 0;
 
-  /** `begun` is the second of the search at which the round began, after `eventsBefore` events of its process. */
+  /**
+   * `begun` is the second of the search at which the round began, after `eventsBefore` events of
+   * its process.
+   */
   add(round: FuzzRound, begun: number, eventsBefore = 0): void {
     const { counts, seconds, states, failure } = round;
     this.#accounts = sumAccounts(this.#accounts, round.accounts);

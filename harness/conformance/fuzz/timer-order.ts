@@ -1,6 +1,6 @@
 /**
- * The order of timers while a walk waits for an answer: the earliest first, as on a clock. Heartbeats and retries that
- * achieve nothing would be most of the events, so they are put off.
+ * The order of timers while a walk waits for an answer: the earliest first, as on a clock.
+ * Heartbeats and retries that achieve nothing would be most of the events, so they are put off.
  */
 import type { NodeId } from '../../../impl/protocol.ts';
 import type { Applied } from '../../simulation/apply.ts';
@@ -14,7 +14,10 @@ interface Timing {
   readonly node: NodeId;
   readonly timer: string;
   startedAt: number;
-  /** The number of changes of states when it last fired. It does not fire again before the next change. */
+  /**
+   * The number of changes of states when it last fired. It does not fire again before the next
+   * change.
+   */
   firedAt: number;
 }
 

@@ -1,6 +1,7 @@
 /**
- * Checks the steps of walks against the specification. Walks branch from each other, so the part of a trail that has
- * passed before is only executed. Like a walk, it reports no failure itself: a whole checked run must confirm it.
+ * Checks the steps of walks against the specification. Walks branch from each other, so the part of
+ * a trail that has passed before is only executed. Like a walk, it reports no failure itself: a
+ * whole checked run must confirm it.
  */
 import { run } from '../../simulation/apply.ts';
 import { sameData } from '../../simulation/same.ts';
@@ -32,7 +33,8 @@ export class TrailChecker {
     let known = trail;
     for (; known !== undefined && !this.#passed.has(known); known = known.before) parts.push(known);
     const events = eventsOf(trail);
-    // A later move can put a duplicate among the events of a known part, which changes the worlds after it.
+    // A later move can put a duplicate among the events of a known part, which changes the worlds
+    // after it.
     const passed = eventsOf(known && this.#passed.get(known));
     const firstNew = events.findIndex((event, index) => !sameData(event, passed[index]));
     if (firstNew < 0) return { isSuspect: false, steps: 0, isNew: false };

@@ -1,13 +1,16 @@
 /**
- * The moves that lead to a world. Walks that branch from one world share its trail. A trail differs from an event list in
- * one way: a duplicate is decided when it arrives, long after the original has gone. Deciding it in advance would
- * mean guessing which message will matter.
+ * The moves that lead to a world. Walks that branch from one world share its trail. A trail differs
+ * from an event list in one way: a duplicate is decided when it arrives, long after the original
+ * has gone. Deciding it in advance would mean guessing which message will matter.
  */
 import type { Envelope } from '../../../impl/protocol.ts';
 import type { Event } from '../../simulation/event.ts';
 import { keyOf } from '../../simulation/key.ts';
 
-/** `revive` puts a message back in flight that has been delivered or dropped. `delay` is `Walk.delay`, and is no event. */
+/**
+ * `revive` puts a message back in flight that has been delivered or dropped. `delay` is
+ * `Walk.delay`, and is no event.
+ */
 export type Move =
   | Event
   | { readonly type: 'revive'; readonly message: Envelope }
@@ -18,7 +21,10 @@ export interface Trail {
   readonly moves: readonly Move[];
 }
 
-/** The event list of a trail: each revived message is duplicated just before its last copy left the network. */
+/**
+ * The event list of a trail: each revived message is duplicated just before its last copy left the
+ * network.
+ */
 export function eventsOf(trail: Trail | undefined): readonly Event[] {
   const parts: (readonly Move[])[] = [];
   for (let part = trail; part !== undefined; part = part.before) parts.push(part.moves);

@@ -3,7 +3,10 @@ import type { Random } from '../run/random.ts';
 import type { View } from './abstract-states.ts';
 import { odds } from './odds.ts';
 
-/** A view's yield is a moving average over about this many of its walks, because it falls as the view is exhausted. */
+/**
+ * A view's yield is a moving average over about this many of its walks, because it falls as the
+ * view is exhausted.
+ */
 const memory = 50;
 
 export class ViewEffort {

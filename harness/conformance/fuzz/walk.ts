@@ -1,6 +1,6 @@
 /**
- * A walk extends a world by moves that the scope allows, with only the checks that are cheap. It reports no failure
- * itself: it stops at a suspicion, which the checked run of replay must confirm.
+ * A walk extends a world by moves that the scope allows, with only the checks that are cheap. It
+ * reports no failure itself: it stops at a suspicion, which the checked run of replay must confirm.
  */
 import type { Envelope, NodeId } from '../../../impl/protocol.ts';
 import { type Applied, applyDetailed } from '../../simulation/apply.ts';
@@ -29,8 +29,8 @@ export interface Place {
   /** For each node that has crashed, its state before its last crash. */
   readonly pasts: ReadonlyMap<NodeId, unknown>;
   /**
-   * The oldest messages in flight are delayed until a phase releases them. For each of those, the number of calls before
-   * its delay began.
+   * The oldest messages in flight are delayed until a phase releases them. For each of those, the
+   * number of calls before its delay began.
    */
   readonly delayed: readonly number[];
   /** The mix of the walk that has reached the world. */
@@ -42,16 +42,25 @@ export interface Place {
 /** The network while a walk waits for an answer. */
 export interface Route {
   readonly cut?: Cut;
-  /** The servers, the fastest first. A slower one takes part only if the faster ones can do no more, so a quorum is minimal. */
+  /**
+   * The servers, the fastest first. A slower one takes part only if the faster ones can do no more,
+   * so a quorum is minimal.
+   */
   readonly order?: readonly NodeId[];
 }
 
 export class Walk {
   readonly scope: Scope;
-  /** The events after which a walk stops waiting for an answer. The length of the model's histories tells how long its operations are. */
+  /**
+   * The events after which a walk stops waiting for an answer. The length of the model's histories
+   * tells how long its operations are.
+   */
   readonly callEventsMax: number;
   world: World;
-  /** Set once a program has thrown or a property of a node is false. The walk then takes no further move. */
+  /**
+   * Set once a program has thrown or a property of a node is false. The walk then takes no further
+   * move.
+   */
   isSuspect = false;
   /** The last node whose state has changed. */
   lastChanged: NodeId | undefined;
@@ -90,7 +99,9 @@ export class Walk {
     return { world, trail: this.#trail, pasts: this.#pasts, delayed: this.#delayed, mix, reached };
   }
 
-  /** Returns undefined if the event is not enabled. The caller must choose events within the scope. */
+  /**
+   * Returns undefined if the event is not enabled. The caller must choose events within the scope.
+   */
   take(event: Event | undefined): Applied | undefined {
     if (event === undefined || this.isSuspect) return undefined;
     let step: Applied | undefined;
@@ -148,7 +159,10 @@ export class Walk {
       if (assumptionOf(this.world, message).lossy) this.take({ type: 'drop', message });
   }
 
-  /** The workload's events. If the object tells reads from writes, only the calls of the preferred kind, unless there are none. */
+  /**
+   * The workload's events. If the object tells reads from writes, only the calls of the preferred
+   * kind, unless there are none.
+   */
   offers(preferred?: 'reads' | 'writes'): readonly Event[] {
     const { object } = this.#model;
     const all = workloadOf(this.scope, this.world);
@@ -182,7 +196,10 @@ export class Walk {
     this.#moves.push({ type: 'revive', message });
   }
 
-  /** Up to `limit` messages that may arrive next and are not held, oldest first. On an ordered link, a held one blocks the rest. */
+  /**
+   * Up to `limit` messages that may arrive next and are not held, oldest first. On an ordered link,
+   * a held one blocks the rest.
+   */
   arrivals(isHeld: Cut, limit: number): readonly Envelope[] {
     const { world } = this;
     const ready: Envelope[] = [];
@@ -220,8 +237,8 @@ export class Walk {
   }
 
   /**
-   * Runs without new faults until `isDone`: messages first, and timers only when none can arrive, the earliest first.
-   * Returns whether it got there within `eventsMax`.
+   * Runs without new faults until `isDone`: messages first, and timers only when none can arrive,
+   * the earliest first. Returns whether it got there within `eventsMax`.
    */
   proceed(
     isDone: (world: World) => boolean,

@@ -8,7 +8,10 @@ interface DataDifference {
   readonly values: readonly [unknown, unknown];
 }
 
-/** Yields the differences, in the order of the keys. Two values that are both `isAtom` are not taken apart. */
+/**
+ * Yields the differences, in the order of the keys. Two values that are both `isAtom` are not taken
+ * apart.
+ */
 export function* dataDifferences(
   a: unknown,
   b: unknown,
@@ -25,7 +28,9 @@ export function* dataDifferences(
     yield* dataDifferences(left.get(key), right.get(key), `${path}${key}`, isAtom);
 }
 
-/** An empty map under a numeric key is an empty bucket of a hashed map, and equals an absent one. */
+/**
+ * An empty map under a numeric key is an empty bucket of a hashed map, and equals an absent one.
+ */
 function partsOf(value: unknown): ReadonlyMap<string, unknown> | undefined {
   if (value instanceof Map) {
     const entries = [...value].filter(

@@ -1,6 +1,6 @@
 /**
- * Extracts source locations from a stack trace, for messages only. Stack formats differ between JavaScript engines, so
- * lines that do not parse are skipped.
+ * Extracts source locations from a stack trace, for messages only. Stack formats differ between
+ * JavaScript engines, so lines that do not parse are skipped.
  */
 
 /** The location of each frame, innermost first: `models/raft/mapping.ts:21:24`. */

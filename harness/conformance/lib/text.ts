@@ -49,7 +49,10 @@ export function clipOrContinue(lines: readonly string[], linesMax: number): read
   return clip(continued, linesMax);
 }
 
-/** The values of one place: on one line if that fits when indented, and otherwise one below the other. */
+/**
+ * The values of one place: on one line if that fits when indented, and otherwise one below the
+ * other.
+ */
 export function comparedLines(
   place: string,
   values: readonly (readonly [label: string, value: string])[],
@@ -59,7 +62,8 @@ export function comparedLines(
   return [`${place}:`, ...indent(columns(values))];
 }
 
-// `alignColumns` right-aligns its first column, which suits numbers. An empty first column keeps names left-aligned.
+// `alignColumns` right-aligns its first column, which suits numbers. An empty first column keeps
+// names left-aligned.
 export function columns(rows: readonly (readonly string[])[]): readonly string[] {
   if (rows.length === 0) return [];
   return alignColumns(rows.map((row) => ['', ...row]))
@@ -71,7 +75,10 @@ export function indent(lines: readonly string[]): readonly string[] {
   return lines.map((line) => `  ${line}`.trimEnd());
 }
 
-/** Joins groups of lines, with a blank line between them. The further lines of a user's message are marked as such. */
+/**
+ * Joins groups of lines, with a blank line between them. The further lines of a user's message are
+ * marked as such.
+ */
 export function paragraphs(groups: readonly (readonly string[])[]): string {
   return groups
     .filter((lines) => lines.length > 0)

@@ -1,7 +1,8 @@
 /**
- * The definition of an allowed step, shared by replay, refine, drive and validate: a step named `A(args)` must satisfy
- * `A(args) /\ [Next]_vars`, where Next is the next-state relation of the configuration. The action alone is not enough,
- * because Next may lack it, guard it or bound its arguments, and model checking has explored only the steps of Next.
+ * The definition of an allowed step, shared by replay, refine, drive and validate: a step named
+ * `A(args)` must satisfy `A(args) /\ [Next]_vars`, where Next is the next-state relation of the
+ * configuration. The action alone is not enough, because Next may lack it, guard it or bound its
+ * arguments, and model checking has explored only the steps of Next.
  */
 import { EvaluationError, orError } from '../../tla/diagnostic.ts';
 import type { Falsehood, Spec, State } from '../../tla/spec.ts';
@@ -18,7 +19,8 @@ export function isAllowed(spec: Spec, { name, args }: ActionCall, from: State, t
   const isTaken = orError(() => spec.isNextAs(name, args, from, to));
   if (isTaken === true) return true;
   const holds = orError(() => spec.isStep(name, args, from, to));
-  // Next may take the step under another name, or reach the action in a way that is not visible in its branches.
+  // Next may take the step under another name, or reach the action in a way that is not visible in
+  // its branches.
   if (typeof holds === 'boolean') return holds && spec.isNext(from, to);
   // An action need not have a value for arguments that Next never gives it.
   if (isTaken === false) return false;
@@ -28,7 +30,8 @@ export function isAllowed(spec: Spec, { name, args }: ActionCall, from: State, t
 /** Every state that an allowed step of this action leads to. */
 export function allowedSuccessors(spec: Spec, action: ActionCall, from: State): readonly State[] {
   const own = orError(() => spec.successorsOf(action.name, action.args, from));
-  // An action may leave some variables to the conjuncts beside it in Next. Then only Next can generate its steps.
+  // An action may leave some variables to the conjuncts beside it in Next. Then only Next can
+  // generate its steps.
   const candidates =
     own instanceof EvaluationError
       ? [from, ...spec.successors(from).map(({ state }) => state)]
@@ -36,7 +39,10 @@ export function allowedSuccessors(spec: Spec, action: ActionCall, from: State): 
   return candidates.filter((to) => isAllowed(spec, action, from, to));
 }
 
-/** Why the step is not allowed: a conjunct of the action, or else what keeps Next from taking the action. */
+/**
+ * Why the step is not allowed: a conjunct of the action, or else what keeps Next from taking the
+ * action.
+ */
 export function whyNotAllowed(
   spec: Spec,
   { name, args }: ActionCall,
@@ -49,7 +55,10 @@ export function whyNotAllowed(
     : spec.explainNextAs(name, args, from, to);
 }
 
-/** Why the action has no allowed step from this state. `guess` stands for the next state if the action yields none. */
+/**
+ * Why the action has no allowed step from this state. `guess` stands for the next state if the
+ * action yields none.
+ */
 export function whyDisabled(
   spec: Spec,
   action: ActionCall,
@@ -62,7 +71,9 @@ export function whyDisabled(
     : whyNotAllowed(spec, action, from, own[0] ?? guess);
 }
 
-/** One clause: `x < 3 is false`, `n \in Node is false in Next`, `Next has no disjunct for Answer`. */
+/**
+ * One clause: `x < 3 is false`, `n \in Node is false in Next`, `Next has no disjunct for Answer`.
+ */
 export function describeFalsehood({ text, inNext, path }: Falsehood, action: string): string {
   const formula = text.replace(/\s+/g, ' ');
   if (inNext === 'missing') return `${formula} has no disjunct for ${action}`;

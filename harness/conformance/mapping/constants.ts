@@ -12,7 +12,10 @@ export function constantName(key: string, { module }: Mapping): string {
   return key.startsWith(`${module}!`) ? key.slice(module.length + 1) : key;
 }
 
-/** The specification with those of the scope's constants that it declares. Throws ModelError for an invalid value. */
+/**
+ * The specification with those of the scope's constants that it declares. Throws ModelError for an
+ * invalid value.
+ */
 export function specInScope(spec: Spec, mapping: Mapping, { constants }: Scope): Spec {
   if (constants === undefined) return spec;
   const own = Object.fromEntries(
@@ -43,7 +46,9 @@ export function refuseUnusedConstants(
   }
 }
 
-/** The configuration of a scope need not be among those that are model-checked. Throws ModelError. */
+/**
+ * The configuration of a scope need not be among those that are model-checked. Throws ModelError.
+ */
 export function refuseFalseAssumption(spec: Spec, { config }: Scope): void {
   const problem = falseAssumption(spec);
   if (problem !== undefined) throw new ModelError(`${problem} for ${config}`);

@@ -1,6 +1,7 @@
 /**
- * Translates an event to the spec actions that the mapping names, with their arguments as TLA+ values. A rule is a
- * function, so action names and arities are checked against the spec when it runs. Steps are checked in session.ts.
+ * Translates an event to the spec actions that the mapping names, with their arguments as TLA+
+ * values. A rule is a function, so action names and arities are checked against the spec when it
+ * runs. Steps are checked in session.ts.
  */
 
 import { InvalidModelError } from '../../invalid-model.ts';
@@ -27,7 +28,10 @@ import {
 export interface NamedAction {
   readonly name: string;
   readonly args: readonly Value[];
-  /** Set if the mapping leaves arguments to be inferred, which are undefined here. `args` is then empty. */
+  /**
+   * Set if the mapping leaves arguments to be inferred, which are undefined here. `args` is then
+   * empty.
+   */
   readonly open?: readonly (Value | undefined)[];
   /** Equal for equal actions with equal arguments, within one process. */
   readonly key: string;
@@ -35,7 +39,10 @@ export interface NamedAction {
   readonly mayStutter?: true;
 }
 
-/** The mapping does not match the spec, or it threw. The message has both locations. This is never the code's fault. */
+/**
+ * The mapping does not match the spec, or it threw. The message has both locations. This is never
+ * the code's fault.
+ */
 export class MappingError extends Error {
   override readonly name: string = 'MappingError';
 }
@@ -70,7 +77,10 @@ export function abstractionOf(mapping: Mapping, world: World): Readonly<Record<s
   }
 }
 
-/** What `callModel` throws for this error. For loops over every step, which should not build `what` each time. */
+/**
+ * What `callModel` throws for this error. For loops over every step, which should not build `what`
+ * each time.
+ */
 export function wrapped(
   error: unknown,
   what: string,
@@ -100,8 +110,9 @@ export function isInterrupted(event: Event): boolean {
 
 export interface Dictionary {
   /**
-   * The actions that the mapping names for this step, in order; empty for a stutter. The crash of an interrupted step
-   * is not included. Throws MappingError for an unknown action, a wrong arity, or an argument that is not a TLA+ value.
+   * The actions that the mapping names for this step, in order; empty for a stutter. The crash of
+   * an interrupted step is not included. Throws MappingError for an unknown action, a wrong arity,
+   * or an argument that is not a TLA+ value.
    */
   actionsOf(step: Applied): readonly NamedAction[];
   /** The actions that the mapping names for the crash that interrupted this step. */

@@ -1,6 +1,6 @@
 /**
- * Compares two or three spec states down to the innermost path that differs, such as `log[s1][2].term`. Used only for
- * reports. It omits nothing but equal parts.
+ * Compares two or three spec states down to the innermost path that differs, such as
+ * `log[s1][2].term`. Used only for reports. It omits nothing but equal parts.
  */
 
 import type { Spec, State } from '../../tla/spec.ts';
@@ -24,7 +24,8 @@ export interface Difference {
 }
 
 /**
- * All innermost paths at which the states differ. Sets are shown by the elements added to and removed from the first.
+ * All innermost paths at which the states differ. Sets are shown by the elements added to and
+ * removed from the first.
  */
 export function differences(
   spec: Spec,

@@ -17,7 +17,8 @@ export interface Stutter {
 }
 
 /**
- * The spec allows the step as the mapped actions. `path` has the states in between, including the first and the last.
+ * The spec allows the step as the mapped actions. `path` has the states in between, including the
+ * first and the last.
  */
 export interface Allowed {
   readonly kind: 'actions';
@@ -35,16 +36,28 @@ export function namesAt({ actions, equivalents }: Allowed, index: number): reado
 /** The spec does not allow the step under the name that the mapping gives it. */
 export interface Forbidden {
   readonly kind: 'forbidden';
-  /** The actions that the mapping names. Empty for a declared stutter, which must not change the abstract state. */
+  /**
+   * The actions that the mapping names. Empty for a declared stutter, which must not change the
+   * abstract state.
+   */
   readonly actions: readonly NamedAction[];
-  /** The index of the action that cannot be taken, and its source state. Without actions: 0 and the state before. */
+  /**
+   * The index of the action that cannot be taken, and its source state. Without actions: 0 and the
+   * state before.
+   */
   readonly failing: number;
   readonly from: State;
   readonly before: State;
   readonly after: State;
-  /** Set if the action is not the last, and has the wrong result: the state to which it would have to lead. */
+  /**
+   * Set if the action is not the last, and has the wrong result: the state to which it would have
+   * to lead.
+   */
   readonly to?: State;
-  /** Set if the actions can be taken, but the step from `from` to `to` violates this PROPERTY of the configuration. */
+  /**
+   * Set if the actions can be taken, but the step from `from` to `to` violates this PROPERTY of the
+   * configuration.
+   */
   readonly broken?: { readonly name: string; readonly to: State };
   /** No action allows the step. `actions` has those that come closest, if any. */
   readonly isInferred?: true;

@@ -1,7 +1,7 @@
 /**
- * A finding: the structured description of what failed in a run. Two findings are the same failure if their classes are
- * equal. Shrinking compares only classes, so a class names what failed (action and conjunct, invariant, condition),
- * never where or with which values.
+ * A finding: the structured description of what failed in a run. Two findings are the same failure
+ * if their classes are equal. Shrinking compares only classes, so a class names what failed (action
+ * and conjunct, invariant, condition), never where or with which values.
  */
 import type { History } from '../../consistency/history.ts';
 import type { Violation } from '../../consistency/linearizability/linearizability.ts';
@@ -33,7 +33,10 @@ type AnyFinding =
       readonly falsehood: Falsehood | undefined;
       /** The action's own conjunct, if `falsehood` lies inside a definition that it calls. */
       readonly conjunct?: string | undefined;
-      /** With hidden variables: the number of candidate states, and the result of each step that was tried. */
+      /**
+       * With hidden variables: the number of candidate states, and the result of each step that was
+       * tried.
+       */
       readonly tried?: { readonly states: number; readonly attempts: readonly string[] };
     }
   | {
@@ -51,7 +54,10 @@ type AnyFinding =
       readonly state: State;
       readonly falsehood: Falsehood | undefined;
     }
-  /** A property of the code that is checked without the specification. `details` are lines of the report. */
+  /**
+   * A property of the code that is checked without the specification. `details` are lines of the
+   * report.
+   */
   | {
       readonly kind: 'property';
       readonly name: string;
@@ -137,7 +143,10 @@ export function violatedStepProperty(spec: Spec, name: string, from: State, to: 
   return { kind: 'invariant', isOfSteps: true, ...about };
 }
 
-/** The conjuncts of a PROPERTY about the first state, such as the `Init` of a specification that is refined. */
+/**
+ * The conjuncts of a PROPERTY about the first state, such as the `Init` of a specification that is
+ * refined.
+ */
 export function violatedInitially(spec: Spec, state: State): Finding | undefined {
   const name = spec.violatedInitially(state);
   if (name === undefined) return undefined;

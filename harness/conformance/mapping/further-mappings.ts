@@ -1,4 +1,7 @@
-/** Binds the further mappings of a model (`Model.mappings`) to their specifications, in the scope of a replay. */
+/**
+ * Binds the further mappings of a model (`Model.mappings`) to their specifications, in the scope of
+ * a replay.
+ */
 
 import { otherConfig } from '../../tla/variants.ts';
 import type { Model } from '../model/model.ts';
@@ -8,7 +11,10 @@ import { bind, type Session, sharedCache } from './session.ts';
 
 const bound = new WeakMap<Session, readonly Session[]>();
 
-/** Empty outside the replay scope, which is the only one that their configurations fit. Throws MappingError. */
+/**
+ * Empty outside the replay scope, which is the only one that their configurations fit. Throws
+ * MappingError.
+ */
 export function furtherSessions(session: Session, model: Model): readonly Session[] {
   const { mappings = [], replay } = model;
   const { scope } = session;

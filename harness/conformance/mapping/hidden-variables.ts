@@ -1,7 +1,8 @@
 /**
- * Tracks the set of spec states that are consistent with a run, for a mapping that hides variables. Each event keeps
- * the successors, under the mapped actions, that match the visible variables. If none is left, the spec cannot explain
- * the run. States that violate an invariant are discarded. Only replay supports hidden variables.
+ * Tracks the set of spec states that are consistent with a run, for a mapping that hides variables.
+ * Each event keeps the successors, under the mapped actions, that match the visible variables. If
+ * none is left, the spec cannot explain the run. States that violate an invariant are discarded.
+ * Only replay supports hidden variables.
  */
 
 import type { Applied } from '../../simulation/apply.ts';
@@ -55,7 +56,10 @@ export class CandidateStates {
     return allowed.length > 0 ? this.#keep(allowed) : violatedInitially(spec, fitting[0] as State);
   }
 
-  /** Advances the candidates by one step. Appends the explanation of the first remaining candidate to `explained`. */
+  /**
+   * Advances the candidates by one step. Appends the explanation of the first remaining candidate
+   * to `explained`.
+   */
   take(step: Applied, explained: Explained[]): Finding | undefined {
     if (this.lost !== undefined) {
       explained.push({ kind: 'stutter' });
@@ -100,7 +104,10 @@ export class CandidateStates {
     );
   }
 
-  /** Adds the paths that match the visible state. Returns those that match but violate an action property. */
+  /**
+   * Adds the paths that match the visible state. Returns those that match but violate an action
+   * property.
+   */
   #follow(actions: readonly NamedAction[], after: Seen, paths: Map<State, Path>): Forbidden[] {
     if (actions.length === 0) return [];
     const violations: Forbidden[] = [];
@@ -117,7 +124,8 @@ export class CandidateStates {
   }
 
   /**
-   * Extends the paths by one action. Keeps one path for each state, preferring one that violates no action property.
+   * Extends the paths by one action. Keeps one path for each state, preferring one that violates no
+   * action property.
    */
   #extended(frontier: readonly Path[], action: NamedAction): readonly Path[] {
     const { spec, states } = this.#session;
@@ -146,7 +154,9 @@ export class CandidateStates {
     return undefined;
   }
 
-  /** Reports the forbidden step from the closest candidate, and lists the attempts from the others. */
+  /**
+   * Reports the forbidden step from the closest candidate, and lists the attempts from the others.
+   */
   #forbidden(
     readings: readonly (readonly NamedAction[])[],
     after: Seen,

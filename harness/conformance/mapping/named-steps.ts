@@ -1,6 +1,6 @@
 /**
- * The spec's steps for an action that the mapping names. An argument that the mapping leaves open is inferred from the
- * values that Next allows, and the result includes it.
+ * The spec's steps for an action that the mapping names. An argument that the mapping leaves open
+ * is inferred from the values that Next allows, and the result includes it.
  */
 
 import { EvaluationError, orError } from '../../tla/diagnostic.ts';
@@ -26,8 +26,8 @@ export function stepsOf(spec: Spec, action: NamedAction, from: State): readonly 
 }
 
 /**
- * Returns the action with all its arguments if it leads from `from` to `to`. Values are interned, so `===` compares
- * them.
+ * Returns the action with all its arguments if it leads from `from` to `to`. Values are interned,
+ * so `===` compares them.
  */
 export function takenBetween(
   spec: Spec,
@@ -41,7 +41,8 @@ export function takenBetween(
 }
 
 /**
- * Explains why the step is not allowed. `isLast`: no further action of the same event follows, so it must reach `to`.
+ * Explains why the step is not allowed. `isLast`: no further action of the same event follows, so
+ * it must reach `to`.
  */
 export function whyNotBetween(
   spec: Spec,
@@ -53,8 +54,9 @@ export function whyNotBetween(
 }
 
 /**
- * For a sequence of actions that does not end in `after`: the last action that changed a variable with a wrong value, with
- * the step that it would have to take. Undefined if that is the last action, or if an action has not exactly one result.
+ * For a sequence of actions that does not end in `after`: the last action that changed a variable
+ * with a wrong value, with the step that it would have to take. Undefined if that is the last
+ * action, or if an action has not exactly one result.
  */
 export function earlierCause(
   spec: Spec,

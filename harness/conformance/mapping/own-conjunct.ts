@@ -1,6 +1,7 @@
 /**
- * States a false formula at the level at which its author wrote it. The engine descends to the innermost false conjunct,
- * but `DecisionSent(rm2, "aborted")` says more than the test of set membership in which that definition ends.
+ * States a false formula at the level at which its author wrote it. The engine descends to the
+ * innermost false conjunct, but `DecisionSent(rm2, "aborted")` says more than the test of set
+ * membership in which that definition ends.
  */
 import type { Falsehood, Spec, State } from '../../tla/spec.ts';
 import { show } from '../../tla/values/print.ts';
@@ -12,8 +13,9 @@ import { placesApart, withoutCommon } from './difference.ts';
 const valueMax = 30;
 
 /**
- * The conjunct of `action` that is false, if it is the call of a definition: `DecisionSent(rm2, "aborted")`. If a guard
- * is false, the actions that `action` is composed of are looked into.
+ * The conjunct of `action` that is false, if it is the call of a definition:
+ * `DecisionSent(rm2, "aborted")`. If a guard is false, the actions that `action` is composed of are
+ * looked into.
  */
 export function ownConjunct(spec: Spec, falsehood: Falsehood, action: string): string | undefined {
   const { path, inNext } = falsehood;
@@ -33,8 +35,9 @@ function isUpdate({ text, left }: Falsehood): boolean {
 }
 
 /**
- * The values that make the conjunct false, one on each line. `state` gives the unprimed variables. With `isInside`, the
- * conjunct itself is not shown, so only what it reads from the state is listed.
+ * The values that make the conjunct false, one on each line. `state` gives the unprimed variables.
+ * With `isInside`, the conjunct itself is not shown, so only what it reads from the state is
+ * listed.
  */
 export function valueLines(
   spec: Spec,

@@ -1,7 +1,8 @@
 /**
- * Detects the most common mistake in a mapping: a plain object where the specification has a function over model
- * values. The object becomes a record with string fields, which prints almost like the function but never equals it.
- * The record may be intended, so this is only a remark on a failure, not an error.
+ * Detects the most common mistake in a mapping: a plain object where the specification has a
+ * function over model values. The object becomes a record with string fields, which prints almost
+ * like the function but never equals it. The record may be intended, so this is only a remark on a
+ * failure, not an error.
  */
 import type { World } from '../../simulation/world.ts';
 import type { Spec } from '../../tla/spec.ts';

@@ -1,6 +1,6 @@
 /**
- * Checks a mapping's variables and declared actions against the specification before anything runs. Otherwise a wrong
- * name would be found only when a random run first used it.
+ * Checks a mapping's variables and declared actions against the specification before anything runs.
+ * Otherwise a wrong name would be found only when a random run first used it.
  */
 import type { World } from '../../simulation/world.ts';
 import type { Spec } from '../../tla/spec.ts';
@@ -46,8 +46,9 @@ function variableMismatches(spec: Spec, mapping: Mapping, world: World): readonl
 }
 
 /**
- * Checks the declared actions. Two kinds may be missing: those of a module that a more abstract spec does not include
- * (refine may use one), and those that the configuration disables (`Retire <- Never`).
+ * Checks the declared actions. Two kinds may be missing: those of a module that a more abstract
+ * spec does not include (refine may use one), and those that the configuration disables
+ * (`Retire <- Never`).
  */
 function actionMismatches(spec: Spec, { module, vocabulary }: Mapping): readonly string[] {
   return Object.entries(vocabulary?.actions ?? {}).flatMap(([name, parameters]) => {

@@ -1,6 +1,7 @@
 /**
- * Interns spec states: each distinct state has one object and a small ID. States can then be compared with `===`, and
- * steps cached by two IDs. The table is exact, because states with equal hashes are compared in full.
+ * Interns spec states: each distinct state has one object and a small ID. States can then be
+ * compared with `===`, and steps cached by two IDs. The table is exact, because states with equal
+ * hashes are compared in full.
  */
 import type { State } from '../../tla/spec.ts';
 import { codeOf, mix } from '../../tla/values/intern.ts';
@@ -17,7 +18,10 @@ export interface StateTable {
 
 export function createStateTable(): StateTable {
   const states: State[] = [];
-  /** A chained hash table: `latest` gives a hash's newest state, `earlier` a state's predecessor or -1. */
+  /**
+   * A chained hash table: `latest` gives a hash's newest state, `earlier` a state's predecessor or
+   * -1.
+   */
   const latest = new Map<number, number>();
   const earlier: number[] = [];
   // Canonical objects are looked up repeatedly, so they skip the hash.

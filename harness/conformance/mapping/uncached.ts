@@ -1,6 +1,6 @@
 /**
- * Maps a world again without the caches. They assume that an abstraction is a function of the world, and that its data
- * never changes.
+ * Maps a world again without the caches. They assume that an abstraction is a function of the
+ * world, and that its data never changes.
  */
 import type { World } from '../../simulation/world.ts';
 import { fromPlain, fromPlainUncached } from '../../tla/values/convert.ts';
@@ -8,7 +8,10 @@ import { activate } from '../../tla/variants.ts';
 import { abstractionOf, nameOf } from './dictionary.ts';
 import type { Session } from './session.ts';
 
-/** `again` equals `world`, which the session has mapped. Describes the first variable that now has another value. */
+/**
+ * `again` equals `world`, which the session has mapped. Describes the first variable that now has
+ * another value.
+ */
 export function abstractionDifference(
   session: Session,
   world: World,

@@ -1,6 +1,7 @@
 /**
- * What the checks of a model may return. In every check, `true` passes, and `false` or a text fails. Anything else, such as
- * a promise, says nothing about the protocol, so these functions throw InvalidModelError.
+ * What the checks of a model may return. In every check, `true` passes, and `false` or a text
+ * fails. Anything else, such as a promise, says nothing about the protocol, so these functions
+ * throw InvalidModelError.
  */
 import type { History, SequentialObject } from '../../consistency/history.ts';
 import { InvalidModelError } from '../../invalid-model.ts';
@@ -9,7 +10,10 @@ import type { Condition, ConditionVerdict, FinishedRun } from './condition.ts';
 /** The description of a failure for which the check gives none. */
 const noReason = 'it does not hold';
 
-/** The failure that a predicate reports. `undefined` is refused, because it may be a missing `return`. */
+/**
+ * The failure that a predicate reports. `undefined` is refused, because it may be a missing
+ * `return`.
+ */
 export function failureOf(result: unknown, check: string): string | undefined {
   if (result === true) return undefined;
   if (result === false || typeof result === 'string') return result || noReason;
@@ -21,7 +25,10 @@ export function problemOf(result: unknown, check: string): string | undefined {
   return result === undefined ? undefined : failureOf(result, check);
 }
 
-/** The result of `mayCrash` or of a predicate of `sometimes`. The accounts show one that is never true. */
+/**
+ * The result of `mayCrash` or of a predicate of `sometimes`. The accounts show one that is never
+ * true.
+ */
 export function isTrue(result: unknown, check: string): boolean {
   if (result === true || !result) return result === true;
   throw refusal(result, check, 'true or false');

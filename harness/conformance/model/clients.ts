@@ -5,7 +5,9 @@ import { callsOf, openOperation, openOperations } from '../../simulation/history
 import type { World } from '../../simulation/world.ts';
 import { giveUp } from './moves.ts';
 
-/** Whether the client is up and has no open operation. A client has at most one operation at a time. */
+/**
+ * Whether the client is up and has no open operation. A client has at most one operation at a time.
+ */
 export function isFree(world: World, client: NodeId): boolean {
   return world.nodes.get(client)?.up === true && openOperation(world, client) === undefined;
 }
@@ -14,7 +16,8 @@ export function isFree(world: World, client: NodeId): boolean {
  * The clients that may call now: they are up and have no open operation.
  *
  * @param callsMax Leaves out clients that have made this many calls.
- * @example workload: (world) => freeClients(world, 3).map((client) => call(client, { type: 'get' }))
+ * @example workload: (world) => freeClients(world, 3).map((client) => call(client, { type: 'get'
+ * }))
  */
 export function freeClients(world: World, callsMax = Number.POSITIVE_INFINITY): readonly NodeId[] {
   return world.protocol.clients.filter(

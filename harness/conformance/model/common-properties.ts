@@ -4,7 +4,8 @@ import { type NodeStep, type StepProperty, stepProperty } from './step-property.
 type Filter<State> = (step: NodeStep<State>) => boolean;
 
 /**
- * A step writes its records before it sends a message or completes a call, so a crash cannot undo what others have seen.
+ * A step writes its records before it sends a message or completes a call, so a crash cannot undo
+ * what others have seen.
  *
  * @param appliesTo Selects the steps that must. Default: all.
  */
@@ -30,8 +31,8 @@ export function timerKind(timer: string): string {
 }
 
 /**
- * Timers are set for no longer than their options allow. Give a lower bound only where safety needs one, as for a lease.
- * Like every step property, it does not see `start`.
+ * Timers are set for no longer than their options allow. Give a lower bound only where safety needs
+ * one, as for a lease. Like every step property, it does not see `start`.
  *
  * @param bounds The most ticks, or a range, by the first word of a timer's name.
  * @param appliesTo Selects the steps. Default: all.

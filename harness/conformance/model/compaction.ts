@@ -1,6 +1,7 @@
 /**
- * The contract of `Program.compacted`: a node starts from compacted records, also with further records appended, exactly
- * as it starts from all records. The check needs no specification and no world.
+ * The contract of `Program.compacted`: a node starts from compacted records, also with further
+ * records appended, exactly as it starts from all records. The check needs no specification and no
+ * world.
  */
 import type {
   Bytes,
@@ -17,7 +18,10 @@ import { synchronous } from './check-results.ts';
 
 /** Allows the states after a start to differ in representation. */
 export interface CompactionRule {
-  /** Removes from a node's state what may differ. It receives the states of all nodes that have `compacted`. */
+  /**
+   * Removes from a node's state what may differ. It receives the states of all nodes that have
+   * `compacted`.
+   */
   // biome-ignore lint/suspicious/noExplicitAny: nodes have different states.
   readonly normalise: (state: any, node: NodeId) => unknown;
   /** The same for each effect of `start`. Default: the effects must be equal. */
@@ -35,10 +39,12 @@ export interface Stored {
 }
 
 /**
- * Compacts the first record, half of them, all but one, and all, and compares each start (state and effects) with the
- * start from all records. Compacting a second time must change nothing for `start`, and add no record.
+ * Compacts the first record, half of them, all but one, and all, and compares each start (state and
+ * effects) with the start from all records. Compacting a second time must change nothing for
+ * `start`, and add no record.
  *
- * @returns The lines that describe the first difference, of which the first is a summary; undefined if there is none.
+ * @returns The lines that describe the first difference, of which the first is a summary; undefined
+ * if there is none.
  */
 export function compactionProblem(
   program: Pick<Program<unknown>, 'start' | 'compacted'>,

@@ -1,6 +1,6 @@
 /**
- * Lets a report print both values of a comparison that a property made. A property returns only `false`, or a sentence,
- * so the `sameData` that models import remembers its last arguments.
+ * Lets a report print both values of a comparison that a property made. A property returns only
+ * `false`, or a sentence, so the `sameData` that models import remembers its last arguments.
  */
 import { showValue } from '../../simulation/describe.ts';
 import { sameData as isSame } from '../../simulation/same.ts';
@@ -10,8 +10,9 @@ import { columns, indent } from '../lib/text.ts';
 let unequal: readonly [unknown, unknown] | undefined;
 
 /**
- * Whether two pieces of plain data have the same content. It agrees with comparing their `keyOf`, and is faster. If it is
- * the last comparison of a property that fails, the report prints both values.
+ * Whether two pieces of plain data have the same content. It agrees with comparing their `keyOf`,
+ * and is faster. If it is the last comparison of a property that fails, the report prints both
+ * values.
  *
  * @param a Plain data, as for `keyOf`.
  * @param b Plain data, as for `keyOf`.

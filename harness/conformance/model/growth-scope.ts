@@ -25,19 +25,30 @@ export const growthCosts = [
 
 export type GrowthCost = (typeof growthCosts)[number];
 
-/** How costs may grow with one size, where that differs from the default. Each number is an exponent: 0 is constant, 1 linear and 2 quadratic. */
+/**
+ * How costs may grow with one size, where that differs from the default. Each number is an
+ * exponent: 0 is constant, 1 linear and 2 quadratic.
+ */
 export interface GrowthRule<Setting = unknown> {
-  /** The time that a client needs for one success. If it is constant, throughput grows with the clients. */
+  /**
+   * The time that a client needs for one success. If it is constant, throughput grows with the
+   * clients.
+   */
   readonly ticks?: number;
   /** The events of all nodes for one success. */
   readonly steps?: number;
   /** The size of all messages for one success. */
   readonly bytes?: number;
-  /** How often one step reads a field of its node's state, on average. It shows loops within a step. */
+  /**
+   * How often one step reads a field of its node's state, on average. It shows loops within a step.
+   */
   readonly reads?: number;
   /** The size of all states, less the exceptions of `stateGrowth`. */
   readonly state?: number;
-  /** The time to the first success after an outage of the network. Less than `recoveryTicks` counts as that bound. */
+  /**
+   * The time to the first success after an outage of the network. Less than `recoveryTicks` counts
+   * as that bound.
+   */
   readonly recovery?: number;
   /** The longest timer that is set without a fault. */
   readonly timeout?: number;

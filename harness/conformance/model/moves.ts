@@ -1,6 +1,7 @@
 /**
- * The events and moves that scenarios are written with. A pattern selects a message in flight: `Write` is the oldest of
- * this type, `Write bob` the oldest from or to bob, and `Write bob store` the oldest from bob to the store.
+ * The events and moves that scenarios are written with. A pattern selects a message in flight:
+ * `Write` is the oldest of this type, `Write bob` the oldest from or to bob, and `Write bob store`
+ * the oldest from bob to the store.
  */
 import type { Envelope, FileName, NodeId, SyncOutcome } from '../../../impl/protocol.ts';
 import { type Applied, applyDetailed } from '../../simulation/apply.ts';
@@ -84,7 +85,9 @@ export const rot = (node: NodeId, file: FileName, offset: number): Event => ({
   bit: 0,
 });
 
-/** A one-way partition: messages from the nodes `from` to the nodes `to` are blocked until `heal`. */
+/**
+ * A one-way partition: messages from the nodes `from` to the nodes `to` are blocked until `heal`.
+ */
 export const cut = (from: readonly NodeId[], to: readonly NodeId[]): Event => ({
   type: 'partition',
   from,
@@ -103,7 +106,10 @@ function matches(pattern: string): (message: Envelope) => boolean {
       : one === source && other === dest);
 }
 
-/** A stand-in for a message that was never sent. Its event is impossible, so the scenario fails and names it. */
+/**
+ * A stand-in for a message that was never sent. Its event is impossible, so the scenario fails and
+ * names it.
+ */
 function missing(pattern: string): Envelope {
   const [type = '', source = 'nobody', dest = 'nobody'] = pattern.split(' ');
   return { type, source, dest };
@@ -118,8 +124,9 @@ const inFlight =
     patterns.map((pattern) => (world) => [{ type, message: oldest(world, pattern) }]);
 
 /**
- * Delivers messages, one after another. Each pattern selects the oldest match in flight at that point: `'Write'` by type,
- * `'Write bob'` from or to bob, and `'Write bob store'` from bob to the store. Without a match, the scenario fails.
+ * Delivers messages, one after another. Each pattern selects the oldest match in flight at that
+ * point: `'Write'` by type, `'Write bob'` from or to bob, and `'Write bob store'` from bob to the
+ * store. Without a match, the scenario fails.
  *
  * @example arrive('Prepare rm1', 'Prepared rm1 tm')
  */
@@ -199,13 +206,16 @@ function nextSync({ nodes }: World, names: readonly NodeId[]): Event | undefined
   return undefined;
 }
 
-/** Completes the pending disk syncs of these nodes, and those that follow from them, up to 1,000 events. */
+/**
+ * Completes the pending disk syncs of these nodes, and those that follow from them, up to 1,000
+ * events.
+ */
 export const synced = (...names: readonly NodeId[]): Move =>
   each((world) => nextSync(world, names));
 
 /**
- * Delivers the messages between these nodes and completes their syncs, until they are idle or 1,000 events have happened.
- * No timer fires.
+ * Delivers the messages between these nodes and completes their syncs, until they are idle or 1,000
+ * events have happened. No timer fires.
  *
  * @example work('alice', 's1', 's2')
  */

@@ -1,6 +1,7 @@
 /**
- * Named mutants: known bugs, planted on both sides. In the code they are small source patches, applied in memory. In the
- * specification they are a .cfg that overrides a definition, so TLC can run the same mutant.
+ * Named mutants: known bugs, planted on both sides. In the code they are small source patches,
+ * applied in memory. In the specification they are a .cfg that overrides a definition, so TLC can
+ * run the same mutant.
  */
 
 /** A textual patch inside one function or method: `find` must occur exactly once in its text. */
@@ -12,7 +13,10 @@ export interface CodePatch {
   readonly replace: string;
 }
 
-/** A deliberate bug that verification must detect. A mutant that survives makes the verdict `vacuous`. */
+/**
+ * A deliberate bug that verification must detect. A mutant that survives makes the verdict
+ * `vacuous`.
+ */
 export interface Mutant {
   /** The bug, as a phrase: `votes before the vote is durable`. */
   readonly name: string;
@@ -23,8 +27,9 @@ export interface Mutant {
   /** The patches that put the bug into the code. */
   readonly code?: readonly CodePatch[];
   /**
-   * A hint that speeds up the search: the name of a scenario that exposes the bug, the number of a history of the default
-   * seed, `refine`, `soak` or `fuzz`. An outdated hint is ignored. `mutants --update` records it.
+   * A hint that speeds up the search: the name of a scenario that exposes the bug, the number of a
+   * history of the default seed, `refine`, `soak` or `fuzz`. An outdated hint is ignored.
+   * `mutants --update` records it.
    */
   readonly shownBy?: string | number;
   /** The name of a scenario in which the bug does its harm. Only the study site reads it. */
@@ -39,7 +44,8 @@ export interface Mutant {
 }
 
 /**
- * The code's side of a mutant. The patch is applied in memory; if it no longer applies, `verify` warns and `lockstep mutants` fails.
+ * The code's side of a mutant. The patch is applied in memory; if it no longer applies, `verify`
+ * warns and `lockstep mutants` fails.
  *
  * @param file The source file, relative to the project's root.
  * @param name The function or method to change.

@@ -1,7 +1,7 @@
 /**
- * A model without a specification. Its runs take the same path as all others: it is given an empty mapping to a module
- * in which nothing happens, so that every step stutters. Results say that no specification was checked, and whatever
- * needs one is refused.
+ * A model without a specification. Its runs take the same path as all others: it is given an empty
+ * mapping to a module in which nothing happens, so that every step stutters. Results say that no
+ * specification was checked, and whatever needs one is refused.
  */
 import { memoryResolver } from '../../tla/resolver.ts';
 import type { SpecificationFiles } from '../../tla/specification.ts';

@@ -1,4 +1,7 @@
-/** Invariants on the state of one node or of all. They check mechanisms that lie below the specification. */
+/**
+ * Invariants on the state of one node or of all. They check mechanisms that lie below the
+ * specification.
+ */
 
 import type { NodeId } from '../../../impl/protocol.ts';
 import type { World } from '../../simulation/world.ts';
@@ -12,7 +15,10 @@ export interface NodeInvariant {
   readonly ofCluster?: true;
   /** Whether the invariant is about this node. Default: always. */
   readonly appliesTo?: (state: unknown, node: NodeId) => boolean;
-  /** Returns a description of the violation, or undefined if the invariant holds or does not apply to this node. */
+  /**
+   * Returns a description of the violation, or undefined if the invariant holds or does not apply
+   * to this node.
+   */
   readonly violation: (state: unknown, node: NodeId) => string | undefined;
 }
 
@@ -44,10 +50,12 @@ export function nodeInvariant<State>(
 }
 
 /**
- * Defines an invariant over several nodes, for `Model.invariants`. It is checked at the start and after every event.
+ * Defines an invariant over several nodes, for `Model.invariants`. It is checked at the start and
+ * after every event.
  *
  * @param name The property, as a statement. Reports print it.
- * @param holds Gets the states of the nodes that are up, by name, and the world. Returns true, or else false or a
+ * @param holds Gets the states of the nodes that are up, by name, and the world. Returns true, or
+ * else false or a
  *   description of what is wrong.
  * @example
  * clusterInvariant<Member>('at most one node holds the token', (states) =>

@@ -1,6 +1,6 @@
 /**
- * The names that four fields of a model had in the first release. The harness reads only the current names. A defined model
- * has both, so a program may write, read or override either.
+ * The names that four fields of a model had in the first release. The harness reads only the
+ * current names. A defined model has both, so a program may write, read or override either.
  */
 import type { Model, RefineScope, RunScope, Scope } from './model.ts';
 
@@ -21,7 +21,10 @@ type Older<Section> = {
 /** A section with the names of any release. */
 export type InEitherNames<Section> = (Section & Partial<Older<Section>>) | Older<Section>;
 
-/** The bounds of simulated runs, and the configuration that they are checked against. Exported as `Scope`. */
+/**
+ * The bounds of simulated runs, and the configuration that they are checked against. Exported as
+ * `Scope`.
+ */
 export type OlderScope = Older<Scope>;
 
 export type OlderRunScope = Older<RunScope>;
@@ -40,10 +43,16 @@ export interface OlderModel extends Omit<Model, (typeof renamedSections)[number]
 /** What the library's functions accept. `defineModel` turns it into a `Model`. */
 export type AnyModel = Model | OlderModel;
 
-/** Holds the values that a section had when it was defined. The symbol is global, because mutants reload modules. */
+/**
+ * Holds the values that a section had when it was defined. The symbol is global, because mutants
+ * reload modules.
+ */
 const definedKey = Symbol.for('lockstep.definedFields');
 
-/** The section with both names of each field. Of two values, the one that a copy has changed wins, or else the current name's. */
+/**
+ * The section with both names of each field. Of two values, the one that a copy has changed wins,
+ * or else the current name's.
+ */
 export function withBothNames(section: unknown): unknown {
   if (Array.isArray(section)) return section.map(withBothNames);
   if (typeof section !== 'object' || section === null || section instanceof Promise) return section;

@@ -1,15 +1,25 @@
 /**
- * Revisions of a model. An event list replays exactly only on the code that wrote it, and a trace fits only the
- * specification that it was recorded with. Both files therefore carry the revision of their model. See docs/upgrading.md.
+ * Revisions of a model. An event list replays exactly only on the code that wrote it, and a trace
+ * fits only the specification that it was recorded with. Both files therefore carry the revision of
+ * their model. See docs/upgrading.md.
  */
 
 /** One change to a protocol, after which its older event lists or traces may no longer fit. */
 export interface Revision {
-  /** What changed, as a clause: `a server syncs twice more when it starts`. Reports on older files quote it. */
+  /**
+   * What changed, as a clause: `a server syncs twice more when it starts`. Reports on older files
+   * quote it.
+   */
   readonly change: string;
-  /** `changed`: the specification refuses steps that it allowed. `replaced`: it has also lost variables or actions. */
+  /**
+   * `changed`: the specification refuses steps that it allowed. `replaced`: it has also lost
+   * variables or actions.
+   */
   readonly specification?: 'changed' | 'replaced';
-  /** The new names of timers, by old name. In a name with arguments, such as `retry 3`, only the first word counts. */
+  /**
+   * The new names of timers, by old name. In a name with arguments, such as `retry 3`, only the
+   * first word counts.
+   */
   readonly timers?: Readonly<Record<string, string>>;
   /** The new names of the specification's variables, by old name. */
   readonly variables?: Readonly<Record<string, string>>;
@@ -37,7 +47,9 @@ export function isRevisionNumber(value: unknown): value is number {
   return Number.isSafeInteger(value) && (value as number) >= 1;
 }
 
-/** Why the model cannot read a file, as the end of a sentence about that file; undefined if it can. */
+/**
+ * Why the model cannot read a file, as the end of a sentence about that file; undefined if it can.
+ */
 export function provenanceProblem(model: Revised, stored: Provenance): string | undefined {
   const { protocol, revision } = provenanceOf(model);
   if ((stored.protocol ?? protocol) !== protocol)

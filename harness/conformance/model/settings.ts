@@ -1,6 +1,7 @@
 /**
- * Settings: parameters of the replay scope that are drawn for each history, such as node counts, quorums and limits.
- * `defineSettings` defines them. fast-check is passed in, because a model must load without it.
+ * Settings: parameters of the replay scope that are drawn for each history, such as node counts,
+ * quorums and limits. `defineSettings` defines them. fast-check is passed in, because a model must
+ * load without it.
  */
 import type fastCheck from 'fast-check';
 import type { Arbitrary } from 'fast-check';
@@ -9,28 +10,37 @@ import type { NodeId } from '../../../impl/protocol.ts';
 /** The fast-check module, as `draw` receives it. */
 export type FastCheck = typeof fastCheck;
 
-/** What distinguishes a run from those of the fixed replay scope. It is stored with the run's events. */
+/**
+ * What distinguishes a run from those of the fixed replay scope. It is stored with the run's
+ * events.
+ */
 export interface Variation {
   /** The drawn setting. */
   readonly setting?: unknown;
-  /** The setting whose options a node has after a crash. All nodes then restart before the run ends. */
+  /**
+   * The setting whose options a node has after a crash. All nodes then restart before the run ends.
+   */
   readonly restartSetting?: unknown;
   /** The nodes that stay down while the run settles. */
   readonly down?: readonly NodeId[];
 }
 
-/** A world's options carry its setting under this key. The symbol is global, because mutants reload modules. */
+/**
+ * A world's options carry its setting under this key. The symbol is global, because mutants reload
+ * modules.
+ */
 export const settingKey = Symbol.for('lockstep.setting');
 
 /**
- * An arbitrary of distinct names that are nearly alike: one is a prefix or a suffix of another, or they differ in case,
- * in a separator, or in numbers whose order as text is not their order as numbers.
+ * An arbitrary of distinct names that are nearly alike: one is a prefix or a suffix of another, or
+ * they differ in case, in a separator, or in numbers whose order as text is not their order as
+ * numbers.
  *
  * @param fc The argument of `draw`.
  * @param count The number of names, at most 10.
- * @param options `stem` (default `key`) is the name that the others resemble. `separators` defaults to `./-:`.
- * @example
- * draw: (fc) => fc.record({ keys: similarNames(fc, 3) }) // ['key', 'key9', 'key10'], ['key', 'key.a', 'akey'], ...
+ * @param options `stem` (default `key`) is the name that the others resemble. `separators` defaults
+ * to `./-:`. @example draw: (fc) => fc.record({ keys: similarNames(fc, 3) }) // ['key', 'key9',
+ * 'key10'], ['key', 'key.a', 'akey'], ...
  */
 export function similarNames(
   fc: FastCheck,

@@ -10,7 +10,10 @@ const addedKey = Symbol.for('lockstep.addedChecks');
 
 const checksRule = section<NodeChecks>(nodeChecks);
 
-/** The model with the `checks` of this protocol in place of those of another. Throws as `setupOf` does, unless the setup is `optional`. */
+/**
+ * The model with the `checks` of this protocol in place of those of another. Throws as `setupOf`
+ * does, unless the setup is `optional`.
+ */
 export function withChecksOf<M extends ChecksBySetup>(
   model: M,
   protocol: Protocol,

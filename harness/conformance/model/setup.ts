@@ -1,4 +1,7 @@
-/** The setup of a protocol: a value of the model's choice, from which a run gets the properties that depend on its options. */
+/**
+ * The setup of a protocol: a value of the model's choice, from which a run gets the properties that
+ * depend on its options.
+ */
 import type { Protocol } from '../../../impl/protocol.ts';
 import type { NodeInvariant } from './node-invariant.ts';
 import type { StepProperty } from './step-property.ts';
@@ -15,7 +18,10 @@ export interface NodeChecks {
 }
 
 export interface ChecksBySetup extends NodeChecks {
-  /** Further properties for each run, from the setup of its protocol. See `withSetup`. A refine scope without a setup gets none. */
+  /**
+   * Further properties for each run, from the setup of its protocol. See `withSetup`. A refine
+   * scope without a setup gets none.
+   */
   readonly checks?: (setup: never) => NodeChecks;
 }
 
@@ -23,7 +29,8 @@ export interface ChecksBySetup extends NodeChecks {
 export const setupKey = Symbol.for('lockstep.setup');
 
 /**
- * Attaches a value to a protocol, usually the options that it was built from. A copy by `{ ...protocol }` keeps it.
+ * Attaches a value to a protocol, usually the options that it was built from. A copy by
+ * `{ ...protocol }` keeps it.
  *
  * @example
  * const build = (options: Options) => withSetup(store(options), options);

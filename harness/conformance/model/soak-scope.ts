@@ -1,4 +1,7 @@
-/** The part of a model that describes its soak: the cluster, the load, the faults and the bounds. See docs/soak.md. */
+/**
+ * The part of a model that describes its soak: the cluster, the load, the faults and the bounds.
+ * See docs/soak.md.
+ */
 import type fastCheck from 'fast-check';
 import type { Arbitrary } from 'fast-check';
 import type { Envelope, NodeId, Outcome, Protocol } from '../../../impl/protocol.ts';
@@ -110,7 +113,10 @@ export const lastingFaultKinds = [
 
 export type LastingFaultKind = (typeof lastingFaultKinds)[number];
 
-/** A lasting fault with options. It has a built-in `kind`, or a `name` and its own `begin` or `blocks`. */
+/**
+ * A lasting fault with options. It has a built-in `kind`, or a `name` and its own `begin` or
+ * `blocks`.
+ */
 export interface LastingFault<Setting = Any, Memory = Any> {
   /** The built-in fault. */
   readonly kind?: LastingFaultKind;
@@ -118,7 +124,10 @@ export interface LastingFault<Setting = Any, Memory = Any> {
   readonly name?: string;
   /** The nodes among which the target is chosen. Default: the soak's `servers`. */
   readonly among?: readonly NodeId[] | ((view: SoakView<Setting, Memory>) => readonly NodeId[]);
-  /** How long it lasts. Default: one phase. A survived fault lasts at least twice its `failoverTicks`. */
+  /**
+   * How long it lasts. Default: one phase. A survived fault lasts at least twice its
+   * `failoverTicks`.
+   */
   readonly ticks?: number;
   /** Replaces the bound of this name for this fault. */
   readonly failoverTicks?: number;
@@ -132,7 +141,10 @@ export interface LastingFault<Setting = Any, Memory = Any> {
   readonly begin?: (target: NodeId, view: SoakView<Setting, Memory>) => readonly Event[];
   /** Those that end it. */
   readonly end?: (target: NodeId, view: SoakView<Setting, Memory>) => readonly Event[];
-  /** Selects messages that do not arrive. A lossy link loses them, and a reliable link holds them back. */
+  /**
+   * Selects messages that do not arrive. A lossy link loses them, and a reliable link holds them
+   * back.
+   */
   readonly blocks?: (message: Envelope, target: NodeId) => boolean;
 }
 
@@ -142,7 +154,10 @@ export const transientFaultKinds: readonly Fault[] = faultKinds.filter(
 
 /** The transient faults of a run. */
 export interface TransientFaults<Setting = Any> {
-  /** The kinds of fault. Default: those of `replay`, except `disk loss`, `bit rot`, `old backup` and the faults of clocks. */
+  /**
+   * The kinds of fault. Default: those of `replay`, except `disk loss`, `bit rot`, `old backup` and
+   * the faults of clocks.
+   */
   readonly kinds?: readonly Fault[];
   /** The nodes that may crash. Default: as in `replay`. */
   readonly crashable?: PerSetting<Setting, readonly NodeId[]>;
@@ -164,19 +179,28 @@ export interface Growth {
   readonly except?: Readonly<Record<string, string>>;
 }
 
-/** A function also gets the length of a phase, which `--scale` multiplies, for a cost that depends on how long a fault lasts. */
+/**
+ * A function also gets the length of a phase, which `--scale` multiplies, for a cost that depends
+ * on how long a fault lasts.
+ */
 type Bound<Setting, T = number> =
   | T
   | Waiver
   | ((setting: Setting, phaseTicks: number) => T | Waiver);
 
-/** Upper limits. A bound that is left out is only measured, unless it is a cost in the model's `recorded`. */
+/**
+ * Upper limits. A bound that is left out is only measured, unless it is a cost in the model's
+ * `recorded`.
+ */
 export interface SoakBounds<Setting = Any> {
   /** From the start, or from the end of a fault, until a new call succeeds. */
   readonly recoveryTicks?: Bound<Setting>;
   /** The longest wait for a success during a fault in `survives`. */
   readonly failoverTicks?: Bound<Setting>;
-  /** One client's longest wait for a success without faults. If stated, the two bounds above hold for each client too. */
+  /**
+   * One client's longest wait for a success without faults. If stated, the two bounds above hold
+   * for each client too.
+   */
   readonly starvationTicks?: Bound<Setting>;
   /** The share of calls that end in an error without faults. */
   readonly errorRate?: Bound<Setting>;
@@ -197,15 +221,19 @@ export interface SoakBounds<Setting = Any> {
   /** The calls that are still unanswered then. */
   readonly openCallsAtRest?: Bound<Setting>;
   /**
-   * The factor by which the states of all nodes grow between the first and the last calm phase. The load's data must
-   * therefore reach its full size early. Sizes are estimates. Linear growth gives about 3, so 1.5 is a good bound.
+   * The factor by which the states of all nodes grow between the first and the last calm phase. The
+   * load's data must therefore reach its full size early. Sizes are estimates. Linear growth gives
+   * about 3, so 1.5 is a good bound.
    */
   readonly stateGrowth?: Bound<Setting, number | Growth>;
   /** The same for files and compacted records. */
   readonly diskGrowth?: Bound<Setting, number | Growth>;
 }
 
-/** A property of the whole cluster. `holds` returns true, or else false or a description of what is wrong. */
+/**
+ * A property of the whole cluster. `holds` returns true, or else false or a description of what is
+ * wrong.
+ */
 export type SoakCheck<Setting = Any, Memory = Any> = {
   readonly name: string;
   readonly holds: (view: SoakView<Setting, Memory>) => boolean | string;
@@ -224,13 +252,18 @@ type LastingFaults<Setting, Memory> = readonly (LastingFaultKind | LastingFault<
 
 /** The argument of `defineSoak`. */
 export interface SoakScope<Setting = Any, Memory = Any> {
-  /** Generates the setting of each run, as plain JSON. Write it first, so that its type is inferred. */
+  /**
+   * Generates the setting of each run, as plain JSON. Write it first, so that its type is inferred.
+   */
   readonly draw?: (fc: typeof fastCheck) => Arbitrary<Setting>;
   /** Creates mutable data for one run, which the load, the operator and the checks share. */
   readonly memory?: (setting: Setting) => Memory;
   /** Builds the nodes of a run. */
   readonly cluster: (setting: Setting) => Protocol;
-  /** The nodes that get lasting faults. Default: those that are not clients, or all if there are none. */
+  /**
+   * The nodes that get lasting faults. Default: those that are not clients, or all if there are
+   * none.
+   */
   readonly servers?: PerSetting<Setting, readonly NodeId[]>;
   /** The links and the sector size. Default: `replay.options`. */
   readonly options?: PerSetting<Setting, Pick<WorldOptions, 'link' | 'sectorBytes'>>;
@@ -239,17 +272,27 @@ export interface SoakScope<Setting = Any, Memory = Any> {
   /** The duration of a sync. Default: 0.5 to 1. */
   readonly syncTicks?: Duration;
 
-  /** The next operation of a free client. With undefined, the client is asked again a tick later. */
+  /**
+   * The next operation of a free client. With undefined, the client is asked again a tick later.
+   */
   readonly load?: (view: SoakClientView<Setting, Memory>) => unknown;
   /** A client's pause between two calls. Default: 0 to 2. */
   readonly thinkTicks?: Duration | ((view: SoakClientView<Setting, Memory>) => Duration);
-  /** Makes the load open-loop: the time between arrivals. An arrival that finds no free client counts as an error. */
+  /**
+   * Makes the load open-loop: the time between arrivals. An arrival that finds no free client
+   * counts as an error.
+   */
   readonly arrivalTicks?: Duration | ((view: SoakView<Setting, Memory>) => Duration);
-  /** A client gets the input `give up` when its call has been open for this long. Default: never. */
+  /**
+   * A client gets the input `give up` when its call has been open for this long. Default: never.
+   */
   readonly giveUpTicks?: PerSetting<Setting, number>;
   /** Which outcomes count as service. Default: `ok`. */
   readonly isSuccess?: (outcome: Outcome<Any>, operation: Any) => boolean;
-  /** Which of the other outcomes are errors. An expected refusal is none, but its client still waits for a success. Default: all. */
+  /**
+   * Which of the other outcomes are errors. An expected refusal is none, but its client still waits
+   * for a success. Default: all.
+   */
   readonly isError?: (
     outcome: Outcome<Any>,
     operation: Any,
@@ -257,7 +300,10 @@ export interface SoakScope<Setting = Any, Memory = Any> {
   ) => boolean;
   /** For a protocol without calls: the steps that count as successes. */
   readonly isProgress?: (step: TimedStep<Any>) => boolean;
-  /** Inputs, calls, crashes and restarts by an operator or the environment. It is asked in every phase. */
+  /**
+   * Inputs, calls, crashes and restarts by an operator or the environment. It is asked in every
+   * phase.
+   */
   readonly operator?: (view: SoakView<Setting, Memory>) => readonly Event[];
   /** The interval of `operator` and of the periodic checks. Default: 5. */
   readonly operatorTicks?: number;
@@ -292,11 +338,14 @@ export interface SoakScope<Setting = Any, Memory = Any> {
 
   /** The length of a phase. A calm phase lasts at least twice `starvationTicks`. Default: 200. */
   readonly ticks?: PerSetting<Setting, number>;
-  /** The time between the end of the load and the rest. Default: a phase, or `recoveryTicks` if that is longer. */
+  /**
+   * The time between the end of the load and the rest. Default: a phase, or `recoveryTicks` if that
+   * is longer.
+   */
   readonly settleTicks?: PerSetting<Setting, number>;
   /**
-   * Default: one run without faults and two for each lasting fault, but at least 4. While a fault, bound or property is
-   * untested, up to eight times as many are made.
+   * Default: one run without faults and two for each lasting fault, but at least 4. While a fault,
+   * bound or property is untested, up to eight times as many are made.
    */
   readonly runs?: number;
   /** With fewer successes in a run, the soak is `vacuous`. Default: 20. */
@@ -304,16 +353,16 @@ export interface SoakScope<Setting = Any, Memory = Any> {
 }
 
 /**
- * Defines a model's `soak`: long simulated runs under steady load and lasting faults, and the bounds that they must meet.
+ * Defines a model's `soak`: long simulated runs under steady load and lasting faults, and the
+ * bounds that they must meet.
  *
- * @param scope The cluster, the load, the faults and the bounds. The type of the setting is inferred from `draw`.
- * @example
- * const soak = defineSoak({
+ * @param scope The cluster, the load, the faults and the bounds. The type of the setting is
+ * inferred from `draw`. @example const soak = defineSoak({
  *   draw: (fc) => fc.record({ servers: fc.constantFrom(3, 5) }),
- *   cluster: ({ servers }) => store({ servers: nodeNames('s', servers), clients: ['alice', 'bob'] }),
- *   load: ({ random, sequence }) => ({ type: 'put', key: `k${random.below(4)}`, value: `v${sequence}` }),
- *   survives: ['minority down'],
- *   bounds: { recoveryTicks: 200, failoverTicks: 150, stateGrowth: 1.5 },
+ *   cluster: ({ servers }) => store({ servers: nodeNames('s', servers), clients: ['alice', 'bob']
+ *   }), load: ({ random, sequence }) => ({ type: 'put', key: `k${random.below(4)}`, value:
+ *   `v${sequence}` }), survives: ['minority down'], bounds: { recoveryTicks: 200, failoverTicks:
+ *   150, stateGrowth: 1.5 },
  * });
  */
 export function defineSoak<Setting = undefined, Memory = undefined>(

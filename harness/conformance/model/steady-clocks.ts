@@ -1,11 +1,14 @@
 /**
- * In a simulated run, timers fire at any time. A property that depends on clocks can be checked only on runs that are
- * also possible with steady clocks.
+ * In a simulated run, timers fire at any time. A property that depends on clocks can be checked
+ * only on runs that are also possible with steady clocks.
  */
 import type { NodeId } from '../../../impl/protocol.ts';
 import type { Applied } from '../../simulation/apply.ts';
 
-/** A timing constraint between two steps, given by their indices: at least `ticks` apart if `least` is set, otherwise at most. */
+/**
+ * A timing constraint between two steps, given by their indices: at least `ticks` apart if `least`
+ * is set, otherwise at most.
+ */
 export interface Bound {
   readonly from: number;
   readonly to: number;
@@ -14,8 +17,8 @@ export interface Bound {
 }
 
 /**
- * A protocol's assumptions about timers. `least`: the timer never fires early. `most`: it fires within `slowness` times its
- * duration. `nothing`: no guarantee depends on it.
+ * A protocol's assumptions about timers. `least`: the timer never fires early. `most`: it fires
+ * within `slowness` times its duration. `nothing`: no guarantee depends on it.
  */
 export interface Clocks {
   readonly tells: (node: NodeId, timer: string) => 'least' | 'most' | 'nothing';
@@ -24,8 +27,8 @@ export interface Clocks {
 }
 
 /**
- * Whether the steps can be given times, in their order, so that no timer fires too early or too late. The constraints are
- * solved with the Bellman-Ford algorithm.
+ * Whether the steps can be given times, in their order, so that no timer fires too early or too
+ * late. The constraints are solved with the Bellman-Ford algorithm.
  *
  * @param steps The steps of a finished run.
  * @param clocks The assumptions about each timer.

@@ -1,8 +1,9 @@
 /**
- * A sequential object defined by a TLA+ module, and run by our engine. specs/lib/objects has examples. The variable
- * `output` holds the result of the last operation, and the other variables are the state. An operation of type
- * `enqueue` is the action Enqueue, whose parameters are fields of the input. Each successor is a possible result, and
- * an operation without a successor is not possible. The model value Nil is `null`.
+ * A sequential object defined by a TLA+ module, and run by our engine. specs/lib/objects has
+ * examples. The variable `output` holds the result of the last operation, and the other variables
+ * are the state. An operation of type `enqueue` is the action Enqueue, whose parameters are fields
+ * of the input. Each successor is a possible result, and an operation without a successor is not
+ * possible. The model value Nil is `null`.
  */
 import type { Answer, SequentialObject } from '../../consistency/history.ts';
 import { phrase } from '../../consistency/objects/value.ts';
@@ -16,7 +17,10 @@ export interface TlaInput {
   readonly [field: string]: unknown;
 }
 
-/** Throws TypeError if the module does not follow these conventions. `apply` throws it for an unknown operation. */
+/**
+ * Throws TypeError if the module does not follow these conventions. `apply` throws it for an
+ * unknown operation.
+ */
 export function tlaObject(spec: Spec): SequentialObject<State, TlaInput, unknown> {
   const place = spec.variables.indexOf('output');
   if (place < 0) throw new TypeError(`${spec.module} has no variable output`);
@@ -63,7 +67,10 @@ function withNil(plain: unknown): unknown {
   return plain === null ? 'Nil' : Array.isArray(plain) ? plain.map(withNil) : plain;
 }
 
-/** Converts a value to the form used in histories: sets become sorted arrays, and functions become objects. */
+/**
+ * Converts a value to the form used in histories: sets become sorted arrays, and functions become
+ * objects.
+ */
 function plainOf(value: unknown): unknown {
   if (value === 'Nil') return null;
   if (value instanceof Set) {

@@ -1,7 +1,8 @@
 /**
- * Branch coverage of the implementation. The code is compiled with a probe in every branch, and locations refer to the
- * TypeScript source. Code that only throws is excluded, because it rejects invalid configurations. Instrumented runs
- * are separate and made only on request, so nothing else is slowed down.
+ * Branch coverage of the implementation. The code is compiled with a probe in every branch, and
+ * locations refer to the TypeScript source. Code that only throws is excluded, because it rejects
+ * invalid configurations. Instrumented runs are separate and made only on request, so nothing else
+ * is slowed down.
  */
 
 import type { ts } from 'ts-morph';
@@ -55,7 +56,8 @@ export async function branchesTaken(options: BranchOptions): Promise<BranchCover
   const marked = defineModel(exports.model as Model);
   const session = bind(options.replaySpec, marked.mapping, strict(marked.replay));
   let played = 0;
-  // Choosing an event calls handlers for steps that are never taken. So each history is counted in a second run.
+  // Choosing an event calls handlers for steps that are never taken. So each history is counted in
+  // a second run.
   isCounted = false;
   for (const staged of allHistories(marked, session, options)) {
     const events = staged.run.steps.map(({ event }) => event);
@@ -128,8 +130,8 @@ interface Marker {
 }
 
 /**
- * Inspects the original node, and returns a function that instruments it after its children. Probes are numbered here,
- * outermost first, so that branches are listed in source order.
+ * Inspects the original node, and returns a function that instruments it after its children. Probes
+ * are numbered here, outermost first, so that branches are listed in source order.
  */
 function markedBranches(node: ts.Node, marker: Marker): (done: ts.Node) => ts.Node {
   const { source, mark, compiler, factory } = marker;

@@ -1,7 +1,7 @@
 /**
- * Checks one named mutant of the code: first where its `shownBy` hint points, then by each search and the scenarios, and
- * last on further seeds. A kill counts only if the unmutated code passes the same check. Otherwise a check that always
- * fails would kill every mutant.
+ * Checks one named mutant of the code: first where its `shownBy` hint points, then by each search
+ * and the scenarios, and last on further seeds. A kill counts only if the unmutated code passes the
+ * same check. Otherwise a check that always fails would kill every mutant.
  */
 
 import { ProgramError } from '../../simulation/program-error.ts';
@@ -37,7 +37,10 @@ export interface MutantChecker {
 
 /** The default number of histories for one mutant. Beyond it, refine finds a bug faster. */
 export const historiesMax = 300;
-/** A survivor costs a whole replay and a soak in each round, so it gets fewer rounds than evidence does. */
+/**
+ * A survivor costs a whole replay and a soak in each round, so it gets fewer rounds than evidence
+ * does.
+ */
 const survivorRoundsMax = 4;
 /** The events that the fuzzer gets for each history of a mutant's budget. */
 const fuzzEventsPerHistory = 100;
@@ -82,7 +85,8 @@ export function createMutantChecker(
     if (hinted !== undefined) yield { ...hinted(), shownBy: hint as string };
     // The number of a history is valid only for the default seed.
     if (typeof hint === 'number' && seed === undefined) yield random(hint);
-    // Scenarios are fast. But where hints are recorded, they should tell what the searches find by themselves.
+    // Scenarios are fast. But where hints are recorded, they should tell what the searches find by
+    // themselves.
     const isEarly = (name: string): boolean => name === hint || unmutated.recorded === undefined;
     yield* scripted((name) => name === hint);
     yield* scripted((name) => name !== hint && isEarly(name));
@@ -146,14 +150,21 @@ function checkByFuzz(
   return kill(`fuzz: ${killerOf(failure)}`, failure, 0, baseline);
 }
 
-/** Returns the check of a mutant by the scenarios and all histories, or only the history with the number `only`. */
+/**
+ * Returns the check of a mutant by the scenarios and all histories, or only the history with the
+ * number `only`.
+ */
 function replayCheck(unmutated: Model, spec: Spec, options: Options) {
   // Mutants and the unmutated code mostly check the same steps, so they share the caches.
   const shared = { ...noReport, cache: createSessionCache() };
-  /** Runs the failing events or scenario on the unmutated code, and returns its failure if it has one. */
+  /**
+   * Runs the failing events or scenario on the unmutated code, and returns its failure if it has
+   * one.
+   */
   const baselineFailure = (failure: Failure): Failure | undefined => {
     const { kind, name, events } = failure;
-    // A forbidden step or a violated invariant shows within the events, so this run need not settle.
+    // A forbidden step or a violated invariant shows within the events, so this run need not
+    // settle.
     const settles = kind !== 'step' && kind !== 'invariant';
     if (kind !== 'scenario')
       return replayEvents(inVariation(unmutated, failure), spec, events, { ...shared, settles });
@@ -177,7 +188,9 @@ function replayCheck(unmutated: Model, spec: Spec, options: Options) {
   };
 }
 
-/** Returns the check of a mutant by refine. `histories` is the number that the mutant has survived. */
+/**
+ * Returns the check of a mutant by refine. `histories` is the number that the mutant has survived.
+ */
 export function refineCheck(
   unmutated: Model,
   spec: Spec,
@@ -211,7 +224,10 @@ function kill(
   return { killed: false, histories, error };
 }
 
-/** The kind of check and its subject: `step ReceiveCommit`, `invariant Consistent`, `linearizability`. */
+/**
+ * The kind of check and its subject: `step ReceiveCommit`, `invariant Consistent`,
+ * `linearizability`.
+ */
 export function killerOf({ kind, name }: Failure): string {
   if (kind === 'consistency') return 'linearizability';
   return name === undefined || name === kind ? kind : `${kind} ${name}`;

@@ -1,4 +1,7 @@
-/** Sucrase compiles only the first variable of `export const a = 1, b = 2`. Such a statement is split before it is compiled again. */
+/**
+ * Sucrase compiles only the first variable of `export const a = 1, b = 2`. Such a statement is
+ * split before it is compiled again.
+ */
 import type { Compiler } from './patch.ts';
 
 /** Whether this output of sucrase may come from such a statement. */

@@ -1,6 +1,7 @@
 /**
- * Resolves imports to files. Paths use slashes and are relative to one folder, which they may leave. A TypeScript file
- * may be imported by its own name, by its compiled name, or without an extension.
+ * Resolves imports to files. Paths use slashes and are relative to one folder, which they may
+ * leave. A TypeScript file may be imported by its own name, by its compiled name, or without an
+ * extension.
  */
 
 /** The file that `specifier` refers to in the file `from`. A package name is returned unchanged. */

@@ -1,24 +1,32 @@
 /**
- * Reloads a model with patched sources. The model and the implementation are compiled in memory and evaluated again.
- * Modules of the harness and of packages come from the host, so that classes and tables are shared with the caller. The
- * output is CommonJS, which can be evaluated without files or a module loader. Import cycles and `import.meta` are not
- * supported; implementations use neither.
+ * Reloads a model with patched sources. The model and the implementation are compiled in memory and
+ * evaluated again. Modules of the harness and of packages come from the host, so that classes and
+ * tables are shared with the caller. The output is CommonJS, which can be evaluated without files
+ * or a module loader. Import cycles and `import.meta` are not supported; implementations use
+ * neither.
  */
 import { stepName } from './automatic/step-limit.ts';
 import { importedFile } from './imported-file.ts';
 import { PatchError } from './patch.ts';
 import { type Transpile, transpile } from './transpile.ts';
 
-/** Access to files and to modules outside the graph. The Node implementation is in harness/files.ts. */
+/**
+ * Access to files and to modules outside the graph. The Node implementation is in harness/files.ts.
+ */
 export interface ModuleHost {
-  /** The text of a source file, by its path relative to the repository; undefined if there is none. */
+  /**
+   * The text of a source file, by its path relative to the repository; undefined if there is none.
+   */
   read(file: string): string | undefined;
   /** The host's own module: a path relative to the repository, or the name of a package. */
   import(specifier: string): Promise<object>;
 }
 
 export interface ModuleGraph {
-  /** Evaluates `file` and its imports outside the harness, and returns its exports. `patched` overrides files. */
+  /**
+   * Evaluates `file` and its imports outside the harness, and returns its exports. `patched`
+   * overrides files.
+   */
   load(
     file: string,
     patched?: ReadonlyMap<string, string>,
@@ -64,7 +72,8 @@ export function createModuleGraph(host: ModuleHost, compiles: Transpile = transp
           const target = targetOf(path, specifier);
           if (specifier.startsWith('.') && !target.startsWith('harness/')) await collect(target);
           else if (!shared.has(target)) {
-            // Without this flag, the compiled import would treat the whole module as its default export.
+            // Without this flag, the compiled import would treat the whole module as its default
+            // export.
             shared.set(target, { __esModule: true, ...(await host.import(target)) });
           }
         }
@@ -79,7 +88,9 @@ export function createModuleGraph(host: ModuleHost, compiles: Transpile = transp
 }
 
 type Exports = Record<string, unknown>;
-/** The last function of each file. Calling the same one again keeps the code that V8 has optimised. */
+/**
+ * The last function of each file. Calling the same one again keeps the code that V8 has optimised.
+ */
 type Bodies = Map<
   string,
   { readonly code: string; readonly body: ReturnType<FunctionConstructor> }

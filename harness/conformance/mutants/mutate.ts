@@ -1,6 +1,7 @@
 /**
- * Mutation testing with the model's named mutants. A code mutant must be killed by replay or, if replay's budget runs
- * out, by refine. A spec mutant must be killed by the model checker. A survivor is a gap in the checks.
+ * Mutation testing with the model's named mutants. A code mutant must be killed by replay or, if
+ * replay's budget runs out, by refine. A spec mutant must be killed by the model checker. A
+ * survivor is a gap in the checks.
  */
 import type { Spec } from '../../tla/spec.ts';
 import { defineModel } from '../model/define-model.ts';
@@ -27,13 +28,18 @@ export interface MutateOptions {
   /** The specs of `model.replay.config` and of `model.refine.config`. */
   readonly replaySpec: Spec;
   readonly refineSpec: Spec;
-  /** Loads the configuration of a scope of `refineAlso`. Undefined if mutants are not tried in that scope. */
+  /**
+   * Loads the configuration of a scope of `refineAlso`. Undefined if mutants are not tried in that
+   * scope.
+   */
   readonly loadScope?: (config: string) => Promise<Spec> | undefined;
   /** Checks a configuration of the spec; `violated` is the invariant or property that is false. */
   readonly check: (
     config: string,
   ) => Promise<{ readonly violated?: string; readonly error?: string }>;
-  /** The number of histories for one mutant. Default: 300, or the model's number if that is smaller. */
+  /**
+   * The number of histories for one mutant. Default: 300, or the model's number if that is smaller.
+   */
   readonly histories?: number;
   readonly seed?: number;
   /** Only this share of the mutants. */
@@ -70,7 +76,10 @@ export async function mutate(model: Model, options: MutateOptions): Promise<Muta
   return resultOf(mutants, (clock() - begun) / 1000);
 }
 
-/** The result of the named mutants, and of the automatic ones if there are any. `seconds` includes both. */
+/**
+ * The result of the named mutants, and of the automatic ones if there are any. `seconds` includes
+ * both.
+ */
 export function resultOf(
   mutants: readonly MutantResult[],
   seconds: number,
@@ -129,7 +138,10 @@ function unplanted(error: Error): Omit<CodeResult, 'seconds'> {
   return error instanceof PatchError ? { ...outcome, outdated: true } : outcome;
 }
 
-/** Tries a survivor in each scope of `refineAlso`. Few mutants get here, so the scopes are loaded only now. */
+/**
+ * Tries a survivor in each scope of `refineAlso`. Few mutants get here, so the scopes are loaded
+ * only now.
+ */
 async function inFurtherScopes(
   first: MutantCheck,
   mutated: Model,
@@ -147,7 +159,10 @@ async function inFurtherScopes(
   return outcome;
 }
 
-/** Loads the model with the patched code. Returns the error if that fails, which does not count as a kill. */
+/**
+ * Loads the model with the patched code. Returns the error if that fails, which does not count as a
+ * kill.
+ */
 async function loadMutant(patches: readonly CodePatch[], setting: Setting): Promise<Model | Error> {
   const { options, compiler, graph } = setting;
   try {

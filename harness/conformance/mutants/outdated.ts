@@ -1,6 +1,7 @@
 /**
- * A patch or an entry of `equivalents` quotes the code, so a refactoring can outdate it. That says nothing about the code:
- * `verify` only warns, and `lockstep mutants`, which tests the model itself, fails.
+ * A patch or an entry of `equivalents` quotes the code, so a refactoring can outdate it. That says
+ * nothing about the code: `verify` only warns, and `lockstep mutants`, which tests the model
+ * itself, fails.
  */
 
 import type { MutantResult, MutantsResult } from '../result/mutants-result.ts';

@@ -1,12 +1,14 @@
 /**
- * Applies a named mutant's patches to source text, in memory. A patch that no longer matches is reported, never a
- * silent no-op: an unchanged mutant would survive for the wrong reason, or be counted as killed.
+ * Applies a named mutant's patches to source text, in memory. A patch that no longer matches is
+ * reported, never a silent no-op: an unchanged mutant would survive for the wrong reason, or be
+ * counted as killed.
  */
 import type { ts } from 'ts-morph';
 import type { CodePatch } from '../model/mutant.ts';
 
 /**
- * The compiler bundled with ts-morph (TypeScript 7 has no JavaScript API). It is large, so it is loaded on first use.
+ * The compiler bundled with ts-morph (TypeScript 7 has no JavaScript API). It is large, so it is
+ * loaded on first use.
  */
 export type Compiler = typeof ts;
 export async function loadCompiler(): Promise<Compiler> {
@@ -16,7 +18,10 @@ export async function loadCompiler(): Promise<Compiler> {
 const trees = new Map<string, ts.SourceFile>();
 const treesMax = 64;
 
-/** The syntax tree of a file. It is cached, because many mutants patch the same files, so it must not be modified. */
+/**
+ * The syntax tree of a file. It is cached, because many mutants patch the same files, so it must
+ * not be modified.
+ */
 export function syntaxOf(file: string, text: string, compiler: Compiler): ts.SourceFile {
   const key = `${file}\n${text}`;
   const known = trees.get(key);
@@ -27,7 +32,9 @@ export function syntaxOf(file: string, text: string, compiler: Compiler): ts.Sou
   return tree;
 }
 
-/** The patch does not apply: the function is missing, or `find` does not occur in it exactly once. */
+/**
+ * The patch does not apply: the function is missing, or `find` does not occur in it exactly once.
+ */
 export class PatchError extends Error {
   override readonly name = 'PatchError';
 }
@@ -73,8 +80,8 @@ interface Place {
 }
 
 /**
- * Finds functions, methods, and constants or properties that hold a function. `Owner.name` matches at any depth inside
- * the class, object or function `Owner`. A plain name matches anywhere.
+ * Finds functions, methods, and constants or properties that hold a function. `Owner.name` matches
+ * at any depth inside the class, object or function `Owner`. A plain name matches anywhere.
  */
 function functionsNamed(
   text: string,

@@ -1,4 +1,7 @@
-/** Checks a mutant of the code with the soak. A kill counts only if the unmutated code passes the same run. */
+/**
+ * Checks a mutant of the code with the soak. A kill counts only if the unmutated code passes the
+ * same run.
+ */
 import { soakModel } from '../checks/soak.ts';
 import type { SoakFailure } from '../result/soak-result.ts';
 
@@ -25,8 +28,8 @@ export function checkBySoak({ mutated, unmutated, seed }: Trial): Outcome {
   try {
     [failure] = soakModel(mutated, { seed, failFast: true }).failures;
   } catch (error) {
-    // The mutant cannot be built in a setting, or a function of the model fails on its state. This throws if the
-    // unmutated code does the same.
+    // The mutant cannot be built in a setting, or a function of the model fails on its state. This
+    // throws if the unmutated code does the same.
     if (soakModel(unmutated, { seed, failFast: true }).failures.length > 0) throw error;
     return { killed: true, killedBy: 'soak: exception', histories: 0 };
   }

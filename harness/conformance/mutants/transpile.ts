@@ -1,4 +1,7 @@
-/** Compiles TypeScript to the CommonJS that module-graph.ts evaluates, optionally with probes that call `step`. */
+/**
+ * Compiles TypeScript to the CommonJS that module-graph.ts evaluates, optionally with probes that
+ * call `step`.
+ */
 
 import type { ts } from 'ts-morph';
 import { mayHaveExportList, withSingleExports } from './export-lists.ts';

@@ -1,7 +1,8 @@
 /**
- * The backward half of refinement: which steps of the spec the code can take. For every spec state that some world maps
- * to, each outgoing edge must be covered by some event in some world of that state. An edge is an action name and a
- * target state. Stuttering is always allowed, so steps that change nothing are not edges.
+ * The backward half of refinement: which steps of the spec the code can take. For every spec state
+ * that some world maps to, each outgoing edge must be covered by some event in some world of that
+ * state. An edge is an action name and a target state. Stuttering is always allowed, so steps that
+ * change nothing are not edges.
  */
 
 import type { Spec, State } from '../../tla/spec.ts';
@@ -23,8 +24,8 @@ export interface EdgeCoverage {
   /** Records that the code went from `source` to `target` by this action. */
   cover(source: State, action: string, target: State): void;
   /**
-   * Compares the edges out of these states with the covered ones. `twins` are symmetry permutations: an edge also
-   * counts as covered if a permutation of it is.
+   * Compares the edges out of these states with the covered ones. `twins` are symmetry
+   * permutations: an edge also counts as covered if a permutation of it is.
    */
   compare(
     spec: Spec,

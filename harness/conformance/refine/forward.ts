@@ -1,7 +1,7 @@
 /**
- * The forward half of refinement: explores all worlds and checks every step against the spec. It records what the
- * backward half needs (covered edges, reached states and the paths to them), and the first failure. refine.ts builds
- * the report of that failure in a separate run.
+ * The forward half of refinement: explores all worlds and checks every step against the spec. It
+ * records what the backward half needs (covered edges, reached states and the paths to them), and
+ * the first failure. refine.ts builds the report of that failure in a separate run.
  */
 
 import type { Applied } from '../../simulation/apply.ts';
@@ -26,12 +26,15 @@ export interface Forward {
   /** The ID of the first world of each spec state, which has a shortest path to the state. */
   readonly reached: ReadonlyMap<State, number>;
   /**
-   * The states whose edges can be compared: those within the constraints that an allowed step reached. In other states
-   * the spec may fail to evaluate, through no fault of its own.
+   * The states whose edges can be compared: those within the constraints that an allowed step
+   * reached. In other states the spec may fail to evaluate, through no fault of its own.
    */
   readonly expanded: ReadonlySet<State>;
   readonly explained: number;
-  /** The world before the first failure, and the failing event. Without an event, the initial world itself fails. */
+  /**
+   * The world before the first failure, and the failing event. Without an event, the initial world
+   * itself fails.
+   */
   readonly wrong: { readonly from: number; readonly event: Event | undefined } | undefined;
   /** For each state, the actions that the mapping named for steps out of it. */
   readonly named: ReadonlyMap<State, ReadonlySet<string>>;
@@ -54,7 +57,9 @@ export function walkForward(session: Session, options: ForwardOptions): Forward 
   return { walk, coverage, reached, expanded, explained, wrong, named };
 }
 
-/** The declared symmetry is tested on this many first worlds, and then on one world in this many. */
+/**
+ * The declared symmetry is tested on this many first worlds, and then on one world in this many.
+ */
 const triedMax = 32;
 
 class StepChecker implements Visitor {
@@ -167,7 +172,10 @@ class StepChecker implements Visitor {
   }
 }
 
-/** Returns undefined if the mapping or the spec throws. The run that builds the report will show the error. */
+/**
+ * Returns undefined if the mapping or the spec throws. The run that builds the report will show the
+ * error.
+ */
 function guarded<T>(compute: () => T): T | undefined {
   try {
     return compute();

@@ -13,7 +13,10 @@ export function scopeWords({ scope, specStates }: RefineResult): readonly string
   ];
 }
 
-/** The edges that stay uncovered without a failure, such as `3 waived` and `12 optional (Fence, Hear)`. */
+/**
+ * The edges that stay uncovered without a failure, such as `3 waived` and
+ * `12 optional (Fence, Hear)`.
+ */
 export function uncoveredWords(
   result: Pick<RefineResult, 'excused' | 'optional' | 'scopes'>,
   count: (value: number) => string,

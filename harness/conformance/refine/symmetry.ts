@@ -1,8 +1,9 @@
 /**
- * Symmetry reduction (Ip and Dill 1996; TLC's SYMMETRY): worlds that differ only by a permutation of node names count
- * as one. A model declares the symmetric nodes. That is sound only if the code, the workload and the abstraction treat
- * them alike, and if their names occur in data only as whole strings. So the declaration is tested on a sample of
- * worlds: a permuted world must offer the permuted steps, and map to the permuted state.
+ * Symmetry reduction (Ip and Dill 1996; TLC's SYMMETRY): worlds that differ only by a permutation
+ * of node names count as one. A model declares the symmetric nodes. That is sound only if the code,
+ * the workload and the abstraction treat them alike, and if their names occur in data only as whole
+ * strings. So the declaration is tested on a sample of worlds: a permuted world must offer the
+ * permuted steps, and map to the permuted state.
  */
 import type { NodeId } from '../../../impl/protocol.ts';
 import { applyDetailed } from '../../simulation/apply.ts';
@@ -66,7 +67,10 @@ function renameWorld(world: World, renaming: Renaming): World {
 
 const memories = new WeakMap<Renaming, WeakMap<object, unknown>>();
 
-/** Applies a permutation to plain data. Cached by object, because worlds share most of their structure. */
+/**
+ * Applies a permutation to plain data. Cached by object, because worlds share most of their
+ * structure.
+ */
 function renamer(renaming: Renaming): (plain: unknown) => unknown {
   const memory = memories.get(renaming) ?? new WeakMap<object, unknown>();
   memories.set(renaming, memory);

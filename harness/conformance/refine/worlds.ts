@@ -1,7 +1,7 @@
 /**
- * Breadth-first search of all worlds that the code can reach in a scope, so the first path to a world or a spec state
- * is a shortest one. Worlds are compared by exact keys. Each step is passed to a visitor, and expanded worlds are
- * released.
+ * Breadth-first search of all worlds that the code can reach in a scope, so the first path to a
+ * world or a spec state is a shortest one. Worlds are compared by exact keys. Each step is passed
+ * to a visitor, and expanded worlds are released.
  */
 import { type Applied, applyDetailed } from '../../simulation/apply.ts';
 import { crashPointsOf, enabledEvents } from '../../simulation/enabled.ts';
@@ -70,7 +70,8 @@ export function walkWorlds(
     cameFrom.push(from);
     cameBy.push(step.event);
     const answers = [visitor.world(id, after), visitor.step(from, step, id)];
-    // Only the first step to a world can prune it. A world first reached by an allowed step is always expanded.
+    // Only the first step to a world can prune it. A world first reached by an allowed step is
+    // always expanded.
     if (answers.includes('turn back')) closed.add(id);
     return answers.includes('stop') ? 'stop' : 'go on';
   };
@@ -112,7 +113,8 @@ function leastOf(texts: readonly string[]): string {
   return [...texts].sort()[0] as string;
 }
 
-// Finding the crash points of a step runs its handler. If that throws, only uninterrupted steps are returned.
+// Finding the crash points of a step runs its handler. If that throws, only uninterrupted steps are
+// returned.
 export function eventsIn(scope: Scope, world: World): readonly Event[] {
   try {
     return eventsOf(scope, world);
@@ -123,7 +125,9 @@ export function eventsIn(scope: Scope, world: World): readonly Event[] {
   }
 }
 
-/** All enabled events: the world's own, the workload's, and their variants interrupted by a crash. */
+/**
+ * All enabled events: the world's own, the workload's, and their variants interrupted by a crash.
+ */
 export function eventsOf(scope: Scope, world: World): readonly Event[] {
   const events = enabledEvents(world, scope);
   for (const event of scope.workload(world))

@@ -1,6 +1,6 @@
 /**
- * Under `--twice`, compares the previews and workloads of a history with new ones. It does so some steps later,
- * because a module-level set or maximum gives the same result in two successive calls.
+ * Under `--twice`, compares the previews and workloads of a history with new ones. It does so some
+ * steps later, because a module-level set or maximum gives the same result in two successive calls.
  */
 import type { Event } from '../../simulation/event.ts';
 import { sameData } from '../../simulation/same.ts';

@@ -1,7 +1,8 @@
 /**
- * Turns the integers of a plan into enabled events. Each integer selects among all enabled events, weighted by the base
- * weight (event-weights.ts) times novelty: a step unlike any taken so far is hundreds of times as likely as a common
- * one. Zero selects the simplest event, the delivery of the oldest message.
+ * Turns the integers of a plan into enabled events. Each integer selects among all enabled events,
+ * weighted by the base weight (event-weights.ts) times novelty: a step unlike any taken so far is
+ * hundreds of times as likely as a common one. Zero selects the simplest event, the delivery of the
+ * oldest message.
  */
 import type { Effect, Envelope, NodeId } from '../../../impl/protocol.ts';
 import { type Applied, applyDetailed } from '../../simulation/apply.ts';
@@ -28,13 +29,17 @@ import { choiceLimit, type Plan, type Weights } from './plan.ts';
 const commonWeight = 0.005;
 /** A feature with a higher rarity was seen at most twice. */
 const rarityMin = 0.02;
-/** Weight factors for a step that does nothing, and for a crash that comes earlier than its share of the history. */
+/**
+ * Weight factors for a step that does nothing, and for a crash that comes earlier than its share of
+ * the history.
+ */
 const idleWeight = 0.1;
 const earlyCrashWeight = 0.02;
 /** A history on a clock ends after this many choices at which only faults could happen. */
 const standstillsMax = 8;
 /**
- * These events become less likely each time they occur in a history. Calls, and the events that complete them, do not.
+ * These events become less likely each time they occur in a history. Calls, and the events that
+ * complete them, do not.
  */
 const decaying: ReadonlySet<Event['type']> = new Set([
   'timer',
@@ -46,9 +51,9 @@ const decaying: ReadonlySet<Event['type']> = new Set([
 ]);
 
 /**
- * Yields the events of a plan until the run has a finding. The caller must apply each event to `run` before it asks for
- * the next; a program may refuse a call or an input. The same plan and coverage give the same events. Their features
- * are added to the coverage.
+ * Yields the events of a plan until the run has a finding. The caller must apply each event to
+ * `run` before it asks for the next; a program may refuse a call or an input. The same plan and
+ * coverage give the same events. Their features are added to the coverage.
  */
 export function* chosenEvents(
   scope: Scope,
@@ -110,7 +115,10 @@ class Chooser {
   readonly #delays: MessageDelays;
   readonly #schedule: ClockSchedule;
   readonly #lookahead: Lookahead;
-  /** How often each feature has occurred in this history, and the number of events since the last new one. */
+  /**
+   * How often each feature has occurred in this history, and the number of events since the last
+   * new one.
+   */
   readonly #featureCounts = new Map<Feature, number>();
   #repeats = 0;
   #standstills = 0;
@@ -182,7 +190,8 @@ class Chooser {
 
   #candidates(world: World, index: number): readonly Candidate[] {
     const { choices } = this.#plan;
-    // The crash budget is small. If early steps used it up, none would be left for states that take long to reach.
+    // The crash budget is small. If early steps used it up, none would be left for states that take
+    // long to reach.
     const isDue =
       (index + 1) / choices.length >= (crashCount(world) + 1) / (this.#scope.crashesMax + 1);
     const weights = isDue ? this.#weights.due : this.#weights.early;
@@ -235,7 +244,8 @@ class Chooser {
       const isLate = (message: Envelope): boolean => this.#delays.isLate(message);
       return weightedEvents(this.#wholeSteps, world, { weights, isLate, isIdle });
     }
-    // Everything that is due happens in this tick, so the weights only order it and set the rate of faults.
+    // Everything that is due happens in this tick, so the weights only order it and set the rate of
+    // faults.
     const even = { ...weights, workload: 1, timer: 1, earlyTimer: 1, heal: 1 };
     const all = weightedEvents(this.#wholeSteps, world, {
       weights: even,
@@ -252,7 +262,10 @@ class Chooser {
     return this.#lookahead.previewOf(world, event).outcome === 'idle';
   }
 
-  /** Context features: the number of open operations, whether the node has crashed before, and the message's past. */
+  /**
+   * Context features: the number of open operations, whether the node has crashed before, and the
+   * message's past.
+   */
   #contextFeatures(
     world: World,
     event: Event,
@@ -271,8 +284,8 @@ function novelty(rarity: number): number {
 }
 
 /**
- * Whether the crash point lies between two effects, at least one of them on disk. Only there does a wrong order of
- * effects show.
+ * Whether the crash point lies between two effects, at least one of them on disk. Only there does a
+ * wrong order of effects show.
  */
 function isBetweenEffects(effects: readonly Effect[], place: number): boolean {
   const isSent = (effect?: Effect): boolean =>

@@ -1,8 +1,9 @@
 /**
- * The timing of one random history on a clock. The schedule draws when each message arrives, the next workload event
- * occurs, a node restarts and a partition heals. Time passes only while none of these is due, and the chooser
- * (choices.ts) orders the events of one tick. Durations are scaled to one of the protocol's own timeouts, because only
- * relative to a timeout is a load heavy or a message late.
+ * The timing of one random history on a clock. The schedule draws when each message arrives, the
+ * next workload event occurs, a node restarts and a partition heals. Time passes only while none of
+ * these is due, and the chooser (choices.ts) orders the events of one tick. Durations are scaled to
+ * one of the protocol's own timeouts, because only relative to a timeout is a load heavy or a
+ * message late.
  */
 
 import type { NodeId } from '../../../impl/protocol.ts';
@@ -98,7 +99,10 @@ export class ClockSchedule {
     return event.type !== 'elapse' && (this.#scheduledTime(event) ?? 0) <= trueTime(world);
   }
 
-  /** The drifts, jumps and pauses that the plan allows. Most are at the bounds, where a wrong margin shows. */
+  /**
+   * The drifts, jumps and pauses that the plan allows. Most are at the bounds, where a wrong margin
+   * shows.
+   */
   faults(world: World): readonly WeightedEvent[] {
     const { partition: weight } = this.#plan.weights;
     return clockFaults(world, this.#scope, () => this.#roll()).flatMap((events) =>

@@ -1,4 +1,7 @@
-/** Counts how often each feature (features.ts) has occurred in one search. The table has a fixed size. */
+/**
+ * Counts how often each feature (features.ts) has occurred in one search. The table has a fixed
+ * size.
+ */
 import type { Feature } from './features.ts';
 
 const slots = 1 << 16;
@@ -6,7 +9,10 @@ const countMax = 255;
 /** The cube lets one new feature outweigh many that were seen a few times. */
 const rarities = Float64Array.from({ length: countMax + 1 }, (_, count) => 1 / (count + 1) ** 3);
 
-/** Called before each history. Returns the coverage that the history starts from, or undefined to skip it. */
+/**
+ * Called before each history. Returns the coverage that the history starts from, or undefined to
+ * skip it.
+ */
 export type BeforeHistory = (coverage: Coverage) => Coverage | undefined;
 
 export class Coverage {

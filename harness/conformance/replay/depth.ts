@@ -1,6 +1,6 @@
 /**
- * Statistics of the checks beside the main mapping: node properties, further mappings, settings, nodes that stay down,
- * and fairness.
+ * Statistics of the checks beside the main mapping: node properties, further mappings, settings,
+ * nodes that stay down, and fairness.
  */
 
 import type { Finding } from '../mapping/finding.ts';
@@ -12,7 +12,10 @@ import { changedOptions } from '../run/other-options.ts';
 import type { Run } from '../run/run.ts';
 
 const valuesMax = 20;
-/** The number of runs that are checked for warnings. The check enumerates successors, which can be slow. */
+/**
+ * The number of runs that are checked for warnings. The check enumerates successors, which can be
+ * slow.
+ */
 const warnedRunsMax = 40;
 
 export class DepthMeter {
@@ -121,7 +124,10 @@ function settingsOf(settings: readonly unknown[]): NonNullable<Depth['settings']
   };
 }
 
-/** The lines of a terminal report. With `details`, also the counts of properties and the values of settings. */
+/**
+ * The lines of a terminal report. With `details`, also the counts of properties and the values of
+ * settings.
+ */
 export function depthLines(depth: Depth = {}, details = false): readonly string[] {
   const { properties, modules, settings, restarts, survived, atRest, warnings = [] } = depth;
   const counts = (of: Readonly<Record<string, number>>) =>

@@ -1,7 +1,8 @@
 /**
- * The base weights of the enabled events in a random history, before novelty is applied. The network mostly works: each
- * message has its own weight, and timers mostly wait for deliveries. With one weight for all deliveries, retries would
- * outrun their replies and the protocol would make little progress. Bugs are exposed by the few delayed messages.
+ * The base weights of the enabled events in a random history, before novelty is applied. The
+ * network mostly works: each message has its own weight, and timers mostly wait for deliveries.
+ * With one weight for all deliveries, retries would outrun their replies and the protocol would
+ * make little progress. Bugs are exposed by the few delayed messages.
  */
 import type { Envelope } from '../../../impl/protocol.ts';
 import { enabledEvents, isAwake } from '../../simulation/enabled.ts';
@@ -103,8 +104,9 @@ function blocksDelivery(event: Event, deliveries: readonly Delivery[]): boolean 
 
 const none: ReadonlySet<Delivery> = new Set();
 
-// Deliveries are ordered oldest first, so any but the first on a link overtakes another. Clients wait for replies, so a
-// link rarely carries two messages. Without its own weight, reordering would hardly ever be effective.
+// Deliveries are ordered oldest first, so any but the first on a link overtakes another. Clients
+// wait for replies, so a link rarely carries two messages. Without its own weight, reordering would
+// hardly ever be effective.
 function overtaking(deliveries: readonly Delivery[]): ReadonlySet<Delivery> {
   if (deliveries.length < 2) return none;
   const links = new Set<string>();
@@ -117,7 +119,10 @@ function overtaking(deliveries: readonly Delivery[]): ReadonlySet<Delivery> {
   return overtakers;
 }
 
-/** The workload without events for a node that is down or paused, and calls of a busy client. A program may refuse more. */
+/**
+ * The workload without events for a node that is down or paused, and calls of a busy client. A
+ * program may refuse more.
+ */
 export function workloadOf(scope: Scope, world: World): readonly Event[] {
   return offeredIn(scope, world).filter((event) => isOpenTo(world, event) && isAwake(world, event));
 }

@@ -1,6 +1,7 @@
 /**
- * The statistics of a replay: its size, the spec actions covered, the effective faults and the operations checked. A
- * replay below the model's minimums proves nothing, and its verdict is `vacuous`.
+ * The statistics of a replay: its size, the spec actions covered, the effective faults and the
+ * operations checked. A replay below the model's minimums proves nothing, and its verdict is
+ * `vacuous`.
  */
 
 import type { FaultTallies } from '../../simulation/effective-faults.ts';
@@ -33,7 +34,10 @@ export type Measures = Pick<
 >;
 
 export interface Meter {
-  /** `refused` has the workload events that the programs refused. A run in a variation has its own session and model. */
+  /**
+   * `refused` has the workload events that the programs refused. A run in a variation has its own
+   * session and model.
+   */
   add(run: Run, refused?: readonly Event[], played?: Session, varied?: Model): void;
   total(): Measures;
   /** The names of the timed properties of the model and of its variations. */
@@ -43,7 +47,8 @@ export interface Meter {
 }
 
 /**
- * Accumulates statistics over runs. Operations count only if the model has an object or a condition that checks them.
+ * Accumulates statistics over runs. Operations count only if the model has an object or a condition
+ * that checks them.
  */
 export function createMeter(model: Model, session: Session): Meter {
   let histories = 0;
@@ -165,8 +170,8 @@ function offerOf(event: Event): string | undefined {
 }
 
 /**
- * Lists workload events that were offered repeatedly and never accepted, and calls that never returned ok. In both
- * cases the workload asks for something that the code cannot do.
+ * Lists workload events that were offered repeatedly and never accepted, and calls that never
+ * returned ok. In both cases the workload asks for something that the code cannot do.
  */
 export function neverAccepted(offers: Measures['offers']): readonly string[] {
   return Object.entries(offers).flatMap(([kind, { taken, refused, ok }]) => {
@@ -192,7 +197,10 @@ export function untakenActions(
 /** The largest number of events in a readable diagram. */
 const drawnMax = 45;
 
-/** Ranks a run as a sample: first by its kinds of effective faults, then by its successful operations. */
+/**
+ * Ranks a run as a sample: first by its kinds of effective faults, then by its successful
+ * operations.
+ */
 function sampleScore({ steps, world, found }: Run, counts: FaultTallies): number {
   if (found !== undefined || steps.length > drawnMax) return 0;
   const kinds = faultKinds.filter((fault) => counts[fault].effective > 0).length;
@@ -200,8 +208,8 @@ function sampleScore({ steps, world, found }: Run, counts: FaultTallies): number
   return 10 * kinds + Math.min(9, answers);
 }
 
-// Every injection counts, but effective faults count once for each history: many in one history are one piece of
-// evidence.
+// Every injection counts, but effective faults count once for each history: many in one history are
+// one piece of evidence.
 function addFaultCounts(
   counts: FaultTallies,
   injected: Map<Fault, number>,
@@ -213,7 +221,9 @@ function addFaultCounts(
   }
 }
 
-/** Describes each minimum of the model that was missed. Empty if the replay is sufficient evidence. */
+/**
+ * Describes each minimum of the model that was missed. Empty if the replay is sufficient evidence.
+ */
 export function shortfallsOf(
   model: Model,
   measures: Measures,

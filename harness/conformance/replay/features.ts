@@ -1,7 +1,8 @@
 /**
- * Protocol-independent features of a step, for coverage guidance: its input, its effects and its state changes. Each
- * feature is a hash. Node names, digits in names and magnitudes are ignored, so the same situation at another node or
- * in a later term has the same features. Features only steer the random choice, so a collision cannot change a verdict.
+ * Protocol-independent features of a step, for coverage guidance: its input, its effects and its
+ * state changes. Each feature is a hash. Node names, digits in names and magnitudes are ignored, so
+ * the same situation at another node or in a later term has the same features. Features only steer
+ * the random choice, so a collision cannot change a verdict.
  */
 
 import type { Effect, NodeId } from '../../../impl/protocol.ts';
@@ -84,7 +85,10 @@ const depthMax = 3;
 const entriesMax = 3;
 const anyItem = 1;
 
-/** The numbers in a state or a message. Only the last item of a list and the first few entries of a map are used. */
+/**
+ * The numbers in a state or a message. Only the last item of a list and the first few entries of a
+ * map are used.
+ */
 export function numbersOf(whole: unknown, nodes: Nodes): readonly NumberField[] {
   const numbers: NumberField[] = [];
   const visit = (value: unknown, path: Feature, name: Feature, depth: number): void => {
@@ -113,7 +117,10 @@ export function numbersOf(whole: unknown, nodes: Nodes): readonly NumberField[] 
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** How the numbers of an input compare with those of the same name in the state: a stale term, a later one, the same. */
+/**
+ * How the numbers of an input compare with those of the same name in the state: a stale term, a
+ * later one, the same.
+ */
 export function comparisonsOf(
   input: readonly NumberField[],
   state: readonly NumberField[],
@@ -128,7 +135,10 @@ export function comparisonsOf(
   return features;
 }
 
-/** Features for each change and its direction: a number decreased, a list grew by one, a role became `Leader`. */
+/**
+ * Features for each change and its direction: a number decreased, a list grew by one, a role became
+ * `Leader`.
+ */
 export function changesOf(before: unknown, after: unknown, nodes: Nodes): Feature[] {
   const features: Feature[] = [];
   const visit = (was: unknown, is: unknown, path: Feature, depth: number): void => {
@@ -155,7 +165,8 @@ export function changesOf(before: unknown, after: unknown, nodes: Nodes): Featur
 }
 
 /**
- * Classifies the change between two values that are not identical. Undefined if they differ only inside, or not at all.
+ * Classifies the change between two values that are not identical. Undefined if they differ only
+ * inside, or not at all.
  */
 function changeOf(was: unknown, is: unknown, nodes: Nodes): Feature | undefined {
   if (typeof was === 'number' && typeof is === 'number')
@@ -166,8 +177,8 @@ function changeOf(was: unknown, is: unknown, nodes: Nodes): Feature | undefined 
 }
 
 /**
- * Classifies a value: null, true, false, zero, another number, a word such as `Leader`, other text, a record, or a
- * collection by size.
+ * Classifies a value: null, true, false, zero, another number, a word such as `Leader`, other text,
+ * a record, or a collection by size.
  */
 function sortOf(value: unknown, nodes: Nodes): Feature {
   if (typeof value === 'boolean') return value ? 1 : 2;

@@ -10,8 +10,8 @@ import { play } from './play.ts';
 import { type Staged, variedCount, variedHistories } from './varied-histories.ts';
 
 /**
- * Yields the histories of `replay` in the fixed scope, for callers that record what the code executes. They are checked only with
- * `judged`.
+ * Yields the histories of `replay` in the fixed scope, for callers that record what the code
+ * executes. They are checked only with `judged`.
  */
 export function* histories(
   model: Model,
@@ -30,7 +30,10 @@ export function* histories(
     yield play(session, checks, { plan, coverage }, true);
 }
 
-/** Yields the histories of `replay` that the mapping describes, each with its stage: all but those with two settings. */
+/**
+ * Yields the histories of `replay` that the mapping describes, each with its stage: all but those
+ * with two settings.
+ */
 export function* allHistories(
   model: Model,
   session: Session,

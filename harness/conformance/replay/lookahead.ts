@@ -1,6 +1,7 @@
 /**
- * Previews the effect of each enabled event as features (features.ts). Handlers are pure, so they can run before the
- * event is chosen. Results are cached until the node or the time that it reads changes. Nothing is checked here.
+ * Previews the effect of each enabled event as features (features.ts). Handlers are pure, so they
+ * can run before the event is chosen. Results are cached until the node or the time that it reads
+ * changes. Nothing is checked here.
  */
 import type { Effect, NodeId } from '../../../impl/protocol.ts';
 import { trial } from '../../simulation/apply.ts';
@@ -97,7 +98,10 @@ function freezeOffer(content: unknown): void {
   }
 }
 
-/** Unlike `sameData`, this tells `{a, b}` from `{b, a}`, because a handler may send its messages in that order. */
+/**
+ * Unlike `sameData`, this tells `{a, b}` from `{b, a}`, because a handler may send its messages in
+ * that order.
+ */
 function sameInOrder(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
@@ -116,7 +120,9 @@ function sameInOrder(a: unknown, b: unknown): boolean {
   return at === names.length;
 }
 
-/** A hash reads this many levels, and characters of a string. A collision only repeats a preview. */
+/**
+ * A hash reads this many levels, and characters of a string. A collision only repeats a preview.
+ */
 const [hashedDepth, hashedLength] = [5, 48];
 
 function hashOf(value: unknown, depth: number): number {

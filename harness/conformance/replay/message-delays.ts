@@ -1,6 +1,7 @@
 /**
- * Tracks and delays the messages of one random history. Delayed are a random few, the second copy of a duplicate, and
- * all messages to a lagging node. Such a message arrives after the system has moved on.
+ * Tracks and delays the messages of one random history. Delayed are a random few, the second copy
+ * of a duplicate, and all messages to a lagging node. Such a message arrives after the system has
+ * moved on.
  */
 import type { Envelope, NodeId } from '../../../impl/protocol.ts';
 import type { Event } from '../../simulation/event.ts';
@@ -32,7 +33,8 @@ export class MessageDelays {
   }
 
   /**
-   * Called before each choice. Decides which new messages are delayed and which node lags. A choice of 0 adds no delay.
+   * Called before each choice. Decides which new messages are delayed and which node lags. A choice
+   * of 0 adds no delay.
    */
   prepare({ network, nodes, time }: World, choice: number): void {
     const roll = (salt: number): number => (choice === 0 ? 1 : (mix(choice, salt) % 1000) / 1000);
@@ -71,7 +73,8 @@ export class MessageDelays {
   }
 
   /**
-   * Four flags: a copy was delivered before; the receiver has crashed since the send; the sender has; it was overtaken.
+   * Four flags: a copy was delivered before; the receiver has crashed since the send; the sender
+   * has; it was overtaken.
    */
   flagsOf(message: Envelope): number {
     const transit = this.#transits.get(message);

@@ -1,7 +1,8 @@
 /**
- * Migrates an event list to a protocol that no longer takes it. The list's calls, inputs, faults and clock events are kept,
- * in their order. Its deliveries, timers and syncs are followed as far as they have a counterpart, and a fair schedule
- * fills the gaps. Nothing is checked here: the result is an ordinary event list, which is then replayed.
+ * Migrates an event list to a protocol that no longer takes it. The list's calls, inputs, faults
+ * and clock events are kept, in their order. Its deliveries, timers and syncs are followed as far
+ * as they have a counterpart, and a fair schedule fills the gaps. Nothing is checked here: the
+ * result is an ordinary event list, which is then replayed.
  */
 import type { Envelope } from '../../../impl/protocol.ts';
 import { type Applied, applyDetailed } from '../../simulation/apply.ts';
@@ -15,13 +16,16 @@ import { createWorld } from '../../simulation/start.ts';
 import type { World } from '../../simulation/world.ts';
 import type { Scope } from '../model/model.ts';
 
-/** The limits on the events that are inserted before a step of the protocol, and before a call or an input. */
+/**
+ * The limits on the events that are inserted before a step of the protocol, and before a call or an
+ * input.
+ */
 const shortGap = 30;
 const longGap = 1_000;
 
 /**
- * Calls, inputs and faults that are impossible in the new run stay in the list, so that its replay reports them.
- * Throws ProgramError, as a run does.
+ * Calls, inputs and faults that are impossible in the new run stay in the list, so that its replay
+ * reports them. Throws ProgramError, as a run does.
  */
 export function migrate(scope: Scope, old: readonly Event[]): readonly Event[] {
   const run = new Migration(createWorld(scope.protocol, scope.options));
@@ -32,7 +36,9 @@ export function migrate(scope: Scope, old: readonly Event[]): readonly Event[] {
 class Migration {
   #world: World;
   readonly #events: Event[] = [];
-  /** Calls whose client is still busy, because faults keep its previous operation from completing. */
+  /**
+   * Calls whose client is still busy, because faults keep its previous operation from completing.
+   */
   #postponed: readonly Event[] = [];
 
   constructor(world: World) {
@@ -99,7 +105,8 @@ function stepsTo(world: World, event: Event): readonly Applied[] | undefined {
   const faults = { down, keepsFaults: true };
   if (['call', 'input', 'elapse'].includes(event.type))
     return afterSettling(world, event, { ...faults, eventsMax: longGap });
-  // A timer that the old run did not have, such as an election timeout, would lead away from that run.
+  // A timer that the old run did not have, such as an election timeout, would lead away from that
+  // run.
   const steps = afterSettling(world, event, { ...faults, eventsMax: shortGap });
   const isTimed = ({ event: { type } }: Applied) => type === 'timer' || type === 'elapse';
   return steps?.slice(0, -1).some(isTimed) === true ? undefined : steps;
@@ -137,7 +144,9 @@ function afterSettling(
   return step && [...settled.steps, step];
 }
 
-/** The step of the event itself, or else of the same event with the most similar message or sync. */
+/**
+ * The step of the event itself, or else of the same event with the most similar message or sync.
+ */
 function counterpart(world: World, event: Event): Applied | undefined {
   for (const variant of variantsOf(world, event)) {
     const step = applyDetailed(world, variant);

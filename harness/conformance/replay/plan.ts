@@ -1,7 +1,7 @@
 /**
- * A plan holds all random decisions of one history, which fast-check generates and shrinks. It includes the subset of
- * fault kinds that the history may use (swarm testing, Groce et al. 2012): most bugs are found sooner by many histories
- * with a few kinds than by histories with all of them.
+ * A plan holds all random decisions of one history, which fast-check generates and shrinks. It
+ * includes the subset of fault kinds that the history may use (swarm testing, Groce et al. 2012):
+ * most bugs are found sooner by many histories with a few kinds than by histories with all of them.
  */
 import fc from 'fast-check';
 import { InvalidModelError } from '../../invalid-model.ts';
@@ -22,15 +22,22 @@ export interface Weights {
   readonly heal: number;
   /** A step interrupted by a crash, relative to the complete step. */
   readonly cut: number;
-  /** A timer that fires while deliveries or syncs are pending, relative to one that fires in a quiet system. */
+  /**
+   * A timer that fires while deliveries or syncs are pending, relative to one that fires in a quiet
+   * system.
+   */
   readonly earlyTimer: number;
 }
 
 /** The timing of a history on a clock. See clock-schedule.ts. */
 export interface Pace {
-  /** The mean number of workload events per timeout. Above 1, load can keep pushing a timer back. */
+  /**
+   * The mean number of workload events per timeout. Above 1, load can keep pushing a timer back.
+   */
   readonly load: number;
-  /** Selects that timeout among the protocol's, from 0 for the shortest to below 1 for the longest. */
+  /**
+   * Selects that timeout among the protocol's, from 0 for the shortest to below 1 for the longest.
+   */
   readonly timeout: number;
   /** The share of the scope's `delay` that messages may take. */
   readonly latency: number;
@@ -43,8 +50,8 @@ export interface Plan {
   /** The fraction of messages that are delayed. */
   readonly late: number;
   /**
-   * The history ends after this many consecutive events without a new feature. Some plans disable the limit, because
-   * only repetition overflows a counter or wraps a ring.
+   * The history ends after this many consecutive events without a new feature. Some plans disable
+   * the limit, because only repetition overflows a counter or wraps a ring.
    */
   readonly repeatsMax: number;
   /** One for each event, below `choiceLimit`. */
@@ -55,7 +62,10 @@ export interface Plan {
 
 export const choiceLimit = 1 << 24;
 
-/** Plans for histories of up to `eventsMax` chosen events, not counting settling and the passing of time. Throws TypeError if the scope's clock is invalid. */
+/**
+ * Plans for histories of up to `eventsMax` chosen events, not counting settling and the passing of
+ * time. Throws TypeError if the scope's clock is invalid.
+ */
 export function plans(scope: Scope, eventsMax: number): fc.Arbitrary<Plan> {
   const rate = fc.constantFrom(0.01, 0.03, 0.075);
   const weights = fc.record({

@@ -35,8 +35,9 @@ export function addTimedRun(
 }
 
 /**
- * The reasons why the timed properties are `vacuous` in these histories. `stated` has the names of those of the drawn
- * settings too. Without a clock they are left to the soak, which is `vacuous` unless it decides those of the model.
+ * The reasons why the timed properties are `vacuous` in these histories. `stated` has the names of
+ * those of the drawn settings too. Without a clock they are left to the soak, which is `vacuous`
+ * unless it decides those of the model.
  */
 export function timedShortfalls(
   { timed = [], replay, soak }: Pick<Model, 'timed' | 'replay' | 'soak'>,

@@ -1,6 +1,7 @@
 /**
- * The histories that run in a variation (variation.ts). They follow those of the fixed scope and are drawn from a random
- * stream of their own, so giving a model settings changes none of its other histories.
+ * The histories that run in a variation (variation.ts). They follow those of the fixed scope and
+ * are drawn from a random stream of their own, so giving a model settings changes none of its other
+ * histories.
  */
 import fc from 'fast-check';
 import { sameData } from '../../simulation/same.ts';
@@ -33,9 +34,15 @@ export function variedCount(model: Model, fixed: number): number {
   return count + (hasChangeableOptions(model) ? Math.ceil(count / historiesPerRestart) : 0);
 }
 
-/** After the histories with one setting, there is one that restarts with other options for this many of them. */
+/**
+ * After the histories with one setting, there is one that restarts with other options for this many
+ * of them.
+ */
 const historiesPerRestart = 8;
-/** The settings that are tried for such a restart. If none changes an option, the history is left out. */
+/**
+ * The settings that are tried for such a restart. If none changes an option, the history is left
+ * out.
+ */
 const otherSettingsMax = 5;
 
 function hasChangeableOptions({ replay: { settings, protocol, faults } }: Model): boolean {
@@ -78,7 +85,9 @@ export function drawSetting(model: Model, seed: number): unknown {
   return setting === undefined ? undefined : asJson(setting);
 }
 
-/** With settings, one history in three keeps nodes down. Without them, that is the only variation. */
+/**
+ * With settings, one history in three keeps nodes down. Without them, that is the only variation.
+ */
 function variationFor(model: Model, draw: Draw): Variation {
   const setting = draw.setting === undefined ? undefined : asJson(draw.setting);
   const { survives = [], protocol } = inVariation(model, { setting }).replay;
@@ -127,7 +136,10 @@ export interface VariedOptions {
   readonly beforeHistory?: BeforeHistory | undefined;
 }
 
-/** `fixed` is the session of the fixed scope, and `spec` the specification with the constants of its configuration. */
+/**
+ * `fixed` is the session of the fixed scope, and `spec` the specification with the constants of its
+ * configuration.
+ */
 export function* variedHistories(
   model: Model,
   { spec, fixed }: { readonly spec: Spec; readonly fixed: Session },
@@ -160,7 +172,10 @@ export function* variedHistories(
   }
 }
 
-/** A stage for runs that are only executed. It saves loading the specification with the setting's constants. */
+/**
+ * A stage for runs that are only executed. It saves loading the specification with the setting's
+ * constants.
+ */
 function unbound(varied: Model, fixed: Session): Stage {
   const scope = strict(varied.replay);
   const initial = createWorld(scope.protocol, scope.options);
@@ -172,8 +187,8 @@ const settingsMax = 20;
 const historiesPerSetting = 10;
 
 /**
- * Looks for the same failure in a simpler variation: without nodes down, and with the settings that fast-check shrinks
- * the drawn one to. Each gets the known events, and then some new histories.
+ * Looks for the same failure in a simpler variation: without nodes down, and with the settings that
+ * fast-check shrinks the drawn one to. Each gets the known events, and then some new histories.
  */
 export function shrinkVariation(
   model: Model,
@@ -192,7 +207,8 @@ export function shrinkVariation(
   if (current().down !== undefined) failsIn(() => ({ setting: current().setting }));
   if (current().setting === undefined || current().restartSetting !== undefined) return best;
   let tries = -1;
-  // The same seed draws the same settings, and fast-check shrinks the first one for which the property fails.
+  // The same seed draws the same settings, and fast-check shrinks the first one for which the
+  // property fails.
   const holds = (draw: Draw): boolean => {
     if (tries < 0) {
       if (!sameData(asJson(draw.setting), current().setting)) return true;

@@ -1,4 +1,7 @@
-/** The order of protocols in every table: by topic, then by name. Protocols without a topic come last. */
+/**
+ * The order of protocols in every table: by topic, then by name. Protocols without a topic come
+ * last.
+ */
 import type { ProtocolResult } from '../result/verify-result.ts';
 
 type Listed = Pick<ProtocolResult, 'name' | 'topic'>;

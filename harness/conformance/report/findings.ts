@@ -61,8 +61,8 @@ export function failuresOf(protocol: Partial<ProtocolResult>): readonly PartFail
 }
 
 /**
- * Describes every problem of a verification: unexpected check results, failure reports, missed minimums and surviving
- * mutants.
+ * Describes every problem of a verification: unexpected check results, failure reports, missed
+ * minimums and surviving mutants.
  *
  * @param result The result of `verify`.
  * @returns The problems, separated by blank lines. Empty if and only if the verdict is `ok`.

@@ -1,13 +1,16 @@
 /**
- * Renders a failure report or a counterexample as preformatted HTML. Very long lines are folded. Nothing is removed,
- * and no script is needed.
+ * Renders a failure report or a counterexample as preformatted HTML. Very long lines are folded.
+ * Nothing is removed, and no script is needed.
  */
 import { type Markup, markup } from './markup.ts';
 
 /** Longer lines are folded. */
 const lineMax = 200;
 
-/** The visible start of a folded line. It ends at a space if possible, and never splits a code point. */
+/**
+ * The visible start of a folded line. It ends at a space if possible, and never splits a code
+ * point.
+ */
 const beginning = /^.{60,100}(?=\s)|^.{0,100}/su;
 
 export function foldedText(text: string): Markup {

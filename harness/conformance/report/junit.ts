@@ -1,6 +1,7 @@
 /**
- * Results as JUnit XML: a test suite for each protocol, and a test case for each configuration, part and mutant. A
- * vacuous part is a failure too, because it would go unnoticed in a passing build.
+ * Results as JUnit XML: a test suite for each protocol, and a test case for each configuration,
+ * part and mutant. A vacuous part is a failure too, because it would go unnoticed in a passing
+ * build.
  */
 
 import type { VerifyResult } from '../result/verify-result.ts';

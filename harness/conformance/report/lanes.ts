@@ -1,12 +1,16 @@
 /**
- * The drawing that the study site and the report share: a lane for each node, a row for each step, and an arrow for
- * each message. Positions across are percentages of the enclosing `<svg>`, so that all nodes fit on any screen.
+ * The drawing that the study site and the report share: a lane for each node, a row for each step,
+ * and an arrow for each message. Positions across are percentages of the enclosing `<svg>`, so that
+ * all nodes fit on any screen.
  */
 import { actsOn, type EventType, faultOf } from '../../simulation/event.ts';
 import type { Arrow } from '../result/scene.ts';
 import { type Markup, markup } from './markup.ts';
 
-/** A coloured part of a lane, from one row to another. `tone` is a class of `lanesStyle`, such as `tone-down`. */
+/**
+ * A coloured part of a lane, from one row to another. `tone` is a class of `lanesStyle`, such as
+ * `tone-down`.
+ */
 export interface Stripe {
   readonly from: number;
   readonly to: number;
@@ -30,7 +34,10 @@ export const yOf = (row: number): number => (row + 0.5) * rowHeight;
 export const xOf = (lane: number, count: number): number =>
   Number(((100 * (lane + 0.5)) / count).toFixed(2));
 
-/** `width`, in pixels, decides where labels fit. `name` makes the IDs unique on a page with several diagrams. */
+/**
+ * `width`, in pixels, decides where labels fit. `name` makes the IDs unique on a page with several
+ * diagrams.
+ */
 export function lanesView({ lanes, rows, arrows }: Lanes, width: number, name = ''): Markup {
   const nodes = lanes.map(({ node }) => node);
   const height = rows.length * rowHeight;

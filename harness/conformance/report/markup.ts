@@ -1,6 +1,7 @@
 /**
- * A template tag for HTML, SVG and XML that escapes every interpolated value, unless it is already `Markup`. Names,
- * values and messages come from untrusted specifications and programs, and must never become elements.
+ * A template tag for HTML, SVG and XML that escapes every interpolated value, unless it is already
+ * `Markup`. Names, values and messages come from untrusted specifications and programs, and must
+ * never become elements.
  */
 
 export class Markup {
@@ -31,7 +32,10 @@ const entities: Readonly<Record<string, string>> = {
   "'": '&#39;',
 };
 
-/** Escapes text. Characters that XML 1.0 forbids are replaced, because one of them would invalidate the whole file. */
+/**
+ * Escapes text. Characters that XML 1.0 forbids are replaced, because one of them would invalidate
+ * the whole file.
+ */
 function escaped(text: string): string {
   return (
     text

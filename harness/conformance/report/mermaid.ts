@@ -1,6 +1,6 @@
 /**
- * Draws a run as a Mermaid sequence diagram, for READMEs and issue trackers. Mermaid has one line for each message, so
- * a message is drawn where it arrives or is lost. Local events become notes.
+ * Draws a run as a Mermaid sequence diagram, for READMEs and issue trackers. Mermaid has one line
+ * for each message, so a message is drawn where it arrives or is lost. Local events become notes.
  */
 
 import { printable } from '../../printable.ts';

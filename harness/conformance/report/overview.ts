@@ -1,7 +1,7 @@
 /**
- * The table at the top of the report page: one row for each protocol, by topic, with a link to its section. Filters
- * hide both rows and sections. The verdict filter uses only CSS. The name filter needs a script, so its field appears
- * only if scripts run.
+ * The table at the top of the report page: one row for each protocol, by topic, with a link to its
+ * section. Filters hide both rows and sections. The verdict filter uses only CSS. The name filter
+ * needs a script, so its field appears only if scripts run.
  */
 import { uncoveredWords } from '../refine/scope-words.ts';
 import { type RefineResult, type Verdict, verdicts } from '../result/result.ts';
@@ -70,7 +70,10 @@ export const filterStyle = verdicts
   .join(',\n')
   .concat(' { display: none; }');
 
-/** The script of the name filter, for the end of the page. Every typed word must occur in the name or the topic. */
+/**
+ * The script of the name filter, for the end of the page. Every typed word must occur in the name
+ * or the topic.
+ */
 export const filterScript = new Markup(`<script>
 const find = document.querySelector('.find');
 if (find) {

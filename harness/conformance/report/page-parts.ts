@@ -1,4 +1,7 @@
-/** Renders the parts of a protocol's section on the report page, as tables or bars, from the plain result. */
+/**
+ * Renders the parts of a protocol's section on the report page, as tables or bars, from the plain
+ * result.
+ */
 
 import { scoreOf } from '../mutants/automatic/score.ts';
 import { survives } from '../mutants/outdated.ts';

@@ -1,7 +1,7 @@
 /**
- * Results as one self-contained HTML page: the table of verdicts, then a section for each protocol. Its first failure comes
- * first, in the order of the terminal's report, and the rest is collapsed. The page is built from the plain
- * results alone, and all text from a protocol is escaped.
+ * Results as one self-contained HTML page: the table of verdicts, then a section for each protocol.
+ * Its first failure comes first, in the order of the terminal's report, and the rest is collapsed.
+ * The page is built from the plain results alone, and all text from a protocol is escaped.
  */
 
 import { sentence } from '../lib/text.ts';
@@ -41,7 +41,8 @@ export interface PageAbout {
  * @returns The content of the HTML file.
  * @example
  * const about = { date: new Date().toISOString(), command: 'npm test', reproduce: new Map() };
- * writeFileSync('report.html', reportPage({ verdict: result.verdict, protocols: [result] }, about));
+ * writeFileSync('report.html', reportPage({ verdict: result.verdict, protocols: [result] },
+ * about));
  */
 export function reportPage(result: VerifyResult, about: PageAbout): string {
   const { verdict } = result;

@@ -1,4 +1,7 @@
-/** The table of checks: for each part of a verification, its claim, its findings, its view on the page, and the command that repeats it. */
+/**
+ * The table of checks: for each part of a verification, its claim, its findings, its view on the
+ * page, and the command that repeats it.
+ */
 
 import type { Codes } from '../../reasons.ts';
 import { outdatedPatches, survives } from '../mutants/outdated.ts';
@@ -54,14 +57,20 @@ interface Entry<Result> {
   readonly cases: (result: Result) => readonly Case[];
   /** The failure whose events repeat the result in `replay`, if there is one. */
   readonly replayed?: (result: Result) => Failure | undefined;
-  /** Otherwise, the flags of the part's own command. `asked` has those that the result does not record. */
+  /**
+   * Otherwise, the flags of the part's own command. `asked` has those that the result does not
+   * record.
+   */
   readonly flags: (result: Result, asked: Flags) => Flags;
 }
 
 const ofRuns: Codes = { unknown: 'undecided-history', vacuous: 'too-little-evidence' };
 const ofWorlds: Codes = { unknown: 'search-limit', vacuous: 'too-little-evidence' };
 
-/** In the order in which findings are reported. A soak that fails can make mutants survive, so it goes before them. */
+/**
+ * In the order in which findings are reported. A soak that fails can make mutants survive, so it
+ * goes before them.
+ */
 export const partTable: { readonly [P in CheckingPart]: Entry<PartResult<P>> } = {
   check: {
     claim: 'The specification has the properties of its configuration, with the recorded counts.',
@@ -178,7 +187,10 @@ function ofSearch(result: Searched, at: string, reasons: readonly string[] = [])
   return { seconds, problems: [{ verdict, kind, summary, report, failure }, ...problems] };
 }
 
-/** The events of a scenario lack its expected result, and those of the other two kinds need not fail again. */
+/**
+ * The events of a scenario lack its expected result, and those of the other two kinds need not fail
+ * again.
+ */
 function repeatable({ failure }: Searched): Failure | undefined {
   const kinds = ['scenario', 'nondeterminism', 'inconsistent check'];
   return kinds.includes(failure?.kind ?? '') || failure?.unstorable ? undefined : failure;

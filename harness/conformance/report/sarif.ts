@@ -1,7 +1,8 @@
 /**
- * Results as SARIF 2.1.0 (OASIS). A finding is located at the false formula of the specification, and its run is a
- * thread flow through the .tla and .ts files. GitHub rejects a file in which any result lacks a location, so other
- * findings are located in the model or in its list of mutants. Passing checks are not included.
+ * Results as SARIF 2.1.0 (OASIS). A finding is located at the false formula of the specification,
+ * and its run is a thread flow through the .tla and .ts files. GitHub rejects a file in which any
+ * result lacks a location, so other findings are located in the model or in its list of mutants.
+ * Passing checks are not included.
  */
 import type { Location, Log, Message, ReportingDescriptor, Result } from 'sarif';
 import type { Failure } from '../result/result.ts';
@@ -10,7 +11,10 @@ import type { VerifyResult } from '../result/verify-result.ts';
 import { findingsOf, type PartFinding } from './findings.ts';
 import { partTable } from './part-table.ts';
 
-/** Locates a text, such as the quoted name of a mutant, in a protocol's model. Falls back to the start of the model. */
+/**
+ * Locates a text, such as the quoted name of a mutant, in a protocol's model. Falls back to the
+ * start of the model.
+ */
 export type PlaceInModel = (protocol: string, text?: string) => Place;
 
 const inModel: PlaceInModel = (protocol) => ({ file: `models/${protocol}/model.ts`, line: 1 });
@@ -34,7 +38,8 @@ interface Locator {
  *
  * @param result The overall verdict, and the results of `verify` for each protocol.
  * @param version The tool version to record in the log.
- * @param placeOf Locates findings that have no line in the specification. Default: `models/<protocol>/model.ts`, line
+ * @param placeOf Locates findings that have no line in the specification. Default:
+ * `models/<protocol>/model.ts`, line
  *   1.
  * @param sourceOf Gives paths from the repository's root, as GitHub needs them. Default: the paths
  *   in `result`.
@@ -192,7 +197,10 @@ function messageOf(text: string): Message {
   return { text: text.replace(/[{}]/g, '$&$&') };
 }
 
-/** Paths of Windows have backslashes, and may begin with a drive. A URI cannot hold a lone surrogate. */
+/**
+ * Paths of Windows have backslashes, and may begin with a drive. A URI cannot hold a lone
+ * surrogate.
+ */
 function uriOf(file: string): string {
   const uri = file
     .replace(/\p{Cs}/gu, '\ufffd')

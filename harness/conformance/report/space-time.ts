@@ -1,7 +1,8 @@
 /**
- * Draws a scene as a space-time diagram (Lamport 1978) in self-contained SVG: the lanes of the study site, and beside
- * each row its event, spec action and function. Bands show partitions and a forbidden step, and a client's lane is
- * coloured while it has a call open. Tooltips show the content.
+ * Draws a scene as a space-time diagram (Lamport 1978) in self-contained SVG: the lanes of the
+ * study site, and beside each row its event, spec action and function. Bands show partitions and a
+ * forbidden step, and a client's lane is coloured while it has a call open. Tooltips show the
+ * content.
  */
 
 import { type Scene, type SceneStep, type Stretch, timedEvent } from '../result/scene.ts';

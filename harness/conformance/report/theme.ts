@@ -1,7 +1,12 @@
-/** The colours and type that the report page and the study site share, in a light and a dark theme. */
+/**
+ * The colours and type that the report page and the study site share, in a light and a dark theme.
+ */
 import { Markup } from './markup.ts';
 
-/** Each colour as `[light, dark]`. Five of them are the categories that link a specification with its code. */
+/**
+ * Each colour as `[light, dark]`. Five of them are the categories that link a specification with
+ * its code.
+ */
 const colours: Readonly<Record<string, readonly [string, string]>> = {
   ink: ['#1b2330', '#e7e9ed'],
   soft: ['#5b6577', '#a3acba'],

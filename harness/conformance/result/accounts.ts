@@ -1,4 +1,7 @@
-/** The accounts of a check: how often it evaluated each requirement of the model, and tried each fault and variation. */
+/**
+ * The accounts of a check: how often it evaluated each requirement of the model, and tried each
+ * fault and variation.
+ */
 
 /** What a count of zero means, for each kind of account. Most kinds are fields of the model. */
 const zeroTexts = {
@@ -36,14 +39,19 @@ const zeroTexts = {
 
 export type AccountKind = keyof typeof zeroTexts;
 
-/** One requirement, fault or variation of a model, and how often a check evaluated or injected it. */
+/**
+ * One requirement, fault or variation of a model, and how often a check evaluated or injected it.
+ */
 export interface Account {
   readonly kind: AccountKind;
   /** Empty if the model can have only one of this kind. */
   readonly name: string;
   /** In the unit that fits the kind: steps, operations or runs. */
   readonly count: number;
-  /** Whether a count of zero makes the verdict `vacuous`. Otherwise the check leaves it out by design, or it cannot apply. */
+  /**
+   * Whether a count of zero makes the verdict `vacuous`. Otherwise the check leaves it out by
+   * design, or it cannot apply.
+   */
   readonly required: boolean;
   /** The cause of a zero, where it is known. */
   readonly why?: string;
@@ -98,7 +106,10 @@ const remarks: { readonly [Kind in AccountKind]?: (names: readonly string[]) => 
 /** Longer lists of names are only counted. */
 const namesLengthMax = 60;
 
-/** The remark beside an `ok`, such as `not checked: soak.bounds, faults (partition)`. Empty if no count is zero. */
+/**
+ * The remark beside an `ok`, such as `not checked: soak.bounds, faults (partition)`. Empty if no
+ * count is zero.
+ */
 export function notCheckedRemark({ accounts = [] }: Accounted): string {
   const parts = Object.keys(zeroTexts).flatMap((kind) => {
     const all = accounts.filter((account) => account.kind === kind);

@@ -1,9 +1,12 @@
-/** The side that is likely at fault when code and specification disagree, as plain data. See decide-blame.ts. */
+/**
+ * The side that is likely at fault when code and specification disagree, as plain data. See
+ * decide-blame.ts.
+ */
 import { sentence } from '../lib/text.ts';
 
 /**
- * `consistency only`: code and spec agree, but the client history is inconsistent. `undecided`: the evidence is too
- * weak.
+ * `consistency only`: code and spec agree, but the client history is inconsistent. `undecided`: the
+ * evidence is too weak.
  */
 export type BlamedParty =
   | 'implementation'

@@ -1,6 +1,6 @@
 /**
- * Converts the model checker's outcome to the plain result that is printed, cached and drawn: names, counts, the
- * counterexample and its source locations.
+ * Converts the model checker's outcome to the plain result that is printed, cached and drawn:
+ * names, counts, the counterexample and its source locations.
  */
 import type { CheckOutcome } from '../../tla/outcomes.ts';
 import { describeOutcome } from '../../tla/report.ts';
@@ -58,7 +58,9 @@ function plainOutcome(
   };
 }
 
-/** The location of the false formula, and the action that led to each state of the counterexample. */
+/**
+ * The location of the false formula, and the action that led to each state of the counterexample.
+ */
 function flowOf(
   specification: Specification,
   { violation, trace }: CheckOutcome,

@@ -1,6 +1,6 @@
 /**
- * Compares the result of a check with the model's expectation. A changed state count is a finding even if no property
- * is violated: the specification, the engine or the configuration has changed.
+ * Compares the result of a check with the model's expectation. A changed state count is a finding
+ * even if no property is violated: the specification, the engine or the configuration has changed.
  */
 import { type CheckResult, type Verdict, worst } from './result.ts';
 
@@ -66,7 +66,10 @@ function count(value: number): string {
   return value.toLocaleString('en-US');
 }
 
-/** An expected violation is `ok`. An unexpected result is a `violation`, unless its own verdict is `unknown`. */
+/**
+ * An expected violation is `ok`. An unexpected result is a `violation`, unless its own verdict is
+ * `unknown`.
+ */
 export function verdictOfChecks(results: readonly CheckResult[]): Verdict {
   return worst(
     results.map((result) => {

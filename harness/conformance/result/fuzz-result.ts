@@ -1,4 +1,7 @@
-/** The result of `lockstep fuzz` and of that part of `verify`, as `--json` prints it: the rounds of all processes together. */
+/**
+ * The result of `lockstep fuzz` and of that part of `verify`, as `--json` prints it: the rounds of
+ * all processes together.
+ */
 import type { Accounted } from './accounts.ts';
 import type { Failure, Verdict } from './result.ts';
 
@@ -37,7 +40,10 @@ export interface FuzzResult extends Readonly<FuzzCounts>, Accounted {
   readonly specification: boolean;
   /** False if the fixed scope allows only the random histories of replay. */
   readonly guided: boolean;
-  /** The number of distinct abstract states, and the second at which the last of them was first reached. */
+  /**
+   * The number of distinct abstract states, and the second at which the last of them was first
+   * reached.
+   */
   readonly states: number;
   readonly lastNewStateAt: number;
   /** The abstract states that were first reached in the second half of the events. */

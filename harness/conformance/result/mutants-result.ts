@@ -9,7 +9,10 @@ export interface MutantResult {
   readonly source: string;
   readonly code?: {
     readonly killed: boolean;
-    /** The check that killed it: `step ReceiveCommit`, `invariant Consistent`, `linearizability`, `refine`. */
+    /**
+     * The check that killed it: `step ReceiveCommit`, `invariant Consistent`, `linearizability`,
+     * `refine`.
+     */
     readonly killedBy?: string;
     /** The search or the scenario that found it, as a hint for the next run. */
     readonly shownBy?: string | number;
@@ -32,7 +35,9 @@ export interface MutantResult {
   };
 }
 
-/** The result of mutation testing: whether the checks detect each of the model's deliberate bugs. */
+/**
+ * The result of mutation testing: whether the checks detect each of the model's deliberate bugs.
+ */
 export interface MutantsResult {
   /** `vacuous` if a mutant survives, because the checks would miss that bug. */
   readonly verdict: Verdict;
@@ -52,7 +57,8 @@ export interface MutantsResult {
  * - `killed`: a check failed.
  * - `timed out`: a loop does not terminate, which also counts as detected.
  * - `stillborn`: it does not parse, type-check or compile, and is not counted.
- * - `equivalent`: the model explains why it is not a bug, or it changes only the duration of timers.
+ * - `equivalent`: the model explains why it is not a bug, or it changes only the duration of
+ *   timers.
  * - `survived`: a gap in the checks, or an equivalent mutant that is not listed yet.
  */
 export type AutomaticStatus = 'killed' | 'survived' | 'equivalent' | 'timed out' | 'stillborn';
@@ -87,6 +93,9 @@ export interface AutomaticResult {
   readonly misjudged: readonly string[];
   /** How many of `mutants` an earlier run checked. `seconds` includes their time. */
   readonly cached?: number;
-  /** A history that was found with a mutant, and that the unmutated code fails too. It decides the verdict. */
+  /**
+   * A history that was found with a mutant, and that the unmutated code fails too. It decides the
+   * verdict.
+   */
   readonly failure?: Failure;
 }

@@ -3,7 +3,10 @@
 export interface Outline {
   /** The lines below the summary: the values, and the places in the specification and the code. */
   readonly cause: readonly string[];
-  /** The table of events, and the final states if `settled` fails. Of more than 60 events it has a selection. */
+  /**
+   * The table of events, and the final states if `settled` fails. Of more than 60 events it has a
+   * selection.
+   */
   readonly run: readonly string[];
 }
 
@@ -12,6 +15,9 @@ export interface Outlined {
   readonly outline?: Outline;
   /** Set if shrinking was turned off or did not finish, so that the events may not be minimal. */
   readonly unshrunk?: 'skipped' | 'unfinished';
-  /** Set if the events are not JSON or are outside the scope, so that only the seed reproduces the failure. */
+  /**
+   * Set if the events are not JSON or are outside the scope, so that only the seed reproduces the
+   * failure.
+   */
   readonly unstorable?: true;
 }

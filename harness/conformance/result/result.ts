@@ -1,6 +1,7 @@
 /**
- * The results of verification, as plain JSON data. The parts produce them, `--json` prints them, and all reports are
- * built from them alone. Optional fields are absent, never null. Times are in seconds.
+ * The results of verification, as plain JSON data. The parts produce them, `--json` prints them,
+ * and all reports are built from them alone. Optional fields are absent, never null. Times are in
+ * seconds.
  */
 
 import type { Event } from '../../simulation/event.ts';
@@ -20,8 +21,8 @@ import type { Place, Scene } from './scene.ts';
  * - `ok`: everything was checked and holds.
  * - `violation`: a property is false, or the specification has an evaluation error.
  * - `unknown`: a budget ran out, or nothing could be checked (a parse error, for example).
- * - `vacuous`: nothing failed, but the run is not evidence: too few operations or effective faults, or a surviving
- *   mutant.
+ * - `vacuous`: nothing failed, but the run is not evidence: too few operations or effective faults,
+ *   or a surviving mutant.
  */
 export type Verdict = 'ok' | 'violation' | 'unknown' | 'vacuous';
 
@@ -46,7 +47,10 @@ export interface Progress {
 }
 export type OnProgress = (progress: Progress) => void;
 
-/** The expectation for a mutant of a specification: a violation, with a counterexample of any length. */
+/**
+ * The expectation for a mutant of a specification: a violation, with a counterexample of any
+ * length.
+ */
 export interface ExpectedViolation {
   readonly violation: string;
   readonly states?: undefined;
@@ -58,11 +62,19 @@ export interface CheckResult {
   readonly config: string;
   /** The root module: `MCTwoPhaseCommit`. */
   readonly module: string;
-  /** The verdict of the search, regardless of the expectation. An expected violation is still `violation`. */
+  /**
+   * The verdict of the search, regardless of the expectation. An expected violation is still
+   * `violation`.
+   */
   readonly verdict: Verdict;
-  /** TLC's: 0, 10 assumption, 11 deadlock, 12 safety, 13 liveness, 14 assert, 75-77 evaluation, 150 parse, 151 config. */
+  /**
+   * TLC's: 0, 10 assumption, 11 deadlock, 12 safety, 13 liveness, 14 assert, 75-77 evaluation, 150
+   * parse, 151 config.
+   */
   readonly exitCode: number;
-  /** Distinct states found, states generated, and TLC's depth (states on the longest shortest path). */
+  /**
+   * Distinct states found, states generated, and TLC's depth (states on the longest shortest path).
+   */
   readonly distinct: number;
   readonly generated: number;
   readonly depth: number;
@@ -79,12 +91,16 @@ export interface CheckResult {
   readonly overBudget?: true;
   /** The counterexample and its explanation, as text. */
   readonly story?: string;
-  /** The location of the false formula, and the action that led to each state of the counterexample. */
+  /**
+   * The location of the false formula, and the action that led to each state of the counterexample.
+   */
   readonly at?: Place;
   readonly flow?: readonly { readonly text: string; readonly at?: Place }[];
   /** The model's expectation. Absent if a file was checked on its own. */
   readonly expected?: Expectation | ExpectedViolation;
-  /** Each difference from `expected`, such as `distinct 672, expected 673`. Empty if there is none. */
+  /**
+   * Each difference from `expected`, such as `distinct 672, expected 673`. Empty if there is none.
+   */
   readonly differences?: readonly string[];
 }
 
@@ -96,7 +112,10 @@ export interface Failure extends Variation, Provenance, Outlined {
     | 'initial'
     /** An invariant of the configuration is false in a state of the code. */
     | 'invariant'
-    /** A property of the code is false: a node invariant, a timed property, or a check that needs no model. */
+    /**
+     * A property of the code is false: a node invariant, a timed property, or a check that needs no
+     * model.
+     */
     | 'property'
     /** The client history is not linearizable, or violates the model's condition. */
     | 'consistency'
@@ -110,11 +129,17 @@ export interface Failure extends Variation, Provenance, Outlined {
     | 'exception'
     /** The same events led to a different world the second time. */
     | 'nondeterminism'
-    /** The same events gave the same worlds, and a check of the model failed only once. The verdict is `unknown`. */
+    /**
+     * The same events gave the same worlds, and a check of the model failed only once. The verdict
+     * is `unknown`.
+     */
     | 'inconsistent check';
   /** One sentence, with the names of the action and of the property. */
   readonly summary: string;
-  /** The full report on many lines: what went wrong, the events, the side at fault, and then the details. */
+  /**
+   * The full report on many lines: what went wrong, the events, the side at fault, and then the
+   * details.
+   */
   readonly story: string;
   /** The report with long values in full. Absent if `story` truncates nothing. */
   readonly whole?: string;
@@ -122,7 +147,9 @@ export interface Failure extends Variation, Provenance, Outlined {
   readonly events: readonly Event[];
   /** The name of the action, invariant, object or condition concerned. */
   readonly name?: string;
-  /** Set if the action allows the step, but a bound or guard of the next-state relation excludes it. */
+  /**
+   * Set if the action allows the step, but a bound or guard of the next-state relation excludes it.
+   */
   readonly beyondBound?: true;
   /** The module of the further mapping that found the failure, if it was not the main mapping. */
   readonly module?: string;
@@ -135,7 +162,8 @@ export interface Failure extends Variation, Provenance, Outlined {
   /** The side that is likely at fault, and why. This is a heuristic; see decide-blame.ts. */
   readonly guilty?: BlameSummary;
   /**
-   * The seed of the random search; absent for an exhaustive one. Use `events`, not the seed, to reproduce the failure.
+   * The seed of the random search; absent for an exhaustive one. Use `events`, not the seed, to
+   * reproduce the failure.
    */
   readonly seed?: number;
 }
@@ -145,12 +173,16 @@ export interface FaultCount {
   /** How often it was injected. */
   readonly injected: number;
   /**
-   * The number of histories in which it was effective: it changed something that a client or the specification can see.
+   * The number of histories in which it was effective: it changed something that a client or the
+   * specification can see.
    */
   readonly bitten: number;
 }
 
-/** Which branches of the code were taken: functions, arms of if and ?:, cases, right sides of &&, || and ??. */
+/**
+ * Which branches of the code were taken: functions, arms of if and ?:, cases, right sides of &&, ||
+ * and ??.
+ */
 export interface BranchCoverage {
   readonly histories: number;
   readonly branches: number;
@@ -174,9 +206,15 @@ export interface GuardCoverage {
   readonly never: readonly { readonly at: Place; readonly text: string }[];
 }
 
-/** The result of replay: random histories of the code, checked against the specification and for consistency. */
+/**
+ * The result of replay: random histories of the code, checked against the specification and for
+ * consistency.
+ */
 export interface ReplayResult extends Accounted {
-  /** The rounds of histories, if the first gave too little evidence. The figures are those of all rounds. */
+  /**
+   * The rounds of histories, if the first gave too little evidence. The figures are those of all
+   * rounds.
+   */
   readonly rounds?: number;
   readonly verdict: Verdict;
   readonly seconds: number;
@@ -191,14 +229,22 @@ export interface ReplayResult extends Accounted {
   readonly events: number;
   /** By type: `{ deliver: 40211, crash: 1930 }`. */
   readonly eventsByType: Readonly<Record<string, number>>;
-  /** For each type of call or input, such as `input give up`: how often it was accepted, refused, and returned `ok`. */
+  /**
+   * For each type of call or input, such as `input give up`: how often it was accepted, refused,
+   * and returned `ok`.
+   */
   readonly offers: Readonly<
     Record<string, { readonly taken: number; readonly refused: number; readonly ok: number }>
   >;
   readonly faults: Readonly<Partial<Record<Fault, FaultCount>>>;
-  /** The histories on a clock, and how often each timed property was decided in them. Absent without a clock. */
+  /**
+   * The histories on a clock, and how often each timed property was decided in them. Absent without
+   * a clock.
+   */
   readonly timed?: TimedFigures;
-  /** The number of client operations checked; 0 if the model has neither an object nor a condition. */
+  /**
+   * The number of client operations checked; 0 if the model has neither an object nor a condition.
+   */
   readonly operations: number;
   /** How many of them ended `ok`, `fail` and `info`. */
   readonly outcomes: { readonly ok: number; readonly fail: number; readonly info: number };
@@ -210,7 +256,10 @@ export interface ReplayResult extends Accounted {
   readonly edges: number;
   /** The counts of node properties, further mappings, settings and generic checks. */
   readonly depth?: Depth;
-  /** The reasons for a `vacuous` verdict: `crash was effective in 12 histories, at least 50 required`. */
+  /**
+   * The reasons for a `vacuous` verdict:
+   * `crash was effective in 12 histories, at least 50 required`.
+   */
   readonly shortfalls: readonly string[];
   /** A passing history with many kinds of effective faults, short enough for a diagram. */
   readonly sample?: Scene;
@@ -225,11 +274,17 @@ export interface MissingEdge {
   readonly state: string;
   /** The shortest list of events after which the code is in that state. */
   readonly events?: readonly Event[];
-  /** What the code does instead: no event maps to the action, or the event leads to a different state. */
+  /**
+   * What the code does instead: no event maps to the action, or the event leads to a different
+   * state.
+   */
   readonly instead?: string;
 }
 
-/** The result of refine: the exhaustive comparison of code and specification at small bounds, in both directions. */
+/**
+ * The result of refine: the exhaustive comparison of code and specification at small bounds, in
+ * both directions.
+ */
 export interface RefineResult extends Accounted {
   readonly verdict: Verdict;
   readonly seconds: number;
@@ -245,11 +300,17 @@ export interface RefineResult extends Accounted {
   /** The number of steps of the code, and of those that the specification allows. */
   readonly steps: number;
   readonly explained: number;
-  /** The number of spec edges out of the visited states: in total, covered (`realised`), and waived or optional (`excused`). */
+  /**
+   * The number of spec edges out of the visited states: in total, covered (`realised`), and waived
+   * or optional (`excused`).
+   */
   readonly edges: number;
   readonly realised: number;
   readonly excused: number;
-  /** The uncovered edges that `requiredSteps` does not require, by action. With several scopes, each has its own. */
+  /**
+   * The uncovered edges that `requiredSteps` does not require, by action. With several scopes, each
+   * has its own.
+   */
   readonly optional?: Readonly<Record<string, number>>;
   /** The edges that are neither covered nor waived; at most a few for each action. */
   readonly missing: readonly MissingEdge[];
@@ -265,11 +326,16 @@ export interface UntakenEdge extends MissingEdge {
   readonly instead: string;
 }
 
-/** The result of drive: behaviours chosen in the specification's state graph, and performed by the code. */
+/**
+ * The result of drive: behaviours chosen in the specification's state graph, and performed by the
+ * code.
+ */
 export interface DriveResult extends Accounted {
   readonly verdict: Verdict;
   readonly seconds: number;
-  /** Edge coverage of the whole graph at the bounds of refine. Absent if only walks were requested. */
+  /**
+   * Edge coverage of the whole graph at the bounds of refine. Absent if only walks were requested.
+   */
   readonly cover?: CoverResult;
   /** Random walks at the bounds of replay, whose graph is too large to cover. */
   readonly walks: WalksResult;
@@ -281,7 +347,10 @@ export interface CoverResult {
   readonly states: number;
   readonly edges: number;
   readonly taken: number;
-  /** Untaken edges: those that are waived or optional, and those out of states that the code never reached. */
+  /**
+   * Untaken edges: those that are waived or optional, and those out of states that the code never
+   * reached.
+   */
   readonly excused: number;
   readonly optional?: Readonly<Record<string, number>>;
   readonly unreached: number;

@@ -1,6 +1,7 @@
 /**
- * A scene is a run as plain data for drawing: the steps, the send and delivery of each message, downtimes, partitions
- * and client calls. The diagrams, the SARIF flow and the report's table are built from it alone.
+ * A scene is a run as plain data for drawing: the steps, the send and delivery of each message,
+ * downtimes, partitions and client calls. The diagrams, the SARIF flow and the report's table are
+ * built from it alone.
  */
 import type { NodeId } from '../../../impl/protocol.ts';
 import type { EventType } from '../../simulation/event.ts';
@@ -27,7 +28,10 @@ export interface SceneStep {
   /** The specification does not allow it. */
   readonly forbidden?: true;
   readonly tla?: Place;
-  /** The function. Also set for a step that a crash interrupted before the specification saw any of it. */
+  /**
+   * The function. Also set for a step that a crash interrupted before the specification saw any of
+   * it.
+   */
   readonly code?: Place & { readonly name: string };
 }
 

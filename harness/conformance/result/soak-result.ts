@@ -26,7 +26,10 @@ export interface SoakGrowth {
 
 /** The first violation of one bound or property. */
 export interface SoakFailure {
-  /** The name of the bound, check or property; `linearizability`, `finalReads`, `growth` or `exception`. */
+  /**
+   * The name of the bound, check or property; `linearizability`, `finalReads`, `growth` or
+   * `exception`.
+   */
   readonly name: string;
   readonly summary: string;
   /** The run that fails. `--run` repeats it. */
@@ -52,7 +55,10 @@ export interface SoakResult extends Accounted {
   readonly ticks: number;
   readonly operations: number;
   readonly successes: number;
-  /** How often each fault took effect under load. For a lasting fault, the number of runs in which it did. */
+  /**
+   * How often each fault took effect under load. For a lasting fault, the number of runs in which
+   * it did.
+   */
   readonly faults: Readonly<Record<string, number>>;
   readonly bounds: readonly SoakBoundResult[];
   /** Set if growth was checked. */

@@ -1,10 +1,12 @@
 /**
- * Checks that no fair action of the specification is enabled once the code is at rest. A run that rests for ever with
- * such an action enabled is not a behaviour of the specification. Fairness often also covers the environment, and only
- * the model can tell which actions those are, so the finding fails a run only if the model has `fairness`. Without it,
- * the finding is a warning (depth.ts). The check leaves out:
+ * Checks that no fair action of the specification is enabled once the code is at rest. A run that
+ * rests for ever with such an action enabled is not a behaviour of the specification. Fairness
+ * often also covers the environment, and only the model can tell which actions those are, so the
+ * finding fails a run only if the model has `fairness`. Without it, the finding is a warning
+ * (depth.ts). The check leaves out:
  *
- * - worlds with a node down, mappings with hidden variables, and states or successors outside the CONSTRAINTs;
+ * - worlds with a node down, mappings with hidden variables, and states or successors outside the
+ *   CONSTRAINTs;
  * - an action that an event of the workload would take, or a message that is delivered once more.
  */
 import { applyDetailed } from '../../simulation/apply.ts';
@@ -62,7 +64,10 @@ function isAtRest(session: Session, { end, cycle, steps, world }: Settled): bool
   );
 }
 
-/** Undefined outside the constraints, or if the engine cannot enumerate the successors or expand the fairness. */
+/**
+ * Undefined outside the constraints, or if the engine cannot enumerate the successors or expand the
+ * fairness.
+ */
 export function enabledFairSteps(
   spec: Spec,
   state: State,
@@ -83,7 +88,10 @@ export function enabledFairSteps(
   }
 }
 
-/** The actions that the code would take for an event of the workload, or for another copy of an earlier message. */
+/**
+ * The actions that the code would take for an event of the workload, or for another copy of an
+ * earlier message.
+ */
 function externalActions(
   session: Session,
   world: World,

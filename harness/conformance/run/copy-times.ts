@@ -1,9 +1,15 @@
-/** Keeps one time for each copy of a message in flight. Equal copies are one object, and the oldest leaves first. */
+/**
+ * Keeps one time for each copy of a message in flight. Equal copies are one object, and the oldest
+ * leaves first.
+ */
 import type { Envelope } from '../../../impl/protocol.ts';
 
 export type CopyTimes = ReadonlyMap<Envelope, readonly number[]>;
 
-/** The times of the copies that are in flight now. `timeOfNew` is called for each copy that `known` lacks. */
+/**
+ * The times of the copies that are in flight now. `timeOfNew` is called for each copy that `known`
+ * lacks.
+ */
 export function copyTimes(
   known: CopyTimes,
   inFlight: readonly Envelope[],

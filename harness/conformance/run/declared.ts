@@ -71,7 +71,10 @@ function onlyReplayed({
   return hasSpecification({ config }) && !hasSpecification(refine) ? [config] : [];
 }
 
-/** Properties that share a name are numbered, so that the count of one cannot hide the zero of another. */
+/**
+ * Properties that share a name are numbered, so that the count of one cannot hide the zero of
+ * another.
+ */
 function distinctNames(properties: readonly { readonly name: string }[] = []): readonly string[] {
   return properties.map((property) => {
     const alike = properties.filter(({ name }) => name === property.name);
@@ -95,7 +98,10 @@ function moduleNames({ mapping, mappings = [], replay }: Declaring): readonly st
   return names;
 }
 
-/** Whether the random runs of the replay scope must reach this item. The others belong to another check, or may not apply. */
+/**
+ * Whether the random runs of the replay scope must reach this item. The others belong to another
+ * check, or may not apply.
+ */
 export function isRequiredOfRuns(model: Declaring, kind: AccountKind, name: string): boolean {
   const { faults, clock } = model.replay;
   switch (kind) {

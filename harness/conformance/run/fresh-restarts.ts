@@ -70,7 +70,10 @@ function lifeOf({ steps, at }: Restart): readonly Applied[] {
   return life;
 }
 
-/** Each step gets the state that this protocol returned, which may hold constants of its own modules. */
+/**
+ * Each step gets the state that this protocol returned, which may hold constants of its own
+ * modules.
+ */
 function firstDifference(life: readonly Applied[], protocol: Protocol): Applied | undefined {
   let state: unknown;
   return life.find(({ before, after, event, node, effects }) => {

@@ -25,11 +25,13 @@ const levels = new WeakMap<
 >();
 
 /**
- * The condition that the clients' transactions have an isolation level. Each value may be written to a key only once.
+ * The condition that the clients' transactions have an isolation level. Each value may be written
+ * to a key only once.
  *
- * @param accessesOf The reads and writes of a call, in order. `output` is undefined unless the call returned `ok`. By
- *   default, the operation is that list, and the output is the same list with the value of each read. A key that
- *   was never written reads as `null`.
+ * @param accessesOf The reads and writes of a call, in order. `output` is undefined unless the call
+ * returned `ok`. By
+ *   default, the operation is that list, and the output is the same list with the value of each
+ *   read. A key that was never written reads as `null`.
  * @throws TypeError if there is no such level.
  * @example condition: isolationLevel('snapshot-isolation')
  */

@@ -1,4 +1,7 @@
-/** Keeps the accounts of one check. Everything that the model declares starts at zero, so what no run reports stays visible. */
+/**
+ * Keeps the accounts of one check. Everything that the model declares starts at zero, so what no
+ * run reports stays visible.
+ */
 
 import type { Applied } from '../../simulation/apply.ts';
 import { enabledEvents } from '../../simulation/enabled.ts';
@@ -33,7 +36,10 @@ export interface Auditor {
   checkRestarts(): Promise<Failure | undefined>;
 }
 
-/** The runs in which a default fault that has not occurred is tested for being possible. The test runs handlers again. */
+/**
+ * The runs in which a default fault that has not occurred is tested for being possible. The test
+ * runs handlers again.
+ */
 const probedRunsMax = 3;
 
 export class Ledger {
@@ -46,7 +52,10 @@ export class Ledger {
   /** Sees every run that is added, also a failing one, and has accounts of its own. */
   auditor: Auditor | undefined;
 
-  /** A `search` of the replay scope must reach what the model declares. A `sample`, such as one run or a small scope, need not. */
+  /**
+   * A `search` of the replay scope must reach what the model declares. A `sample`, such as one run
+   * or a small scope, need not.
+   */
   constructor(model: Declaring, extent: 'search' | 'sample') {
     this.#isSearch = extent === 'search';
     this.declare(model);
@@ -105,7 +114,10 @@ export class Ledger {
     }
   }
 
-  /** The model with node properties that count their evaluations here, for searches that make no checked runs. */
+  /**
+   * The model with node properties that count their evaluations here, for searches that make no
+   * checked runs.
+   */
   counting(model: Model): Model {
     this.declare(model);
     const entries = (kind: AccountKind) =>
@@ -130,7 +142,10 @@ export class Ledger {
     };
   }
 
-  /** `model` is the one that the run was checked with, in its variation. A failing run is not counted. */
+  /**
+   * `model` is the one that the run was checked with, in its variation. A failing run is not
+   * counted.
+   */
   addRun(run: Run, model: Model): void {
     this.auditor?.add(run, model);
     if (run.found !== undefined) return;

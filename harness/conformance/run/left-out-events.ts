@@ -1,7 +1,7 @@
 /**
- * Lists the events that were skipped when an event list was replayed, with reasons. An event is skipped either because
- * it is no longer enabled (the code has changed, as it should if the list shows a bug), or because the code could take
- * it but the model does not offer it.
+ * Lists the events that were skipped when an event list was replayed, with reasons. An event is
+ * skipped either because it is no longer enabled (the code has changed, as it should if the list
+ * shows a bug), or because the code could take it but the model does not offer it.
  */
 import type { NodeId } from '../../../impl/protocol.ts';
 import { apply } from '../../simulation/apply.ts';
@@ -26,7 +26,10 @@ export interface LeftOut {
   readonly possible: boolean;
 }
 
-/** `happenedMax` is the number of events of a run that ended early. Throws ProgramError, as the run does. */
+/**
+ * `happenedMax` is the number of events of a run that ended early. Throws ProgramError, as the run
+ * does.
+ */
 export function leftOut(
   scope: Scope,
   events: readonly Event[],

@@ -1,4 +1,7 @@
-/** Monitors check properties of the code that need no specification. Each one sees every step of a run, in order. */
+/**
+ * Monitors check properties of the code that need no specification. Each one sees every step of a
+ * run, in order.
+ */
 import type { Applied } from '../../simulation/apply.ts';
 import type { World } from '../../simulation/world.ts';
 import type { Finding } from '../mapping/finding.ts';
@@ -9,7 +12,10 @@ export type Monitor = (step: Applied) => Finding | undefined;
 /** Creates the monitor of one run. */
 export type StartMonitor = (initial: World) => Monitor;
 
-/** Starts all monitors as one, which reports the first finding. `prefix` has steps that were checked before. */
+/**
+ * Starts all monitors as one, which reports the first finding. `prefix` has steps that were checked
+ * before.
+ */
 export function startMonitors(
   starts: readonly StartMonitor[],
   initial: World,

@@ -23,7 +23,10 @@ export function hasNodeProperties({ invariants = [], stepProperties = [] }: Prop
   return invariants.length + stepProperties.length > 0;
 }
 
-/** The first violated invariant of any node or of the cluster. Throws ModelError if an invariant throws. */
+/**
+ * The first violated invariant of any node or of the cluster. Throws ModelError if an invariant
+ * throws.
+ */
 export function checkNodes(
   model: Properties,
   world: World,
@@ -129,7 +132,10 @@ function checkState(
   return undefined;
 }
 
-/** Checks the compaction of these nodes' records. Throws ModelError if the model's normaliser throws. */
+/**
+ * Checks the compaction of these nodes' records. Throws ModelError if the model's normaliser
+ * throws.
+ */
 export function checkCompaction(
   { compaction }: Pick<Model, 'compaction'>,
   world: World,

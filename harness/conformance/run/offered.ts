@@ -1,4 +1,7 @@
-/** The workload of a world. Choosing an event and admitting it ask for the same one, so the last is cached. */
+/**
+ * The workload of a world. Choosing an event and admitting it ask for the same one, so the last is
+ * cached.
+ */
 import type { Event } from '../../simulation/event.ts';
 import type { World } from '../../simulation/world.ts';
 import type { Scope } from '../model/model.ts';

@@ -1,6 +1,7 @@
 /**
- * Converts the simulator's recorded operations to a history for the consistency checkers. Nothing is dropped or edited.
- * Positions are spread out, and clients are renamed so that each process has one operation at a time.
+ * Converts the simulator's recorded operations to a history for the consistency checkers. Nothing
+ * is dropped or edited. Positions are spread out, and clients are renamed so that each process has
+ * one operation at a time.
  */
 import type { History, Operation } from '../../consistency/history.ts';
 import type { RecordedOperation } from '../../simulation/world.ts';
@@ -8,9 +9,10 @@ import type { RecordedOperation } from '../../simulation/world.ts';
 /**
  * Converts the recorded operations of a run to a history for the consistency checkers.
  *
- * An event at position t invokes at 2t and returns at 2t + 1, so an operation that returns in the event that began it
- * has a duration, and the order of operations is unchanged. After an unknown outcome the client continues under a new
- * name, `c1'`, because the old operation may still take effect. Jepsen does the same.
+ * An event at position t invokes at 2t and returns at 2t + 1, so an operation that returns in the
+ * event that began it has a duration, and the order of operations is unchanged. After an unknown
+ * outcome the client continues under a new name, `c1'`, because the old operation may still take
+ * effect. Jepsen does the same.
  *
  * @param recorded The `history` of a world.
  * @example

@@ -1,13 +1,16 @@
 /**
- * The fault "restart with other options". It takes the options from a second setting, and only those that a real node would
- * accept: the same nodes and fixed options, and other changeable ones.
+ * The fault "restart with other options". It takes the options from a second setting, and only
+ * those that a real node would accept: the same nodes and fixed options, and other changeable ones.
  */
 import type { NamedValues, Protocol } from '../../../impl/protocol.ts';
 import { MappingError } from '../mapping/dictionary.ts';
 import type { Model } from '../model/model.ts';
 import { inVariation } from './variation.ts';
 
-/** The changeable options in which two protocols differ; none if a node would refuse to restart as `after`. */
+/**
+ * The changeable options in which two protocols differ; none if a node would refuse to restart as
+ * `after`.
+ */
 export function changedOptions(before: Protocol, after: Protocol): readonly string[] {
   const isAccepted =
     (before.readsClock === true) === (after.readsClock === true) &&
@@ -30,7 +33,10 @@ function textOf(option: unknown): string | undefined {
   });
 }
 
-/** `setting` with each field of `other` that changes only changeable options, and none that the model keeps. Undefined if there is no such field. */
+/**
+ * `setting` with each field of `other` that changes only changeable options, and none that the
+ * model keeps. Undefined if there is no such field.
+ */
 export function restartSettingOf(model: Model, setting: unknown, other: unknown): unknown {
   const protocolIn = (each: unknown): Protocol =>
     inVariation(model, { setting: each }).replay.protocol;

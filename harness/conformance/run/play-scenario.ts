@@ -1,4 +1,7 @@
-/** Runs the scenarios of a model. Each gets the usual checks, those of settling if it ends with that, and then its own assertion. */
+/**
+ * Runs the scenarios of a model. Each gets the usual checks, those of settling if it ends with
+ * that, and then its own assertion.
+ */
 
 import { describeEvent } from '../../simulation/describe.ts';
 import type { Event } from '../../simulation/event.ts';
@@ -44,7 +47,9 @@ export function failingScenario(
   return undefined;
 }
 
-/** Yields the run of each scenario, passing or not, for callers that record what the code executes. */
+/**
+ * Yields the run of each scenario, passing or not, for callers that record what the code executes.
+ */
 export function* scenarioRuns(
   session: Session,
   checks: Checks,

@@ -1,4 +1,7 @@
-/** The random choices of a soak. Each run has separate streams, so that dropping a fault leaves the load's choices alone. */
+/**
+ * The random choices of a soak. Each run has separate streams, so that dropping a fault leaves the
+ * load's choices alone.
+ */
 import { seededRandom } from '../../tla/modules/host.ts';
 import type { Duration, SoakRandom } from '../model/soak-scope.ts';
 
@@ -7,7 +10,9 @@ export interface Random extends SoakRandom {
   shuffled<T>(items: readonly T[]): T[];
 }
 
-/** Times are multiples of this. It is a power of two, so sums and differences of times are exact. */
+/**
+ * Times are multiples of this. It is a power of two, so sums and differences of times are exact.
+ */
 const resolution = 1 / 64;
 
 const streams = ['setting', 'network', 'load', 'model', 'transient', 'lasting'] as const;

@@ -1,4 +1,7 @@
-/** The faults and the timed properties of a finished run. Counting them runs code again, so each result is cached. */
+/**
+ * The faults and the timed properties of a finished run. Counting them runs code again, so each
+ * result is cached.
+ */
 import type { Applied } from '../../simulation/apply.ts';
 import {
   countFaults,

@@ -1,7 +1,8 @@
 /**
- * Detects nondeterminism by running the same events again from a new initial world. The events must determine the run.
- * If the worlds differ, the code depends on something outside its state: a module-level variable, a clock, random
- * numbers, or the order of a Set of objects. Under `--twice`, the second run also tests the caches of the first.
+ * Detects nondeterminism by running the same events again from a new initial world. The events must
+ * determine the run. If the worlds differ, the code depends on something outside its state: a
+ * module-level variable, a clock, random numbers, or the order of a Set of objects. Under
+ * `--twice`, the second run also tests the caches of the first.
  */
 import { type Applied, applyDetailed } from '../../simulation/apply.ts';
 import { describeEvent } from '../../simulation/describe.ts';
@@ -23,7 +24,10 @@ import { byFairness, type Run } from './run.ts';
 import type { Stage } from './stage.ts';
 import { StepChecker } from './step-checker.ts';
 
-/** A function gave two results for the same world while the events were chosen, after this many steps. */
+/**
+ * A function gave two results for the same world while the events were chosen, after this many
+ * steps.
+ */
 export interface Unstable {
   readonly steps: number;
   /** The event whose handler it is; undefined for the workload. */
@@ -76,7 +80,10 @@ export function checkCycles({ settlings = [] }: Run): void {
       throw new Error('the short and the full keys of worlds disagree on the cycle of settling');
 }
 
-/** This takes precedence over a finding of the run, which previews may have caused through the hidden state. */
+/**
+ * This takes precedence over a finding of the run, which previews may have caused through the
+ * hidden state.
+ */
 export function unstableFailure(run: Run, { steps: count, event: next }: Unstable): Failure {
   const steps = run.steps.slice(0, count);
   if (next === undefined)
@@ -90,7 +97,10 @@ export function unstableFailure(run: Run, { steps: count, event: next }: Unstabl
   return failureOf(events, when, 'the same input led to two different steps');
 }
 
-/** A mapping that keeps state makes correct steps fail. It shows when the initial world is mapped again after the run. */
+/**
+ * A mapping that keeps state makes correct steps fail. It shows when the initial world is mapped
+ * again after the run.
+ */
 export function statefulMapping(main: Session, { found, further = [] }: Run): Failure | undefined {
   if (found?.kind !== 'step' && found?.kind !== 'invariant') return undefined;
   return changedAtStart(further[found.further?.index ?? -1]?.session ?? main);
@@ -132,7 +142,10 @@ export function hiddenNondeterminism(
   }
 }
 
-/** The worlds before the steps are equal. If so are the node and its effects, the whole worlds need no comparison. */
+/**
+ * The worlds before the steps are equal. If so are the node and its effects, the whole worlds need
+ * no comparison.
+ */
 function stepDifference(first: Applied, second: Applied): string | undefined {
   const nodeKey = ({ after, node }: Applied): string => keyOf(after.nodes.get(node));
   const isSame = nodeKey(first) === nodeKey(second) && sameData(first.effects, second.effects);

@@ -1,7 +1,8 @@
 /**
- * Settles a run while some nodes stay down for good (`replay.survives`), or after all have restarted. The nodes crash if
- * the scope still allows it. Those that are up must then answer the open calls, and some new ones. Everything here is determined by the world, so the
- * events before settling and the list of nodes reproduce the run.
+ * Settles a run while some nodes stay down for good (`replay.survives`), or after all have
+ * restarted. The nodes crash if the scope still allows it. Those that are up must then answer the
+ * open calls, and some new ones. Everything here is determined by the world, so the events before
+ * settling and the list of nodes reproduce the run.
  */
 import type { NodeId } from '../../../impl/protocol.ts';
 import type { Event } from '../../simulation/event.ts';
@@ -27,7 +28,10 @@ function crashAll(run: SettlingRun, scope: Scope, nodes: readonly NodeId[]): voi
       run.take({ type: 'crash', node });
 }
 
-/** As an operator changes options: the open calls end, all nodes stop and start, and the clients go on. */
+/**
+ * As an operator changes options: the open calls end, all nodes stop and start, and the clients go
+ * on.
+ */
 export function settleWithRestart(run: SettlingRun, scope: Scope): void {
   run.settle({ until: (world) => openOperations(world).length === 0 });
   crashAll(run, scope, run.world.protocol.nodes);

@@ -14,7 +14,10 @@ export interface Stage {
   readonly checks: Checks;
 }
 
-/** `spec` has the configuration of the fixed replay scope. Throws MappingError if the model does not match it. */
+/**
+ * `spec` has the configuration of the fixed replay scope. Throws MappingError if the model does not
+ * match it.
+ */
 export function stageOf(model: Model, spec: Spec, cache?: SessionCache): Stage {
   const session = bind(spec, model.mapping, strict(model.replay), cache);
   if (!session.spec.modules.includes(session.mapping.module))
@@ -28,8 +31,8 @@ export function stageOf(model: Model, spec: Spec, cache?: SessionCache): Stage {
 }
 
 /**
- * Enables the strict checks of replay. They catch a handler that is nondeterministic or modifies its state in place,
- * and a message or record that the runtime could not carry.
+ * Enables the strict checks of replay. They catch a handler that is nondeterministic or modifies
+ * its state in place, and a message or record that the runtime could not carry.
  */
 export function strict<S extends Model['replay']>(scope: S): S {
   return { ...scope, options: { runtimeLimits: true, ...scope.options, strict: true } };

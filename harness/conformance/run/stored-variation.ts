@@ -1,6 +1,7 @@
 /**
- * Validates the variation of a stored event list. `settings.scope` trusts its argument, so a setting that the model
- * cannot draw must not reach it. An arbitrary cannot list its values, so the setting is compared with a large sample.
+ * Validates the variation of a stored event list. `settings.scope` trusts its argument, so a
+ * setting that the model cannot draw must not reach it. An arbitrary cannot list its values, so the
+ * setting is compared with a large sample.
  */
 import fc from 'fast-check';
 import { MappingError } from '../mapping/dictionary.ts';

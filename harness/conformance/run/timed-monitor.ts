@@ -21,7 +21,10 @@ export function timedMonitors(properties: readonly TimedProperty[]): readonly St
   return [start];
 }
 
-/** Feeds the steps of one run to an observer of each property. A run without a clock is not observed. */
+/**
+ * Feeds the steps of one run to an observer of each property. A run without a clock is not
+ * observed.
+ */
 export class ObservedRun {
   /** In the order of the properties. Empty until the clock has started. */
   observers: readonly TimedObserver[] = [];
@@ -62,7 +65,10 @@ export class ObservedRun {
     );
   }
 
-  /** The nodes of each disturbance during the step. A message that was sent before `lateBefore` is late. */
+  /**
+   * The nodes of each disturbance during the step. A message that was sent before `lateBefore` is
+   * late.
+   */
   #disturbances(
     { event, before, after, lost }: Applied,
     lateBefore: number,

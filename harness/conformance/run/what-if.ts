@@ -1,4 +1,7 @@
-/** Steps that are only imagined. They report no exception: a run that really takes the step does that. */
+/**
+ * Steps that are only imagined. They report no exception: a run that really takes the step does
+ * that.
+ */
 import type { Envelope } from '../../../impl/protocol.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
 import { sameData } from '../../simulation/same.ts';

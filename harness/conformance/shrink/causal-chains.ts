@@ -121,7 +121,9 @@ export class CausalChains {
   }
 }
 
-/** A checked run ends at its failure, so the workload need not be defined in the worlds after one. */
+/**
+ * A checked run ends at its failure, so the workload need not be defined in the worlds after one.
+ */
 function offersIn(scope: Scope, world: World): readonly Event[] {
   try {
     return offeredIn(scope, world);

@@ -1,6 +1,7 @@
 /**
- * The work that follows a failure: shrinking it, and searching for the side at fault. An investigation limits the time of
- * that work, and shows the best failure so far to a listener. The time never affects the verdict, only the report.
+ * The work that follows a failure: shrinking it, and searching for the side at fault. An
+ * investigation limits the time of that work, and shows the best failure so far to a listener. The
+ * time never affects the verdict, only the report.
  */
 import type { Failure } from '../result/result.ts';
 import type { SoakFailure } from '../result/soak-result.ts';
@@ -23,15 +24,24 @@ const shares = {
 export type Search = keyof typeof shares;
 
 export interface InvestigationOptions {
-  /** The limit for all searches together. With 0, a failure is neither shrunk nor explained. Default: none. */
+  /**
+   * The limit for all searches together. With 0, a failure is neither shrunk nor explained.
+   * Default: none.
+   */
   readonly seconds?: number | undefined;
   /** Milliseconds, from any origin. */
   readonly clock?: (() => number) | undefined;
-  /** Called with the failure as soon as it is found, and then with smaller ones. Their reports are brief. */
+  /**
+   * Called with the failure as soon as it is found, and then with smaller ones. Their reports are
+   * brief.
+   */
   readonly onFailure?: ((failure: Failure | SoakFailure) => void) | undefined;
 }
 
-/** The minimum interval between two failures shown, because building a report takes time from the search. */
+/**
+ * The minimum interval between two failures shown, because building a report takes time from the
+ * search.
+ */
 const shownMilliseconds = 500;
 
 /** Serves one failure. Its time starts with the first search. */

@@ -1,6 +1,7 @@
 /**
- * Coarse shrinking: removes all events of one node, or all faults of one kind. This drops irrelevant parts in one try,
- * and removes events that only make sense together, such as a request and its reply.
+ * Coarse shrinking: removes all events of one node, or all faults of one kind. This drops
+ * irrelevant parts in one try, and removes events that only make sense together, such as a request
+ * and its reply.
  */
 import type { NodeId } from '../../../impl/protocol.ts';
 import { actsOn, type Event, faultOf } from '../../simulation/event.ts';

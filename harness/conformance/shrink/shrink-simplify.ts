@@ -1,6 +1,7 @@
 /**
- * Shrinking by simplification: an uninterrupted step, a crash that keeps the disk, an earlier crash point, an earlier
- * call of the workload, fewer and shorter waits, or the first of several equivalent nodes. A failure is easier to read with simple events.
+ * Shrinking by simplification: an uninterrupted step, a crash that keeps the disk, an earlier crash
+ * point, an earlier call of the workload, fewer and shorter waits, or the first of several
+ * equivalent nodes. A failure is easier to read with simple events.
  */
 import { applyAll } from '../../simulation/apply.ts';
 import type { Event } from '../../simulation/event.ts';
@@ -116,7 +117,10 @@ function listedBefore(
   return own < 0 ? [] : offered.slice(0, own).filter(({ type }) => type === event.type);
 }
 
-/** Swaps two node names throughout, if the node that is used first comes later in the protocol's order. */
+/**
+ * Swaps two node names throughout, if the node that is used first comes later in the protocol's
+ * order.
+ */
 function* renamed(nodes: readonly string[], events: readonly Event[]): Iterable<readonly Event[]> {
   const firstUse = firstUses(nodes, events);
   for (const [i, a] of nodes.entries()) {

@@ -6,23 +6,34 @@
  */
 import type { Event } from '../../simulation/event.ts';
 
-/** Runs a candidate. If it shows the same failure, returns the events that were applied, which may be fewer. */
+/**
+ * Runs a candidate. If it shows the same failure, returns the events that were applied, which may
+ * be fewer.
+ */
 export type Try = (events: readonly Event[]) => readonly Event[] | undefined;
 
-/** Yields candidates that are no longer than the list. Each must be strictly simpler, or shrinking never ends. */
+/**
+ * Yields candidates that are no longer than the list. Each must be strictly simpler, or shrinking
+ * never ends.
+ */
 export type Simpler = (events: readonly Event[]) => Iterable<readonly Event[]>;
 
 export interface Shrunk {
   readonly events: readonly Event[];
   readonly tries: number;
-  /** No single event can be removed, and no simpler list fails. False if the tries or the time ran out first. */
+  /**
+   * No single event can be removed, and no simpler list fails. False if the tries or the time ran
+   * out first.
+   */
   readonly minimal: boolean;
 }
 
 export interface Shrinkers {
   readonly coarse: Simpler;
   readonly simpler: Simpler;
-  /** Yields what may remain of the list without the events at these indexes. Default: the others. */
+  /**
+   * Yields what may remain of the list without the events at these indexes. Default: the others.
+   */
   readonly without?: Without;
 }
 
@@ -30,7 +41,10 @@ export type Without = (events: readonly Event[], removed: readonly number[]) => 
 
 const plainly: Without = (events, removed) => [events.filter((_, at) => !removed.includes(at))];
 
-/** Shrinks `events`, which must fail, within `triesMax` tries and until `isOver`. The candidates of `coarse` are tried first. */
+/**
+ * Shrinks `events`, which must fail, within `triesMax` tries and until `isOver`. The candidates of
+ * `coarse` are tried first.
+ */
 export function shrink(
   events: readonly Event[],
   again: Try,

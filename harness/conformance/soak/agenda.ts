@@ -1,4 +1,7 @@
-/** The clock of a soak and the work that is scheduled on it: a binary heap. Work for the same time runs in order. */
+/**
+ * The clock of a soak and the work that is scheduled on it: a binary heap. Work for the same time
+ * runs in order.
+ */
 import { SoakError } from './soak-error.ts';
 
 interface Entry {
@@ -29,7 +32,9 @@ export class Agenda {
     heap[index] = entry;
   }
 
-  /** Runs the next work that is due by `end`. If there is none, advances to `end` and returns false. */
+  /**
+   * Runs the next work that is due by `end`. If there is none, advances to `end` and returns false.
+   */
   runNext(end: number): boolean {
     const first = this.#heap[0];
     if (first === undefined || first.at > end) {

@@ -1,6 +1,7 @@
 /**
- * The driver of a soak. It has the semantics of simulation/apply.ts, but runs on an exact clock and modifies its state in
- * place, so the cost of an event does not depend on the length of the run. Its events replay in the simulator.
+ * The driver of a soak. It has the semantics of simulation/apply.ts, but runs on an exact clock and
+ * modifies its state in place, so the cost of an event does not depend on the length of the run.
+ * Its events replay in the simulator.
  */
 import {
   type Effect,
@@ -379,7 +380,8 @@ export class Driver {
 
   #complete(client: NodeId, outcome: Outcome): void {
     const call = this.lastCall(client);
-    // A client may learn the outcome of an operation after a restart, but its caller is gone by then.
+    // A client may learn the outcome of an operation after a restart, but its caller is gone by
+    // then.
     if (call?.outcome?.type === 'info' && call.outcome.reason === clientCrashed) return;
     if (call === undefined || call.outcome !== undefined)
       throw new ProgramError(client, 'completes an operation, but has none open');

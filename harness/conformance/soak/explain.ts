@@ -1,4 +1,6 @@
-/** The text of a soak failure: the timeline of the run, and the details that fit the kind of bound. */
+/**
+ * The text of a soak failure: the timeline of the run, and the details that fit the kind of bound.
+ */
 import type { NodeId } from '../../../impl/protocol.ts';
 import {
   alignColumns,

@@ -1,4 +1,7 @@
-/** One node of a soak: its program, its volatile state and timers, and its records and files. It is modified in place. */
+/**
+ * One node of a soak: its program, its volatile state and timers, and its records and files. It is
+ * modified in place.
+ */
 import type { NodeId, Program, StorageEffect, Time } from '../../../impl/protocol.ts';
 import { exactRate, newClock } from '../../simulation/clock.ts';
 import {
@@ -16,7 +19,10 @@ import type { NodeWorld } from '../../simulation/world.ts';
 /** Fewer records are never compacted. */
 const compactedRecordsMin = 32;
 
-/** Files are strings in memory, so a larger offset or size is taken to be a bug, as in the simulator. */
+/**
+ * Files are strings in memory, so a larger offset or size is taken to be a bug, as in the
+ * simulator.
+ */
 const fileBytesMax = 1 << 24;
 
 export class Machine {
@@ -55,7 +61,9 @@ export class Machine {
     }
   }
 
-  /** As in the runtime, the records are replaced by their compacted form whenever they have doubled. */
+  /**
+   * As in the runtime, the records are replaced by their compacted form whenever they have doubled.
+   */
   persist(record: unknown): void {
     this.records.push(record);
     this.persisted += 1;

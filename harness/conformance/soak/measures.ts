@@ -1,4 +1,6 @@
-/** Turns the counts of a phase into the figures that the bounds limit, each with its explanation. */
+/**
+ * Turns the counts of a phase into the figures that the bounds limit, each with its explanation.
+ */
 import type { NodeId } from '../../../impl/protocol.ts';
 import type { Growth } from '../model/soak-scope.ts';
 import { frequentMessages, grownParts, rounded, stuckNodes } from './explain.ts';
@@ -53,7 +55,9 @@ export function measureErrors(
   }));
 }
 
-/** Messages and bytes for each success. `fault`: the name of the lasting fault, if there was one. */
+/**
+ * Messages and bytes for each success. `fault`: the name of the lasting fault, if there was one.
+ */
 export function measureCost(session: Session, phases: readonly Phase[], fault?: string): void {
   const sum = (field: 'messages' | 'bytes' | 'successes'): number =>
     phases.reduce((total, phase) => total + phase[field], 0);
@@ -91,7 +95,10 @@ export function sampleSizes(session: Session): SizeSample {
   return { stateGrowth: sizes('stateGrowth'), diskGrowth: sizes('diskGrowth') };
 }
 
-/** Compares the smallest late size with the largest early one, so a log that is cut from time to time does not count. */
+/**
+ * Compares the smallest late size with the largest early one, so a log that is cut from time to
+ * time does not count.
+ */
 export function measureGrowth(
   session: Session,
   early: readonly SizeSample[],

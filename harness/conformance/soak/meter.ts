@@ -1,4 +1,7 @@
-/** Counts what happens in each phase of a run: messages, calls, successes, and how long clients wait for a success. */
+/**
+ * Counts what happens in each phase of a run: messages, calls, successes, and how long clients wait
+ * for a success.
+ */
 import type { Envelope, NodeId } from '../../../impl/protocol.ts';
 import type { SoakPhase } from '../model/soak-scope.ts';
 import type { Agenda } from './agenda.ts';

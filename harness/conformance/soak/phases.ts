@@ -1,6 +1,7 @@
 /**
- * The course of one run: start-up, calm, transient faults, a lasting fault, calm, rest and final reads, with a recovery
- * after each fault phase. A fault phase that the plan lacks is calm instead, so every run ages about equally.
+ * The course of one run: start-up, calm, transient faults, a lasting fault, calm, rest and final
+ * reads, with a recovery after each fault phase. A fault phase that the plan lacks is calm instead,
+ * so every run ages about equally.
  */
 
 import type { NodeId } from '../../../impl/protocol.ts';
@@ -85,7 +86,10 @@ function underLoad(run: Run): void {
 const disturbsInputs: readonly StressRun[] = ['repeated input', 'late input'];
 const endsWithRestart: readonly StressRun[] = ['long delay', 'far behind'];
 
-/** The final reads follow a restart with other options, so they show whether the stored data has kept its meaning. */
+/**
+ * The final reads follow a restart with other options, so they show whether the stored data has
+ * kept its meaning.
+ */
 function underStress(run: Run, condition: StressRun): void {
   const { session } = run;
   const { plan } = session;
@@ -138,7 +142,10 @@ function calm({ session, shortfalls }: Run, samples = 0): readonly SizeSample[] 
   return sizes;
 }
 
-/** Waits for new successes, in the current phase. If there are none long after the bound, the run ends. */
+/**
+ * Waits for new successes, in the current phase. If there are none long after the bound, the run
+ * ends.
+ */
 function recover(session: Session, cause: string): void {
   const { plan, meter } = session;
   const { from, recoveredAt } = meter.phase;

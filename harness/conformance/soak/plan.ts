@@ -1,4 +1,7 @@
-/** The plan of one run: its setting, faults, bounds and lengths. It depends only on the model, the seed and the run's number. */
+/**
+ * The plan of one run: its setting, faults, bounds and lengths. It depends only on the model, the
+ * seed and the run's number.
+ */
 import fc from 'fast-check';
 import type { NodeId, Protocol } from '../../../impl/protocol.ts';
 import { type Fault, faultKinds, isFaultOf } from '../../simulation/fault.ts';
@@ -111,7 +114,10 @@ export function defaultRuns(soak: SoakScope): number {
   return soak.runs ?? Math.max(4, 1 + 2 * lastingFaultsOf(soak).length);
 }
 
-/** Run 0 has no faults. The others take the lasting faults in turn, and every other round strikes the busiest node. */
+/**
+ * Run 0 has no faults. The others take the lasting faults in turn, and every other round strikes
+ * the busiest node.
+ */
 export function planOf(model: SoakedModel, which: Pick<Plan, 'seed' | 'run' | 'scale'>): Plan {
   const { soak } = model;
   const { seed, run, scale } = which;
@@ -145,7 +151,10 @@ function drawSetting({ draw }: SoakScope, seed: number): unknown {
   return JSON.parse(JSON.stringify(setting ?? null));
 }
 
-/** A node that `replay` lacks may crash if all clients of `replay` may, or all its servers, whichever the node is. */
+/**
+ * A node that `replay` lacks may crash if all clients of `replay` may, or all its servers,
+ * whichever the node is.
+ */
 function crashableAsInReplay({ replay }: SoakedModel, protocol: Protocol): readonly NodeId[] {
   const { nodes, clients } = replay.protocol;
   const { crashable = nodes } = replay;
@@ -157,7 +166,10 @@ function crashableAsInReplay({ replay }: SoakedModel, protocol: Protocol): reado
   });
 }
 
-/** The last calm phase comes after about three times the operations of the first, so linear growth passes a larger factor. */
+/**
+ * The last calm phase comes after about three times the operations of the first, so linear growth
+ * passes a larger factor.
+ */
 const growthFactorMax = 2.5;
 
 function boundsOf(

@@ -1,4 +1,7 @@
-/** Simplifies a failing run: drops fault phases and kinds of faults as long as the same bound is violated. */
+/**
+ * Simplifies a failing run: drops fault phases and kinds of faults as long as the same bound is
+ * violated.
+ */
 import type { IsOver } from '../shrink/investigation.ts';
 import { performRun } from './phases.ts';
 import type { Plan } from './plan.ts';

@@ -1,6 +1,6 @@
 /**
- * One run in progress: the driver with its load, its operator, and the properties that are checked all the time. It
- * collects figures and violations. phases.ts decides what happens when.
+ * One run in progress: the driver with its load, its operator, and the properties that are checked
+ * all the time. It collects figures and violations. phases.ts decides what happens when.
  */
 import type { NodeId } from '../../../impl/protocol.ts';
 import type { Event } from '../../simulation/event.ts';
@@ -58,7 +58,9 @@ export class Session {
   readonly checked = new Set<string>();
   faulty: readonly NodeId[] = [];
   isExhausted = false;
-  /** The inputs of the operator that a node has accepted, each with the number of events up to it. */
+  /**
+   * The inputs of the operator that a node has accepted, each with the number of events up to it.
+   */
   readonly inputs: { readonly event: InputEvent; readonly position: number }[] = [];
   /** The number of events up to the last restart of each node. */
   readonly restarts = new Map<NodeId, number>();

@@ -1,4 +1,7 @@
-/** Estimated sizes of messages, states and disks. A number always counts as four bytes, so a counter does not grow. */
+/**
+ * Estimated sizes of messages, states and disks. A number always counts as four bytes, so a counter
+ * does not grow.
+ */
 import { filesOf } from '../../simulation/disk.ts';
 import type { Growth } from '../model/soak-scope.ts';
 import type { Machine } from './machine.ts';
@@ -14,7 +17,10 @@ export function bytesOf(value: unknown): number {
   return bytes;
 }
 
-/** The size of a cluster's states or disks at one moment. Each part is named by its node and its field, type or file. */
+/**
+ * The size of a cluster's states or disks at one moment. Each part is named by its node and its
+ * field, type or file.
+ */
 export interface Sizes {
   readonly bytes: number;
   readonly parts: ReadonlyMap<string, number>;

@@ -1,4 +1,7 @@
-/** The properties that a soak checks after every step: invariants, step properties, timed properties and compaction. */
+/**
+ * The properties that a soak checks after every step: invariants, step properties, timed properties
+ * and compaction.
+ */
 
 import type { NodeId } from '../../../impl/protocol.ts';
 import { filesOf } from '../../simulation/disk.ts';
@@ -42,7 +45,10 @@ export class StepChecks {
     this.#timed = resolved(soak.timed, setting) ?? model.timed ?? [];
   }
 
-  /** The names of all properties, and whether each has applied to a state or a step. A timed one must be decided. */
+  /**
+   * The names of all properties, and whether each has applied to a state or a step. A timed one
+   * must be decided.
+   */
   coverage(): readonly (readonly [name: string, hasApplied: boolean])[] {
     for (const { name, observer } of this.#observers)
       if (observer.counts?.().decided !== 0) this.#applied.add(name);
@@ -150,7 +156,10 @@ export class StepChecks {
   }
 }
 
-/** A step whose world is built on demand. An object literal with a getter would make all its fields slow to read. */
+/**
+ * A step whose world is built on demand. An object literal with a getter would make all its fields
+ * slow to read.
+ */
 class SoakStep implements NodeStep {
   readonly node: NodeId;
   readonly event: NodeStep['event'];

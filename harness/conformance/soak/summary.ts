@@ -1,4 +1,7 @@
-/** Adds up the runs of a soak: the figures, the status of each bound, and what is too little evidence. */
+/**
+ * Adds up the runs of a soak: the figures, the status of each bound, and what is too little
+ * evidence.
+ */
 
 import {
   extendedRuns,
@@ -182,7 +185,9 @@ export class Summary {
     return [...this.#exhausted, ...this.#undecidedIn(Math.floor(this.#counts.runs / 2) + 1)];
   }
 
-  /** Why the soak is too little evidence. One run alone need not meet every fault and every bound. */
+  /**
+   * Why the soak is too little evidence. One run alone need not meet every fault and every bound.
+   */
   shortfalls(isSingleRun: boolean): readonly string[] {
     return isSingleRun ? this.#shortfalls : [...this.#shortfalls, ...this.#unreached()];
   }
@@ -216,7 +221,9 @@ export class Summary {
     return [...this.#unapplied].filter((name) => !this.#checked.has(name));
   }
 
-  /** Replay answers for the model's own properties, but for the timed ones only if it has a clock. */
+  /**
+   * Replay answers for the model's own properties, but for the timed ones only if it has a clock.
+   */
   #uncheckedAnywhere(): readonly string[] {
     const { invariants = [], stepProperties = [], timed = [], replay } = this.#model;
     const [clocked, leftToSoak] = replay.clock === undefined ? [[], timed] : [timed, []];

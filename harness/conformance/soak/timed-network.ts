@@ -1,6 +1,7 @@
 /**
- * The network of a soak: messages have a latency, and links follow the rules of simulation/network.ts. A message that
- * cannot be delivered when it arrives is lost on a lossy link, and held back on a reliable one.
+ * The network of a soak: messages have a latency, and links follow the rules of
+ * simulation/network.ts. A message that cannot be delivered when it arrives is lost on a lossy
+ * link, and held back on a reliable one.
  */
 import type { Envelope, NodeId } from '../../../impl/protocol.ts';
 import type { Event } from '../../simulation/event.ts';

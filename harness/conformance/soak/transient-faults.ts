@@ -1,4 +1,7 @@
-/** The phase of transient faults: lost, duplicated and late messages throughout, and short partitions and crashes. */
+/**
+ * The phase of transient faults: lost, duplicated and late messages throughout, and short
+ * partitions and crashes.
+ */
 import type { Effect, NodeId } from '../../../impl/protocol.ts';
 import { flipBit, unsynced } from '../../simulation/disk.ts';
 import { type Fault, isFaultOf } from '../../simulation/fault.ts';
@@ -27,7 +30,10 @@ export class TransientFaultInjector {
   #diskFaultsLeft: number;
   #isActive = true;
 
-  /** `onFault` is called for each fault that takes effect. Faults of single messages have no `detail`. */
+  /**
+   * `onFault` is called for each fault that takes effect. Faults of single messages have no
+   * `detail`.
+   */
   constructor(driver: Driver, plan: Plan, onFault: (kind: Fault, detail?: string) => void) {
     this.#driver = driver;
     this.#plan = plan;
@@ -100,7 +106,10 @@ export class TransientFaultInjector {
     agenda.after(this.#duration(), () => this.#isActive && network.heal());
   }
 
-  /** Crashes a node, and damages its disk if the kind says so. Returns false if the fault does not apply to the node. */
+  /**
+   * Crashes a node, and damages its disk if the kind says so. Returns false if the fault does not
+   * apply to the node.
+   */
   #crash(kind: Fault, machine: Machine): boolean {
     const { name: node, disk, persisted } = machine;
     const files = [...disk.names].map(([file, inode]) => [file, disk.inodes.get(inode)] as const);

@@ -1,7 +1,7 @@
 /**
- * Looks for mistakes in the test itself, in the runs of a replay or of the fuzzer: checks that could
- * not have failed, fields that do not exist, malformed effects, and state in module-level variables.
- * Its work is bounded by counts. Mutants and the quick check go without it.
+ * Looks for mistakes in the test itself, in the runs of a replay or of the fuzzer: checks that
+ * could not have failed, fields that do not exist, malformed effects, and state in module-level
+ * variables. Its work is bounded by counts. Mutants and the quick check go without it.
  */
 import { VacuityCheck } from '../../consistency/vacuity/vacuity.ts';
 import { InvalidModelError, warnOnce } from '../../invalid-model.ts';
@@ -59,7 +59,9 @@ export class Audit implements Auditor {
     this.#code = code;
   }
 
-  /** `model` is in the run's variation. Throws InvalidModelError if a mistake explains a failure. */
+  /**
+   * `model` is in the run's variation. Throws InvalidModelError if a mistake explains a failure.
+   */
   add(run: Run, model: Model): void {
     const { found, steps, rest } = run;
     if (found !== undefined) {
@@ -136,7 +138,10 @@ function warnOfMistakes({ steps }: Run, { name }: Model): void {
   if (mistake !== undefined) warnOnce(`the model ${name} ${mistake}`);
 }
 
-/** Only `true` allows a crash, so any other truthy result would forbid it against its author's intent. */
+/**
+ * Only `true` allows a crash, so any other truthy result would forbid it against its author's
+ * intent.
+ */
 function tryMayCrash({ steps }: Run, { replay: { mayCrash } }: Model): void {
   for (const { node, before } of mayCrash ? spread(steps, triedStepsMax) : []) {
     let result: unknown;

@@ -9,7 +9,10 @@ export function moduleOfFile(file: string): string {
   return file.replace(/^.*[/\\]|\.tla$/g, '');
 }
 
-/** The modules that Init, Next, the invariants and the action properties use. An instance that none uses is left out. */
+/**
+ * The modules that Init, Next, the invariants and the action properties use. An instance that none
+ * uses is left out.
+ */
 export function comparedModules(spec: Spec): ReadonlySet<string> {
   const { init, next, invariants, actionProperties, variables } = (spec as LoadedSpec)
     .specification;

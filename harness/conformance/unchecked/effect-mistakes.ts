@@ -7,7 +7,9 @@ import type { Applied } from '../../simulation/apply.ts';
 
 const outcomeTypes: readonly Outcome['type'][] = ['ok', 'fail', 'info'];
 
-/** The type of each field, for the effects that the simulator does not check as it executes them. */
+/**
+ * The type of each field, for the effects that the simulator does not check as it executes them.
+ */
 const effectFields: { [Kind in Effect['kind']]?: Readonly<Record<string, string>> } = {
   setTimer: { timer: 'string', ticks: 'number' },
   cancelTimer: { timer: 'string' },

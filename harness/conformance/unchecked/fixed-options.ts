@@ -1,6 +1,6 @@
 /**
- * Finds options that never vary. A protocol does not declare its options, so this compares what its nodes keep in
- * their states. An option that only a closure holds cannot be seen.
+ * Finds options that never vary. A protocol does not declare its options, so this compares what its
+ * nodes keep in their states. An option that only a closure holds cannot be seen.
  */
 import fc from 'fast-check';
 import type { Protocol } from '../../../impl/protocol.ts';
@@ -14,7 +14,10 @@ import { fieldsOf, roleOf } from './state-fields.ts';
 
 const settingsDrawn = 40;
 
-/** The initial worlds of replay, of drawn settings, of each refine scope and of each run of the soak. */
+/**
+ * The initial worlds of replay, of drawn settings, of each refine scope and of each run of the
+ * soak.
+ */
 export function initialWorlds(model: Model, seed: number): readonly World[] {
   const { replay, refine, refineAlso = [], soak } = model;
   const settings =
@@ -29,7 +32,10 @@ export function initialWorlds(model: Model, seed: number): readonly World[] {
   return [...new Set(protocols)].map((protocol) => createWorld(protocol, {}));
 }
 
-/** The numbers and booleans of a role that no sampled step changes, and that are the same in all these worlds. */
+/**
+ * The numbers and booleans of a role that no sampled step changes, and that are the same in all
+ * these worlds.
+ */
 export function fixedFields(
   key: string,
   { changes }: Role,

@@ -1,6 +1,6 @@
 /**
- * Decides what the mappings look at, by altering their input. Reading is not enough: a mapping may copy a whole state,
- * or pass it to the implementation, and keep one field of the result.
+ * Decides what the mappings look at, by altering their input. Reading is not enough: a mapping may
+ * copy a whole state, or pass it to the implementation, and keep one field of the result.
  */
 import type { Envelope, NodeId } from '../../../impl/protocol.ts';
 import type { Applied } from '../../simulation/apply.ts';
@@ -13,7 +13,10 @@ function mappingsOf({ run: { model } }: Occurrence): readonly Mapping[] {
   return [model.mapping, ...(model.mappings ?? []).map(({ mapping }) => mapping)];
 }
 
-/** Whether a mapping gives another abstract state, or other actions, if the field has its other value. */
+/**
+ * Whether a mapping gives another abstract state, or other actions, if the field has its other
+ * value.
+ */
 export function mapsField(change: Change): boolean {
   const { step, keys, other } = change;
   const { node, before, after } = step;
@@ -35,7 +38,10 @@ export function mapsField(change: Change): boolean {
   });
 }
 
-/** Whether the delivery is an action of a specification, or the abstract state has messages of this type. */
+/**
+ * Whether the delivery is an action of a specification, or the abstract state has messages of this
+ * type.
+ */
 export function mapsMessage(type: string, occurrence: Occurrence): boolean {
   const { step } = occurrence;
   const { event, after } = step;
@@ -52,7 +58,10 @@ export function mapsMessage(type: string, occurrence: Occurrence): boolean {
   );
 }
 
-/** Whether the timeout is an action of a specification, or the abstract state shows that the timer is set. */
+/**
+ * Whether the timeout is an action of a specification, or the abstract state shows that the timer
+ * is set.
+ */
 export function mapsTimer(kind: string, occurrence: Occurrence): boolean {
   const { step } = occurrence;
   const { event, after, node } = step;

@@ -1,7 +1,7 @@
 /**
- * Decides what node invariants, step properties and timed properties look at. They return little more than true, so
- * the fields that they read are observed with proxies. Messages and timers are renamed instead, because a property that
- * selects one type reads the type of all.
+ * Decides what node invariants, step properties and timed properties look at. They return little
+ * more than true, so the fields that they read are observed with proxies. Messages and timers are
+ * renamed instead, because a property that selects one type reads the type of all.
  */
 import type { Effect, NodeId } from '../../../impl/protocol.ts';
 import type { Applied } from '../../simulation/apply.ts';
@@ -36,10 +36,16 @@ function propertiesOf(model: Model): Properties {
   return all;
 }
 
-/** The fields that were read, by role. `whole` has those that were enumerated, as a comparison or a copy does. */
+/**
+ * The fields that were read, by role. `whole` has those that were enumerated, as a comparison or a
+ * copy does.
+ */
 export type Reads = Map<string, { readonly named: Set<string>; readonly whole: Set<string> }>;
 
-/** The steps of a run after which the invariants are watched. One that reads a whole state is slow through a proxy. */
+/**
+ * The steps of a run after which the invariants are watched. One that reads a whole state is slow
+ * through a proxy.
+ */
 const invariantStepsMax = 150;
 
 /** Runs all properties on the steps of a run, and adds what they read. */
@@ -97,7 +103,10 @@ export function stepPropertyUses(subject: Subject, { run, step }: Occurrence): b
   });
 }
 
-/** Whether the subject's delivery or timeout decides an obligation, or another name changes the obligations. */
+/**
+ * Whether the subject's delivery or timeout decides an obligation, or another name changes the
+ * obligations.
+ */
 export function timedPropertyUses(subject: Subject, run: SampledRun): boolean {
   const steps = run.steps.filter(({ node, after }) => after.nodes.has(node));
   const altered = steps.map((step) => renamed(step, subject));

@@ -1,4 +1,7 @@
-/** Collects what a sample of runs contains: the fields that change, the message types and the timers, each with some steps. */
+/**
+ * Collects what a sample of runs contains: the fields that change, the message types and the
+ * timers, each with some steps.
+ */
 import type { NodeId } from '../../../impl/protocol.ts';
 import type { Applied } from '../../simulation/apply.ts';
 import { sameData } from '../../simulation/same.ts';
@@ -110,7 +113,9 @@ export function spread<T>(items: readonly T[], count: number): readonly T[] {
   return items.filter((_, index) => index % stride === 0);
 }
 
-/** Whether a function of the model gives another result for altered input, or throws only for that. */
+/**
+ * Whether a function of the model gives another result for altered input, or throws only for that.
+ */
 export function differs<T>(compute: (input: T) => unknown, original: T, altered: T): boolean {
   const attempt = (input: T): unknown => {
     try {

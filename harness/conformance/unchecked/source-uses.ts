@@ -8,7 +8,10 @@ export interface Uses {
   readonly mayBeSet: boolean;
 }
 
-/** Code that the texts lack may set any field: a package other than Lockstep's entry points, or one loaded by a call. */
+/**
+ * Code that the texts lack may set any field: a package other than Lockstep's entry points, or one
+ * loaded by a call.
+ */
 const foreignImport =
   /\bfrom\s*['"](?!\.|node:|lockstep(?:\/model)?['"])|\b(?:import|require)\s*\(/;
 
@@ -29,7 +32,10 @@ function withoutComments(text: string): string {
   return text.replace(/^[ \t]*(?:\/\/.*|\/\*[\s\S]*?\*\/)/gm, '');
 }
 
-/** Removes `.name` unless it is assigned, and patterns such as `({ name }) =>`, with the uses of their variable. */
+/**
+ * Removes `.name` unless it is assigned, and patterns such as `({ name }) =>`, with the uses of
+ * their variable.
+ */
 function withoutReads(text: string, name: string): string {
   const property = new RegExp(`(?<!\\.)\\.${name}\\b(?!\\s*(?:[-+*/|&?]*=(?!=)|\\+\\+|--))`, 'g');
   const pattern = new RegExp(

@@ -1,6 +1,7 @@
 /**
- * The fields of node states, by path. A path leads through records and through the values of maps (`peers.*.next`).
- * Lists and sets are single fields, and so is a record whose keys are data, such as the names of nodes.
+ * The fields of node states, by path. A path leads through records and through the values of maps
+ * (`peers.*.next`). Lists and sets are single fields, and so is a record whose keys are data, such
+ * as the names of nodes.
  */
 import type { NodeId } from '../../../impl/protocol.ts';
 

@@ -1,4 +1,7 @@
-/** Finds the fields, message types and timers that nothing looks at, and the options that never vary, in a sample of runs. */
+/**
+ * Finds the fields, message types and timers that nothing looks at, and the options that never
+ * vary, in a sample of runs.
+ */
 import type { Spec } from '../../tla/spec.ts';
 import { furtherSessions } from '../mapping/further-mappings.ts';
 import type { Model } from '../model/model.ts';

@@ -13,7 +13,10 @@ export interface Watcher {
   readonly entersLists?: boolean;
 }
 
-/** States are frozen, and a proxy of a frozen object cannot return other values, so the proxy is of a copy. */
+/**
+ * States are frozen, and a proxy of a frozen object cannot return other values, so the proxy is of
+ * a copy.
+ */
 export function watch(value: unknown, path: string, watcher: Watcher): unknown {
   if (value instanceof Map) {
     const below = pathBelow(path, '*');

@@ -1,12 +1,13 @@
 /**
- * Log-linear checks for queues, stacks and priority queues of distinct values, and for sets whose elements are added
- * once. Lee and Mathur (Efficient Decrease-and-Conquer Linearizability Monitoring, 2025, arXiv 2410.04581) show which
- * histories can be decided this fast. Each algorithm is described in its own file.
+ * Log-linear checks for queues, stacks and priority queues of distinct values, and for sets whose
+ * elements are added once. Lee and Mathur (Efficient Decrease-and-Conquer Linearizability
+ * Monitoring, 2025, arXiv 2410.04581) show which histories can be decided this fast. Each algorithm
+ * is described in its own file.
  *
- * An indeterminate removal need not have happened, so a linearization without it suffices. Failing that, every
- * remaining value is allowed to have been taken by such a removal; if even that has no linearization, the history has
- * none. In between it matters which removal took which value: unknown-removals.ts guesses, and otherwise the general
- * search decides.
+ * An indeterminate removal need not have happened, so a linearization without it suffices. Failing
+ * that, every remaining value is allowed to have been taken by such a removal; if even that has no
+ * linearization, the history has none. In between it matters which removal took which value:
+ * unknown-removals.ts guesses, and otherwise the general search decides.
  */
 import type { Budget } from '../budget.ts';
 import type { History } from '../history.ts';
@@ -22,9 +23,9 @@ import { nest, withBriefValues } from './stack-order.ts';
 import { guessRemovals, type RemovalKind } from './unknown-removals.ts';
 
 /**
- * Returns `undefined` if the history is not of this kind, or is undecided. With `isOptional` (operations that either
- * happened as observed or not at all) only violations are meaningful: a returned order is not a linearization of the
- * history.
+ * Returns `undefined` if the history is not of this kind, or is undecided. With `isOptional`
+ * (operations that either happened as observed or not at all) only violations are meaningful: a
+ * returned order is not a linearization of the history.
  */
 export function checkCollection(
   history: History,

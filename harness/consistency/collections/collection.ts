@@ -1,11 +1,12 @@
 /**
- * Preprocessing for collection histories in which every value is inserted at most once, so each removal matches one
- * insertion ("unambiguous" in Lee and Mathur, arXiv 2410.04581). Such a history decomposes into its values, each with
- * an insertion and a removal interval, and the removals that found the collection empty. Other histories are declined.
+ * Preprocessing for collection histories in which every value is inserted at most once, so each
+ * removal matches one insertion ("unambiguous" in Lee and Mathur, arXiv 2410.04581). Such a history
+ * decomposes into its values, each with an insertion and a removal interval, and the removals that
+ * found the collection empty. Other histories are declined.
  *
- * A value that is never removed counts as removed at infinity. An indeterminate insertion counts as having happened
- * exactly if its value was removed: otherwise it would only add constraints. An indeterminate removal may have taken
- * any remaining value; check-collection.ts handles those.
+ * A value that is never removed counts as removed at infinity. An indeterminate insertion counts as
+ * having happened exactly if its value was removed: otherwise it would only add constraints. An
+ * indeterminate removal may have taken any remaining value; check-collection.ts handles those.
  */
 import type { Budget } from '../budget.ts';
 import type { CollectionHint, History } from '../history.ts';
@@ -13,7 +14,10 @@ import type { Finding } from '../linearizability/finding.ts';
 import type { AnyObject } from '../linearizability/steps.ts';
 import { mapKey } from '../plain.ts';
 
-/** One value and its times. The insertion returns no later than the removal, which begins no earlier than it. */
+/**
+ * One value and its times. The insertion returns no later than the removal, which begins no earlier
+ * than it.
+ */
 export interface ValueLifetime {
   readonly value: unknown;
   readonly insert: number;
@@ -29,7 +33,9 @@ export interface Gathered {
   readonly values: readonly ValueLifetime[];
   /** Removals that found the collection empty. */
   readonly empties: readonly number[];
-  /** Indeterminate removals, and the earliest invocation among them (`Infinity` if there are none). */
+  /**
+   * Indeterminate removals, and the earliest invocation among them (`Infinity` if there are none).
+   */
   readonly unknownRemovals: readonly number[];
   readonly unknownRemoves: number;
 }
@@ -41,8 +47,9 @@ interface Pair {
 }
 
 /**
- * `isOptional` marks operations that either happened as observed or not at all (shrink.ts). The result then
- * over-approximates the allowed behaviour: it can prove a violation, but not a linearization.
+ * `isOptional` marks operations that either happened as observed or not at all (shrink.ts). The
+ * result then over-approximates the allowed behaviour: it can prove a violation, but not a
+ * linearization.
  */
 export function gather(
   history: History,

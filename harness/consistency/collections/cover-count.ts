@@ -1,7 +1,12 @@
-/** A segment tree with range updates. It counts the intervals that cover each point as intervals are added and removed. */
+/**
+ * A segment tree with range updates. It counts the intervals that cover each point as intervals are
+ * added and removed.
+ */
 export class CoverCount {
   readonly #length: number;
-  /** For each node, the minimum count in its subtree, excluding additions recorded at its ancestors. */
+  /**
+   * For each node, the minimum count in its subtree, excluding additions recorded at its ancestors.
+   */
   readonly #least: Int32Array;
   readonly #added: Int32Array;
 

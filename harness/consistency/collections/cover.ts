@@ -1,17 +1,24 @@
 /**
- * The core of a value is the open interval from the return of its insertion to the invocation of its removal: the value
- * is present there in every linearization. A removal that found the collection empty needs a linearization point
- * outside all cores. In a priority queue, the removal of a value needs one outside the cores of smaller values. Points
- * are never uncovered again, so union-find gives the next uncovered point.
+ * The core of a value is the open interval from the return of its insertion to the invocation of
+ * its removal: the value is present there in every linearization. A removal that found the
+ * collection empty needs a linearization point outside all cores. In a priority queue, the removal
+ * of a value needs one outside the cores of smaller values. Points are never uncovered again, so
+ * union-find gives the next uncovered point.
  */
 import type { ValueLifetime } from './collection.ts';
 
 export class Cover {
   readonly #points: Float64Array;
-  /** Union-find parents: for each point, a point at or after it on the way to the next uncovered one. */
+  /**
+   * Union-find parents: for each point, a point at or after it on the way to the next uncovered
+   * one.
+   */
   readonly #next: Int32Array;
 
-  /** `points`: every argument that `next` will get, and every end of a core. Infinity is added, and is never covered. */
+  /**
+   * `points`: every argument that `next` will get, and every end of a core. Infinity is added, and
+   * is never covered.
+   */
   constructor(points: readonly number[]) {
     const sorted = Float64Array.from(points).sort();
     let count = 0;
@@ -66,7 +73,8 @@ export function lowerBound(sorted: ArrayLike<number>, value: number): number {
 }
 
 /**
- * A short chain of values whose cores cover [from, to], or the open interval if `open` is set. Such a chain must exist.
+ * A short chain of values whose cores cover [from, to], or the open interval if `open` is set. Such
+ * a chain must exist.
  */
 export function coveringChain(
   values: readonly ValueLifetime[],

@@ -1,7 +1,7 @@
 /**
- * Linearizes the operations on one set element that is added at most once. The add is placed as late and the remove as
- * early as possible. Observing the element needs a point between the two, and so bounds both; observing its absence
- * needs a point outside.
+ * Linearizes the operations on one set element that is added at most once. The add is placed as
+ * late and the remove as early as possible. Observing the element needs a point between the two,
+ * and so bounds both; observing its absence needs a point outside.
  */
 import type { CollectionHint, History } from '../history.ts';
 import type { Finding } from '../linearizability/finding.ts';
@@ -85,7 +85,8 @@ function place(
       ? Number.POSITIVE_INFINITY
       : Math.max(at(removal).invoke, at(lastSeen).invoke),
   ];
-  // If the add and the remove can share a point they do, so no operation has to observe the element between them.
+  // If the add and the remove can share a point they do, so no operation has to observe the element
+  // between them.
   const moment = Math.max(at(add).invoke, earliest);
   const [added, removed] = latest <= earliest ? [latest, earliest] : [moment, moment];
   const between = absent.find((index) => at(index).invoke > added && at(index).return < removed);

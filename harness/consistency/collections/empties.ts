@@ -1,7 +1,8 @@
 /**
- * Removals that found a queue or stack empty. Such a removal is possible exactly if its interval has a point outside
- * every core (cover.ts): values whose insertion returned before the point can all be removed by then, and all others
- * can be inserted after it. So a linearization of the other operations can be split at these points to fit them in.
+ * Removals that found a queue or stack empty. Such a removal is possible exactly if its interval
+ * has a point outside every core (cover.ts): values whose insertion returned before the point can
+ * all be removed by then, and all others can be inserted after it. So a linearization of the other
+ * operations can be split at these points to fit them in.
  */
 import type { History } from '../history.ts';
 import type { Finding } from '../linearizability/finding.ts';
@@ -13,7 +14,10 @@ export interface Empty {
   readonly at: number;
 }
 
-/** A linearization point for each empty removal, in time order; or a removal that has none, with the values that block it. */
+/**
+ * A linearization point for each empty removal, in time order; or a removal that has none, with the
+ * values that block it.
+ */
 export function placeEmpties(
   history: History,
   values: readonly ValueLifetime[],
@@ -35,7 +39,10 @@ export function placeEmpties(
   return placed.sort((a, b) => a.at - b.at);
 }
 
-/** Splits the linearization of the other operations at the points, and inserts the empty removals there. */
+/**
+ * Splits the linearization of the other operations at the points, and inserts the empty removals
+ * there.
+ */
 export function withEmpties(
   order: readonly number[],
   values: readonly ValueLifetime[],

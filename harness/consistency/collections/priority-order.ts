@@ -1,9 +1,10 @@
 /**
- * Linearizes a min-priority queue. The largest value blocks no other, and its removal needs a point outside the cores
- * of all smaller values (cover.ts). The same holds for every value, in order of size. Each removal takes the first such
- * point, and each insertion is placed as late as possible. These points form a linearization: when a larger value is
- * removed, each smaller one is already removed or not yet inserted, because still smaller values cover the time from
- * the invocation of its removal to its point.
+ * Linearizes a min-priority queue. The largest value blocks no other, and its removal needs a point
+ * outside the cores of all smaller values (cover.ts). The same holds for every value, in order of
+ * size. Each removal takes the first such point, and each insertion is placed as late as possible.
+ * These points form a linearization: when a larger value is removed, each smaller one is already
+ * removed or not yet inserted, because still smaller values cover the time from the invocation of
+ * its removal to its point.
  */
 import type { History } from '../history.ts';
 import type { Finding } from '../linearizability/finding.ts';
@@ -14,8 +15,8 @@ interface Point {
   readonly operation: number;
   readonly at: number;
   /**
-   * Breaks ties at one point: removals first, smaller values before larger, then insertions of values that are removed
-   * later.
+   * Breaks ties at one point: removals first, smaller values before larger, then insertions of
+   * values that are removed later.
    */
   readonly size: number;
 }

@@ -1,8 +1,9 @@
 /**
- * Linearizes a FIFO queue. There is no linearization exactly when one value was inserted before another but removed
- * after it (Bouajjani, Emmi, Enea and Hamza, On Reducing Linearizability to State Reachability, 2015, section 4).
- * Otherwise the algorithm repeatedly picks a value whose insertion and removal can both precede the remaining ones, and
- * then merges the insertions and removals in that order.
+ * Linearizes a FIFO queue. There is no linearization exactly when one value was inserted before
+ * another but removed after it (Bouajjani, Emmi, Enea and Hamza, On Reducing Linearizability to
+ * State Reachability, 2015, section 4). Otherwise the algorithm repeatedly picks a value whose
+ * insertion and removal can both precede the remaining ones, and then merges the insertions and
+ * removals in that order.
  */
 import type { History } from '../history.ts';
 import type { Finding } from '../linearizability/finding.ts';
@@ -55,7 +56,10 @@ function inTurn(values: readonly ValueLifetime[]): ValueLifetime[] {
   return order;
 }
 
-/** The insertions, or the removals. Tracks which of them can precede all remaining ones; once one can, it always can. */
+/**
+ * The insertions, or the removals. Tracks which of them can precede all remaining ones; once one
+ * can, it always can.
+ */
 class Side {
   readonly #values: readonly ValueLifetime[];
   readonly #invoke: 'insertInvoke' | 'removeInvoke';

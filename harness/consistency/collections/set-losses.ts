@@ -1,7 +1,8 @@
 /**
- * The conditions of Jepsen's `set` and `set-full` checkers, for a grow-only set. Reads may be stale,
- * but the read that begins last must have every element that was known by then: acknowledged, or
- * returned by a read. No read may have an element twice, or one that no client tried to add.
+ * The conditions of Jepsen's `set` and `set-full` checkers, for a grow-only set. Reads may be
+ * stale, but the read that begins last must have every element that was known by then:
+ * acknowledged, or returned by a read. No read may have an element twice, or one that no client
+ * tried to add.
  */
 import type { Fault } from '../faults.ts';
 import type { History } from '../history.ts';

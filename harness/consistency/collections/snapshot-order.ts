@@ -1,8 +1,9 @@
 /**
- * Linearizes a grow-only set with distinct elements and whole-set reads: the workload that finds lost writes. Reads are
- * ordered by size, each must contain the previous one, and an element is added just before the first read that contains
- * it. Up to concurrent operations this is the only possible order, so it remains to check it against real time. The
- * time is linear in the size of the history, counting each read by its elements.
+ * Linearizes a grow-only set with distinct elements and whole-set reads: the workload that finds
+ * lost writes. Reads are ordered by size, each must contain the previous one, and an element is
+ * added just before the first read that contains it. Up to concurrent operations this is the only
+ * possible order, so it remains to check it against real time. The time is linear in the size of
+ * the history, counting each read by its elements.
  */
 import type { CollectionHint, History } from '../history.ts';
 import type { Finding } from '../linearizability/finding.ts';
@@ -17,8 +18,8 @@ interface Gathered {
 }
 
 /**
- * `isOptional` marks operations that either happened as observed or not at all. Returns `undefined` for other kinds of
- * history.
+ * `isOptional` marks operations that either happened as observed or not at all. Returns `undefined`
+ * for other kinds of history.
  */
 export function snapshotOrder(
   history: History,
@@ -29,7 +30,9 @@ export function snapshotOrder(
   if (gathered === undefined) return undefined;
   const { adds } = gathered;
   const reads = gathered.reads.toSorted((a, b) => a.elements.length - b.elements.length);
-  /** The rank of each operation: even for the adds of a round, odd for the reads that follow them. */
+  /**
+   * The rank of each operation: even for the adds of a round, odd for the reads that follow them.
+   */
   const places = new Map<number, number>();
   const roundOf = new Map<unknown, number>();
   /** The first read of each round. */

@@ -1,9 +1,9 @@
 /**
- * Linearizes a stack: a linearization is a nesting of push/pop pairs. Overlapping cores (cover.ts) form a component.
- * The stack is empty between components, so each is solved independently. Within one it is never empty, so some value
- * is at the bottom: pushed first and popped last. Any value that can be at the bottom may be chosen, and removing it
- * splits the component. If none can, there is no linearization. A value without a core is pushed and popped at one
- * point.
+ * Linearizes a stack: a linearization is a nesting of push/pop pairs. Overlapping cores (cover.ts)
+ * form a component. The stack is empty between components, so each is solved independently. Within
+ * one it is never empty, so some value is at the bottom: pushed first and popped last. Any value
+ * that can be at the bottom may be chosen, and removing it splits the component. If none can, there
+ * is no linearization. A value without a core is pushed and popped at one point.
  */
 import type { History } from '../history.ts';
 import type { Finding } from '../linearizability/finding.ts';
@@ -12,7 +12,10 @@ import { coveringChain, lowerBound } from './cover.ts';
 import { CoverCount } from './cover-count.ts';
 import { RangeBest } from './range-best.ts';
 
-/** The values with indices in `[start, end)`. Their cores cover all points strictly between `left` and `right`. */
+/**
+ * The values with indices in `[start, end)`. Their cores cover all points strictly between `left`
+ * and `right`.
+ */
 interface Component {
   readonly start: number;
   readonly end: number;
@@ -107,7 +110,8 @@ class Nesting {
     return place !== undefined && this.#values[place]!.removeReturn >= to ? place : undefined;
   }
 
-  // Splits a component at its newly uncovered points. Each non-empty stretch between two of them is a component.
+  // Splits a component at its newly uncovered points. Each non-empty stretch between two of them is
+  // a component.
   #split({ start, end, left, right }: Component): Component[] {
     const cuts = [...this.#cover.uncovered(left + 1, right), right];
     const components: Component[] = [];
@@ -140,11 +144,15 @@ class Nesting {
   }
 }
 
-// Later removals get smaller ranks. A removal at infinity needs a finite rank, because infinity marks an empty entry.
+// Later removals get smaller ranks. A removal at infinity needs a finite rank, because infinity
+// marks an empty entry.
 const rankOf = (removeReturn: number) =>
   removeReturn === Number.POSITIVE_INFINITY ? -Number.MAX_VALUE : -removeReturn;
 
-/** Inserts push/pop pairs that take effect at one point into a linearization. Only real time constrains their position. */
+/**
+ * Inserts push/pop pairs that take effect at one point into a linearization. Only real time
+ * constrains their position.
+ */
 export function withBriefValues(
   history: History,
   order: readonly number[],

@@ -1,4 +1,7 @@
-/** Checks a generator of identifiers, as in Maelstrom's unique-ids workload: no two requests may get the same one. */
+/**
+ * Checks a generator of identifiers, as in Maelstrom's unique-ids workload: no two requests may get
+ * the same one.
+ */
 import type { Fault } from '../faults.ts';
 import type { History } from '../history.ts';
 import { contentKey, mapKey } from '../plain.ts';

@@ -1,7 +1,8 @@
 /**
- * Assigns indeterminate removals to the values that must have been removed although no known removal took them: those
- * that block a known removal. Each such value has a deadline, and the earliest deadline gets the earliest invoked
- * removal. This is a heuristic: success proves linearizability, and failure proves nothing.
+ * Assigns indeterminate removals to the values that must have been removed although no known
+ * removal took them: those that block a known removal. Each such value has a deadline, and the
+ * earliest deadline gets the earliest invoked removal. This is a heuristic: success proves
+ * linearizability, and failure proves nothing.
  */
 import type { History } from '../history.ts';
 import type { Gathered, ValueLifetime } from './collection.ts';

@@ -12,7 +12,10 @@ const characters: Readonly<Record<string, string>> = {
 };
 const escapesOf: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', b: '\b', f: '\f' };
 
-/** Decodes Clojure's escapes such as \n, \u00e9 and \07. Any other character after a backslash stands for itself. */
+/**
+ * Decodes Clojure's escapes such as \n, \u00e9 and \07. Any other character after a backslash
+ * stands for itself.
+ */
 export function unescaped(raw: string): string {
   return raw.replace(/\\(u[\da-fA-F]{4}|[0-7]{1,3}|[\s\S])/g, (_, what: string) => {
     if (/^[0-7]/.test(what)) return String.fromCharCode(Number.parseInt(what, 8));

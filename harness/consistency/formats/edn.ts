@@ -1,7 +1,8 @@
 /**
- * A reader for EDN as Clojure prints it. Keywords, symbols and characters become strings, sets become arrays, maps
- * become objects, and tags are ignored. A value that JavaScript cannot represent (a ratio, a Java object, a map with a
- * vector key) becomes `Unread`. Only unbalanced brackets, unterminated strings and incomplete maps stop the reader.
+ * A reader for EDN as Clojure prints it. Keywords, symbols and characters become strings, sets
+ * become arrays, maps become objects, and tags are ignored. A value that JavaScript cannot
+ * represent (a ratio, a Java object, a map with a vector key) becomes `Unread`. Only unbalanced
+ * brackets, unterminated strings and incomplete maps stop the reader.
  */
 import { characterNamed, meaningOf, unescaped } from './edn-atoms.ts';
 import { EventScanner } from './edn-events.ts';
@@ -31,8 +32,8 @@ export function readEdn(text: string): EdnForm[] {
 }
 
 /**
- * The records of a file, a few at a time: its top-level forms, or the elements of the one vector or list that it consists
- * of. Each piece of the text must end with a line. Throws EdnError.
+ * The records of a file, a few at a time: its top-level forms, or the elements of the one vector or
+ * list that it consists of. Each piece of the text must end with a line. Throws EdnError.
  */
 export function* ednRecords(pieces: Iterable<string>): Generator<readonly EdnForm[]> {
   let batch: EdnForm[] = [];
@@ -58,7 +59,10 @@ export function* ednRecords(pieces: Iterable<string>): Generator<readonly EdnFor
   }
 }
 
-/** The first form of a text (`undefined` if there is none), and whether nothing follows it. The rest is not parsed. */
+/**
+ * The first form of a text (`undefined` if there is none), and whether nothing follows it. The rest
+ * is not parsed.
+ */
 export function firstEdn(text: string): { readonly value: unknown; readonly isAll: boolean } {
   const reader = new Reader(text);
   const value = reader.skipSpace() ? reader.form() : undefined;
@@ -77,7 +81,10 @@ const backslash = code('\\');
 const [colon, openBrace, closeBrace] = [code(':'), code('{'), code('}')];
 const [openBracket, openParenthesis] = [code('['), code('(')];
 
-/** Character classes by code. A non-ASCII character is whitespace if \s matches it, and otherwise part of a token. */
+/**
+ * Character classes by code. A non-ASCII character is whitespace if \s matches it, and otherwise
+ * part of a token.
+ */
 const [space, delimiter] = [2, 1];
 const classes = Uint8Array.from({ length: 128 }, (_, at) => classOfAny(at));
 const classOf = (at: number): number => (at < 128 ? classes[at]! : classOfAny(at));
@@ -88,7 +95,10 @@ function classOfAny(at: number): number {
   return /[\s,]/.test(character) ? space : /[;"()[\]{}]/.test(character) ? delimiter : 0;
 }
 
-/** The cache of keywords has a slot for each 8-bit hash, and a collision takes one of the next. A history has a few keywords, and repeats them on every line. */
+/**
+ * The cache of keywords has a slot for each 8-bit hash, and a collision takes one of the next. A
+ * history has a few keywords, and repeats them on every line.
+ */
 const probesMax = 4;
 const keywordsMax = 256 + probesMax;
 
@@ -155,7 +165,10 @@ class Reader {
     }
   }
 
-  /** Drops the text that was read, and at least doubles the rest, so that repeated reads take linear time. */
+  /**
+   * Drops the text that was read, and at least doubles the rest, so that repeated reads take linear
+   * time.
+   */
   #extend(): boolean {
     const parts = [this.#text.slice(this.#at)];
     for (let added = 0; added <= parts[0]!.length; added += parts.at(-1)!.length) {
@@ -167,7 +180,9 @@ class Reader {
     return parts.length > 1;
   }
 
-  /** Skips whitespace, commas, comments and discarded forms. Returns false at the end of the text. */
+  /**
+   * Skips whitespace, commas, comments and discarded forms. Returns false at the end of the text.
+   */
   skipSpace(): boolean {
     const text = this.#text;
     for (let at = this.#at; at < text.length; ) {
@@ -208,7 +223,8 @@ class Reader {
 
   /** Whether the collection has another element. If not, its closing bracket is skipped. */
   #hasMore(opener: string, closer: number, line: number): boolean {
-    // The fast path: a comma and a space, as Clojure prints them, and then no space, comment or discarded form.
+    // The fast path: a comma and a space, as Clojure prints them, and then no space, comment or
+    // discarded form.
     const text = this.#text;
     let at = this.#at;
     let next = text.charCodeAt(at);
@@ -252,8 +268,9 @@ class Reader {
   }
 
   /**
-   * Returns the same string for a keyword that recurs, which makes property access and comparison cheap. Up to eight ASCII
-   * characters fit into two integers, which identify the keyword in the cache.
+   * Returns the same string for a keyword that recurs, which makes property access and comparison
+   * cheap. Up to eight ASCII characters fit into two integers, which identify the keyword in the
+   * cache.
    */
   #keyword(): string {
     const text = this.#text;
@@ -309,7 +326,10 @@ class Reader {
     return escapes ? unescaped(raw) : raw;
   }
 
-  /** Reads a form that begins with #: a set, a tagged value, a symbolic number, a regular expression or a Java object. */
+  /**
+   * Reads a form that begins with #: a set, a tagged value, a symbolic number, a regular expression
+   * or a Java object.
+   */
   #dispatched(): unknown {
     const next = this.#text[this.#at + 1];
     if (next === '{') return this.#sequence('#{');
@@ -329,7 +349,9 @@ class Reader {
       : value;
   }
 
-  /** Skips a form such as `#<SocketException closed>`, up to a > that is followed by a delimiter. */
+  /**
+   * Skips a form such as `#<SocketException closed>`, up to a > that is followed by a delimiter.
+   */
   #unreadable(): Unread {
     const end = />(?=[\s,)\]}]|$)/g;
     end.lastIndex = this.#at;
@@ -339,7 +361,10 @@ class Reader {
     return new Unread('#<...>', 'a Java object is not a valid history value');
   }
 
-  /** Reads a character literal such as `\a` or `\newline` as a one-character string. The character may be a bracket. */
+  /**
+   * Reads a character literal such as `\a` or `\newline` as a one-character string. The character
+   * may be a bracket.
+   */
   #character(): unknown {
     const start = this.#at + 1;
     this.#at = start + 1;

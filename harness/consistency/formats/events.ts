@@ -1,6 +1,6 @@
 /**
- * Pairs invocation and completion events into operations. An event's position is its index in the file, so nothing
- * depends on clocks. An operation without a completion has an unknown outcome.
+ * Pairs invocation and completion events into operations. An event's position is its index in the
+ * file, so nothing depends on clocks. An operation without a completion has an unknown outcome.
  */
 import type { NemesisEvent } from '../faults.ts';
 import type { History, Operation } from '../history.ts';
@@ -16,7 +16,10 @@ export interface HistoryEvent {
   readonly f: string;
   readonly value: unknown;
   readonly key?: unknown;
-  /** Set on a `fail` that means "happened and returned false", in formats that have no other way to express that. */
+  /**
+   * Set on a `fail` that means "happened and returned false", in formats that have no other way to
+   * express that.
+   */
   readonly isAnswer?: boolean;
   /** Jepsen's `:final?`. */
   readonly isFinal?: boolean;
@@ -31,8 +34,9 @@ export interface Recorded {
 type Interpreted = Pick<Operation, 'input' | 'outcome' | 'output'>;
 
 /**
- * Translates an invocation and its completion (absent if it never completed) into an operation of an object. Returns
- * several operations if the event stands for a sequence of them, or an error message.
+ * Translates an invocation and its completion (absent if it never completed) into an operation of
+ * an object. Returns several operations if the event stands for a sequence of them, or an error
+ * message.
  */
 export type Interpret = (
   invocation: HistoryEvent,
@@ -75,8 +79,9 @@ function operationsOf(
 }
 
 /**
- * Places several operations between two events of a process. If no other event lies between the two, they are
- * sequential. Otherwise each may have happened anywhere in the interval, and so gets a process of its own.
+ * Places several operations between two events of a process. If no other event lies between the
+ * two, they are sequential. Otherwise each may have happened anywhere in the interval, and so gets
+ * a process of its own.
  */
 function inTurn(
   operations: readonly Interpreted[],
@@ -119,7 +124,10 @@ export function matchEvents(events: readonly HistoryEvent[]): {
   return { spans: spans.sort((a, b) => a.from - b.from), problems };
 }
 
-/** Calls `take` for each operation when it completes, and at the end for those that never do. Returns the errors. */
+/**
+ * Calls `take` for each operation when it completes, and at the end for those that never do.
+ * Returns the errors.
+ */
 function forEachPair(events: Iterable<HistoryEvent>, take: (pair: Pair) => void): FormatProblem[] {
   const problems: FormatProblem[] = [];
   const processes = new Map<string, { open: Pair | undefined }>();

@@ -1,6 +1,7 @@
 /**
- * JSON parsing without silent rounding. JavaScript rounds long numbers, so two nanosecond timestamps or two ids could
- * become equal, and an invalid history could pass. Such a number is parsed as `Unread`.
+ * JSON parsing without silent rounding. JavaScript rounds long numbers, so two nanosecond
+ * timestamps or two ids could become equal, and an invalid history could pass. Such a number is
+ * parsed as `Unread`.
  */
 import { parseJson } from '../../json.ts';
 import { Unread } from './unread.ts';
@@ -49,8 +50,9 @@ export function inexactMessage(token: string): string {
 }
 
 /**
- * Whether the token equals the shortest decimal form of the parsed double. Most languages print numbers in that form,
- * and it is unique, so two different tokens that pass are never parsed as the same number.
+ * Whether the token equals the shortest decimal form of the parsed double. Most languages print
+ * numbers in that form, and it is unique, so two different tokens that pass are never parsed as the
+ * same number.
  */
 export function isExact(token: string): boolean {
   const parsed = Number(token);
@@ -63,7 +65,9 @@ export function isExact(token: string): boolean {
   return a.digits === b.digits && (a.digits === '' || a.exponent === b.exponent);
 }
 
-/** A number's significant digits, without sign or leading and trailing zeros, and its power of ten. */
+/**
+ * A number's significant digits, without sign or leading and trailing zeros, and its power of ten.
+ */
 function decimal(token: string): { digits: string; exponent: number } {
   const [mantissa, power = '0'] = token.toLowerCase().replace(/^[-+]/, '').split('e');
   const [whole, fraction = ''] = mantissa!.split('.');

@@ -1,8 +1,9 @@
 /**
- * Recognises event files written by Lockstep's first release. It wrote a compare-and-set that returned false as
- * `:fail`, which in Jepsen means that nothing happened. Such files keep their meaning, and are recognised by their
- * shape: exactly these fields in this order, named instead of numbered processes, no nemesis, every invocation
- * completed, and an `:info` only when its process continues or the history ends.
+ * Recognises event files written by Lockstep's first release. It wrote a compare-and-set that
+ * returned false as `:fail`, which in Jepsen means that nothing happened. Such files keep their
+ * meaning, and are recognised by their shape: exactly these fields in this order, named instead of
+ * numbered processes, no nemesis, every invocation completed, and an `:info` only when its process
+ * continues or the history ends.
  */
 import type { HistoryEvent } from './events.ts';
 

@@ -1,4 +1,7 @@
-/** The public readers and writers of histories. They take and return text, and throw where the parsers return errors. */
+/**
+ * The public readers and writers of histories. They take and return text, and throw where the
+ * parsers return errors.
+ */
 import type { Fault } from '../faults.ts';
 import type { History } from '../history.ts';
 import { untied } from '../ties.ts';
@@ -16,7 +19,10 @@ import { asOperations, formatJepsenTransactions } from './write-transactions.ts'
 export interface HistoryTextOptions {
   /** Default: detected for reading, and `ndjson` for writing. */
   readonly format?: FormatName;
-  /** The name of a built-in object, as for `judge --object`. Jepsen's and Porcupine's event formats need it. */
+  /**
+   * The name of a built-in object, as for `judge --object`. Jepsen's and Porcupine's event formats
+   * need it.
+   */
   readonly object?: string;
   /** For writing: the injected faults. Only `ndjson` and `json` keep them. */
   readonly faults?: readonly Fault[];
@@ -27,7 +33,8 @@ export interface HistoryTextOptions {
  *
  * @throws HistoryFormatError if the text is malformed, and TypeError for an unknown object.
  * @example
- * const { history, faults } = parseHistory(readFileSync('history.edn', 'utf8'), { object: 'cas-register' });
+ * const { history, faults } = parseHistory(readFileSync('history.edn', 'utf8'), { object:
+ * 'cas-register' });
  */
 export function parseHistory(text: string, options: HistoryTextOptions = {}): Recording {
   const format = formatOf(text, options);
@@ -56,7 +63,8 @@ export function parseTransactions(
  *
  * @throws TypeError if the format cannot represent the history.
  * @example
- * writeFileSync('history.edn', formatHistory(history, { format: 'jepsen-edn', object: 'register' }));
+ * writeFileSync('history.edn', formatHistory(history, { format: 'jepsen-edn', object: 'register'
+ * }));
  */
 export function formatHistory(history: History, options: HistoryTextOptions = {}): string {
   const { format = 'ndjson', faults } = options;

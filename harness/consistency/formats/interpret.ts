@@ -1,6 +1,7 @@
 /**
- * Translates events and recorded operations into an object's operations, using its vocabulary. Any object may be
- * instantiated once per key (jepsen.independent): the input then has a `key`, and the history is checked key by key.
+ * Translates events and recorded operations into an object's operations, using its vocabulary. Any
+ * object may be instantiated once per key (jepsen.independent): the input then has a `key`, and the
+ * history is checked key by key.
  */
 import type { History, Operation } from '../history.ts';
 import { contentKey, sameContent } from '../plain.ts';
@@ -122,7 +123,10 @@ function noWord({ f, value }: HistoryEvent, types: ReadonlyMap<string, string>):
   return `there is no operation ${f}; ${hint}`;
 }
 
-/** Whether an event of an unkeyed object has a key. A pair counts as [key value] unless the operation takes a pair. */
+/**
+ * Whether an event of an unkeyed object has a key. A pair counts as [key value] unless the
+ * operation takes a pair.
+ */
 function isKeyed({ key, value }: HistoryEvent, { fields }: Word): boolean {
   if (key !== undefined) return true;
   if (!Array.isArray(value) || value.length !== 2 || !isScalar(value[0])) return false;
@@ -182,18 +186,22 @@ function oneByOne(input: object, completion: HistoryEvent | undefined) {
     return 'an incomplete drain removed unknown elements: end the history before it';
   const taken = completion.value ?? [];
   if (!Array.isArray(taken)) return `the result of drain is ${shown(taken)}, not a list`;
-  // A drain ends when it finds the queue empty. Without that empty result, elements that it missed would not count as
-  // lost.
+  // A drain ends when it finds the queue empty. Without that empty result, elements that it missed
+  // would not count as lost.
   return [...taken, null].map((output) => ({ input, outcome: 'ok' as const, output }));
 }
 
-/** Sorts set members by content key, as the object does. Many programs omit the value for an empty set. */
+/**
+ * Sorts set members by content key, as the object does. Many programs omit the value for an empty
+ * set.
+ */
 function membersIn(answer: unknown): unknown {
   return Array.isArray(answer) ? sorted(answer) : (answer ?? []);
 }
 
 /**
- * A write's value may be a map of named arguments, `{:value 3}`. It is one if no read returns a map.
+ * A write's value may be a map of named arguments, `{:value 3}`. It is one if no read returns a
+ * map.
  */
 export function withNamedValues(history: History, notes: Notes): History {
   const isNamed = ({ input }: Operation): boolean => {
@@ -221,7 +229,10 @@ function sorted(members: readonly unknown[]): unknown[] {
   return members.toSorted((a, b) => (key.get(a)! < key.get(b)! ? -1 : 1));
 }
 
-/** In Porcupine's histories an absent key reads as the empty string. In other formats that is an ordinary value. */
+/**
+ * In Porcupine's histories an absent key reads as the empty string. In other formats that is an
+ * ordinary value.
+ */
 function withoutKey(event: HistoryEvent, isFilled: boolean): HistoryEvent | string {
   const { f, key, value } = event;
   if (key === undefined) {
@@ -257,8 +268,8 @@ function answerWithoutKey(
 export type Accept = (operation: Operation) => Operation | string;
 
 /**
- * Validates and normalises recorded operations, for example by sorting set members. An operation that should return a
- * boolean but does not was recorded wrongly.
+ * Validates and normalises recorded operations, for example by sorting set members. An operation
+ * that should return a boolean but does not was recorded wrongly.
  */
 export function acceptor(vocabulary: Vocabulary): Accept {
   const keys = new Keys();

@@ -1,12 +1,12 @@
 /**
- * Reads transactions in the format of Jepsen and Elle: events whose :value is a list of micro-operations, whatever :f
- * is.
+ * Reads transactions in the format of Jepsen and Elle: events whose :value is a list of
+ * micro-operations, whatever :f is.
  *
  *     {:process 0, :type :invoke, :f :txn, :value [[:append 3 1] [:r 3 nil]]}
  *     {:process 0, :type :ok,     :f :txn, :value [[:append 3 1] [:r 3 [2 1]]]}
  *
- * Lists use :append and :r; registers use :w and :r. A list read as nil was empty. For an aborted or indeterminate
- * transaction the writes come from the invocation, and the reads are unknown.
+ * Lists use :append and :r; registers use :w and :r. A list read as nil was empty. For an aborted
+ * or indeterminate transaction the writes come from the invocation, and the reads are unknown.
  *
  * In ndjson the input is `{"type":"txn","accesses":[...]}`, and the output is the completed list.
  */
@@ -49,7 +49,10 @@ export function parseJepsenTransactions(
   return read.ok ? { ok: true, value: read.value.history } : read;
 }
 
-/** The model is `list-append` if anything is appended or any list is read, and otherwise `rw-register`. */
+/**
+ * The model is `list-append` if anything is appended or any list is read, and otherwise
+ * `rw-register`.
+ */
 export function readTransactionRecording(
   source: Source,
   format: FormatName,
@@ -117,9 +120,9 @@ function fromEvents(events: readonly HistoryEvent[]): Parsed<TransactionalHistor
 const isNobodys = ({ process }: HistoryEvent) => process === '';
 
 /**
- * Matches events by content. Without invocations, each event is a transaction. Without processes, a completion is
- * matched with the first open invocation that has the same micro-operations. That may be the wrong one, so its time is
- * not used.
+ * Matches events by content. Without invocations, each event is a transaction. Without processes, a
+ * completion is matched with the first open invocation that has the same micro-operations. That may
+ * be the wrong one, so its time is not used.
  */
 function matchByContent(events: readonly HistoryEvent[]) {
   const spans: Span[] = [];

@@ -1,7 +1,7 @@
 /**
- * Reads Jepsen histories: one map per event, with :process, :type (:invoke, :ok, :fail, :info), :f, :value, and :key
- * for keyed stores. Events are EDN or JSON, in sequence or in one vector. They are ordered by :index, or else as in the
- * file. Several files are merged by :index or :time.
+ * Reads Jepsen histories: one map per event, with :process, :type (:invoke, :ok, :fail, :info), :f,
+ * :value, and :key for keyed stores. Events are EDN or JSON, in sequence or in one vector. They are
+ * ordered by :index, or else as in the file. Several files are merged by :index or :time.
  */
 import type { NemesisEvent } from '../faults.ts';
 import { PlainEvent } from './edn-events.ts';
@@ -29,8 +29,9 @@ export interface Consumed<T> {
 }
 
 /**
- * Reads events, in EDN or JSON. `consume` gets them while they are parsed, so that they need not all be in memory. If the
- * file turns out not to allow that, it is read whole and `consume` is called again.
+ * Reads events, in EDN or JSON. `consume` gets them while they are parsed, so that they need not
+ * all be in memory. If the file turns out not to allow that, it is read whole and `consume` is
+ * called again.
  */
 export function readJepsenEvents<T>(source: Source, consume: Consume<T>): Parsed<Consumed<T>> {
   try {
@@ -51,7 +52,10 @@ export function consumed<T>(read: Parsed<Recorded>, consume: Consume<T>): Parsed
   return { ok: true, value: { result: consume(read.value.events), nemesis: read.value.nemesis } };
 }
 
-/** `undefined` if the events are out of order, or a process that was taken for a nemesis turns out to be a client. */
+/**
+ * `undefined` if the events are out of order, or a process that was taken for a nemesis turns out
+ * to be a client.
+ */
 function stream<T>(source: Source, consume: Consume<T>): Consumed<T> | undefined {
   const nemesis: NemesisEvent[] = [];
   const problems: FormatProblem[] = [];
@@ -119,7 +123,10 @@ const isNemesis = (process: string) => /^:?nemesis\b/.test(process);
 
 const indexOf = ({ value }: Form) => (value as { index?: unknown } | null)?.index;
 
-/** Sorts by :index, if every event has a distinct one. Otherwise one file keeps its order, and several are merged. */
+/**
+ * Sorts by :index, if every event has a distinct one. Otherwise one file keeps its order, and
+ * several are merged.
+ */
 function inOrder(forms: readonly Form[]): readonly Form[] {
   const isIndexed =
     forms.every((one) => typeof indexOf(one) === 'number') &&
@@ -128,7 +135,10 @@ function inOrder(forms: readonly Form[]): readonly Form[] {
   return fileIndexOf(forms[0]!.line) === fileIndexOf(forms.at(-1)!.line) ? forms : byTime(forms);
 }
 
-/** A guess at the order of two events could cause a wrong verdict, so equal times in different files are refused. */
+/**
+ * A guess at the order of two events could cause a wrong verdict, so equal times in different files
+ * are refused.
+ */
 function byTime(forms: readonly Form[]): readonly Form[] {
   const refuse = ({ line }: Form, why: string): never => {
     const message = `events in several files need distinct :index numbers, or else a :time from one clock; ${why}`;

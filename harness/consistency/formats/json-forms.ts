@@ -1,6 +1,7 @@
 /**
- * Reads the values of a JSON text, each with its line. Values may follow one another (on one line or several, with or
- * without commas) or be in one list. Blank lines and lines that begin with # are skipped.
+ * Reads the values of a JSON text, each with its line. Values may follow one another (on one line
+ * or several, with or without commas) or be in one list. Blank lines and lines that begin with #
+ * are skipped.
  */
 import { JsonError } from '../../json.ts';
 import { parseExactJson } from './exact-json.ts';
@@ -22,7 +23,8 @@ export function readJsonForms(text: string): Forms {
   const problems: FormatProblem[] = [];
   const first = beginningOf(text);
   const isList = text[first] === '[';
-  // The fast path: most files have one value per line, so the end of the value need not be searched for.
+  // The fast path: most files have one value per line, so the end of the value need not be searched
+  // for.
   let isLines = true;
   let [at, line] = [0, 1];
   while (at < text.length && problems.length < problemsMax) {
@@ -111,7 +113,9 @@ function endOfLine(text: string, from: number): number {
   return end < 0 ? text.length : end;
 }
 
-/** The position after the bracket that closes the first one, or `undefined` if it is never closed. */
+/**
+ * The position after the bracket that closes the first one, or `undefined` if it is never closed.
+ */
 function endOfValue(text: string, from: number): number | undefined {
   let depth = 0;
   for (let at = from; at < text.length; at++) {

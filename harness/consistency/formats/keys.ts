@@ -1,6 +1,6 @@
 /**
- * Validates the keys of one history. The keys 1 and "1" may be meant as one key or two, and the verdict depends on
- * which, so mixing them is an error.
+ * Validates the keys of one history. The keys 1 and "1" may be meant as one key or two, and the
+ * verdict depends on which, so mixing them is an error.
  */
 
 export class Keys {

@@ -1,13 +1,14 @@
 /**
- * Reads events as Jepsen prints them in history.txt and in its logs: process, type, function, value and an optional
- * error, after any logger prefix.
+ * Reads events as Jepsen prints them in history.txt and in its logs: process, type, function, value
+ * and an optional error, after any logger prefix.
  *
  *     0	:invoke	:write	3
  *     INFO [jepsen worker 0] jepsen.util: 0	:info	:write	3	:timed-out
  *     INFO  jepsen.util - 4	:fail	:cas	[2 4]
  *
- * The last form is the log of the 2014 etcd test, which Porcupine reads. There, a compare-and-set with :fail returned
- * false. Other log messages are skipped, but a line that may be a damaged event is an error.
+ * The last form is the log of the 2014 etcd test, which Porcupine reads. There, a compare-and-set
+ * with :fail returned false. Other log messages are skipped, but a line that may be a damaged event
+ * is an error.
  */
 import { EdnError, firstEdn } from './edn.ts';
 import type { HistoryEvent, Recorded } from './events.ts';
@@ -16,7 +17,10 @@ import { noType, recorded } from './jepsen.ts';
 import { unreadIn } from './unread.ts';
 
 const event = /(?:^|\s)(\d+|:[A-Za-z][\w.-]*)\s+:([a-z]+)\s+:?([\w./?!*-]+)(?:\s+(.*))?$/;
-/** Remains of an event: a type and a function, a numbered process and a tab, or the beginning of one at the line's end. */
+/**
+ * Remains of an event: a type and a function, a numbered process and a tab, or the beginning of one
+ * at the line's end.
+ */
 const remains =
   /(?:^\s*|(?:^|\s)[^\s:{[]\S*\s+):(invoke|ok|fail|info)\s+:[a-z]|(?:^|\s)\d+(\t:|\s+:(invoke|ok|fail|info)(\s+:)?$)|^\d+\s+:\w*$/;
 const another = /\d\s+:(invoke|ok|fail|info)\s+:[a-z]/;

@@ -3,8 +3,8 @@
  *
  *     app-1  | 12:00:01 INFO {"process":0,"type":"invoke","f":"read","value":null}
  *
- * Other log lines are blanked, not removed, so that line numbers in messages stay correct. A line that may be a damaged
- * record is kept, and the parser refuses it.
+ * Other log lines are blanked, not removed, so that line numbers in messages stay correct. A line
+ * that may be a damaged record is kept, and the parser refuses it.
  */
 
 const record = /(?:^|\s)(\{\s*[:"](?:process|type|index|time|f|value|input|invoke|fault)\b.*)$/;

@@ -1,14 +1,16 @@
 /**
- * Lockstep's own format: one JSON object per operation, one per line or all in one JSON list, in any order.
+ * Lockstep's own format: one JSON object per operation, one per line or all in one JSON list, in
+ * any order.
  *
  *     {"process":"c1","input":{"type":"put","key":"x","value":1},"invoke":0,"return":3,"outcome":"ok","output":null}
  *     {"process":"c2","input":{"type":"get","key":"x"},"invoke":1,"outcome":"info"}
  *     {"fault":"partition n1 | n2 n3","from":2.5,"to":9}
  *
- * The last line records an injected fault, which is reported but not checked; without `to` it never ended. `return` is
- * required unless the outcome is `info`. `output` is allowed only with `ok` (absent means undefined). `error` and `node`
- * are remarks, and `final` marks a final read. Other fields are rejected, so that a misspelt one is not silently lost.
- * Porcupine's operations are read as well (porcupine-operations.ts).
+ * The last line records an injected fault, which is reported but not checked; without `to` it never
+ * ended. `return` is required unless the outcome is `info`. `output` is allowed only with `ok`
+ * (absent means undefined). `error` and `node` are remarks, and `final` marks a final read. Other
+ * fields are rejected, so that a misspelt one is not silently lost. Porcupine's operations are read
+ * as well (porcupine-operations.ts).
  */
 import type { Fault } from '../faults.ts';
 import type { History, Operation } from '../history.ts';
@@ -109,7 +111,10 @@ export interface AnnotatedOperation extends Operation {
   readonly node?: string;
 }
 
-/** One line per operation or fault, each ending in a newline. Throws TypeError for a value that JSON cannot represent. */
+/**
+ * One line per operation or fault, each ending in a newline. Throws TypeError for a value that JSON
+ * cannot represent.
+ */
 export function formatNdjson(
   history: readonly AnnotatedOperation[],
   faults: readonly Fault[] = [],
@@ -126,7 +131,10 @@ export function formatNdjson(
 const shown = (value: unknown) =>
   value instanceof Unread ? value.text : (JSON.stringify(value) ?? 'missing');
 
-/** Converts parsed JSON to an operation, or returns an error message. `written` has the times as they are in the file. */
+/**
+ * Converts parsed JSON to an operation, or returns an error message. `written` has the times as
+ * they are in the file.
+ */
 function parseOperation(value: unknown, written: Form): Operation | string {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     return 'not a JSON object';
@@ -150,7 +158,8 @@ function parseOperation(value: unknown, written: Form): Operation | string {
     return `an operation with outcome ${outcome} must not have an output`;
   if (line.final !== undefined && typeof line.final !== 'boolean')
     return `final must be true or false, not ${shown(line.final)}`;
-  // The fields are listed, not spread: repeated copying would dominate the time for a million operations.
+  // The fields are listed, not spread: repeated copying would dominate the time for a million
+  // operations.
   const end = outcome === 'info' ? Number.POSITIVE_INFINITY : (returned as number);
   const time = asWritten((written.value as Record<string, unknown>).invoke);
   const operation: Operation =
@@ -160,7 +169,8 @@ function parseOperation(value: unknown, written: Form): Operation | string {
   return line.final === true ? { ...operation, isFinal: true } : operation;
 }
 
-// Rejects values that JSON would change silently (NaN becomes null), so that another checker gets the same history.
+// Rejects values that JSON would change silently (NaN becomes null), so that another checker gets
+// the same history.
 function formatLine(operation: AnnotatedOperation): string {
   const { process, input, invoke, outcome, output, error, node, isFinal } = operation;
   return JSON.stringify({

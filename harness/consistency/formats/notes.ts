@@ -1,4 +1,7 @@
-/** Counts the parts of a history file that were skipped or reinterpreted, each kind at its first line. */
+/**
+ * Counts the parts of a history file that were skipped or reinterpreted, each kind at its first
+ * line.
+ */
 
 export class Notes {
   readonly #kinds = new Map<

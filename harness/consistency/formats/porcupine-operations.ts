@@ -1,9 +1,11 @@
 /**
- * Reads Porcupine's `Operation` as Go's encoding/json writes it, by renaming its fields to those of ndjson:
+ * Reads Porcupine's `Operation` as Go's encoding/json writes it, by renaming its fields to those of
+ * ndjson:
  *
  *     {"ClientId":0,"Input":{"type":"get","key":"x"},"Call":100,"Output":1,"Return":200}
  *
- * Porcupine has no outcomes. A recorder gives an operation that never returned the largest `Return`, math.MaxInt64.
+ * Porcupine has no outcomes. A recorder gives an operation that never returned the largest
+ * `Return`, math.MaxInt64.
  */
 import type { Form } from './json-forms.ts';
 import { asWritten } from './times.ts';

@@ -28,7 +28,10 @@ export const formatNames: readonly FormatName[] = [
 ];
 
 const beginning = 1 << 16;
-/** Matches as strictly as Porcupine does: these fields in this order, with string keys. A get never returns nil. */
+/**
+ * Matches as strictly as Porcupine does: these fields in this order, with string keys. A get never
+ * returns nil.
+ */
 const porcupine = /^\{:process \d+, :type :\w+, :f :(get|put|append), :key "/;
 const nilRead = /:type :ok, :f :get, :key "[^"]*", :value nil/;
 const printed = /^(.*\s)?(\d+|:nemesis)\s+:(invoke|ok|fail|info)\s+:\S/m;
@@ -49,7 +52,10 @@ export function detectFormat(text: string): FormatName | undefined {
   return content === '' && /^\s*#/.test(start) ? 'ndjson' : undefined;
 }
 
-/** Skips leading blank lines and comments: lines that begin with ; or with a # that does not start a tag or set. */
+/**
+ * Skips leading blank lines and comments: lines that begin with ; or with a # that does not start a
+ * tag or set.
+ */
 function withoutComments(text: string): string {
   let at = 0;
   for (;;) {

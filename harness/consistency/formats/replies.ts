@@ -1,7 +1,7 @@
 /**
- * Normalises the replies of real systems to the form that the objects expect. Redis replies to a write with "OK", to a
- * membership test with 1 or 0, and gives a count as a string. Compared verbatim, such replies would cause false
- * violations.
+ * Normalises the replies of real systems to the form that the objects expect. Redis replies to a
+ * write with "OK", to a membership test with 1 or 0, and gives a count as a string. Compared
+ * verbatim, such replies would cause false violations.
  */
 import type { History, Operation } from '../history.ts';
 import { contentKey } from '../plain.ts';
@@ -10,7 +10,10 @@ import { lineText } from '../whereabouts.ts';
 import { type FormatProblem, type Parsed, problemsMax } from './format-problem.ts';
 import { type Vocabulary, type Word, wordFor } from './vocabulary.ts';
 
-/** A reply that is invalid for its operation is a parse error. Replies that are ignored get one note. */
+/**
+ * A reply that is invalid for its operation is a parse error. Replies that are ignored get one
+ * note.
+ */
 export function withPlainReplies(history: History, vocabulary: Vocabulary): Parsed<History> {
   const problems: FormatProblem[] = [];
   const notes = new Map<string, string>();

@@ -1,6 +1,7 @@
 /**
- * The text of a history: one string, or files that are read in pieces. While several files are parsed, a line number also
- * identifies its file. `located` and `locatedProblems` separate the two again.
+ * The text of a history: one string, or files that are read in pieces. While several files are
+ * parsed, a line number also identifies its file. `located` and `locatedProblems` separate the two
+ * again.
  */
 import type { Origin } from '../history.ts';
 import { EdnError, ednRecords } from './edn.ts';

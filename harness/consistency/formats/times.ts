@@ -1,6 +1,6 @@
 /**
- * Normalises timestamps. Nanoseconds since 1970 have more digits than a double holds, so they are made relative to the
- * first one. Only the order of positions and their distances matter.
+ * Normalises timestamps. Nanoseconds since 1970 have more digits than a double holds, so they are
+ * made relative to the first one. Only the order of positions and their distances matter.
  */
 import type { Form } from './json-forms.ts';
 import { Unread } from './unread.ts';
@@ -36,7 +36,10 @@ export function inNumbers(forms: readonly Form[]): readonly Form[] | string {
   return forms.map(({ value, line }) => ({ line, value: withTimes(value, counted) }));
 }
 
-/** A time for reports: a number, or the original text of a timestamp or of a number with too many digits. */
+/**
+ * A time for reports: a number, or the original text of a timestamp or of a number with too many
+ * digits.
+ */
 export function asWritten(time: unknown): number | string | undefined {
   if (typeof time === 'number' || typeof time === 'string') return time;
   return isLong(time) ? time.text : undefined;

@@ -1,6 +1,7 @@
 /**
- * A value in a history file that JavaScript cannot represent: an integer beyond 2^53, a ratio, a Java object. It is
- * harmless in an unused field, and causes an error that names it when it is used.
+ * A value in a history file that JavaScript cannot represent: an integer beyond 2^53, a ratio, a
+ * Java object. It is harmless in an unused field, and causes an error that names it when it is
+ * used.
  */
 
 export class Unread {

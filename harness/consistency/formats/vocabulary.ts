@@ -1,6 +1,7 @@
 /**
- * For each object, the :f names of its operations in Jepsen's and Porcupine's histories, and the meaning of :value. The
- * table is used in both directions: interpret.ts reads with it, and write-events.ts writes with it.
+ * For each object, the :f names of its operations in Jepsen's and Porcupine's histories, and the
+ * meaning of :value. The table is used in both directions: interpret.ts reads with it, and
+ * write-events.ts writes with it.
  */
 import type { Operation } from '../history.ts';
 import { contentKey } from '../plain.ts';
@@ -8,17 +9,23 @@ import { contentKey } from '../plain.ts';
 export interface Word {
   /** The values of :f. The first is written; all are accepted when reading. */
   readonly f: readonly string[];
-  /** Fields of the input that the invocation's :value holds: none, the value itself, or several in a vector (or a map). */
+  /**
+   * Fields of the input that the invocation's :value holds: none, the value itself, or several in a
+   * vector (or a map).
+   */
   readonly fields: readonly string[];
   /**
-   * The form of the result: the completion's :value (`members`: a list in any order), always `null` (`nothing`), or a
-   * success flag (`took place`). With `took place or failed`, event formats that can express a false result do so by
-   * :fail.
+   * The form of the result: the completion's :value (`members`: a list in any order), always `null`
+   * (`nothing`), or a success flag (`took place`). With `took place or failed`, event formats that
+   * can express a false result do so by :fail.
    */
   readonly answer: 'value' | 'members' | 'nothing' | 'took place' | 'took place or failed';
   /** Other forms in which real systems return the result (replies.ts). */
   readonly reply?: 'flag' | 'count' | 'token' | 'ignored';
-  /** The event expands to several operations of this type: one per value in the result, and one that found nothing. */
+  /**
+   * The event expands to several operations of this type: one per value in the result, and one that
+   * found nothing.
+   */
   readonly each?: string;
   /** The input's `owner` is the process. */
   readonly owned?: true;
@@ -39,8 +46,8 @@ export interface Vocabulary {
   /** Keyed by the input's `type`. */
   readonly words: Readonly<Record<string, Word>>;
   /**
-   * Every operation has a key: in :key, or first in :value (jepsen.independent). Histories of other objects may have
-   * keys too, and then describe one object per key.
+   * Every operation has a key: in :key, or first in :value (jepsen.independent). Histories of other
+   * objects may have keys too, and then describe one object per key.
    */
   readonly keyed?: true;
 }

@@ -1,7 +1,8 @@
 /**
- * Writes a history as events: Jepsen's EDN, JSON or history.txt, Porcupine's key-value format (EDN in one exact shape,
- * strings only), or the log of Jepsen's etcd test. A history that the format cannot express is rejected, so that other
- * checkers get the same history. Only the etcd log can express a compare-and-set that returned false.
+ * Writes a history as events: Jepsen's EDN, JSON or history.txt, Porcupine's key-value format (EDN
+ * in one exact shape, strings only), or the log of Jepsen's etcd test. A history that the format
+ * cannot express is rejected, so that other checkers get the same history. Only the etcd log can
+ * express a compare-and-set that returned false.
  */
 import type { History } from '../history.ts';
 import { type Vocabulary, wordFor } from './vocabulary.ts';
@@ -29,7 +30,8 @@ export function formatEvents(
     .join('');
 }
 
-// At equal positions invocations come first, because operations that share a position are concurrent.
+// At equal positions invocations come first, because operations that share a position are
+// concurrent.
 function eventsOf(history: History, pair: (index: number) => [Event, Event]): Event[] {
   const moments = history.flatMap((operation, index) => [
     { at: operation.invoke, index, rank: 0 },
@@ -42,7 +44,8 @@ function eventsOf(history: History, pair: (index: number) => [Event, Event]): Ev
     const [asked, answered] = pair(index);
     if (rank === 1) events.push(answered);
     else {
-      // If the process's previous operation was indeterminate, its :info event must be written before this invocation.
+      // If the process's previous operation was indeterminate, its :info event must be written
+      // before this invocation.
       const before = open.get(asked.process);
       if (before !== undefined) events.push(before);
       open.delete(asked.process);
@@ -55,7 +58,9 @@ function eventsOf(history: History, pair: (index: number) => [Event, Event]): Ev
 
 interface Setting {
   readonly vocabulary: Vocabulary;
-  /** Whether a compare-and-set that ends in :fail returned false. Only one format has this meaning. */
+  /**
+   * Whether a compare-and-set that ends in :fail returned false. Only one format has this meaning.
+   */
   readonly saysNo: boolean;
 }
 
@@ -95,7 +100,8 @@ function pairOf(history: History, index: number, { vocabulary, saysNo }: Setting
   );
 }
 
-// Jepsen's formats get an :index. Without it, :fail would be read with the first release's meaning (first-release.ts).
+// Jepsen's formats get an :index. Without it, :fail would be read with the first release's meaning
+// (first-release.ts).
 const writers: Readonly<Record<EventFormat, (event: Event, index: number) => string>> = {
   'jepsen-edn': (event, index) => edn(event, `:index ${index}, `),
   'jepsen-json': ({ process, ...rest }, index) =>

@@ -1,4 +1,7 @@
-/** Writes transactions as Jepsen's events (EDN, JSON or history.txt), or converts them to operations for ndjson. */
+/**
+ * Writes transactions as Jepsen's events (EDN, JSON or history.txt), or converts them to operations
+ * for ndjson.
+ */
 import type { History } from '../history.ts';
 import type { Access, Transaction, TransactionalHistory } from '../transactions/transactions.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Checks strings that grow by appends: each string read must be a written string followed by appended pieces. How often
- * and in which order the pieces were appended is left to the search.
+ * Checks strings that grow by appends: each string read must be a written string followed by
+ * appended pieces. How often and in which order the pieces were appended is left to the search.
  */
 import type { History, Impossible } from '../history.ts';
 
@@ -13,7 +13,10 @@ export interface Texts<Input, Output> {
   read(input: Input, output: Output): string | undefined;
 }
 
-/** The work limit, in characters examined per character read. A history that needs more is left to the search. */
+/**
+ * The work limit, in characters examined per character read. A history that needs more is left to
+ * the search.
+ */
 const looksMax = 200;
 
 export function unwrittenString<Input, Output>(
@@ -64,7 +67,9 @@ export function unwrittenString<Input, Output>(
 
 const shownMax = 20;
 
-/** Acknowledged appends that one read lacks, though no put can have come between them and the read. */
+/**
+ * Acknowledged appends that one read lacks, though no put can have come between them and the read.
+ */
 export function missingPiece<Input, Output>(
   history: History<Input, Output>,
   texts: Texts<Input, Output>,

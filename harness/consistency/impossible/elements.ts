@@ -1,6 +1,6 @@
 /**
- * Finds set elements that were observed but cannot have been added, and elements that were added and never removed but
- * are missing from a read: the lost writes of Jepsen's set workload.
+ * Finds set elements that were observed but cannot have been added, and elements that were added
+ * and never removed but are missing from a read: the lost writes of Jepsen's set workload.
  */
 import type { History, Impossible, Operation } from '../history.ts';
 import { text, type Value } from '../objects/value.ts';
@@ -14,7 +14,10 @@ type SetInput =
 type SetOutput = boolean | null | readonly Value[];
 type SetOperation = Operation<SetInput, SetOutput>;
 
-/** The lifetime of an element: when it may first be present, is certainly present, and may first be removed. */
+/**
+ * The lifetime of an element: when it may first be present, is certainly present, and may first be
+ * removed.
+ */
 interface Life {
   readonly key: string;
   readonly value: Value;
@@ -150,7 +153,9 @@ function extentOfLoss(history: History<SetInput, SetOutput>, lasting: readonly L
 
 const examplesMax = 5;
 
-/** The first of the `expected` elements that is missing. Examines at most `names.size + 1` of them. */
+/**
+ * The first of the `expected` elements that is missing. Examines at most `names.size + 1` of them.
+ */
 function missing(
   lasting: readonly Life[],
   expected: number,

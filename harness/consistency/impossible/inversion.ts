@@ -1,4 +1,7 @@
-/** Numbers that must not decrease in real time: tokens, the count of a counter that only grows, the length of a log. */
+/**
+ * Numbers that must not decrease in real time: tokens, the count of a counter that only grows, the
+ * length of a log.
+ */
 import type { History, Operation } from '../history.ts';
 
 /** An operation with its number. */
@@ -16,9 +19,9 @@ export interface Inversion {
 type Measure<Input, Output> = (operation: Operation<Input, Output>) => number | undefined;
 
 /**
- * The first completed operation whose number is below that of an operation that returned before it began, paired with
- * the largest such number. `after` gives the number after an operation took effect, and `before` an upper bound on the
- * number before.
+ * The first completed operation whose number is below that of an operation that returned before it
+ * began, paired with the largest such number. `after` gives the number after an operation took
+ * effect, and `before` an upper bound on the number before.
  */
 export function firstInversion<Input, Output>(
   history: History<Input, Output>,

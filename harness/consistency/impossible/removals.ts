@@ -1,4 +1,7 @@
-/** Finds removals of a value that was never inserted, or that was removed more often than it was inserted. */
+/**
+ * Finds removals of a value that was never inserted, or that was removed more often than it was
+ * inserted.
+ */
 import type { History, Impossible, SequentialObject } from '../history.ts';
 import { text } from '../objects/value.ts';
 import { mapKey } from '../plain.ts';
@@ -65,6 +68,9 @@ function removedTooOften<Input, Output>(
   return undefined;
 }
 
-/** A report with more operations than this explains nothing, so such a history is left to the search. */
+/**
+ * A report with more operations than this explains nothing, so such a history is left to the
+ * search.
+ */
 const togetherMax = 8;
 const timesText = (times: number) => (times === 1 ? 'once' : `${times} times`);

@@ -1,6 +1,7 @@
 /**
- * Finds elements that a queue or stack skipped: it returned empty while it held one, or a queue returned a newer one
- * first. Only values inserted exactly once are reported. Each indeterminate removal may have taken one element.
+ * Finds elements that a queue or stack skipped: it returned empty while it held one, or a queue
+ * returned a newer one first. Only values inserted exactly once are reported. Each indeterminate
+ * removal may have taken one element.
  */
 import type { CollectionAccess, History, Impossible } from '../history.ts';
 import { text } from '../objects/value.ts';

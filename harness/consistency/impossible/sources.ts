@@ -1,7 +1,8 @@
 /**
- * Finds observed values without a source: a read of a value that was never written, or written only after the read
- * returned, and a removal of a value that was never inserted. Each operation is examined once. Indeterminate operations
- * cost nothing extra: any operation that may have written a value counts as its source.
+ * Finds observed values without a source: a read of a value that was never written, or written only
+ * after the read returned, and a removal of a value that was never inserted. Each operation is
+ * examined once. Indeterminate operations cost nothing extra: any operation that may have written a
+ * value counts as its source.
  */
 import type { History, Impossible, Operation } from '../history.ts';
 import { text } from '../objects/value.ts';
@@ -9,7 +10,9 @@ import { mapKey } from '../plain.ts';
 import { lineText } from '../whereabouts.ts';
 
 export interface Sources<Input, Output> {
-  /** The values that the operation writes if it takes effect. `output` is absent if it is unknown. */
+  /**
+   * The values that the operation writes if it takes effect. `output` is absent if it is unknown.
+   */
   brings(input: Input, output: Output | undefined): readonly unknown[];
   /** The values that must have been present for this output. */
   needs(input: Input, output: Output): readonly unknown[];
@@ -23,7 +26,10 @@ export interface Sources<Input, Output> {
   initially(value: unknown): Impossible['initially'];
 }
 
-/** The two earliest invoked writers of a value. Two are needed because an operation cannot be its own source. */
+/**
+ * The two earliest invoked writers of a value. Two are needed because an operation cannot be its
+ * own source.
+ */
 interface Origin {
   readonly first: number;
   readonly second?: number;

@@ -1,6 +1,7 @@
 /**
- * Names the common register anomalies: stale reads, non-monotonic reads and lost updates. A value may be written many
- * times, so an output is reported only if every write that could have supplied it was certainly overwritten.
+ * Names the common register anomalies: stale reads, non-monotonic reads and lost updates. A value
+ * may be written many times, so an output is reported only if every write that could have supplied
+ * it was certainly overwritten.
  */
 import type { History, Impossible, Operation } from '../history.ts';
 import { text } from '../objects/value.ts';
@@ -131,7 +132,10 @@ function writesByValue<Input, Output>(
   return writes;
 }
 
-/** The completed writes, and the completed reads. A read takes effect no earlier than the first write of its value begins. */
+/**
+ * The completed writes, and the completed reads. A read takes effect no earlier than the first
+ * write of its value begins.
+ */
 function witnessesOf<Input, Output>(
   history: History<Input, Output>,
   register: Register<Input, Output>,
@@ -154,7 +158,10 @@ function witnessesOf<Input, Output>(
 
 class Witnesses {
   readonly #froms: Float64Array;
-  /** For each suffix in the order of `from`: the witness that ends first, and the first to end that has another value. */
+  /**
+   * For each suffix in the order of `from`: the witness that ends first, and the first to end that
+   * has another value.
+   */
   readonly #first: (Witness | undefined)[];
   readonly #second: (Witness | undefined)[];
 

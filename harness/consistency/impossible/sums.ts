@@ -1,7 +1,7 @@
 /**
- * Bounds on a sum at the time of an operation. Additions that returned before it began certainly count. Additions
- * invoked before it returned may count, even if they are indeterminate. An output outside the bounds is impossible in
- * every order.
+ * Bounds on a sum at the time of an operation. Additions that returned before it began certainly
+ * count. Additions invoked before it returned may count, even if they are indeterminate. An output
+ * outside the bounds is impossible in every order.
  */
 import type { History, Operation } from '../history.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Allocates many integer arrays from one buffer. For a history of a hundred operations, separate allocations cost more
- * than the search.
+ * Allocates many integer arrays from one buffer. For a history of a hundred operations, separate
+ * allocations cost more than the search.
  */
 export function arena(words: number): (length: number) => Int32Array {
   const all = new Int32Array(words);

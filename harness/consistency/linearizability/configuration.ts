@@ -1,7 +1,8 @@
 /**
- * The current configuration of the search: the next stop (return event), the object's state, the open operations not
- * yet linearized (a doubly linked list), and the linearized open ones (a bit set). Indeterminate operations are tracked
- * in unknowns.ts. Every change is recorded on a trail and undone in reverse order, so nothing is copied.
+ * The current configuration of the search: the next stop (return event), the object's state, the
+ * open operations not yet linearized (a doubly linked list), and the linearized open ones (a bit
+ * set). Indeterminate operations are tracked in unknowns.ts. Every change is recorded on a trail
+ * and undone in reverse order, so nothing is copied.
  */
 import { arena } from './arena.ts';
 import type { Timeline } from './timeline.ts';

@@ -1,13 +1,16 @@
 /**
- * The drift of a counter: how much its indeterminate updates had added by each read. A read fits a wide range of drifts,
- * but a search that strays to the edge of that range has no concurrent updates left to choose from.
+ * The drift of a counter: how much its indeterminate updates had added by each read. A read fits a
+ * wide range of drifts, but a search that strays to the edge of that range has no concurrent
+ * updates left to choose from.
  */
 import type { Amounts } from '../history.ts';
 import type { Update } from './subset-sums.ts';
 
 interface Drift {
   readonly estimate: number;
-  /** No larger drift fits this read and the later ones. `Infinity` unless the counter only grows. */
+  /**
+   * No larger drift fits this read and the later ones. `Infinity` unless the counter only grows.
+   */
   readonly ceiling: number;
 }
 
@@ -39,8 +42,8 @@ export class DriftGuide<T extends Timed> {
   }
 
   /**
-   * The updates to try before a read, the closest to the goal first; `undefined` stands for none. If the drift is far
-   * from the goal, one is tried although none is needed yet.
+   * The updates to try before a read, the closest to the goal first; `undefined` stands for none.
+   * If the drift is far from the goal, one is tried although none is needed yet.
    */
   firsts(
     available: readonly T[],
@@ -86,7 +89,8 @@ function driftsOf<T extends Timed>(
   const likely = [...surpluses(known, initial, middle)];
   const ceilings = new Map<T, number>();
   if ([...known, ...unknown].every((one) => amountOf(one) >= 0)) {
-    // A read has every update that returned before it began. An update that reads too gives no bound here.
+    // A read has every update that returned before it began. An update that reads too gives no
+    // bound here.
     const most = surpluses(known, initial, (one) =>
       amountOf(one) === 0 ? one.invoke : one.return,
     );

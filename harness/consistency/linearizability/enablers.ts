@@ -1,6 +1,7 @@
 /**
- * Finds operations that would have made the stuck operation valid, and why they came too early or too late ("the old
- * value was written, but the new one came after it"). This is for explanations only; no verdict depends on it.
+ * Finds operations that would have made the stuck operation valid, and why they came too early or
+ * too late ("the old value was written, but the new one came after it"). This is for explanations
+ * only; no verdict depends on it.
  */
 import type { History } from '../history.ts';
 import { isSameAnswer } from '../plain.ts';
@@ -10,7 +11,10 @@ import type { AnyObject } from './steps.ts';
 export interface Enabler {
   /** After this operation the stuck one would fit ... */
   readonly operation: number;
-  /** ... but it had returned before this one began, which every such order needs, or began after this one returned. */
+  /**
+   * ... but it had returned before this one began, which every such order needs, or began after
+   * this one returned.
+   */
   readonly against: number;
   readonly why: 'returned before' | 'began after';
 }
@@ -24,7 +28,8 @@ export function findEnablers(
   operations: readonly number[],
   { stuck, deadEnds }: { stuck: number; deadEnds: readonly DeadEnd[] },
 ): Enabler[] {
-  // The shortest partial linearization has the fewest optional operations, so its obstacle is the real one.
+  // The shortest partial linearization has the fewest optional operations, so its obstacle is the
+  // real one.
   const end = deadEnds.toSorted((a, b) => a.order.length - b.order.length)[0];
   if (end === undefined) return [];
   const distance = (index: number) => Math.abs(history[index]!.invoke - history[stuck]!.invoke);

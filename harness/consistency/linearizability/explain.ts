@@ -1,7 +1,7 @@
 /**
- * Explains a linearizability violation: the anomaly, then the few operations that show it, each with its line, time and
- * active faults. If the object cannot name the anomaly, the text gives the output that a linearization would have
- * needed.
+ * Explains a linearizability violation: the anomaly, then the few operations that show it, each
+ * with its line, time and active faults. If the object cannot name the anomaly, the text gives the
+ * output that a linearization would have needed.
  */
 
 import { printable } from '../../printable.ts';
@@ -28,7 +28,8 @@ export interface ExplainOptions extends ShrinkOptions {
  * @param history The history that was checked.
  * @param object The sequential specification that it was checked against.
  * @param violation The result of `checkLinearizable`, with verdict `violation`.
- * @param options `stepsMax` and `millisMax` limit the shrinking; `faults` are shown beside the operations.
+ * @param options `stepsMax` and `millisMax` limit the shrinking; `faults` are shown beside the
+ * operations.
  * @returns Several lines of text, without a final newline.
  * @throws Whatever the object's methods throw.
  */
@@ -119,7 +120,10 @@ function lanes({ history, object }: Subject, shown: readonly number[]): string[]
   return [draw(), numbered].find(fits) ?? [];
 }
 
-/** For an unnamed anomaly: the outputs that the object allows, and why the observed one was unreachable. */
+/**
+ * For an unnamed anomaly: the outputs that the object allows, and why the observed one was
+ * unreachable.
+ */
 function reasons(subject: Subject): string[] {
   const { history, object, contradiction } = subject;
   const { deadEnds, enablers, since, stuck } = contradiction;
@@ -148,7 +152,9 @@ function reasons(subject: Subject): string[] {
   return sentences;
 }
 
-/** The faults from the first of the operations to the last, including those that fell between them. */
+/**
+ * The faults from the first of the operations to the last, including those that fell between them.
+ */
 function meanwhile(operations: readonly Operation[], faults: readonly Fault[]): string {
   const positions = operations.flatMap((one) => [one.invoke, one.return]).filter(Number.isFinite);
   const active = faultsBetween(faults, Math.min(...positions), Math.max(...positions));

@@ -1,7 +1,8 @@
 /**
- * Prunes the search for objects that only grow (`growth` in history.ts). An open read whose output the current state
- * excludes can take effect only after an operation that resets the object, and only operations invoked before the read
- * returned qualify. Without this pruning the search would try every order of the open operations.
+ * Prunes the search for objects that only grow (`growth` in history.ts). An open read whose output
+ * the current state excludes can take effect only after an operation that resets the object, and
+ * only operations invoked before the read returned qualify. Without this pruning the search would
+ * try every order of the open operations.
  */
 import type { Growth, History } from '../history.ts';
 import type { Configuration } from './configuration.ts';
@@ -35,8 +36,8 @@ export class GrowthPruning {
   }
 
   /**
-   * An upper bound on the last stop that can be reached from this configuration. `rank` gives each operation's stop.
-   * Optional operations need not happen, so they never block.
+   * An upper bound on the last stop that can be reached from this configuration. `rank` gives each
+   * operation's stop. Optional operations need not happen, so they never block.
    */
   reach(at: Configuration, rank: Int32Array): number {
     let reach = Number.POSITIVE_INFINITY;
@@ -49,10 +50,13 @@ export class GrowthPruning {
     return reach === Number.POSITIVE_INFINITY ? at.stop : reach;
   }
 
-  /** Whether one of the first `called` operations resets the object and has not yet taken effect. */
+  /**
+   * Whether one of the first `called` operations resets the object and has not yet taken effect.
+   */
   #canReset(at: Configuration, called: number): boolean {
     if (this.#resetsBefore[called] === this.#resetsBefore[0]) return false;
-    // Only open and indeterminate operations need checking: all other invoked ones returned before this stop.
+    // Only open and indeterminate operations need checking: all other invoked ones returned before
+    // this stop.
     for (let op = at.next[at.end]!; op !== at.end; op = at.next[op]!)
       if (this.#resets[op] === 1) return true;
     const toCome = this.#resetsBefore[called]! - this.#resetsBefore[at.called]!;

@@ -1,8 +1,9 @@
 /**
- * The linearizability checker (Herlihy and Wing 1990). It looks for a total order of operations that the object allows
- * and that respects real time. Each partition is checked separately (locality). Registers, queues, stacks, priority
- * queues and sets in which every value is written once take log-linear time (special-kinds.ts); other histories need a
- * search (search.ts). The verdict is `ok` only if a linearization was found, never because a budget ran out.
+ * The linearizability checker (Herlihy and Wing 1990). It looks for a total order of operations
+ * that the object allows and that respects real time. Each partition is checked separately
+ * (locality). Registers, queues, stacks, priority queues and sets in which every value is written
+ * once take log-linear time (special-kinds.ts); other histories need a search (search.ts). The
+ * verdict is `ok` only if a linearization was found, never because a budget ran out.
  */
 import { Budget, type BudgetOptions } from '../budget.ts';
 import type { History, Impossible } from '../history.ts';
@@ -19,7 +20,10 @@ export interface CheckOptions extends BudgetOptions, ValidateOptions {
 
 export interface Ok {
   readonly verdict: 'ok';
-  /** A linearization of each partition, as indices into the history. It includes indeterminate operations that took effect. */
+  /**
+   * A linearization of each partition, as indices into the history. It includes indeterminate
+   * operations that took effect.
+   */
   readonly linearizations: ReadonlyMap<string, readonly number[]>;
   readonly steps: number;
 }
@@ -31,7 +35,10 @@ export interface Violation {
   readonly operations: readonly number[];
   /** The operation that no partial linearization gets past. */
   readonly stuck: number;
-  /** A few operations that contradict each other, if the algorithm found them. Otherwise shrink.ts computes them. */
+  /**
+   * A few operations that contradict each other, if the algorithm found them. Otherwise shrink.ts
+   * computes them.
+   */
   readonly core?: readonly number[];
   /** Set if one operation is wrong in every order: which one, and why. */
   readonly impossible?: Impossible;
@@ -54,13 +61,14 @@ export type Verdict = Ok | Violation | Unknown;
  * @param history The operations that clients observed.
  * @param object The sequential specification, such as `register()` or `kv`.
  * @param options Limits (`stepsMax`, `millisMax`) and the choice of algorithm.
- * @returns `ok` with a linearization, `violation`, or `unknown` if the history is malformed or a limit was reached
+ * @returns `ok` with a linearization, `violation`, or `unknown` if the history is malformed or a
+ * limit was reached
  *   first.
- * @throws Whatever the object's methods throw, and TypeError if the object contradicts its own `isRead`.
- * @example
- * const history: History = [
- *   { process: 'a', input: { type: 'write', value: 1 }, invoke: 0, return: 1, outcome: 'ok', output: null },
- *   { process: 'b', input: { type: 'read' }, invoke: 2, return: 3, outcome: 'ok', output: null },
+ * @throws Whatever the object's methods throw, and TypeError if the object contradicts its own
+ * `isRead`. @example const history: History = [
+ *   { process: 'a', input: { type: 'write', value: 1 }, invoke: 0, return: 1, outcome: 'ok',
+ *   output: null }, { process: 'b', input: { type: 'read' }, invoke: 2, return: 3, outcome: 'ok',
+ *   output: null },
  * ];
  * checkLinearizable(history, register()).verdict; // 'violation': a stale read
  */
@@ -107,7 +115,10 @@ export function checkQuickly(history: History, object: AnyObject): Violation | u
   return undefined;
 }
 
-/** Sorts small partitions first, so that their violations are found even if a large partition exhausts the budget. */
+/**
+ * Sorts small partitions first, so that their violations are found even if a large partition
+ * exhausts the budget.
+ */
 export function partitions(history: History, object: AnyObject): [string, readonly number[]][] {
   if (object.partition === undefined && history.length > 0)
     return [['', history.map((_, index) => index)]];
@@ -134,7 +145,10 @@ type PartitionVerdict =
 
 const rank = (known: PartitionVerdict | undefined) => (known?.verdict === 'violation' ? 0 : 1);
 
-/** Tries the specialised algorithms and the object's quick check. Returns `undefined` if a search is needed. */
+/**
+ * Tries the specialised algorithms and the object's quick check. Returns `undefined` if a search is
+ * needed.
+ */
 function checkWithoutSearch(
   history: History,
   operations: readonly number[],
@@ -156,7 +170,10 @@ function checkWithoutSearch(
   };
 }
 
-/** If no linearization was found, asks the object to name the anomaly. That also decides a search that ran out of budget. */
+/**
+ * If no linearization was found, asks the object to name the anomaly. That also decides a search
+ * that ran out of budget.
+ */
 function diagnosed(
   history: History,
   operations: readonly number[],

@@ -1,6 +1,6 @@
 /**
- * Finds the longest partial linearizations of an invalid history. They are needed only for explanations, so a second
- * search finds them and the verdict does not pay for them.
+ * Finds the longest partial linearizations of an invalid history. They are needed only for
+ * explanations, so a second search finds them and the verdict does not pay for them.
  */
 import { Budget, type BudgetOptions } from '../budget.ts';
 import type { History } from '../history.ts';
@@ -9,11 +9,14 @@ import { type DeadEnd, search } from './search.ts';
 import type { AnyObject } from './steps.ts';
 
 export interface LongestOrders {
-  /** The longest partial linearizations, each with its final state. Empty if the step limit was reached first. */
+  /**
+   * The longest partial linearizations, each with its final state. Empty if the step limit was
+   * reached first.
+   */
   readonly deadEnds: readonly DeadEnd[];
   /**
-   * A configuration shortly before the end that every partial linearization passes. Explanations of long histories
-   * start there.
+   * A configuration shortly before the end that every partial linearization passes. Explanations of
+   * long histories start there.
    */
   readonly checkpoint?: DeadEnd;
 }

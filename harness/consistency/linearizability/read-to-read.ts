@@ -1,13 +1,16 @@
 /**
- * Looks for a linearization of a counter or a bank (`additive` in history.ts). Their updates commute and a read shows the
- * whole state, so the search goes from one read to the next: it finds a set of updates that adds up to the difference
- * (subset-sums.ts), and lets the general search order that small set. The general search alone would try every subset
- * of the indeterminate updates at each dead end. Here they have a price, and the cheapest explanation is continued first.
+ * Looks for a linearization of a counter or a bank (`additive` in history.ts). Their updates
+ * commute and a read shows the whole state, so the search goes from one read to the next: it finds
+ * a set of updates that adds up to the difference (subset-sums.ts), and lets the general search
+ * order that small set. The general search alone would try every subset of the indeterminate
+ * updates at each dead end. Here they have a price, and the cheapest explanation is continued
+ * first.
  *
- * A wrong choice among such updates may show only many reads later. So a search that stalls starts again from an earlier
- * read, and for a counter with another aim (drift.ts).
+ * A wrong choice among such updates may show only many reads later. So a search that stalls starts
+ * again from an earlier read, and for a counter with another aim (drift.ts).
  *
- * Every order that is returned has been executed on the object. The search is not complete, so it never finds a violation.
+ * Every order that is returned has been executed on the object. The search is not complete, so it
+ * never finds a violation.
  */
 import type { Budget } from '../budget.ts';
 import type { Amounts, History, Operation } from '../history.ts';
@@ -19,12 +22,15 @@ import { type AnyObject, startingFrom } from './steps.ts';
 import { subsetsWithSum, type Update } from './subset-sums.ts';
 
 /**
- * The number of reads that the search goes back before it assumes that one more indeterminate update took effect. A
- * counter's restarts vary their aim, and a bank's this price.
+ * The number of reads that the search goes back before it assumes that one more indeterminate
+ * update took effect. A counter's restarts vary their aim, and a bank's this price.
  */
 const counterPrice = 3;
 const bankPrices = [4, 8, 16];
-/** The steps without progress after which the search starts again, at first, and how often it does so at one place. */
+/**
+ * The steps without progress after which the search starts again, at first, and how often it does
+ * so at one place.
+ */
 const [stallSteps, restartsMax] = [16_000, 60];
 /** A step of the search for a sum takes about as long as this many of the general search. */
 const stepsPerSubset = 8;
@@ -41,7 +47,9 @@ interface Prefix {
   readonly order: readonly Entry[];
   readonly state: unknown;
   readonly reads: number;
-  /** The determinate operations that are not placed: these, and all from the position `called` on. */
+  /**
+   * The determinate operations that are not placed: these, and all from the position `called` on.
+   */
   readonly open: readonly Entry[];
   readonly called: number;
   /** The indeterminate updates that took effect. */
@@ -52,7 +60,9 @@ interface Prefix {
   readonly drift: number;
 }
 
-/** The ways to extend a prefix with `count` more indeterminate updates. They are computed on demand. */
+/**
+ * The ways to extend a prefix with `count` more indeterminate updates. They are computed on demand.
+ */
 interface Task {
   readonly prefix: Prefix;
   readonly count: number;
@@ -60,7 +70,9 @@ interface Task {
   readonly extensions: Iterator<Prefix, boolean>;
 }
 
-/** Returns indices into `history`, or `undefined` if no order was found within half of the budget. */
+/**
+ * Returns indices into `history`, or `undefined` if no order was found within half of the budget.
+ */
 export function searchByReads(
   history: History,
   object: AnyObject,
@@ -78,7 +90,10 @@ class ReadSearch {
   /** Both in invocation order. */
   readonly #known: Entry[] = [];
   readonly #unknown: Entry[] = [];
-  /** Prefixes that differ only in their indeterminate updates count as one: the sum of those is the same. */
+  /**
+   * Prefixes that differ only in their indeterminate updates count as one: the sum of those is the
+   * same.
+   */
   readonly #visited = new Set<string>();
   /** Stacks of tasks by their cost. */
   readonly #tasks = new Map<number, Task[]>();
@@ -149,7 +164,9 @@ class ReadSearch {
     return steps < this.#stallsAt && steps < this.#endsAt && this.#budget.spendMany(stepsPerSubset);
   }
 
-  /** Extends the prefix until it makes no progress for so many steps. Returns the longest extension. */
+  /**
+   * Extends the prefix until it makes no progress for so many steps. Returns the longest extension.
+   */
   #attempt(from: Prefix, idleStepsMax: number): Prefix {
     let longest = from;
     this.#visited.clear();
@@ -228,7 +245,10 @@ class ReadSearch {
     return true;
   }
 
-  /** Opens the operations that may precede every read that is left. `horizon` is the first return of those reads. */
+  /**
+   * Opens the operations that may precede every read that is left. `horizon` is the first return of
+   * those reads.
+   */
   #opened(prefix: Prefix): { readonly prefix: Prefix; readonly horizon: number } {
     const open = [...prefix.open];
     let { called } = prefix;
@@ -245,7 +265,10 @@ class ReadSearch {
     return { prefix: { ...prefix, open, called }, horizon };
   }
 
-  /** An update that adds nothing, such as a refused transfer, is in no sum. It is placed as early as it fits. */
+  /**
+   * An update that adds nothing, such as a refused transfer, is in no sum. It is placed as early as
+   * it fits.
+   */
   #withRefusals(prefix: Prefix, chosen: Entry[], read: Entry): Prefix | undefined {
     const gap = new Set(chosen);
     const left = prefix.open.filter((one) => one !== read && !gap.has(one));
@@ -261,7 +284,10 @@ class ReadSearch {
     return next;
   }
 
-  /** The prefix, then the operations in some order, and then the read; `undefined` if the object allows no such order. */
+  /**
+   * The prefix, then the operations in some order, and then the read; `undefined` if the object
+   * allows no such order.
+   */
   #extended(parent: Prefix, gap: readonly Entry[], read?: Entry): Prefix | undefined {
     const operations: Operation[] = gap.map(({ index }) => this.#history[index]!);
     if (read !== undefined) {

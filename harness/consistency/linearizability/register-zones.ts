@@ -1,8 +1,9 @@
 /**
- * A log-linear check for registers with distinct written values (Gibbons and Korach, Testing Shared Memories, 1997,
- * section 4). A write and the reads of its value form a cluster, whose zone lies between its first return and its last
- * invocation. A zone is forward (first return < last invocation) or backward. The history is linearizable exactly when
- * no two forward zones overlap and no backward zone lies inside a forward one. Other histories are declined.
+ * A log-linear check for registers with distinct written values (Gibbons and Korach, Testing Shared
+ * Memories, 1997, section 4). A write and the reads of its value form a cluster, whose zone lies
+ * between its first return and its last invocation. A zone is forward (first return < last
+ * invocation) or backward. The history is linearizable exactly when no two forward zones overlap
+ * and no backward zone lies inside a forward one. Other histories are declined.
  */
 import type { Budget } from '../budget.ts';
 import type { History, RegisterAccess } from '../history.ts';
@@ -38,7 +39,10 @@ export function checkRegister(
   return contradiction(history, all) ?? { type: 'order', order: inOrder(history, all) };
 }
 
-/** Clusters by value. Returns a violation if an unwritten value was read, and `undefined` if two writes have the same value. */
+/**
+ * Clusters by value. Returns a violation if an unwritten value was read, and `undefined` if two
+ * writes have the same value.
+ */
 function gather(
   history: History,
   object: AnyObject,
@@ -92,8 +96,8 @@ function cluster(write: number | undefined, returned: number): Cluster {
   return { write, reads: [], firstReturn, first: write, lastInvoke: -Infinity, last: write };
 }
 
-// An indeterminate write returns at infinity. If its value was never read, its zone ends there too and conflicts with
-// nothing.
+// An indeterminate write returns at infinity. If its value was never read, its zone ends there too
+// and conflicts with nothing.
 function settle(history: History, clusters: Map<unknown, Cluster>): Map<unknown, Cluster> {
   for (const zone of clusters.values()) {
     const { write, reads } = zone;
@@ -144,7 +148,8 @@ function lastBefore(zones: readonly Cluster[], position: number): Cluster | unde
   return zones[low - 1];
 }
 
-// Each of the two must come before the other: one of its operations returned before one of the other's was invoked.
+// Each of the two must come before the other: one of its operations returned before one of the
+// other's was invoked.
 function conflict(history: History, a: Cluster, b: Cluster): Finding {
   const core = [a.write, a.first, a.last, b.write, b.first, b.last].filter(
     (op) => op !== undefined,
@@ -154,7 +159,10 @@ function conflict(history: History, a: Cluster, b: Cluster): Finding {
   return { type: 'none', stuck, core: distinct };
 }
 
-/** Orders clusters by the start of their zones, backward zones first on a tie. Each write is followed by its reads. */
+/**
+ * Orders clusters by the start of their zones, backward zones first on a tie. Each write is
+ * followed by its reads.
+ */
 function inOrder(history: History, clusters: readonly Cluster[]): number[] {
   const start = (zone: Cluster) => Math.min(zone.firstReturn, zone.lastInvoke);
   const sorted = [...clusters].sort((a, b) => {

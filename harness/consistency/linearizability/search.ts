@@ -1,11 +1,13 @@
 /**
- * The general search for a linearization: iterative depth-first search with a cache of configurations (Wing and Gong
- * 1993; Lowe 2017). Operations are linearized ("placed") as late as possible, only when one of them returns.
+ * The general search for a linearization: iterative depth-first search with a cache of
+ * configurations (Wing and Gong 1993; Lowe 2017). Operations are linearized ("placed") as late as
+ * possible, only when one of them returns.
  *
- * Five reductions preserve completeness. A read that fits the state is placed at once. Among identical open operations,
- * only the first to return is tried. An operation that need not happen is tried only if it changes the state and the
- * next step could not have followed without it. A configuration subsumes those that used more indeterminate operations
- * (visited.ts). The search backtracks when an open read can no longer return its output (the object's `growth`).
+ * Five reductions preserve completeness. A read that fits the state is placed at once. Among
+ * identical open operations, only the first to return is tried. An operation that need not happen
+ * is tried only if it changes the state and the next step could not have followed without it. A
+ * configuration subsumes those that used more indeterminate operations (visited.ts). The search
+ * backtracks when an open read can no longer return its output (the object's `growth`).
  */
 import type { Budget } from '../budget.ts';
 import type { History, Operation } from '../history.ts';
@@ -17,7 +19,10 @@ import { type Timeline, timeline } from './timeline.ts';
 import { Unknowns } from './unknowns.ts';
 import { VisitedSet } from './visited.ts';
 
-/** A partial linearization that cannot be extended: the operation that must come next is not allowed. */
+/**
+ * A partial linearization that cannot be extended: the operation that must come next is not
+ * allowed.
+ */
 export interface DeadEnd {
   /** Indices into the history, in the order in which they took effect. */
   readonly order: readonly number[];
@@ -26,7 +31,10 @@ export interface DeadEnd {
 
 export type Outcome =
   | { readonly type: 'order'; readonly order: readonly number[]; readonly state: unknown }
-  /** `stuck` is the operation that no partial linearization gets past; `deadEnds` are those that reach it. */
+  /**
+   * `stuck` is the operation that no partial linearization gets past; `deadEnds` are those that
+   * reach it.
+   */
   | {
       readonly type: 'none';
       readonly stuck: number;
@@ -37,9 +45,14 @@ export type Outcome =
   | { readonly type: 'unknown'; readonly reason: string };
 
 export interface SearchOptions {
-  /** How many dead ends to report; they are found by a second search over the beginning of the history. */
+  /**
+   * How many dead ends to report; they are found by a second search over the beginning of the
+   * history.
+   */
   readonly deadEndsMax?: number;
-  /** Operations that either happened as observed, within their interval, or not at all (shrink.ts). */
+  /**
+   * Operations that either happened as observed, within their interval, or not at all (shrink.ts).
+   */
   readonly isOptional?: (index: number) => boolean;
 }
 
@@ -73,7 +86,10 @@ function neverMatters(operation: Operation, object: AnyObject, optional = false)
   return object.asRegister?.(input, undefined)?.type === 'read';
 }
 
-/** The minimum distance in stops from a checkpoint to the end, so that an explanation has some context. */
+/**
+ * The minimum distance in stops from a checkpoint to the end, so that an explanation has some
+ * context.
+ */
 const contextStops = 12;
 
 interface Task {
@@ -89,21 +105,33 @@ class Search {
   readonly #budget: Budget;
   readonly #at: Configuration;
   readonly #visited: VisitedSet;
-  /** The stack frames, one per configuration on the current path: the trail length and the number of choices. */
+  /**
+   * The stack frames, one per configuration on the current path: the trail length and the number of
+   * choices.
+   */
   readonly #marks: Int32Array;
   readonly #bases: Int32Array;
   readonly #isExpanded: Int32Array;
-  /** The state before the optional operation that led here, if no step has depended on that operation yet; else -1. */
+  /**
+   * The state before the optional operation that led here, if no step has depended on that
+   * operation yet; else -1.
+   */
   readonly #unused: Int32Array;
   #depth = 0;
   /** Pairs (operation, state after it, or -1 to leave it out), the next to try on top. */
   readonly #choices: number[] = [];
   /** For each completed operation, its index in return order. */
   readonly #rank: Int32Array;
-  /** The number of configurations seen at each stop, capped at 2. Passing a stop without a frame counts as 2. */
+  /**
+   * The number of configurations seen at each stop, capped at 2. Passing a stop without a frame
+   * counts as 2.
+   */
   readonly #met: Int32Array;
   readonly #pruning: GrowthPruning | undefined;
-  /** For each kind of operation, the open one that returns first, and the round in which it was recorded. */
+  /**
+   * For each kind of operation, the open one that returns first, and the round in which it was
+   * recorded.
+   */
   readonly #first: Int32Array;
   readonly #round: Int32Array;
   #rounds = 0;
@@ -140,7 +168,10 @@ class Search {
       object.growth && new GrowthPruning({ history, line, growth: object.growth, steps });
   }
 
-  /** Returns true if a linearization was found (see `here`), and false if there is none or the budget is exhausted. */
+  /**
+   * Returns true if a linearization was found (see `here`), and false if there is none or the
+   * budget is exhausted.
+   */
   run(): boolean {
     if (this.#enter(-1, -1)) return true;
     while (this.#depth > 0 && this.#budget.exhausted === undefined) {
@@ -189,8 +220,8 @@ class Search {
   }
 
   /**
-   * Advances to the next stop that cannot be passed, and pushes a frame unless the configuration was visited. Returns
-   * true at the end of the history. `from` is the stop whose frame led here.
+   * Advances to the next stop that cannot be passed, and pushes a frame unless the configuration
+   * was visited. Returns true at the end of the history. `from` is the stop whose frame led here.
    */
   #enter(unused: number, from: number): boolean {
     const at = this.#at;
@@ -223,7 +254,10 @@ class Search {
     return false;
   }
 
-  /** Places all open reads that fit the state, looking only at those invoked as number `from` or later. */
+  /**
+   * Places all open reads that fit the state, looking only at those invoked as number `from` or
+   * later.
+   */
   #placeReads(from: number): number {
     const at = this.#at;
     let count = 0;
@@ -238,8 +272,9 @@ class Search {
     return count;
   }
 
-  // `unused` is the state before an optional operation that led here. A choice that gives the same result from that
-  // state is skipped: the configuration without the optional operation is reached elsewhere, and subsumes this one.
+  // `unused` is the state before an optional operation that led here. A choice that gives the same
+  // result from that state is skipped: the configuration without the optional operation is reached
+  // elsewhere, and subsumes this one.
   #pushChoices(operation: number, unused: number): void {
     const move = this.#steps.move(operation, this.#at.state);
     if (move === nowhere) return;
@@ -255,7 +290,10 @@ class Search {
     this.#choices.push(operation, state);
   }
 
-  /** Pushes all ways to place another operation before the stopped one. Those after which it fits are tried first. */
+  /**
+   * Pushes all ways to place another operation before the stopped one. Those after which it fits
+   * are tried first.
+   */
   #expandOthers(unused: number): void {
     const start = this.#choices.length;
     const unknown = this.#at.unknowns.candidates(this.#at.called);
@@ -272,7 +310,10 @@ class Search {
     for (const element of enabling) this.#choices.push(element);
   }
 
-  /** Pushes the first to return of each kind of open operation. Reads are skipped: those that fit are already placed. */
+  /**
+   * Pushes the first to return of each kind of open operation. Reads are skipped: those that fit
+   * are already placed.
+   */
   #pushOpen(unused: number): void {
     const at = this.#at;
     const round = ++this.#rounds;

@@ -1,6 +1,7 @@
 /**
- * Serializability of an object's operations: some order explains them all, whatever their times. For a bank this is also
- * snapshot isolation, because a transfer writes every account that it reads, and so write skew cannot occur.
+ * Serializability of an object's operations: some order explains them all, whatever their times.
+ * For a bank this is also snapshot isolation, because a transfer writes every account that it
+ * reads, and so write skew cannot occur.
  */
 import { Budget, type BudgetOptions, countdown } from '../budget.ts';
 import type { History } from '../history.ts';
@@ -9,7 +10,10 @@ import { checkLinearizable, partitions } from './linearizability.ts';
 import { searchByReads } from './read-to-read.ts';
 import type { AnyObject } from './steps.ts';
 
-/** Times still suggest an order. These are the numbers of operations by which reads are first assumed to lag at most. */
+/**
+ * Times still suggest an order. These are the numbers of operations by which reads are first
+ * assumed to lag at most.
+ */
 const lags = [0, 16, 128];
 
 /** The result has `stuck`, an index into `history`, if no order exists. */

@@ -1,8 +1,9 @@
 /**
- * Shrinks a violation to a minimal core. Deleting a write would invalidate later reads of its value and create a false
- * violation. So operations are made optional ("excused") instead: each either happened as observed or not at all. Every
- * linearization of the original history is also one of the relaxed history, so a violation of the relaxed history is
- * real. The remaining operations contradict each other whatever the others did.
+ * Shrinks a violation to a minimal core. Deleting a write would invalidate later reads of its value
+ * and create a false violation. So operations are made optional ("excused") instead: each either
+ * happened as observed or not at all. Every linearization of the original history is also one of
+ * the relaxed history, so a violation of the relaxed history is real. The remaining operations
+ * contradict each other whatever the others did.
  */
 import { Budget } from '../budget.ts';
 import { checkCollection } from '../collections/check-collection.ts';
@@ -17,13 +18,19 @@ import { type DeadEnd, search } from './search.ts';
 import { type AnyObject, startingFrom } from './steps.ts';
 
 export interface Contradiction {
-  /** The operations that contradict each other, in invocation order. All indices here refer to the history. */
+  /**
+   * The operations that contradict each other, in invocation order. All indices here refer to the
+   * history.
+   */
   readonly core: readonly number[];
   /** A few other operations that the explanation refers to. */
   readonly helpers: readonly number[];
   /** The number of other operations in the partition, excluding failed ones. */
   readonly others: number;
-  /** The operation that must come next after every longest partial linearization, but is not allowed. */
+  /**
+   * The operation that must come next after every longest partial linearization, but is not
+   * allowed.
+   */
   readonly stuck: number;
   readonly deadEnds: readonly DeadEnd[];
   /** Operations that would have made the stuck one valid, had they come at another time. */
@@ -50,7 +57,9 @@ interface Limits {
   readonly millisLeft: () => number;
 }
 
-/** The core is locally minimal: no single operation can be made optional. A smaller core may exist. */
+/**
+ * The core is locally minimal: no single operation can be made optional. A smaller core may exist.
+ */
 export function shrinkViolation(
   history: History,
   object: AnyObject,
@@ -66,7 +75,8 @@ export function shrinkViolation(
     millisMax: limits.millisLeft(),
   });
   if (checkpoint === undefined) return direct;
-  // Optional operations make long searches explode, so start from the checkpoint that all paths pass.
+  // Optional operations make long searches explode, so start from the checkpoint that all paths
+  // pass.
   const placed = new Set(checkpoint.order);
   const operations = violation.operations.filter((index) => !placed.has(index));
   const later = startingFrom(object, checkpoint.state);
@@ -76,7 +86,10 @@ export function shrinkViolation(
   };
 }
 
-/** An operation that is wrong in every order needs no search, and only the operations that its reason mentions. */
+/**
+ * An operation that is wrong in every order needs no search, and only the operations that its
+ * reason mentions.
+ */
 function alone(
   history: History,
   { operations }: Violation,
@@ -103,7 +116,8 @@ function shrinkFrom(
   );
   const given = violation.core?.filter((index) => history[index]!.outcome === 'ok');
   if (given !== undefined && attempts.contradicts(given)) core = given;
-  // One pass per size suffices: an operation that is required now stays required when more are optional.
+  // One pass per size suffices: an operation that is required now stays required when more are
+  // optional.
   for (let size = core.length >> 1; size >= 1; size >>= 1) core = attempts.without(core, size);
   return attempts.describe(core, violation);
 }
@@ -165,8 +179,8 @@ class Attempts {
     return outcome.type === 'none';
   }
 
-  // For a register with distinct writes: optional reads did not happen, and an optional write did if its value was
-  // read.
+  // For a register with distinct writes: optional reads did not happen, and an optional write did
+  // if its value was read.
   #zones(core: readonly number[], budget: Budget) {
     const required = new Set(core);
     const part = this.#operations.map((index) => this.#history[index]!);
@@ -190,7 +204,8 @@ class Attempts {
     return checkRegister(happened, this.#object, budget);
   }
 
-  // The collection algorithm lets optional removals happen slightly later, so in short histories the search decides.
+  // The collection algorithm lets optional removals happen slightly later, so in short histories
+  // the search decides.
   #collection(core: readonly number[], budget: Budget): Finding | undefined {
     const required = new Set(core);
     const part = this.#operations.map((index) => this.#history[index]!);
@@ -200,13 +215,17 @@ class Attempts {
     return found?.type === 'order' && part.length <= searchedMax ? undefined : found;
   }
 
-  /** Finds the core's dead ends among all operations if that is feasible, or else among those that the checker named. */
+  /**
+   * Finds the core's dead ends among all operations if that is feasible, or else among those that
+   * the checker named.
+   */
   describe(core: readonly number[], violation: Violation): Contradiction {
     const minimal = !this.#isExhausted;
     const required = new Set(core);
     const named = new Set(violation.core);
     const alone = this.#operations.filter((index) => required.has(index) || named.has(index));
-    // The state of a snapshot set holds every element ever added, which is too large to search for an explanation.
+    // The state of a snapshot set holds every element ever added, which is too large to search for
+    // an explanation.
     const isLarge = this.#object.collection?.kind === 'snapshot-set';
     const found = (isLarge && this.#operations.length > searchedMax
       ? undefined

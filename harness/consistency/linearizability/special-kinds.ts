@@ -1,4 +1,7 @@
-/** The specialised algorithms that are tried before the search. Each declines histories that it does not cover. */
+/**
+ * The specialised algorithms that are tried before the search. Each declines histories that it does
+ * not cover.
+ */
 import type { Budget } from '../budget.ts';
 import { checkCollection } from '../collections/check-collection.ts';
 import type { History } from '../history.ts';

@@ -1,4 +1,7 @@
-/** Applies an object to the operations of one partition. States are interned as integers, and each application is counted. */
+/**
+ * Applies an object to the operations of one partition. States are interned as integers, and each
+ * application is counted.
+ */
 import type { Budget } from '../budget.ts';
 import { ContentNumbers } from '../content-numbers.ts';
 import type { Answer, History, SequentialObject } from '../history.ts';
@@ -61,9 +64,10 @@ export class Steps {
   }
 
   /**
-   * The successor for the operation with its observed output: a state, `nowhere`, or a number below `nowhere` for which
-   * `several` lists the states. Also `nowhere` if the budget is exhausted. Results are memoized by state and kind of
-   * operation, because most of a search repeats a few transitions in different orders.
+   * The successor for the operation with its observed output: a state, `nowhere`, or a number below
+   * `nowhere` for which `several` lists the states. Also `nowhere` if the budget is exhausted.
+   * Results are memoized by state and kind of operation, because most of a search repeats a few
+   * transitions in different orders.
    */
   move(operation: number, from: number): number {
     if (!this.#budget.spend()) return nowhere;
@@ -96,7 +100,8 @@ export class Steps {
   }
 
   /**
-   * Whether, according to the object's `growth`, this read cannot return its output from this state on without a reset.
+   * Whether, according to the object's `growth`, this read cannot return its output from this state
+   * on without a reset.
    */
   isLost(operation: number, state: number): boolean {
     const kind = this.kind(operation);
@@ -108,7 +113,10 @@ export class Steps {
     return lost;
   }
 
-  /** Whether the read returns its output in this state. Throws TypeError if the object contradicts its `isRead`. */
+  /**
+   * Whether the read returns its output in this state. Throws TypeError if the object contradicts
+   * its `isRead`.
+   */
   reads(operation: number, state: number): boolean {
     const next = this.move(operation, state);
     if (next === nowhere) return false;
@@ -118,7 +126,9 @@ export class Steps {
     throw new TypeError(`${this.#object.name}: isRead(${text}) is true, yet it changed the state`);
   }
 
-  /** Operations of one kind differ only in their times, and are interchangeable while they are open. */
+  /**
+   * Operations of one kind differ only in their times, and are interchangeable while they are open.
+   */
   kind(operation: number): number {
     const known = this.#kinds[operation]!;
     if (known >= 0) return known;
@@ -133,7 +143,10 @@ export class Steps {
   }
 }
 
-/** The same object with another initial state. Methods are forwarded, because the object may have private fields. */
+/**
+ * The same object with another initial state. Methods are forwarded, because the object may have
+ * private fields.
+ */
 export function startingFrom(object: AnyObject, initial: unknown): AnyObject {
   return {
     name: object.name,

@@ -25,8 +25,9 @@ export interface Problem<T extends Update> {
 }
 
 /**
- * Yields each set that has, with an update, all that returned before it began. A set is not extended once it has the
- * sum, and an update is not tried after an equal one that needed no more predecessors. The set is valid until the next one is asked for.
+ * Yields each set that has, with an update, all that returned before it began. A set is not
+ * extended once it has the sum, and an update is not tried after an equal one that needed no more
+ * predecessors. The set is valid until the next one is asked for.
  */
 export function subsetsWithSum<T extends Update>(
   { known, due, unknown, count, first, difference }: Problem<T>,
@@ -47,7 +48,10 @@ export function subsetsWithSum<T extends Update>(
   const before = (time: number): T[] =>
     known.filter((one) => one.return < time && !chosen.has(one));
 
-  /** The updates that move one amount towards its goal: known ones while there are any, and the fewest such. */
+  /**
+   * The updates that move one amount towards its goal: known ones while there are any, and the
+   * fewest such.
+   */
   function candidates(left: number): readonly T[] | 'done' {
     const free = known.filter(isFree);
     if (difference === undefined) return free;

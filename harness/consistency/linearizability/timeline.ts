@@ -1,7 +1,8 @@
 /**
- * A partition prepared for the search: operations in invocation order, stops (returns) in order, and a slot in a small
- * bit set for each operation. Slots are reused after a return, so the bit set's width is the history's concurrency, not
- * its length. Indeterminate operations never return and have no slot.
+ * A partition prepared for the search: operations in invocation order, stops (returns) in order,
+ * and a slot in a small bit set for each operation. Slots are reused after a return, so the bit
+ * set's width is the history's concurrency, not its length. Indeterminate operations never return
+ * and have no slot.
  */
 import type { History } from '../history.ts';
 import { byInvocation } from '../validate.ts';
@@ -11,7 +12,9 @@ export interface Timeline {
   readonly source: readonly number[];
   /** Operations of known outcome, in the order of their returns. */
   readonly stops: Int32Array;
-  /** For each stop, how many operations were invoked no later than it: a tie counts as concurrent. */
+  /**
+   * For each stop, how many operations were invoked no later than it: a tie counts as concurrent.
+   */
   readonly calledBefore: Int32Array;
   /** The slot of an operation of known outcome. */
   readonly slot: Int32Array;
@@ -57,7 +60,10 @@ export function timeline(history: History, choice: Choice = {}): Timeline {
   return { source, stops, calledBefore, unknown, optional, ...slots };
 }
 
-/** Uses insertion sort, because returns are nearly in invocation order, and falls back to a full sort if they are not. */
+/**
+ * Uses insertion sort, because returns are nearly in invocation order, and falls back to a full
+ * sort if they are not.
+ */
 function sortByReturn(stops: Int32Array, returns: Float64Array): void {
   let left = movesPerOperation * stops.length;
   for (let at = 1; at < stops.length; at++) {

@@ -1,10 +1,12 @@
 /**
- * Tracks the indeterminate operations of a search: which have taken effect, and which may be tried next. Those of one
- * kind are interchangeable, so only the earliest unused one is a candidate. A thousand timed-out increments are then
- * one choice.
+ * Tracks the indeterminate operations of a search: which have taken effect, and which may be tried
+ * next. Those of one kind are interchangeable, so only the earliest unused one is a candidate. A
+ * thousand timed-out increments are then one choice.
  */
 export class Unknowns {
-  /** The operations of each kind in invocation order. Kinds are ordered by their first operation. */
+  /**
+   * The operations of each kind in invocation order. Kinds are ordered by their first operation.
+   */
   readonly #groups: readonly (readonly number[])[];
   readonly #groupOf = new Map<number, number>();
   readonly #usedOfGroup: Int32Array;

@@ -1,11 +1,15 @@
 /**
- * The set of visited configurations: (stop, state, placed open operations, used indeterminate operations). It is exact:
- * the hash only selects a bucket. An indeterminate operation never has to happen, so a configuration that differs from
- * a visited one only by having used more of them is subsumed, and counts as visited.
+ * The set of visited configurations: (stop, state, placed open operations, used indeterminate
+ * operations). It is exact: the hash only selects a bucket. An indeterminate operation never has to
+ * happen, so a configuration that differs from a visited one only by having used more of them is
+ * subsumed, and counts as visited.
  */
 export class VisitedSet {
   readonly #openWords: number;
-  /** Consecutive records: stop, state, placed open operations, the number of used indeterminate operations, and their list. */
+  /**
+   * Consecutive records: stop, state, placed open operations, the number of used indeterminate
+   * operations, and their list.
+   */
   #records = new Int32Array(1 << 7);
   #length = 1;
   /** An open-addressing table of record offsets; 0 is empty. Its size is a power of two. */
@@ -21,7 +25,10 @@ export class VisitedSet {
     return this.#size;
   }
 
-  /** Adds the configuration, or returns false if it is already visited or subsumed. `used` is ascending. */
+  /**
+   * Adds the configuration, or returns false if it is already visited or subsumed. `used` is
+   * ascending.
+   */
   add(stop: number, state: number, open: Int32Array, used: Int32Array): boolean {
     const mask = this.#table.length - 1;
     let place = hash(stop, state, open) & mask;

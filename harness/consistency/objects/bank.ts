@@ -1,4 +1,7 @@
-/** A bank: transfers between accounts, and a read of all balances. The total is constant, and no transfer may overdraw. */
+/**
+ * A bank: transfers between accounts, and a read of all balances. The total is constant, and no
+ * transfer may overdraw.
+ */
 import type { Answer, SequentialObject } from '../history.ts';
 import { contentKey } from '../plain.ts';
 import { totalOf, wrongRead } from './lost-money.ts';
@@ -13,14 +16,17 @@ export type BankInput =
     }
   | { readonly type: 'balances' };
 
-/** transfer: whether it succeeded (it fails on insufficient funds). balances: all balances by account. */
+/**
+ * transfer: whether it succeeded (it fails on insufficient funds). balances: all balances by
+ * account.
+ */
 export type BankOutput = boolean | Balances;
 
 export type Balances = Readonly<Record<string, number>>;
 
 /**
- * The sequential specification of a bank. Its inputs are `{ type: 'transfer', from, to, amount }`, which returns
- * whether the funds sufficed, and `{ type: 'balances' }`, which returns all balances.
+ * The sequential specification of a bank. Its inputs are `{ type: 'transfer', from, to, amount }`,
+ * which returns whether the funds sufficed, and `{ type: 'balances' }`, which returns all balances.
  *
  * @param initial The opening balance of each account.
  * @throws TypeError during checking, for a transfer that names an account not in `initial`.

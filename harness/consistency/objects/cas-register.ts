@@ -1,4 +1,6 @@
-/** A register with compare-and-set, as etcd, ZooKeeper and Consul offer it and as Jepsen tests it. */
+/**
+ * A register with compare-and-set, as etcd, ZooKeeper and Consul offer it and as Jepsen tests it.
+ */
 import type { Answer, OutcomeType, SequentialObject } from '../history.ts';
 import { type Sources, withoutSource } from '../impossible/sources.ts';
 import { staleOrLost } from '../impossible/stale.ts';
@@ -14,8 +16,8 @@ export type CasRegisterInput =
 export type CasRegisterOutput = Value;
 
 /**
- * The sequential specification of a register with compare-and-set. Its inputs are those of `register`, and
- * `{ type: 'cas', from, to }`, which returns whether it succeeded.
+ * The sequential specification of a register with compare-and-set. Its inputs are those of
+ * `register`, and `{ type: 'cas', from, to }`, which returns whether it succeeded.
  *
  * @param initial The value before the first write. Default: `null`.
  */

@@ -14,8 +14,9 @@ export type CounterInput =
 export type CounterOutput = number | null;
 
 /**
- * The sequential specification of a counter that starts at 0. Its inputs are `{ type: 'add', amount }`, which returns
- * `null`, and `{ type: 'read' }` and `{ type: 'addAndGet', amount }`, which return the count.
+ * The sequential specification of a counter that starts at 0. Its inputs are
+ * `{ type: 'add', amount }`, which returns `null`, and `{ type: 'read' }` and
+ * `{ type: 'addAndGet', amount }`, which return the count.
  */
 export const counter: SequentialObject<number, CounterInput, CounterOutput> = {
   name: 'counter',
@@ -45,7 +46,9 @@ function amountOf(input: CounterInput): number {
   return input.type === 'read' ? 0 : input.amount;
 }
 
-/** Finds a count that no subset of the additions can produce, whatever the indeterminate ones did. */
+/**
+ * Finds a count that no subset of the additions can produce, whatever the indeterminate ones did.
+ */
 function outOfReach(
   history: History<CounterInput, CounterOutput>,
   initial: number,
@@ -109,7 +112,10 @@ function shortfall(
   return output! < due ? `${read} lacks ${due - output!} of the acknowledged ${due}.` : undefined;
 }
 
-/** A counter that only grows: a count below an earlier one, or two additions that started from the same count. */
+/**
+ * A counter that only grows: a count below an earlier one, or two additions that started from the
+ * same count.
+ */
 function goesBack(history: Counted): Impossible | undefined {
   if (!onlyGrows(history)) return undefined;
   const after = ({ input, output }: Operation<CounterInput, CounterOutput>) =>

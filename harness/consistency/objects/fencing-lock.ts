@@ -1,7 +1,8 @@
 /**
- * A lock whose lease may expire at any time, with the store it protects. Each grant carries a larger token. The store must
- * refuse a token smaller than one it has accepted (Kleppmann, How to do distributed locking, 2016), and may refuse any token
- * whose lease is over, as a store does that asks the lock service (Chubby's sequencers, Burrows 2006 section 2.4).
+ * A lock whose lease may expire at any time, with the store it protects. Each grant carries a
+ * larger token. The store must refuse a token smaller than one it has accepted (Kleppmann, How to
+ * do distributed locking, 2016), and may refuse any token whose lease is over, as a store does that
+ * asks the lock service (Chubby's sequencers, Burrows 2006 section 2.4).
  */
 import type {
   Answer,
@@ -18,7 +19,10 @@ import { staleOrLost } from '../impossible/stale.ts';
 import { contentKey, sameContent } from '../plain.ts';
 import { phrase, type Value } from './value.ts';
 
-/** An operation on a fencing lock (`acquire`, `release`) or on the store that it protects (`write`, `read`). */
+/**
+ * An operation on a fencing lock (`acquire`, `release`) or on the store that it protects (`write`,
+ * `read`).
+ */
 export type FencingLockInput =
   | { readonly type: 'acquire'; readonly owner: string }
   | { readonly type: 'release'; readonly owner: string; readonly token: number }
@@ -26,8 +30,8 @@ export type FencingLockInput =
   | { readonly type: 'read' };
 
 /**
- * acquire: the token, or `null` if the lock is held. release: whether the owner still held the lock with that token.
- * write: whether the store accepted it. read: the stored value.
+ * acquire: the token, or `null` if the lock is held. release: whether the owner still held the lock
+ * with that token. write: whether the store accepted it. read: the stored value.
  */
 export type FencingLockOutput = Value;
 
@@ -44,12 +48,15 @@ export interface FencingLockState {
 }
 
 /**
- * The sequential specification of a leased lock with fencing tokens, and the store that it protects. Its inputs are
- * `{ type: 'acquire', owner }` (returns a token, or `null` if the lock is held), `{ type: 'release', owner, token }`
- * and `{ type: 'write', token, value }` (both return whether they succeeded), and `{ type: 'read' }`.
+ * The sequential specification of a leased lock with fencing tokens, and the store that it
+ * protects. Its inputs are `{ type: 'acquire', owner }` (returns a token, or `null` if the lock is
+ * held), `{ type: 'release', owner, token }` and `{ type: 'write', token, value }` (both return
+ * whether they succeeded), and `{ type: 'read' }`.
  *
- * @param tokens The only tokens that may be granted. By default any larger integer may be, because etcd's revisions and
- *   ZooKeeper's zxids have gaps; `apply` then lists the observed token, or the next one if none was observed.
+ * @param tokens The only tokens that may be granted. By default any larger integer may be, because
+ * etcd's revisions and
+ *   ZooKeeper's zxids have gaps; `apply` then lists the observed token, or the next one if none was
+ *   observed.
  */
 export function fencingLock(
   tokens?: readonly number[],
@@ -62,7 +69,8 @@ export function fencingLock(
       if (input.type === 'write') return write(state, input);
       if (input.type === 'release') return release(state, input);
       const isTokenUnknown = tokens === undefined && observed?.outcome === 'info';
-      // Unknown grants in a row share one lower bound. Counting them would make the search try each of their orders.
+      // Unknown grants in a row share one lower bound. Counting them would make the search try each
+      // of their orders.
       const least = state.granted + (isTokenUnknown && state.isTokenUnknown ? 0 : 1);
       const grants = (tokens ?? [tokenOf(observed) ?? least])
         .filter((token) => token > state.granted || token === least)

@@ -1,6 +1,6 @@
 /**
- * Adapts a named object to a history: one instance per key if the inputs have keys, and a snapshot set if all members
- * are read.
+ * Adapts a named object to a history: one instance per key if the inputs have keys, and a snapshot
+ * set if all members are read.
  */
 import type { History } from '../history.ts';
 import type { AnyObject } from '../linearizability/steps.ts';

@@ -1,6 +1,6 @@
 /**
- * A key-value store. Each key is a partition (locality), so a history is checked key by key. An absent key reads as
- * `null`, and a put of `null` is a delete.
+ * A key-value store. Each key is a partition (locality), so a history is checked key by key. An
+ * absent key reads as `null`, and a put of `null` is a delete.
  */
 import type { History, Impossible, OutcomeType, SequentialObject } from '../history.ts';
 import { missingPiece, type Texts, unwrittenString } from '../impossible/appends.ts';
@@ -14,29 +14,36 @@ export type KvInput =
   | { readonly type: 'get'; readonly key: string }
   | { readonly type: 'put'; readonly key: string; readonly value: Value }
   | { readonly type: 'delete'; readonly key: string }
-  /** Appends to a string. An absent key counts as the empty string, and a number as its decimal text. */
+  /**
+   * Appends to a string. An absent key counts as the empty string, and a number as its decimal
+   * text.
+   */
   | { readonly type: 'append'; readonly key: string; readonly value: string }
   | { readonly type: 'cas'; readonly key: string; readonly from: Value; readonly to: Value };
 
 /** get: the value or `null`. cas: whether it succeeded. put, delete, append: `null`. */
 export type KvOutput = Value;
 
-/** The state of a key-value store. It holds only keys that differ from their initial value, so equal stores are equal maps. */
+/**
+ * The state of a key-value store. It holds only keys that differ from their initial value, so equal
+ * stores are equal maps.
+ */
 export type KvState = ReadonlyMap<string, Value>;
 
-/** The initial contents: one value for all keys, or values by key, where missing keys are absent. */
+/**
+ * The initial contents: one value for all keys, or values by key, where missing keys are absent.
+ */
 export type KvInitial = Value | Readonly<Record<string, Value>>;
 
 type Store = SequentialObject<KvState, KvInput, KvOutput>;
 
 /**
- * The sequential specification of a key-value store, which is checked key by key. Every input has a `key` and a `type`:
- * `get` returns the value or `null`; `put` (`value`), `append` (`value`) and `delete` return `null`; `cas` (`from`, `to`)
- * returns whether it succeeded.
+ * The sequential specification of a key-value store, which is checked key by key. Every input has a
+ * `key` and a `type`: `get` returns the value or `null`; `put` (`value`), `append` (`value`) and
+ * `delete` return `null`; `cas` (`from`, `to`) returns whether it succeeded.
  *
- * @param initial One initial value for all keys (`null` for an empty store), or the initial values by key.
- * @example
- * checkLinearizable(history, keyValueStore({ x: 0, y: 0 }));
+ * @param initial One initial value for all keys (`null` for an empty store), or the initial values
+ * by key. @example checkLinearizable(history, keyValueStore({ x: 0, y: 0 }));
  */
 export function keyValueStore(initial: KvInitial): Store {
   const first = (key: string): Value => {
@@ -86,7 +93,10 @@ function describe(input: KvInput, output: KvOutput | undefined, outcome: Outcome
   return phrase(words(input), { output, outcome, tells });
 }
 
-/** The sequential specification of an initially empty key-value store. See `keyValueStore` for its operations. */
+/**
+ * The sequential specification of an initially empty key-value store. See `keyValueStore` for its
+ * operations.
+ */
 export const kv: Store = keyValueStore(null);
 
 function answer(current: Value, input: KvInput): { readonly value: Value; readonly output: Value } {
@@ -148,7 +158,8 @@ const texts = (initial: Value): Texts<KvInput, KvOutput> => ({
   read: (input, output) => asText(needs(input, output)),
 });
 
-// The usual state has one key (a partition) whose value may be a long string. Nothing follows it, so it is not escaped.
+// The usual state has one key (a partition) whose value may be a long string. Nothing follows it,
+// so it is not escaped.
 function stateKey(state: KvState): string {
   if (state.size === 1) for (const [key, value] of state) return oneKey(key, value);
   const entries = [...state].map(([key, value]) => `${JSON.stringify(key)}:${contentKey(value)}`);

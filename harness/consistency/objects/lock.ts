@@ -1,6 +1,6 @@
 /**
- * Mutual exclusion without leases: a lock stays held until its holder releases it. A lock that can expire violates this
- * specification; check it against fencing-lock.ts.
+ * Mutual exclusion without leases: a lock stays held until its holder releases it. A lock that can
+ * expire violates this specification; check it against fencing-lock.ts.
  */
 import type { Answer, History, Impossible, SequentialObject } from '../history.ts';
 import { phrase } from './value.ts';
@@ -15,9 +15,9 @@ export type LockInput =
 export type LockOutput = boolean;
 
 /**
- * The sequential specification of a non-re-entrant lock without leases. Its inputs are `{ type: 'acquire', owner }` and
- * `{ type: 'release', owner }`; each returns whether it succeeded. The state is the holder, or `null` if the lock is
- * free.
+ * The sequential specification of a non-re-entrant lock without leases. Its inputs are
+ * `{ type: 'acquire', owner }` and `{ type: 'release', owner }`; each returns whether it succeeded.
+ * The state is the holder, or `null` if the lock is free.
  */
 export const lock: SequentialObject<string | null, LockInput, LockOutput> = {
   name: 'lock',

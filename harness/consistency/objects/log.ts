@@ -1,6 +1,6 @@
 /**
- * An append-only log. States are nodes in a trie of all logs seen, so equal logs are one node, and a state's key is a
- * short id instead of the whole list.
+ * An append-only log. States are nodes in a trie of all logs seen, so equal logs are one node, and
+ * a state's key is a short id instead of the whole list.
  */
 import type { Answer, History, Impossible, SequentialObject } from '../history.ts';
 import { withoutSource } from '../impossible/sources.ts';
@@ -13,7 +13,10 @@ export type LogInput =
   | { readonly type: 'read'; readonly position: number }
   | { readonly type: 'length' };
 
-/** append: the entry's position, from 0. read: the entry, or `null` beyond the end. length: the number of entries. */
+/**
+ * append: the entry's position, from 0. read: the entry, or `null` beyond the end. length: the
+ * number of entries.
+ */
 export type LogOutput = Value;
 
 export interface LogState {
@@ -26,9 +29,10 @@ export interface LogState {
 }
 
 /**
- * The sequential specification of an initially empty append-only log. Its inputs are `{ type: 'append', value }`, which
- * returns the entry's position from 0, `{ type: 'read', position }`, which returns the entry or `null`, and
- * `{ type: 'length' }`. The result caches every log state that it has seen, so create one per history.
+ * The sequential specification of an initially empty append-only log. Its inputs are
+ * `{ type: 'append', value }`, which returns the entry's position from 0,
+ * `{ type: 'read', position }`, which returns the entry or `null`, and `{ type: 'length' }`. The
+ * result caches every log state that it has seen, so create one per history.
  */
 export function log(): SequentialObject<LogState, LogInput, LogOutput> {
   let ids = 0;
@@ -70,7 +74,9 @@ function words(input: LogInput): unknown[] {
   return input.type === 'read' ? ['read', input.position] : ['length'];
 }
 
-/** Finds a position or length that the log cannot have had, whatever the indeterminate appends did. */
+/**
+ * Finds a position or length that the log cannot have had, whatever the indeterminate appends did.
+ */
 function beyondTheEnd(
   history: History<LogInput, LogOutput>,
   initial: LogState,

@@ -1,4 +1,7 @@
-/** The conditions of Jepsen's bank workload, which concern one read at a time: its accounts, its total, and no overdraft. */
+/**
+ * The conditions of Jepsen's bank workload, which concern one read at a time: its accounts, its
+ * total, and no overdraft.
+ */
 import type { Amounts, History, Impossible } from '../history.ts';
 import { contentKey } from '../plain.ts';
 
@@ -33,7 +36,10 @@ function mostFrequent(values: readonly number[]): number {
   return [...counts].reduce((best, each) => (each[1] > best[1] ? each : best))[0];
 }
 
-/** Money that a transfer lost stays lost in all later reads, so only those before the first transfer vote, if there are any. */
+/**
+ * Money that a transfer lost stays lost in all later reads, so only those before the first transfer
+ * vote, if there are any.
+ */
 function votingReads(history: History, reads: readonly number[]): readonly number[] {
   const opening = openingReads(history);
   return opening.length > 0 ? opening : reads;

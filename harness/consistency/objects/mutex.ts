@@ -1,4 +1,7 @@
-/** A lock without an owner, like Knossos' mutex: any process may release it. See lock.ts for a lock with an owner. */
+/**
+ * A lock without an owner, like Knossos' mutex: any process may release it. See lock.ts for a lock
+ * with an owner.
+ */
 import type { Answer, History, Impossible, SequentialObject } from '../history.ts';
 import { lastInvoked, Sums } from '../impossible/sums.ts';
 import { phrase } from './value.ts';
@@ -11,8 +14,9 @@ export interface MutexInput {
 export type MutexOutput = boolean;
 
 /**
- * The sequential specification of a lock that any process may release. Its inputs are `{ type: 'acquire' }` and
- * `{ type: 'release' }`; each returns whether it succeeded. The state is whether the lock is held.
+ * The sequential specification of a lock that any process may release. Its inputs are
+ * `{ type: 'acquire' }` and `{ type: 'release' }`; each returns whether it succeeded. The state is
+ * whether the lock is held.
  */
 export const mutex: SequentialObject<boolean, MutexInput, MutexOutput> = {
   name: 'mutex',
@@ -29,7 +33,10 @@ function answer(isHeld: boolean, type: MutexInput['type']): Answer<boolean, bool
   return isHeld === next ? { state: isHeld, output: false } : { state: next, output: true };
 }
 
-/** Acquires and releases alternate, so their counts up to an operation show whether the mutex can have been free or held. */
+/**
+ * Acquires and releases alternate, so their counts up to an operation show whether the mutex can
+ * have been free or held.
+ */
 function unbalanced(
   history: History<MutexInput, MutexOutput>,
   isHeld: boolean,

@@ -1,6 +1,6 @@
 /**
- * One instance of an object per key, as in jepsen.independent: inputs have an extra `key` field. Keys never interact,
- * so each is a partition, and every state is that of one instance.
+ * One instance of an object per key, as in jepsen.independent: inputs have an extra `key` field.
+ * Keys never interact, so each is a partition, and every state is that of one instance.
  */
 import type { AnyObject } from '../linearizability/steps.ts';
 

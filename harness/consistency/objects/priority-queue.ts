@@ -12,9 +12,9 @@ export type PriorityQueueInput =
 export type PriorityQueueOutput = number | null;
 
 /**
- * The sequential specification of a min-priority queue of numbers. Its inputs are `{ type: 'insert', priority }`, which
- * returns `null`, and `{ type: 'removeMin' }`, which returns the smallest number or `null`. The state is the ascending
- * contents.
+ * The sequential specification of a min-priority queue of numbers. Its inputs are
+ * `{ type: 'insert', priority }`, which returns `null`, and `{ type: 'removeMin' }`, which returns
+ * the smallest number or `null`. The state is the ascending contents.
  */
 export const priorityQueue: SequentialObject<
   readonly number[],

@@ -1,4 +1,7 @@
-/** A first-in first-out queue. Values need not be distinct; where they are, a duplicate dequeue shows at once. */
+/**
+ * A first-in first-out queue. Values need not be distinct; where they are, a duplicate dequeue
+ * shows at once.
+ */
 import type { SequentialObject } from '../history.ts';
 import { invalidRemoval } from '../impossible/removals.ts';
 import { skippedElement } from '../impossible/skipped.ts';
@@ -13,8 +16,9 @@ export type QueueInput =
 export type QueueOutput = Value;
 
 /**
- * The sequential specification of a FIFO queue. Its inputs are `{ type: 'enqueue', value }`, which returns `null`, and
- * `{ type: 'dequeue' }`, which returns the oldest value, or `null` if the queue is empty.
+ * The sequential specification of a FIFO queue. Its inputs are `{ type: 'enqueue', value }`, which
+ * returns `null`, and `{ type: 'dequeue' }`, which returns the oldest value, or `null` if the queue
+ * is empty.
  */
 export const queue: SequentialObject<readonly Value[], QueueInput, QueueOutput> = {
   name: 'queue',

@@ -10,8 +10,8 @@ export type RegisterInput =
   | { readonly type: 'write'; readonly value: Value };
 
 /**
- * The sequential specification of a read/write register. Its inputs are `{ type: 'read' }`, which returns the value,
- * and `{ type: 'write', value }`, which returns `null`.
+ * The sequential specification of a read/write register. Its inputs are `{ type: 'read' }`, which
+ * returns the value, and `{ type: 'write', value }`, which returns `null`.
  *
  * @param initial The value before the first write. Default: `null`.
  */

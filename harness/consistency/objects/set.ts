@@ -1,6 +1,6 @@
 /**
- * A set with add, remove and contains. Each element is a partition. A history that also reads the whole set is checked
- * against `snapshotSet`, which cannot be partitioned.
+ * A set with add, remove and contains. Each element is a partition. A history that also reads the
+ * whole set is checked against `snapshotSet`, which cannot be partitioned.
  */
 import type { Answer, CollectionAccess, SequentialObject } from '../history.ts';
 import { elementOutOfPlace } from '../impossible/elements.ts';
@@ -12,8 +12,8 @@ export type SetInput =
   | { readonly type: 'members' };
 
 /**
- * add, remove: whether the set changed, or `null` if the client does not know. contains: whether the element is
- * present. members: all elements, sorted by content key.
+ * add, remove: whether the set changed, or `null` if the client does not know. contains: whether
+ * the element is present. members: all elements, sorted by content key.
  */
 export type SetOutput = boolean | null | readonly Value[];
 
@@ -21,8 +21,8 @@ export type SetOutput = boolean | null | readonly Value[];
 export type SetState = ReadonlyMap<string, Value>;
 
 /**
- * The sequential specification of a set that can also be read as a whole. It has the inputs of `set`, and
- * `{ type: 'members' }`, which returns all elements sorted by their JSON text.
+ * The sequential specification of a set that can also be read as a whole. It has the inputs of
+ * `set`, and `{ type: 'members' }`, which returns all elements sorted by their JSON text.
  */
 export const snapshotSet: SequentialObject<SetState, SetInput, SetOutput> = {
   name: 'snapshot-set',
@@ -44,9 +44,9 @@ export const snapshotSet: SequentialObject<SetState, SetInput, SetOutput> = {
 };
 
 /**
- * The sequential specification of a set, which is checked element by element. Its inputs have a `value` and a `type`:
- * `add` and `remove` return whether the set changed (or `null` if the client does not know), and `contains` returns
- * whether the element is present.
+ * The sequential specification of a set, which is checked element by element. Its inputs have a
+ * `value` and a `type`: `add` and `remove` return whether the set changed (or `null` if the client
+ * does not know), and `contains` returns whether the element is present.
  *
  * @throws TypeError during checking, for a `members` input. Use `snapshotSet` for those.
  */

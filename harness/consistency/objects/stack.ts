@@ -13,8 +13,8 @@ export type StackInput =
 export type StackOutput = Value;
 
 /**
- * The sequential specification of a stack. Its inputs are `{ type: 'push', value }`, which returns `null`, and
- * `{ type: 'pop' }`, which returns the newest value, or `null` if the stack is empty.
+ * The sequential specification of a stack. Its inputs are `{ type: 'push', value }`, which returns
+ * `null`, and `{ type: 'pop' }`, which returns the newest value, or `null` if the stack is empty.
  */
 export const stack: SequentialObject<readonly Value[], StackInput, StackOutput> = {
   name: 'stack',

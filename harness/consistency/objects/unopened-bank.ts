@@ -1,6 +1,7 @@
 /**
- * A bank whose opening balances were not recorded, as in Jepsen's histories. The first read determines them: earlier
- * transfers preserved the total, and each was refused exactly if its account had insufficient funds.
+ * A bank whose opening balances were not recorded, as in Jepsen's histories. The first read
+ * determines them: earlier transfers preserved the total, and each was refused exactly if its
+ * account had insufficient funds.
  */
 import type { Answer, History, SequentialObject } from '../history.ts';
 import { contentKey } from '../plain.ts';

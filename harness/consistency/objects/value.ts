@@ -12,7 +12,10 @@ export function text(value: unknown): string {
   return contentKey(value);
 }
 
-/** Formats an operation: `get x -> 1`, `put x 2`, `put x 3 (unknown)`. An output of `null` is omitted if it has no meaning. */
+/**
+ * Formats an operation: `get x -> 1`, `put x 2`, `put x 3 (unknown)`. An output of `null` is
+ * omitted if it has no meaning.
+ */
 export function phrase(
   words: readonly unknown[],
   { output, outcome, tells }: { output: unknown; outcome: OutcomeType; tells: boolean },

@@ -1,12 +1,14 @@
 /**
- * Draws a few operations as text, with one lane per process and time from left to right. Only order is to scale: an
- * operation entirely to the left of another returned before the other was invoked.
+ * Draws a few operations as text, with one lane per process and time from left to right. Only order
+ * is to scale: an operation entirely to the left of another returned before the other was invoked.
  */
 import type { History, Operation } from '../history.ts';
 import type { AnyObject } from '../linearizability/steps.ts';
 import { shortened } from '../report-text.ts';
 
-/** The output does not depend on the terminal. Pass few `indices`, because lines are not wrapped. */
+/**
+ * The output does not depend on the terminal. Pass few `indices`, because lines are not wrapped.
+ */
 export function drawLanes(
   history: History,
   object: AnyObject,

@@ -1,6 +1,7 @@
 /**
- * A violation of linearizability as a page (picture.ts): the contradicting operations marked, and the longest partial orders,
- * drawn through the lanes one at a time (hover over an operation, or step with the keys).
+ * A violation of linearizability as a page (picture.ts): the contradicting operations marked, and
+ * the longest partial orders, drawn through the lanes one at a time (hover over an operation, or
+ * step with the keys).
  */
 import type { Fault } from '../faults.ts';
 import type { History } from '../history.ts';
@@ -25,8 +26,8 @@ export interface DrawOptions {
 }
 
 /**
- * Draws a linearizability violation as a self-contained HTML page, with a lane per process and the longest partial
- * linearizations.
+ * Draws a linearizability violation as a self-contained HTML page, with a lane per process and the
+ * longest partial linearizations.
  *
  * @param history The history that was checked.
  * @param object The sequential specification that it was checked against.
@@ -80,7 +81,10 @@ function pictureOf(
   return { operations, orders: distinct, stuck: place.get(stuck)! };
 }
 
-/** The marked operations, and those nearest in time to the stuck one, up to the limit; by invocation. */
+/**
+ * The marked operations, and those nearest in time to the stuck one, up to the limit; by
+ * invocation.
+ */
 function chooseDrawn(history: History, violation: Violation, marked: readonly number[]): number[] {
   const center = history[violation.stuck]!.invoke;
   const distance = (index: number) => Math.abs(history[index]!.invoke - center);

@@ -1,4 +1,7 @@
-/** The style sheet and script of the history page (picture.ts). The script only draws; it computes no verdict. */
+/**
+ * The style sheet and script of the history page (picture.ts). The script only draws; it computes
+ * no verdict.
+ */
 
 export const pageStyle = `
 :root { color-scheme: light dark; --ink: #1d2430; --paper: #fbfbf9; --line: #d5d8dd; --soft: #6b7482;

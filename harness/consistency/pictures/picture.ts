@@ -1,7 +1,8 @@
 /**
- * A history as a self-contained HTML page: a lane per process, a bar per operation or transaction, faults as background
- * bands, and either partial linearizations (one at a time) or the edges of a cycle. The page's script (page-script.ts)
- * only draws this data. History content reaches the page as text, never as markup.
+ * A history as a self-contained HTML page: a lane per process, a bar per operation or transaction,
+ * faults as background bands, and either partial linearizations (one at a time) or the edges of a
+ * cycle. The page's script (page-script.ts) only draws this data. History content reaches the page
+ * as text, never as markup.
  */
 import type { Fault } from '../faults.ts';
 import { pageScript, pageStyle } from './page-script.ts';
@@ -80,7 +81,8 @@ export function asText(text: string): string {
   return text.replace(/[&<>"]/g, (character) => entities[character]!);
 }
 
-// `</script>` or `<!--` in a value would end the element. JSON reads \u003c as <, but HTML does not.
+// `</script>` or `<!--` in a value would end the element. JSON reads \u003c as <, but HTML does
+// not.
 function jsonForScript(value: unknown): string {
   return JSON.stringify(value).replaceAll('<', '\\u003c');
 }

@@ -1,6 +1,6 @@
 /**
- * Draws a transactional anomaly as a page (picture.ts): the witness's transactions as bars, and its cycle as arrows,
- * each with its reason.
+ * Draws a transactional anomaly as a page (picture.ts): the witness's transactions as bars, and its
+ * cycle as arrows, each with its reason.
  */
 import type { Fault } from '../faults.ts';
 import { anomalies } from '../transactions/anomalies.ts';

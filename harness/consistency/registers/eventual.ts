@@ -1,10 +1,12 @@
 /**
- * Eventual consistency: once updates stop, all reads come to return the last update (Vogels 2009). In a finite history the
- * final reads stand for "eventually": of each key, the last read of each session, if it began after the key's writes.
- * If the history marks some reads as final, only those count.
+ * Eventual consistency: once updates stop, all reads come to return the last update (Vogels 2009).
+ * In a finite history the final reads stand for "eventually": of each key, the last read of each
+ * session, if it began after the key's writes. If the history marks some reads as final, only those
+ * count.
  *
- * Final reads must agree, and must return a value that was written. Which write counts as the last is left to the system:
- * Vogels lists even the order of one client's writes as a separate guarantee.
+ * Final reads must agree, and must return a value that was written. Which write counts as the last
+ * is left to the system: Vogels lists even the order of one client's writes as a separate
+ * guarantee.
  */
 import type { Transaction, TransactionKey } from '../transactions/transactions.ts';
 

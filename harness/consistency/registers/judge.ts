@@ -1,7 +1,8 @@
 /**
- * Determines which consistency levels a history of registers (or of key-value reads and writes) satisfies. Most levels
- * are checked as transactions of one access each; the others have their own algorithms. The implications between levels
- * (register-levels.ts) save work, and decide levels whose own check was inconclusive.
+ * Determines which consistency levels a history of registers (or of key-value reads and writes)
+ * satisfies. Most levels are checked as transactions of one access each; the others have their own
+ * algorithms. The implications between levels (register-levels.ts) save work, and decide levels
+ * whose own check was inconclusive.
  */
 import { Budget, type BudgetOptions, countdown } from '../budget.ts';
 import type { Fault } from '../faults.ts';
@@ -26,7 +27,10 @@ import { impossibleRead, type Staleness, staleness } from './staleness.ts';
 
 export type RegisterVerdict =
   | { readonly verdict: 'ok' }
-  /** `by`: the violated weaker level that implies this verdict. In messages, `T3` is the fourth operation invoked. */
+  /**
+   * `by`: the violated weaker level that implies this verdict. In messages, `T3` is the fourth
+   * operation invoked.
+   */
   | ({ readonly verdict: 'violation'; readonly by?: RegisterLevel } & Broken)
   | { readonly verdict: 'unknown'; readonly reason: string };
 
@@ -57,7 +61,10 @@ export interface RegisterOptions extends Pick<BudgetOptions, 'clock'> {
   readonly stepsMax?: number;
   /** The time limit of all searches together; default none. */
   readonly millisMax?: number;
-  /** The level that matters most. Unless it is `linearizable`, that search gets only half of the time. */
+  /**
+   * The level that matters most. Unless it is `linearizable`, that search gets only half of the
+   * time.
+   */
   readonly wanted?: RegisterLevel;
   /** For the explanations; called only if a level is violated. */
   readonly faults?: () => readonly Fault[];
@@ -75,8 +82,9 @@ const sameAs: Readonly<Partial<Record<RegisterLevel, LevelName>>> = {
 const neededLevels: readonly LevelName[] = [...Object.values(sameAs), 'monotonic-writes', 'pram'];
 
 /**
- * Checks a history of reads and writes against every level in `registerLevels`. A violated level has its explanation in
- * `words`; for `linearizable`, pass `unordered` to `explainViolation`. The weaker levels need unique written values.
+ * Checks a history of reads and writes against every level in `registerLevels`. A violated level
+ * has its explanation in `words`; for `linearizable`, pass `unordered` to `explainViolation`. The
+ * weaker levels need unique written values.
  *
  * @example
  * const { levels } = judgeRegisters(history, kv);
@@ -110,7 +118,9 @@ function whyUnchecked({ levels }: Judgement): string {
   return verdict.verdict === 'unknown' ? verdict.reason : '';
 }
 
-/** Linearizability is defined for every object, and implies the other levels where they are defined. */
+/**
+ * Linearizability is defined for every object, and implies the other levels where they are defined.
+ */
 function onlyLinearizability(
   object: AnyObject,
   linearizable: RegisterVerdict,
@@ -123,7 +133,10 @@ function onlyLinearizability(
   return { levels: { ...(levels as RegisterJudgement['levels']), sequential, linearizable } };
 }
 
-/** Checks the two strongest levels first, in case they hold, and then the others from the weakest up. */
+/**
+ * Checks the two strongest levels first, in case they hold, and then the others from the weakest
+ * up.
+ */
 function settle(
   linearizable: RegisterVerdict,
   look: (name: RegisterLevel) => RegisterVerdict,
@@ -221,7 +234,10 @@ function ofCausal(subject: Subject): RegisterVerdict {
   return violationOf(missedWrite(subject.compiled, result), subject);
 }
 
-/** A read of a replaced write: the causal chain from that write to the one that replaced it, and on to the reader. */
+/**
+ * A read of a replaced write: the causal chain from that write to the one that replaced it, and on
+ * to the reader.
+ */
 function missedWrite(compiled: Compiled, wrong: Forced): Witness {
   const { first, second, reader } = wrong;
   const replacing = second === initial ? [] : (causalChain(compiled, second, first) ?? []);

@@ -1,6 +1,6 @@
 /**
- * Converts a register or key-value history to transactions of one access each, so that the transaction checkers apply.
- * This works only if all operations are reads and writes.
+ * Converts a register or key-value history to transactions of one access each, so that the
+ * transaction checkers apply. This works only if all operations are reads and writes.
  */
 import type { History, Operation } from '../history.ts';
 import type { AnyObject } from '../linearizability/steps.ts';
@@ -9,7 +9,10 @@ import { contentKey, sameContent } from '../plain.ts';
 import type { Access, Transaction, TransactionalHistory } from '../transactions/transactions.ts';
 import { byInvocation } from '../validate.ts';
 
-/** Returns an error message if the history cannot be converted. `index` maps each transaction to its operation. */
+/**
+ * Returns an error message if the history cannot be converted. `index` maps each transaction to its
+ * operation.
+ */
 export function asTransactions(
   history: History,
   object: AnyObject,

@@ -1,14 +1,19 @@
 /**
- * The lattice of consistency levels for single-operation registers. levels.ts has the transactional lattice; a name is
- * shared if its meaning is. The three kinds of causal consistency are those of Bouajjani, Enea, Guerraoui and Hamza
- * (POPL 2017): neither causal memory nor causal convergence implies the other.
+ * The lattice of consistency levels for single-operation registers. levels.ts has the transactional
+ * lattice; a name is shared if its meaning is. The three kinds of causal consistency are those of
+ * Bouajjani, Enea, Guerraoui and Hamza (POPL 2017): neither causal memory nor causal convergence
+ * implies the other.
  *
- * Monotonic writes and writes-follow-reads are absent: a single register read cannot violate them, because a replica
- * with no other data may have served it. Lists and multi-read transactions can (levels.ts). PRAM is Lipton and
- * Sandberg's, in which each session applies the writes sequentially. Causal convergence does not imply it.
+ * Monotonic writes and writes-follow-reads are absent: a single register read cannot violate them,
+ * because a replica with no other data may have served it. Lists and multi-read transactions can
+ * (levels.ts). PRAM is Lipton and Sandberg's, in which each session applies the writes
+ * sequentially. Causal convergence does not imply it.
  */
 
-/** The levels that `judgeRegisters` checks, each with its guarantee, its source and the levels that it implies. */
+/**
+ * The levels that `judgeRegisters` checks, each with its guarantee, its source and the levels that
+ * it implies.
+ */
 export const registerLevels = {
   eventual: {
     implies: [],

@@ -1,7 +1,8 @@
 /**
- * Regular registers (Lamport, "On Interprocess Communication", 1986), one per key. No read misses a write that
- * completed before it began. A read may see any concurrent write, and the next read another, so this is weaker than
- * linearizability. A value written twice is attributed to whichever write fits.
+ * Regular registers (Lamport, "On Interprocess Communication", 1986), one per key. No read misses a
+ * write that completed before it began. A read may see any concurrent write, and the next read
+ * another, so this is weaker than linearizability. A value written twice is attributed to whichever
+ * write fits.
  */
 import type { History, Operation } from '../history.ts';
 import type { KvInput, KvOutput } from '../objects/kv.ts';
@@ -18,7 +19,8 @@ export interface Irregular {
  * Checks that each key of a store behaves as a regular register.
  *
  * @param history Gets and puts. A put of `null` is a delete.
- * @returns The violated guarantee and an explanation for the first irregular read, or `undefined` if there is none.
+ * @returns The violated guarantee and an explanation for the first irregular read, or `undefined`
+ * if there is none.
  */
 export function findIrregular(history: History<KvInput, KvOutput>): Irregular | undefined {
   const writes = history.filter(({ input, outcome }) => input.type === 'put' && outcome !== 'fail');

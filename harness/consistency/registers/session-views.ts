@@ -1,10 +1,11 @@
 /**
- * PRAM (Lipton and Sandberg 1988) and causal memory (Ahamad et al. 1995) of registers. Both require, for each session, one
- * order of all writes and its own reads in which every read returns the latest write. Under PRAM that order follows the
- * order of each session; under causal memory it follows the causal order.
+ * PRAM (Lipton and Sandberg 1988) and causal memory (Ahamad et al. 1995) of registers. Both
+ * require, for each session, one order of all writes and its own reads in which every read returns
+ * the latest write. Under PRAM that order follows the order of each session; under causal memory it
+ * follows the causal order.
  *
- * With unique values no search is needed: the order exists unless saturation with the session's reads finds a cycle (Wei et
- * al. 2016 for PRAM; Bouajjani et al. 2017 for causal memory).
+ * With unique values no search is needed: the order exists unless saturation with the session's
+ * reads finds a cycle (Wei et al. 2016 for PRAM; Bouajjani et al. 2017 for causal memory).
  */
 import { Budget } from '../budget.ts';
 import { sessionsOf } from '../transactions/clocks.ts';

@@ -1,6 +1,7 @@
 /**
- * Checks a history against one staleness bound. The measured bounds (staleness.ts) decide most cases. A bound of 0 is
- * linearizability. A time bound is linearizability of the history with every read invoked that much earlier.
+ * Checks a history against one staleness bound. The measured bounds (staleness.ts) decide most
+ * cases. A bound of 0 is linearizability. A time bound is linearizability of the history with every
+ * read invoked that much earlier.
  */
 import type { History } from '../history.ts';
 import { checkLinearizable } from '../linearizability/linearizability.ts';

@@ -1,8 +1,8 @@
 /**
- * Measures the staleness of register reads in versions and in time (k-atomicity, Aiyer et al. 2005; Delta-atomicity,
- * Golab et al. 2011). A read certainly misses the writes that began after its source returned and that returned before
- * the read began; this gives a lower bound. Ordering the writes by completion gives an upper bound. Between the two the
- * verdict is unknown.
+ * Measures the staleness of register reads in versions and in time (k-atomicity, Aiyer et al. 2005;
+ * Delta-atomicity, Golab et al. 2011). A read certainly misses the writes that began after its
+ * source returned and that returned before the read began; this gives a lower bound. Ordering the
+ * writes by completion gives an upper bound. Between the two the verdict is unknown.
  */
 import { type Compiled, type Finding, initial } from '../transactions/compiled.ts';
 import { latestEffects } from '../transactions/writes.ts';
@@ -24,13 +24,19 @@ export interface StaleRead {
   readonly missed: number;
 }
 
-/** The maxima over all reads: the versions that a read was behind, and the time since the next version took effect. */
+/**
+ * The maxima over all reads: the versions that a read was behind, and the time since the next
+ * version took effect.
+ */
 export interface Measure {
   readonly versions: number;
   readonly time: number;
 }
 
-/** A read that no bound on staleness allows: its value was never written, or only after the read had returned. */
+/**
+ * A read that no bound on staleness allows: its value was never written, or only after the read had
+ * returned.
+ */
 export function impossibleRead(
   compiled: Compiled,
 ): Pick<Finding, 'words' | 'transactions'> | undefined {
@@ -75,7 +81,9 @@ export function staleness(compiled: Compiled): Staleness {
 interface Line {
   /** The writers of a key, in the order of `effects`. */
   readonly writers: readonly number[];
-  /** The latest time at which each writer can have taken effect: when it returned or was first read. */
+  /**
+   * The latest time at which each writer can have taken effect: when it returned or was first read.
+   */
   readonly effects: readonly number[];
   readonly places: ReadonlyMap<number, number>;
 }

@@ -1,10 +1,11 @@
 /**
- * Eventual consistency of grow-only sets and of counters, judged from their replies alone, as Maelstrom does. Final reads
- * stand for "eventually": the last read of each process, if it began after all updates and the process attempted no
- * later one. If the history marks some reads as final, only those count.
+ * Eventual consistency of grow-only sets and of counters, judged from their replies alone, as
+ * Maelstrom does. Final reads stand for "eventually": the last read of each process, if it began
+ * after all updates and the process attempted no later one. If the history marks some reads as
+ * final, only those count.
  *
- * A final read must reflect every acknowledged update, and any subset of those with an unknown outcome. No read of a
- * set, final or not, may return an element that was not added.
+ * A final read must reflect every acknowledged update, and any subset of those with an unknown
+ * outcome. No read of a set, final or not, may return an element that was not added.
  */
 import type { Fault } from '../faults.ts';
 import type { History, Operation } from '../history.ts';
@@ -17,7 +18,10 @@ import { listOperations, wrapped } from '../report-text.ts';
 import { problemText, validateHistory } from '../validate.ts';
 import { faultsBetween } from '../whereabouts.ts';
 
-/** The result of a check that needs no search. `operations` are the indices of those that `words` mentions. */
+/**
+ * The result of a check that needs no search. `operations` are the indices of those that `words`
+ * mentions.
+ */
 export type Finding =
   | { readonly verdict: 'ok' }
   | { readonly verdict: 'unknown'; readonly reason: string }
@@ -57,11 +61,11 @@ interface Part {
 /**
  * Checks that a grow-only set or a counter converges on all acknowledged updates.
  *
- * @param history `add` and `members` of a set, or `add` and `read` of a counter. Inputs with a `key` are checked key by key.
+ * @param history `add` and `members` of a set, or `add` and `read` of a counter. Inputs with a
+ * `key` are checked key by key.
  * @param options `initial` is a list of elements or a count; `faults` are shown in the explanation.
- * @returns `unknown` if no successful read began after the last update, or the history has other operations.
- * @example
- * const { verdict, lost, late } = checkConvergence(history, 'set');
+ * @returns `unknown` if no successful read began after the last update, or the history has other
+ * operations. @example const { verdict, lost, late } = checkConvergence(history, 'set');
  */
 export function checkConvergence(
   history: History,

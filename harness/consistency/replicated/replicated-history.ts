@@ -1,12 +1,13 @@
 /**
- * Reads recorded histories of replicated objects for `judge`. Checking strong eventual consistency needs the visibility
- * relation, so each output must list the updates that it saw:
+ * Reads recorded histories of replicated objects for `judge`. Checking strong eventual consistency
+ * needs the visibility relation, so each output must list the updates that it saw:
  *
  *     {"process":"a","input":{"type":"add","elem":1,"id":"a1"},"invoke":0,"return":1,"outcome":"ok","output":{"saw":[]}}
  *     {"process":"b","input":{"type":"read"},"invoke":2,"return":3,"outcome":"ok","output":{"saw":["a1"],"value":[1]}}
  *
- * An operation with an `id` is an update. `object` selects one of several objects. `stamp`, in the input or output, is
- * the position in arbitration order. `value` is the returned value. visibility.ts does the check.
+ * An operation with an `id` is an update. `object` selects one of several objects. `stamp`, in the
+ * input or output, is the position in arbitration order. `value` is the returned value.
+ * visibility.ts does the check.
  */
 
 import type { History, Operation } from '../history.ts';
@@ -36,7 +37,9 @@ export const replicatedTypes = {
 export type ReplicatedName = keyof typeof replicatedTypes;
 
 export interface ReplicatedOptions {
-  /** Also require causal visibility and causal arbitration. The list's specification always does. */
+  /**
+   * Also require causal visibility and causal arbitration. The list's specification always does.
+   */
   readonly isCausal?: boolean;
   readonly millisMax?: number;
 }

@@ -1,8 +1,8 @@
 /**
- * Specifications of replicated data types: the value that a read must return, given its visible updates and the
- * visibility among them (Burckhardt, Gotsman, Yang and Zawirski, Replicated data types: specification, verification,
- * optimality, POPL 2014, section 3). They are independent of any implementation. visibility.ts checks histories against
- * them.
+ * Specifications of replicated data types: the value that a read must return, given its visible
+ * updates and the visibility among them (Burckhardt, Gotsman, Yang and Zawirski, Replicated data
+ * types: specification, verification, optimality, POPL 2014, section 3). They are independent of
+ * any implementation. visibility.ts checks histories against them.
  */
 import { contentKey, sameContent } from '../plain.ts';
 
@@ -12,7 +12,9 @@ export interface VisibleUpdate<Input = unknown> {
   readonly input: Input;
   /** The updates that it saw itself. */
   readonly saw: ReadonlySet<string>;
-  /** The position in arbitration order, if the type has one. Stamps are compared lexicographically. */
+  /**
+   * The position in arbitration order, if the type has one. Stamps are compared lexicographically.
+   */
   readonly stamp?: readonly (number | string)[];
 }
 
@@ -22,10 +24,16 @@ export interface Reading<Input = unknown> {
   readonly visible: readonly VisibleUpdate<Input>[];
 }
 
-/** The specification of a replicated data type, for `checkVisibility`: the values that reads may return. */
+/**
+ * The specification of a replicated data type, for `checkVisibility`: the values that reads may
+ * return.
+ */
 export interface ReplicatedType<Input = unknown> {
   readonly name: string;
-  /** Checks all reads of an object, and returns the first error or `undefined`. Calls `spend` for each read. */
+  /**
+   * Checks all reads of an object, and returns the first error or `undefined`. Calls `spend` for
+   * each read.
+   */
   judge(readings: readonly Reading<Input>[], spend?: () => void): Wrong | undefined;
   /** A canonical form for equal values, such as a set in any order. */
   normal?(value: unknown): unknown;
@@ -47,7 +55,10 @@ export const replicatedCounter: ReplicatedType<{ type: string; amount: number }>
     ),
 );
 
-/** The write with the largest stamp, null without one. Among equal stamps any may win; visibility.ts checks that replicas agree. */
+/**
+ * The write with the largest stamp, null without one. Among equal stamps any may win; visibility.ts
+ * checks that replicas agree.
+ */
 export const lastWriterWinsByStamp: ReplicatedType<{ value: unknown }> = {
   name: 'last-writer-wins register',
   judge: (readings, spend) =>
@@ -61,8 +72,9 @@ export const lastWriterWinsByStamp: ReplicatedType<{ value: unknown }> = {
 };
 
 /**
- * A last-writer-wins register: a read returns the visible write with the largest stamp, or `null`. Arbitration must be
- * causal, which wall clocks do not guarantee: a write that saw another one has the larger stamp.
+ * A last-writer-wins register: a read returns the visible write with the largest stamp, or `null`.
+ * Arbitration must be causal, which wall clocks do not guarantee: a write that saw another one has
+ * the larger stamp.
  */
 export const lastWriterWins: ReplicatedType<{ value: unknown }> = {
   ...lastWriterWinsByStamp,
@@ -97,14 +109,20 @@ function firstWrong<Input>(
   return undefined;
 }
 
-/** A multi-value register: a read returns the values of the visible writes that no visible write saw, in any order. */
+/**
+ * A multi-value register: a read returns the values of the visible writes that no visible write
+ * saw, in any order.
+ */
 export const multiValue: ReplicatedType<{ value: unknown }> = byFunction(
   'multi-value register',
   (updates) => asSet(maximal(updates).map(({ input }) => input.value)),
   asSet,
 );
 
-/** An add-wins set: a read returns the elements with a visible add that no visible remove saw, in any order. */
+/**
+ * An add-wins set: a read returns the elements with a visible add that no visible remove saw, in
+ * any order.
+ */
 export const addWinsSet: ReplicatedType<{ type: string; elem: unknown }> = byFunction(
   'add-wins set',
   (updates) => {
@@ -124,10 +142,11 @@ export type ListInput =
   | { readonly type: 'delete'; readonly target: string };
 
 /**
- * The strong list specification (Attiya, Burckhardt, Gotsman, Morrison, Yang and Zawirski, PODC 2016, section 3): a reader
- * gets the elements that were inserted and not deleted, each where it was inserted, and there is one order of all
- * elements, deleted ones as well, that no reading contradicts. `after` and `target` are ids of insertions, '' is the
- * beginning; elements must be unique, and are names of insertions in the readings.
+ * The strong list specification (Attiya, Burckhardt, Gotsman, Morrison, Yang and Zawirski, PODC
+ * 2016, section 3): a reader gets the elements that were inserted and not deleted, each where it
+ * was inserted, and there is one order of all elements, deleted ones as well, that no reading
+ * contradicts. `after` and `target` are ids of insertions, '' is the beginning; elements must be
+ * unique, and are names of insertions in the readings.
  */
 export const stronglyOrderedList: ReplicatedType<ListInput> = {
   name: 'list',
@@ -167,7 +186,10 @@ function elementsById(visible: readonly VisibleUpdate<ListInput>[]): Map<string,
   return elems;
 }
 
-/** Finds a cycle in the "precedes" relation over all reads. An element follows its predecessor even if that is deleted. */
+/**
+ * Finds a cycle in the "precedes" relation over all reads. An element follows its predecessor even
+ * if that is deleted.
+ */
 function wrongOrder(readings: readonly Reading<ListInput>[], spend: Spend): Wrong | undefined {
   const behind = new Map<string, Set<string>>();
   const order = (before: string | undefined, elem: string): string | undefined => {
@@ -206,7 +228,10 @@ function reaches(
   return false;
 }
 
-/** A type whose reads are a function of their visible updates. `normal` canonicalises values such as sets. */
+/**
+ * A type whose reads are a function of their visible updates. `normal` canonicalises values such as
+ * sets.
+ */
 function byFunction<Input>(
   name: string,
   answer: (updates: readonly VisibleUpdate<Input>[]) => unknown,

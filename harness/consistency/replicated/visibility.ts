@@ -1,8 +1,9 @@
 /**
- * Checks strong eventual consistency of a history in which each operation lists the updates it saw (an abstract
- * execution; Burckhardt et al., POPL 2014; Shapiro et al., SSS 2011). Updates must have distinct ids. Visibility must
- * be causal and include session order, unless `isCausal` is false. Reads that saw the same updates must agree, and each
- * read must return what the type specifies. Real time only orders the operations within a session.
+ * Checks strong eventual consistency of a history in which each operation lists the updates it saw
+ * (an abstract execution; Burckhardt et al., POPL 2014; Shapiro et al., SSS 2011). Updates must
+ * have distinct ids. Visibility must be causal and include session order, unless `isCausal` is
+ * false. Reads that saw the same updates must agree, and each read must return what the type
+ * specifies. Real time only orders the operations within a session.
  */
 import type { Fault } from '../faults.ts';
 import type { History, Operation } from '../history.ts';
@@ -11,7 +12,10 @@ import { listOperations, shortened, wrapped } from '../report-text.ts';
 import { byInvocation } from '../validate.ts';
 import type { Reading, ReplicatedType, VisibleUpdate } from './replicated-types.ts';
 
-/** An operation's visibility data. `sightOf` returns `undefined` for an operation that did not happen or is ignored. */
+/**
+ * An operation's visibility data. `sightOf` returns `undefined` for an operation that did not
+ * happen or is ignored.
+ */
 export interface Sight {
   readonly object: string;
   /** The operations of one session see what that session did before. */
@@ -52,12 +56,14 @@ interface Observer {
 class OutOfTime extends Error {}
 
 /**
- * Checks strong eventual consistency of a history in which each operation lists the updates that it saw. The time is at
- * worst cubic in the number of operations.
+ * Checks strong eventual consistency of a history in which each operation lists the updates that it
+ * saw. The time is at worst cubic in the number of operations.
  *
  * @param history The operations on the replicated objects.
- * @param options `sightOf` extracts an operation's visibility, and `typeOf` gives each object's specification.
- * @returns `ok`, a `violation` with its operations, or `unknown` after the time limit or because of indeterminate operations.
+ * @param options `sightOf` extracts an operation's visibility, and `typeOf` gives each object's
+ * specification.
+ * @returns `ok`, a `violation` with its operations, or `unknown` after the time limit or because of
+ * indeterminate operations.
  */
 export function checkVisibility(history: History, options: VisibilityOptions): VisibilityVerdict {
   const { millisMax = Infinity } = options;

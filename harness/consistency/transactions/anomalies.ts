@@ -1,7 +1,7 @@
 /**
- * The anomalies, named as in Adya (1999), Kingsbury and Alvaro (VLDB 2020) and Bailis et al. (VLDB 2014), each with the
- * weakest levels that forbid it. Levels are checked by their definitions (levels.ts); this table only names the
- * findings.
+ * The anomalies, named as in Adya (1999), Kingsbury and Alvaro (VLDB 2020) and Bailis et al. (VLDB
+ * 2014), each with the weakest levels that forbid it. Levels are checked by their definitions
+ * (levels.ts); this table only names the findings.
  */
 import type { LevelName } from '../levels.ts';
 
@@ -20,8 +20,9 @@ export const anomalies = {
     forbiddenBy: ['read-uncommitted'],
     meaning: 'a list holds one element twice, though it was appended once',
   },
-  // There is one version order (Adya 1999), so one of the reads saw a version that never committed. Read committed
-  // forbids that; read uncommitted does not constrain reads. Elle counts it as a kind of G1a.
+  // There is one version order (Adya 1999), so one of the reads saw a version that never committed.
+  // Read committed forbids that; read uncommitted does not constrain reads. Elle counts it as a
+  // kind of G1a.
   'incompatible-order': {
     forbiddenBy: ['read-committed'],
     meaning:

@@ -1,7 +1,8 @@
 /**
- * Vector clocks for levels at which a transaction must see a prefix of each session. With them, a binary search per
- * read and session finds the write orders that a reader forces (as AWDIT does for causal consistency, Moldrup and
- * Pavlogiannis 2025). The weaker levels use other clocks and the same search.
+ * Vector clocks for levels at which a transaction must see a prefix of each session. With them, a
+ * binary search per read and session finds the write orders that a reader forces (as AWDIT does for
+ * causal consistency, Moldrup and Pavlogiannis 2025). The weaker levels use other clocks and the
+ * same search.
  */
 import { type Compiled, initial } from './compiled.ts';
 import type { Step } from './cycles.ts';
@@ -9,29 +10,34 @@ import { addReads, addSessions } from './dependencies.ts';
 import { Edges, pack, topologicalOrder } from './graph.ts';
 
 /**
- * A forced order: `reader` read `key` from `second`, so `first` must precede it. If `second` is `initial`, `first` must
- * be invisible.
+ * A forced order: `reader` read `key` from `second`, so `first` must precede it. If `second` is
+ * `initial`, `first` must be invisible.
  */
 export interface Forced {
   readonly first: number;
   readonly second: number;
   readonly reader: number;
   readonly key: number;
-  /** Only in a witness: the reads and sessions by which the reader had to see `first` (evidence.ts). */
+  /**
+   * Only in a witness: the reads and sessions by which the reader had to see `first` (evidence.ts).
+   */
   readonly chain?: readonly Step[];
   /** Only in a witness: the reader had to see `first` because of real time. */
   readonly isTimed?: boolean;
 }
 
-/** The levels that clocks decide. At `causal`, the whole causal past by session order and reads is visible. */
+/**
+ * The levels that clocks decide. At `causal`, the whole causal past by session order and reads is
+ * visible.
+ */
 export type ClockLevel = 'causal' | 'pram' | 'monotonic-writes';
 
 interface Rule {
   /** Whether a transaction sees its session predecessor, and all that it saw. */
   readonly before: boolean;
   /**
-   * Whether a transaction sees its sources in every key, and all that they saw. Otherwise it sees their session
-   * predecessors.
+   * Whether a transaction sees its sources in every key, and all that they saw. Otherwise it sees
+   * their session predecessors.
    */
   readonly sources: boolean;
 }
@@ -49,12 +55,16 @@ export function ordersByClock(compiled: Compiled, level: ClockLevel): Forced[] |
   const chains = sessionsOf(compiled);
   if (compiled.committed.length * chains.sessions > cellsMax) return 'unknown';
   const order = causalOrder(compiled);
-  // The cycle check finds a cycle of reads and session order by itself, so no forced orders are needed.
+  // The cycle check finds a cycle of reads and session order by itself, so no forced orders are
+  // needed.
   if (order === undefined) return level === 'causal' ? [] : ordersIn(compiled, chains, level);
   return ordersIn(compiled, chains, level, order);
 }
 
-/** The causal order (session order and reads), or `undefined` if it is cyclic. The clocks must fit, as in `ordersByClock`. */
+/**
+ * The causal order (session order and reads), or `undefined` if it is cyclic. The clocks must fit,
+ * as in `ordersByClock`.
+ */
 export function causalClocks(
   compiled: Compiled,
 ): { precedes(a: number, b: number): boolean } | undefined {
@@ -129,7 +139,10 @@ export interface Sessions {
   readonly sessions: number;
 }
 
-/** Sessions as chains. An indeterminate transaction gets its own session, because nothing is known to follow it. */
+/**
+ * Sessions as chains. An indeterminate transaction gets its own session, because nothing is known
+ * to follow it.
+ */
 export function sessionsOf({ times, committed }: Compiled): Sessions {
   const session = new Int32Array(committed.length);
   const position = new Int32Array(committed.length);
@@ -200,7 +213,8 @@ class Clocks {
 
   #precede(t: number, other: number): void {
     this.#see(t, other, 1);
-    // An indeterminate transaction has its own session, but still follows its process's previous transaction.
+    // An indeterminate transaction has its own session, but still follows its process's previous
+    // transaction.
     if (this.#before[other] !== -1) this.#see(t, this.#before[other]!, 0);
   }
 
@@ -222,7 +236,10 @@ export function predecessors(compiled: Compiled): Int32Array {
   return before;
 }
 
-/** The last of the session's writers of a key that is among its first `upTo` transactions, and is not the reader. */
+/**
+ * The last of the session's writers of a key that is among its first `upTo` transactions, and is
+ * not the reader.
+ */
 function lastBefore(
   list: readonly number[],
   position: Int32Array,

@@ -1,8 +1,8 @@
 /**
- * Compiles list-append histories, as in Elle. A list read reveals the version order up to that version, so the longest
- * read of a key orders all observed versions (Kingsbury and Alvaro 2020, section 4), and every other read must be a
- * prefix of it. If one is not, the order is known as far as all reads agree. Unobserved appends come after observed
- * ones.
+ * Compiles list-append histories, as in Elle. A list read reveals the version order up to that
+ * version, so the longest read of a key orders all observed versions (Kingsbury and Alvaro 2020,
+ * section 4), and every other read must be a prefix of it. If one is not, the order is known as far
+ * as all reads agree. Unobserved appends come after observed ones.
  */
 import type { Value } from '../objects/value.ts';
 import { type Compiled, Findings, initial, ReadsBuilder } from './compiled.ts';
@@ -126,8 +126,9 @@ class ListCompiler {
   }
 
   /**
-   * Reports each element of an aborted transaction in a committed read, which violates every level that constrains
-   * reads. Returns the history without those elements, so that the write order can still be checked.
+   * Reports each element of an aborted transaction in a committed read, which violates every level
+   * that constrains reads. Returns the history without those elements, so that the write order can
+   * still be checked.
    */
   #withoutAborted(): TransactionalHistory | undefined {
     const { writer } = this.#table;
@@ -176,8 +177,8 @@ class ListCompiler {
   }
 
   /**
-   * Every list must contain a transaction's appends to a key in program order and without gaps. No other list was ever
-   * written.
+   * Every list must contain a transaction's appends to a key in program order and without gaps. No
+   * other list was ever written.
    */
   #checkOwnOrder(key: KeyValues, list: List, reader: number): void {
     const { previous, writer } = this.#table;
@@ -310,8 +311,8 @@ function ownBefore(accesses: readonly Access[], end: number, key: string | numbe
 }
 
 /**
- * The number of other transactions' elements in this transaction's previous read of the key, or `undefined` if there is
- * none.
+ * The number of other transactions' elements in this transaction's previous read of the key, or
+ * `undefined` if there is none.
  */
 function externalBefore(
   accesses: readonly Access[],

@@ -1,6 +1,6 @@
 /**
- * Compiles rw-register histories, as in Elle. A read identifies only its writer. The history does not reveal the
- * version order, so each level asks whether a suitable one exists.
+ * Compiles rw-register histories, as in Elle. A read identifies only its writer. The history does
+ * not reveal the version order, so each level asks whether a suitable one exists.
  */
 import type { Value } from '../objects/value.ts';
 import { type Compiled, Findings, initial, ReadsBuilder } from './compiled.ts';

@@ -1,11 +1,13 @@
 /**
- * A transactional history encoded as integers: commits, writes, the reads-from relation, and as much of the version
- * order as the history reveals. All transaction checkers work on this form alone.
+ * A transactional history encoded as integers: commits, writes, the reads-from relation, and as
+ * much of the version order as the history reveals. All transaction checkers work on this form
+ * alone.
  *
- * Each value must be written to a key only once, so that a read identifies its writer; otherwise there is no verdict
- * (`problems`). An indeterminate transaction counts as committed if a committed transaction observed one of its writes,
- * and as absent otherwise. Omitting an unobserved transaction violates no level: its writes constrain nothing, and the
- * order among the others is preserved.
+ * Each value must be written to a key only once, so that a read identifies its writer; otherwise
+ * there is no verdict (`problems`). An indeterminate transaction counts as committed if a committed
+ * transaction observed one of its writes, and as absent otherwise. Omitting an unobserved
+ * transaction violates no level: its writes constrain nothing, and the order among the others is
+ * preserved.
  */
 import type { AnomalyName } from './anomalies.ts';
 import type { Times } from './times.ts';
@@ -17,7 +19,9 @@ export interface Finding {
   /** The transactions involved, as indices into the history. */
   readonly transactions: readonly number[];
   readonly words: string;
-  /** The number of occurrences. The last stored finding of an anomaly also counts all later ones. */
+  /**
+   * The number of occurrences. The last stored finding of an anomaly also counts all later ones.
+   */
   readonly count: number;
 }
 
@@ -32,7 +36,10 @@ export interface Reads {
 
 export const initial = -1;
 
-/** Distinct keys that a committed transaction writes; those of t are at `first[t]` to `first[t + 1]`. */
+/**
+ * Distinct keys that a committed transaction writes; those of t are at `first[t]` to
+ * `first[t + 1]`.
+ */
 export interface Writes {
   readonly first: Int32Array;
   readonly key: Int32Array;
@@ -47,7 +54,10 @@ export interface Compiled {
   readonly keys: readonly TransactionKey[];
   readonly reads: Reads;
   readonly writes: Writes;
-  /** For each key, the writers of the known prefix of its version order, without the initial version. */
+  /**
+   * For each key, the writers of the known prefix of its version order, without the initial
+   * version.
+   */
   readonly known: readonly (readonly number[])[];
   /** For each key, the committed writers that follow all of `known`, in an unknown order. */
   readonly open: readonly (readonly number[])[];
@@ -56,7 +66,9 @@ export interface Compiled {
   readonly problems: readonly string[];
 }
 
-/** Further findings of one anomaly are counted but not stored, because one bug shows up everywhere. */
+/**
+ * Further findings of one anomaly are counted but not stored, because one bug shows up everywhere.
+ */
 const storedMax = 20;
 
 export class Findings {

@@ -1,6 +1,6 @@
 /**
- * Finds a short cycle of a forbidden shape (shapes.ts) in a dependency graph. Only cyclic strongly connected components
- * are searched, and a history of a correct system has none.
+ * Finds a short cycle of a forbidden shape (shapes.ts) in a dependency graph. Only cyclic strongly
+ * connected components are searched, and a history of a correct system has none.
  */
 import { kinds } from './dependencies.ts';
 import {
@@ -68,8 +68,9 @@ export function anyCycle({ nodes, edges }: CyclicPart): Step[] | undefined {
 const componentsMax = 200;
 
 /**
- * Finds a cycle in which every rw edge follows an edge of `before`. In the product graph of (node, incoming kind), an
- * rw edge leaves only where an edge of `before` arrived, so these are its ordinary cycles.
+ * Finds a cycle in which every rw edge follows an edge of `before`. In the product graph of (node,
+ * incoming kind), an rw edge leaves only where an edge of `before` arrived, so these are its
+ * ordinary cycles.
  */
 export function cycleAfter({ nodes, edges }: CyclicPart, before: number): Step[] | undefined {
   const count = nodes.length;
@@ -102,7 +103,10 @@ export function cycleWithOne({ nodes, edges }: CyclicPart): Step[] | undefined {
   return [{ from: nodes[from]!, to: nodes[to]!, kind: kinds.rw }, ...back];
 }
 
-/** Finds an rw edge whose source is reachable from its target. Tests 32 edges at once, with one bit for each. */
+/**
+ * Finds an rw edge whose source is reachable from its target. Tests 32 edges at once, with one bit
+ * for each.
+ */
 function closedOverwrite(
   graph: Graph,
   order: Int32Array,
@@ -129,7 +133,8 @@ function closedOverwrite(
 }
 
 function stepsOf(graph: Graph, cycle: readonly number[], nodes: readonly number[]): Step[] {
-  // An edge's source is the previous edge's target. The first edge's source is the last edge's target.
+  // An edge's source is the previous edge's target. The first edge's source is the last edge's
+  // target.
   const last = cycle[cycle.length - 1]!;
   let from = graph.target[last]!;
   if (!hasEdgeAt(graph, from, cycle[0]!)) from = sourceOf(graph, cycle[0]!);

@@ -1,17 +1,18 @@
 /**
- * The dependencies between transactions for a given version order (Adya 1999, section 3.1): ww to a key's next writer,
- * wr to a reader, rw from a reader to the next writer, plus session and real-time order. Only adjacent versions get
- * edges; the rest follows along ww edges.
+ * The dependencies between transactions for a given version order (Adya 1999, section 3.1): ww to a
+ * key's next writer, wr to a reader, rw from a reader to the next writer, plus session and
+ * real-time order. Only adjacent versions get edges; the rest follows along ww edges.
  *
- * Real-time edges would be quadratic in number. Instead, the returns form a chain of extra nodes. Each transaction has
- * an edge to its own return, and an edge from the last return before its invocation.
+ * Real-time edges would be quadratic in number. Instead, the returns form a chain of extra nodes.
+ * Each transaction has an edge to its own return, and an edge from the last return before its
+ * invocation.
  */
 import { type Compiled, initial } from './compiled.ts';
 import type { Edges } from './graph.ts';
 
 /**
- * Edge kinds as bit flags. `forced`: an order between two writers that a reader forces (forced.ts). `follows`: the
- * second transaction's session had read from the first (session-guarantees.ts).
+ * Edge kinds as bit flags. `forced`: an order between two writers that a reader forces (forced.ts).
+ * `follows`: the second transaction's session had read from the first (session-guarantees.ts).
  */
 export const kinds = {
   ww: 1,
@@ -55,7 +56,10 @@ export function addReads({ reads, committed }: Compiled, edges: Edges): void {
       if (reads.from[slot] !== initial) edges.add(reads.from[slot]!, t, kinds.wr);
 }
 
-/** Adds ww edges between adjacent versions. `open`: each key's writers that follow its whole known order. */
+/**
+ * Adds ww edges between adjacent versions. `open`: each key's writers that follow its whole known
+ * order.
+ */
 export function addWrites(order: VersionOrder, edges: Edges, open: VersionOrder = []): void {
   order.forEach((writers, key) => {
     for (let at = 1; at < writers.length; at++) edges.add(writers[at - 1]!, writers[at]!, kinds.ww);
@@ -64,7 +68,10 @@ export function addWrites(order: VersionOrder, edges: Edges, open: VersionOrder 
   });
 }
 
-/** Adds rw edges from each reader of a version to the next writer, or to all `open` writers after the last version. */
+/**
+ * Adds rw edges from each reader of a version to the next writer, or to all `open` writers after
+ * the last version.
+ */
 export function addOverwrites(
   compiled: Compiled,
   order: VersionOrder,
@@ -89,7 +96,10 @@ function addAll(reader: number, writers: readonly number[], edges: Edges): void 
   for (const writer of writers) if (writer !== reader) edges.add(reader, writer, kinds.rw);
 }
 
-/** Adds an edge from each committed transaction to its process's next one. No edge leaves an indeterminate transaction. */
+/**
+ * Adds an edge from each committed transaction to its process's next one. No edge leaves an
+ * indeterminate transaction.
+ */
 export function addSessions({ times, committed }: Compiled, edges: Edges): void {
   const { end, process } = times;
   const last = new Int32Array(committed.length).fill(-1);
@@ -110,7 +120,8 @@ export function addRealTime({ times, committed }: Compiled, edges: Edges): numbe
     edges.add(returned[at]!, count + at, kinds.realTime);
     if (at > 0) edges.add(count + at - 1, count + at, kinds.realTime);
   }
-  // Transactions come in the order of their invocations, so the last return before each only moves forward.
+  // Transactions come in the order of their invocations, so the last return before each only moves
+  // forward.
   let passed = 0;
   for (let t = 0; t < count; t++) {
     while (passed < returned.length && end[returned[passed]!]! < invoke[t]!) passed++;

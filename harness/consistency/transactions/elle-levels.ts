@@ -1,6 +1,7 @@
 /**
- * Elle's names of levels, and Adya's. Most are other names of levels in levels.ts. Each of the rest lies between two of
- * those, and its verdict follows from theirs, or from one more search for a cycle.
+ * Elle's names of levels, and Adya's. Most are other names of levels in levels.ts. Each of the rest
+ * lies between two of those, and its verdict follows from theirs, or from one more search for a
+ * cycle.
  */
 import { type LevelName, transactionalLevels } from '../levels.ts';
 import type { AnomalyName } from './anomalies.ts';
@@ -11,10 +12,16 @@ import { orderedLevel } from './weak-levels.ts';
 
 export interface ElleLevel {
   readonly name: string;
-  /** A level that this one implies, and one that implies it. They are the same if this is only another name. */
+  /**
+   * A level that this one implies, and one that implies it. They are the same if this is only
+   * another name.
+   */
   readonly weaker: LevelName;
   readonly stronger: LevelName;
-  /** Set if the level is `weaker` with session or real-time order among its dependencies, as an edge kind. */
+  /**
+   * Set if the level is `weaker` with session or real-time order among its dependencies, as an edge
+   * kind.
+   */
   readonly order?: number;
   readonly forbids?: AnomalyName;
 }

@@ -1,6 +1,7 @@
 /**
- * Completes a witness, so that a user can check each of its claims. Where an order between two writers is forced by a
- * reader, the witness gains that reader, and the chain of reads and sessions by which the reader had to see the first writer.
+ * Completes a witness, so that a user can check each of its claims. Where an order between two
+ * writers is forced by a reader, the witness gains that reader, and the chain of reads and sessions
+ * by which the reader had to see the first writer.
  */
 import type { AnomalyName } from './anomalies.ts';
 import { type Forced, predecessors } from './clocks.ts';
@@ -71,7 +72,10 @@ function usedOrders({ reads }: Compiled, { cycle, forced = [] }: Witness): reado
   return cycle?.flatMap((step) => orderOf(step) ?? []) ?? forced;
 }
 
-/** A chain of session and wr steps with the fewest reads. Neighbouring session steps are merged into one. */
+/**
+ * A chain of session and wr steps with the fewest reads. Neighbouring session steps are merged into
+ * one.
+ */
 export function causalChain(
   compiled: Compiled,
   first: number,

@@ -6,7 +6,8 @@ import type { Judgement } from './judge.ts';
 import type { TransactionalHistory } from './transactions.ts';
 
 /**
- * The explanation that `lockstep judge` prints for a level: the anomaly, its transactions and their dependency cycle.
+ * The explanation that `lockstep judge` prints for a level: the anomaly, its transactions and their
+ * dependency cycle.
  *
  * @returns `undefined` unless the level is violated.
  * @example

@@ -1,6 +1,7 @@
 /**
- * Explains an anomaly as Elle does: the transactions involved, then why each precedes the next and the last precedes
- * the first, which is a contradiction. The result has several lines and no final newline.
+ * Explains an anomaly as Elle does: the transactions involved, then why each precedes the next and
+ * the last precedes the first, which is a contradiction. The result has several lines and no final
+ * newline.
  */
 import type { Fault } from '../faults.ts';
 import { faultsBetween, whereabouts } from '../whereabouts.ts';
@@ -11,7 +12,8 @@ import type { Transaction, TransactionalHistory } from './transactions.ts';
 import type { Witness } from './witness.ts';
 
 /**
- * Explains an anomaly that `judgeTransactions` found. In the text, `T3` is the fourth transaction to be invoked.
+ * Explains an anomaly that `judgeTransactions` found. In the text, `T3` is the fourth transaction
+ * to be invoked.
  *
  * @param history The history that was checked.
  * @param compiled The `compiled` field of the result.
@@ -26,7 +28,8 @@ export function explainWitness(
   faults: readonly Fault[] = [],
 ): string {
   const because = contradiction(compiled, witness);
-  // A reason may name a transaction outside the cycle, such as the reader that reveals a list's order.
+  // A reason may name a transaction outside the cycle, such as the reader that reveals a list's
+  // order.
   const named = [...because.join(' ').matchAll(/(?<!process |")\bT(\d+)\b/g)].map(([, t]) =>
     Number(t),
   );
@@ -36,7 +39,9 @@ export function explainWitness(
 
 const involvedMax = 20;
 
-/** A violation without a single cycle: the search found a forbidden cycle in every version order. */
+/**
+ * A violation without a single cycle: the search found a forbidden cycle in every version order.
+ */
 export function explainFailedSearch(
   transactions: readonly Transaction[],
   involved: readonly number[],
@@ -50,7 +55,10 @@ export function explainFailedSearch(
   return `${sentence} The conflict is among these transactions:\n${listed}${more}`;
 }
 
-/** Lists the transactions that are shown, then the lines of an argument about them, then the faults of that period. */
+/**
+ * Lists the transactions that are shown, then the lines of an argument about them, then the faults
+ * of that period.
+ */
 export function explainSteps(
   transactions: readonly Transaction[],
   shown: readonly number[],
@@ -73,7 +81,10 @@ export function explainSteps(
   return [...body, ...meanwhile].join('\n');
 }
 
-/** The faults between the first and the last of these transactions that were active during none of them. */
+/**
+ * The faults between the first and the last of these transactions that were active during none of
+ * them.
+ */
 export function faultsAmong(shown: readonly Transaction[], faults: readonly Fault[]): string {
   if (shown.length < 2) return '';
   const others = faults.filter((fault) =>

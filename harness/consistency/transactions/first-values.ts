@@ -1,11 +1,14 @@
 /**
- * Supports registers with an initial value. Elle's histories start with nil, but many tables start with zeros. A read
- * of that value is a read of the initial version.
+ * Supports registers with an initial value. Elle's histories start with nil, but many tables start
+ * with zeros. A read of that value is a read of the initial version.
  */
 import type { Value } from '../objects/value.ts';
 import type { Access, Transaction, TransactionalHistory } from './transactions.ts';
 
-/** Rewrites the history to start from nil. Returns an error message if a transaction writes the initial value. */
+/**
+ * Rewrites the history to start from nil. Returns an error message if a transaction writes the
+ * initial value.
+ */
 export function withFirstValue(
   history: TransactionalHistory,
   first: NonNullable<Value>,
@@ -22,7 +25,10 @@ export function withFirstValue(
   return { ...history, transactions: history.transactions.map(changed) };
 }
 
-/** The only value that was read but never written, if there is exactly one. It may be the initial value. */
+/**
+ * The only value that was read but never written, if there is exactly one. It may be the initial
+ * value.
+ */
 export function unwrittenValue({ model, transactions }: TransactionalHistory): Value | undefined {
   if (model !== 'rw-register') return undefined;
   const written = new Map<unknown, Set<unknown>>();

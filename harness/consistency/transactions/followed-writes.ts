@@ -1,7 +1,8 @@
 /**
- * Writes follow reads: the writes that a session had read before it wrote precede that write, and are visible with it.
- * The visible set is a prefix of each session's reads, so it is stored as a vector clock over the reading sessions.
- * Only writers of the key being read are examined individually.
+ * Writes follow reads: the writes that a session had read before it wrote precede that write, and
+ * are visible with it. The visible set is a prefix of each session's reads, so it is stored as a
+ * vector clock over the reading sessions. Only writers of the key being read are examined
+ * individually.
  */
 import { causalOrder, type Forced, predecessors, sessionsOf } from './clocks.ts';
 import { type Compiled, initial } from './compiled.ts';
@@ -12,7 +13,8 @@ const pairsMax = 4_000_000;
 /** The orders that reads force on writers, each from its own session's point of view. */
 export function orderOfFollowed(compiled: Compiled): Forced[] | 'unknown' {
   const order = causalOrder(compiled);
-  // A cycle of session order and reads is also a cycle of `follows` edges, which session-guarantees.ts finds.
+  // A cycle of session order and reads is also a cycle of `follows` edges, which
+  // session-guarantees.ts finds.
   if (order === undefined) return [];
   const reading = new ReadingSessions(compiled);
   if (compiled.committed.length * reading.count > cellsMax) return 'unknown';
@@ -42,7 +44,10 @@ class ReadingSessions {
   /** For each session and key, the distinct writers read from, in order. */
   readonly #met: Map<number, Met[]>[];
   readonly #known: Set<number>[];
-  /** Each transaction's vector clock: how many reads of each session it depends on, through its own session and its sources. */
+  /**
+   * Each transaction's vector clock: how many reads of each session it depends on, through its own
+   * session and its sources.
+   */
   readonly #clocks: (Int32Array | undefined)[];
   readonly #seen: Int32Array;
 

@@ -1,8 +1,8 @@
 /**
- * Checks the weak levels in near-linear time (Biswas and Enea 2019; Moldrup and Pavlogiannis, "AWDIT", PLDI 2025). For
- * monotonic atomic view, read atomic and causal it suffices to consider the writers that a reader must see: if T reads
- * key x from V and must see U, which also writes x, then U precedes V. The level holds if these orders and the known
- * dependencies are acyclic.
+ * Checks the weak levels in near-linear time (Biswas and Enea 2019; Moldrup and Pavlogiannis,
+ * "AWDIT", PLDI 2025). For monotonic atomic view, read atomic and causal it suffices to consider
+ * the writers that a reader must see: if T reads key x from V and must see U, which also writes x,
+ * then U precedes V. The level holds if these orders and the known dependencies are acyclic.
  */
 import type { LevelName } from '../levels.ts';
 import { type Forced, ordersByClock } from './clocks.ts';
@@ -12,7 +12,10 @@ import type { Edges } from './graph.ts';
 
 export type ForcedLevel = Extract<LevelName, 'monotonic-atomic-view' | 'read-atomic' | 'causal'>;
 
-/** Returns `unknown` if the clocks for causal consistency (transactions times sessions) exceed the memory limit. */
+/**
+ * Returns `unknown` if the clocks for causal consistency (transactions times sessions) exceed the
+ * memory limit.
+ */
 export function forcedOrders(compiled: Compiled, level: ForcedLevel): Forced[] | 'unknown' {
   return level === 'causal' ? ordersByClock(compiled, 'causal') : directOrders(compiled, level);
 }
@@ -50,7 +53,10 @@ function ordersOfReader(
   }
 }
 
-/** Calls `visit` for each read in the range whose key `writer` writes, iterating over the shorter of the two lists. */
+/**
+ * Calls `visit` for each read in the range whose key `writer` writes, iterating over the shorter of
+ * the two lists.
+ */
 function writesThatMatter(
   compiled: Compiled,
   writer: number,

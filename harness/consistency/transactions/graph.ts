@@ -1,7 +1,7 @@
 /**
- * Large directed graphs in typed arrays. Edges are appended, packed by source once, and searched for strongly connected
- * components (Tarjan 1972, iterative) and short cycles. Each edge carries a small integer, its kind, which is opaque
- * here.
+ * Large directed graphs in typed arrays. Edges are appended, packed by source once, and searched
+ * for strongly connected components (Tarjan 1972, iterative) and short cycles. Each edge carries a
+ * small integer, its kind, which is opaque here.
  */
 
 /** Edges in insertion order. */
@@ -37,7 +37,10 @@ export class Edges {
   }
 }
 
-/** Edges packed by their source: those of node n are at `start[n]` to `start[n + 1]` of `target` and `kind`. */
+/**
+ * Edges packed by their source: those of node n are at `start[n]` to `start[n + 1]` of `target` and
+ * `kind`.
+ */
 export interface Graph {
   readonly nodes: number;
   readonly start: Int32Array;
@@ -69,7 +72,10 @@ export function pack(nodes: number, edges: Edges, mask = -1): Graph {
 }
 
 export interface Components {
-  /** Each node's component. Components are numbered in reverse topological order: no edge leads to a higher number. */
+  /**
+   * Each node's component. Components are numbered in reverse topological order: no edge leads to a
+   * higher number.
+   */
   readonly of: Int32Array;
   readonly count: number;
   /** The nodes of every component that contains a cycle. */
@@ -144,7 +150,10 @@ export function topologicalOrder(graph: Graph): Int32Array | undefined {
   return filled === nodes ? order : undefined;
 }
 
-/** Each node's rank in a topological order that follows the node numbers where it can. The graph must be acyclic. */
+/**
+ * Each node's rank in a topological order that follows the node numbers where it can. The graph
+ * must be acyclic.
+ */
 export function orderByIndex({ nodes, start, target }: Graph): Int32Array {
   const waiting = new Int32Array(nodes);
   for (const to of target) waiting[to]!++;
@@ -166,7 +175,10 @@ export function orderByIndex({ nodes, start, target }: Graph): Int32Array {
   return rank;
 }
 
-/** A shortest path of at least one edge, as edge positions of the graph; `inside` limits where it may go. */
+/**
+ * A shortest path of at least one edge, as edge positions of the graph; `inside` limits where it
+ * may go.
+ */
 export function shortestPath(
   graph: Graph,
   from: number,

@@ -1,8 +1,9 @@
 /**
- * A heuristic for the version order where the history does not reveal it. The caller must check the level against the
- * guess, and only success counts. The guess replays transactions serially, as close to invocation order as possible. A
- * transaction waits until the versions that it reads exist, and until the versions that it overwrites have no pending
- * readers. This usually succeeds for a serializable system.
+ * A heuristic for the version order where the history does not reveal it. The caller must check the
+ * level against the guess, and only success counts. The guess replays transactions serially, as
+ * close to invocation order as possible. A transaction waits until the versions that it reads
+ * exist, and until the versions that it overwrites have no pending readers. This usually succeeds
+ * for a serializable system.
  */
 import { type Compiled, initial } from './compiled.ts';
 import type { VersionOrder } from './dependencies.ts';

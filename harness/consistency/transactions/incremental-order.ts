@@ -1,6 +1,7 @@
 /**
- * A topological order that is maintained while edges are added and removed (Marchetti-Spaccamela, Nanni and Rohnert 1996).
- * An edge against the order moves only the nodes between its ends, so the order stays close to the one it started from.
+ * A topological order that is maintained while edges are added and removed (Marchetti-Spaccamela,
+ * Nanni and Rohnert 1996). An edge against the order moves only the nodes between its ends, so the
+ * order stays close to the one it started from.
  */
 import { Edges, type Graph, orderByIndex, pack, topologicalOrder } from './graph.ts';
 
@@ -25,7 +26,10 @@ export class IncrementalOrder {
   readonly #label: Int32Array;
   #search = 0;
 
-  /** The order follows the `fixed` edges, and otherwise ascending `hints`. `undefined` if the edges have a cycle. */
+  /**
+   * The order follows the `fixed` edges, and otherwise ascending `hints`. `undefined` if the edges
+   * have a cycle.
+   */
   static of(fixed: Edges, hints: Float64Array): IncrementalOrder | undefined {
     const nodes = hints.length;
     const byHint = [...hints.keys()].sort((a, b) => hints[a]! - hints[b]! || a - b);
@@ -55,7 +59,10 @@ export class IncrementalOrder {
     this.#label = new Int32Array(nodes);
   }
 
-  /** Adds the edge. If it would close a cycle, changes nothing and returns the labels of the added edges on that cycle. */
+  /**
+   * Adds the edge. If it would close a cycle, changes nothing and returns the labels of the added
+   * edges on that cycle.
+   */
   add(from: number, to: number, label: number): number[] | undefined {
     if (this.position[from]! > this.position[to]!) {
       if (this.#hasAncestor(from, to)) return this.#labelsBetween(to, from);
@@ -71,7 +78,10 @@ export class IncrementalOrder {
     this.#addedIncoming[node]!.pop();
   }
 
-  /** Marks the ancestors positioned after `wanted`. Fixed edges go first, so that a cycle has few labels. */
+  /**
+   * Marks the ancestors positioned after `wanted`. Fixed edges go first, so that a cycle has few
+   * labels.
+   */
   #hasAncestor(node: number, wanted: number): boolean {
     const { start, target } = this.#fixedIncoming;
     const [search, lowest] = [++this.#search, this.position[wanted]!];

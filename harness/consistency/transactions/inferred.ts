@@ -1,8 +1,9 @@
 /**
- * Infers part of a register's version order without a search, as Elle does. The initial version is first. A transaction
- * that reads a version and writes the key follows that version. A writer that a reader must see precedes the one that
- * it read from (forced.ts), and a writer that another writer must see precedes it (timed-writers.ts). The inference is
- * sound but incomplete: a cycle is a violation, and no cycle proves nothing.
+ * Infers part of a register's version order without a search, as Elle does. The initial version is
+ * first. A transaction that reads a version and writes the key follows that version. A writer that
+ * a reader must see precedes the one that it read from (forced.ts), and a writer that another
+ * writer must see precedes it (timed-writers.ts). The inference is sound but incomplete: a cycle is
+ * a violation, and no cycle proves nothing.
  */
 import type { Forced } from './clocks.ts';
 import { type Compiled, initial } from './compiled.ts';
@@ -14,9 +15,9 @@ import { timedWriters } from './timed-writers.ts';
 const edgesMax = 20_000_000;
 
 /**
- * The edges of a list-append history. Unobserved appends follow all observed ones and have no readers, so if these
- * edges are acyclic, ordering those appends topologically adds no cycle. The edges are then `whole`: they decide each
- * level that forbids every cycle.
+ * The edges of a list-append history. Unobserved appends follow all observed ones and have no
+ * readers, so if these edges are acyclic, ordering those appends topologically adds no cycle. The
+ * edges are then `whole`: they decide each level that forbids every cycle.
  */
 export function edgesOfLists(compiled: Compiled): { edges: Edges; whole: boolean } {
   const edges = new Edges(compiled.reads.key.length * 2 + 1024);
@@ -31,8 +32,8 @@ export function edgesOfLists(compiled: Compiled): { edges: Edges; whole: boolean
 }
 
 /**
- * The ww, wr and rw edges common to all version orders of a register history. `inTime` is the edge kind (session or
- * real time) that the level includes in visibility, or 0.
+ * The ww, wr and rw edges common to all version orders of a register history. `inTime` is the edge
+ * kind (session or real time) that the level includes in visibility, or 0.
  */
 export function inferredEdges(
   compiled: Compiled,
@@ -65,7 +66,10 @@ export function inferredEdges(
   return edges;
 }
 
-/** Readers keyed by the slot of the write that they read. The initial version of key k has slot -1 - k. */
+/**
+ * Readers keyed by the slot of the write that they read. The initial version of key k has slot -1 -
+ * k.
+ */
 function readersBySlot(compiled: Compiled): Map<number, number[]> {
   const { reads, committed } = compiled;
   const readers = new Map<number, number[]>();

@@ -1,11 +1,13 @@
 /**
- * Determines which levels a transactional history satisfies (levels.ts). The two real-time levels are checked first:
- * they are the cheapest to search, and a correct database satisfies one of them. The others are checked from the
- * weakest up, since a violation carries over to every stronger level. Their searches come last.
+ * Determines which levels a transactional history satisfies (levels.ts). The two real-time levels
+ * are checked first: they are the cheapest to search, and a correct database satisfies one of them.
+ * The others are checked from the weakest up, since a violation carries over to every stronger
+ * level. Their searches come last.
  *
- * A level holds if an execution that it allows was found: a version order without a forbidden cycle (the theorems named
- * in shapes.ts), or for the weak levels acyclic forced orders (forced.ts). A violated level is violated in every order.
- * If neither is shown within the budget, the level is `unknown`.
+ * A level holds if an execution that it allows was found: a version order without a forbidden cycle
+ * (the theorems named in shapes.ts), or for the weak levels acyclic forced orders (forced.ts). A
+ * violated level is violated in every order. If neither is shown within the budget, the level is
+ * `unknown`.
  */
 import { Budget, type BudgetOptions, countdown } from '../budget.ts';
 import { conclude, type LevelName, transactionalLevels, type VerdictTable } from '../levels.ts';
@@ -35,7 +37,9 @@ export type LevelVerdict =
       readonly witness?: Witness;
       /** Instead of a witness: the transactions for which the search found no order. */
       readonly involved?: readonly number[];
-      /** The violated weaker level that implies this verdict, if this level was not checked itself. */
+      /**
+       * The violated weaker level that implies this verdict, if this level was not checked itself.
+       */
       readonly by?: LevelName;
     }
   | { readonly verdict: 'unknown'; readonly reason: string };
@@ -49,7 +53,10 @@ export interface Judgement {
 }
 
 export interface JudgeOptions extends Pick<BudgetOptions, 'clock'> {
-  /** Steps of the search for a version order, for each level; default 2 million plus 100 per transaction. */
+  /**
+   * Steps of the search for a version order, for each level; default 2 million plus 100 per
+   * transaction.
+   */
   readonly stepsMax?: number;
   /** The time limit of all searches together; default none. */
   readonly millisMax?: number;
@@ -66,13 +73,15 @@ const names = Object.keys(transactionalLevels) as LevelName[];
 /**
  * Checks a transactional history against every isolation and consistency level.
  *
- * @param history List-append or rw-register transactions in invocation order. Each value must be written to a key only
+ * @param history List-append or rw-register transactions in invocation order. Each value must be
+ * written to a key only
  *   once.
- * @param options Limits (`stepsMax`, `millisMax`), the levels to check (`only`), and the one to check first (`wanted`).
- * @returns A verdict per level. For a malformed history or repeated values, every level is `unknown`, with the reason.
- * @example
- * const { levels } = judgeTransactions({ model: 'list-append', transactions });
- * if (levels.serializable.verdict === 'violation') console.log(levels.serializable.witness?.anomaly);
+ * @param options Limits (`stepsMax`, `millisMax`), the levels to check (`only`), and the one to
+ * check first (`wanted`).
+ * @returns A verdict per level. For a malformed history or repeated values, every level is
+ * `unknown`, with the reason. @example const { levels } = judgeTransactions({ model: 'list-append',
+ * transactions }); if (levels.serializable.verdict === 'violation')
+ * console.log(levels.serializable.witness?.anomaly);
  */
 export function judgeTransactions(
   history: TransactionalHistory,
@@ -98,7 +107,10 @@ function allUnknown(reason: string): Judgement {
 
 const checkedFirst: readonly LevelName[] = ['strict-serializable', 'strong-snapshot-isolation'];
 
-/** Without predicate reads, each of these levels allows the same histories as the stronger one beside it. */
+/**
+ * Without predicate reads, each of these levels allows the same histories as the stronger one
+ * beside it.
+ */
 const sameHistories: Readonly<Partial<Record<LevelName, LevelName>>> = {
   'repeatable-read': 'serializable',
   'consistent-view': 'parallel-snapshot-isolation',
@@ -212,9 +224,9 @@ class TransactionChecker {
   }
 
   /**
-   * Names the anomaly of a session or real-time level, which is checked before the weaker ones. If a weaker level is
-   * violated too, the anomaly is reported there. Otherwise session or real-time order closes the cycle, even if it only
-   * orders two versions.
+   * Names the anomaly of a session or real-time level, which is checked before the weaker ones. If
+   * a weaker level is violated too, the anomaly is reported there. Otherwise session or real-time
+   * order closes the cycle, even if it only orders two versions.
    */
   #nameByLevel(name: LevelName): void {
     const verdict = this.#verdicts.get(name)!;
@@ -254,7 +266,10 @@ class TransactionChecker {
     return { verdict: 'undecided', certain: graph };
   }
 
-  /** For registers, at the levels with one order that follows sessions or real time. `undefined` if the history is too large. */
+  /**
+   * For registers, at the levels with one order that follows sessions or real time. `undefined` if
+   * the history is too large.
+   */
   #saturate(name: LevelName): LevelVerdict | Undecided | undefined {
     const compiled = this.#compiled;
     const start = (edges: Edges) => {
@@ -292,7 +307,10 @@ class TransactionChecker {
     return made;
   }
 
-  /** For registers, inference depends on whether the level includes session or real-time order. For lists it does not. */
+  /**
+   * For registers, inference depends on whether the level includes session or real-time order. For
+   * lists it does not.
+   */
   #inferred(edges: number): KnownGraph {
     const compiled = this.#compiled;
     const timed = edges & kinds.realTime || edges & kinds.session;

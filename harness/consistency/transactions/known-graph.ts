@@ -1,4 +1,7 @@
-/** Checks levels on a graph of known dependencies, and finds the violating cycle and the name of its anomaly. */
+/**
+ * Checks levels on a graph of known dependencies, and finds the violating cycle and the name of its
+ * anomaly.
+ */
 import type { LevelName } from '../levels.ts';
 import type { Forced } from './clocks.ts';
 import { type Compiled, initial } from './compiled.ts';
@@ -34,14 +37,20 @@ export interface KnownGraph {
   /** Transactions, and one node for each return. */
   readonly nodes: number;
   readonly edges: Edges;
-  /** Whether acyclicity of these edges proves a level that forbids every cycle. Always true if `order` is set. */
+  /**
+   * Whether acyclicity of these edges proves a level that forbids every cycle. Always true if
+   * `order` is set.
+   */
   readonly whole: boolean;
   /** What the edges were inferred from, where the order is not known. */
   readonly forced: readonly Forced[];
   readonly cyclicParts: Map<number, CyclicPart | undefined>;
 }
 
-/** Without `order`, uses the inferred dependencies (inferred.ts), including those from the level's `inTime` order. */
+/**
+ * Without `order`, uses the inferred dependencies (inferred.ts), including those from the level's
+ * `inTime` order.
+ */
 export function knownGraph(
   compiled: Compiled,
   order: VersionOrder | undefined,
@@ -105,7 +114,8 @@ function shapeCycle(found: CyclicPart, level: LevelName): Step[] | undefined {
 }
 
 /**
- * Update atomic needs only direct visibility: a transaction must not miss a writer that it reads from or overwrites.
+ * Update atomic needs only direct visibility: a transaction must not miss a writer that it reads
+ * from or overwrites.
  */
 function missedWriter(compiled: Compiled, { order }: KnownGraph): Step[] | undefined {
   if (order === undefined) return undefined;

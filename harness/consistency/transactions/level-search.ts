@@ -1,9 +1,11 @@
 /**
- * Searches for a version order that satisfies a level, where the history leaves that order open (the question that Cobra
- * and PolySI give to a SAT solver). Each level is a set of clauses on one total order of events (order-solver.ts). The
- * events are the commits, and for snapshot isolation and prefix also the moments at which snapshots are taken.
+ * Searches for a version order that satisfies a level, where the history leaves that order open
+ * (the question that Cobra and PolySI give to a SAT solver). Each level is a set of clauses on one
+ * total order of events (order-solver.ts). The events are the commits, and for snapshot isolation
+ * and prefix also the moments at which snapshots are taken.
  *
- * The main clause: if T read a key from V, and W writes that key too, then W commits before V or after T's snapshot.
+ * The main clause: if T read a key from V, and W writes that key too, then W commits before V or
+ * after T's snapshot.
  */
 import type { Budget } from '../budget.ts';
 import { type Compiled, initial } from './compiled.ts';
@@ -29,13 +31,17 @@ interface Problem {
 
 export type Found =
   | { readonly verdict: 'ok'; readonly order: VersionOrder }
-  /** `involved`: the transactions whose reads and writes no version order explains, given the certain dependencies. */
+  /**
+   * `involved`: the transactions whose reads and writes no version order explains, given the
+   * certain dependencies.
+   */
   | { readonly verdict: 'violation'; readonly involved: readonly number[] }
   | { readonly verdict: 'unknown' };
 
 /**
- * Finds a version order that satisfies the level, or shows that there is none. Most systems commit writers in real-time
- * order even if they serve stale reads. That assumption keeps every conflict local, so it is tried first.
+ * Finds a version order that satisfies the level, or shows that there is none. Most systems commit
+ * writers in real-time order even if they serve stale reads. That assumption keeps every conflict
+ * local, so it is tried first.
  */
 export function searchVersionOrder(
   compiled: Compiled,
@@ -95,7 +101,10 @@ function search(
   return { verdict: 'violation', involved: [...involved].sort((a, b) => a - b) };
 }
 
-/** The first order tried: writers commit when they returned or were first read, and other transactions as early as they can. */
+/**
+ * The first order tried: writers commit when they returned or were first read, and other
+ * transactions as early as they can.
+ */
 function timeHints({ compiled, snapshot }: Problem, events: number): Float64Array {
   const { writes, times } = compiled;
   const hints = new Float64Array(events).fill(-Number.MAX_VALUE);
@@ -137,7 +146,10 @@ class Candidate {
     this.#places = placesOf(problem.compiled, versions);
   }
 
-  /** Incomplete once the budget is exhausted. Records the reader of each clause about a read in `readers`. */
+  /**
+   * Incomplete once the budget is exhausted. Records the reader of each clause about a read in
+   * `readers`.
+   */
   violatedClauses(budget: Budget, readers: Map<Clause, number>): Clause[] {
     const { compiled, shape } = this.#problem;
     const { reads, writes, committed } = compiled;
@@ -153,7 +165,9 @@ class Candidate {
     return clauses;
   }
 
-  /** Snapshot isolation: of two writers of a key, one commits before the other takes its snapshot. */
+  /**
+   * Snapshot isolation: of two writers of a key, one commits before the other takes its snapshot.
+   */
   #concurrentWriters(): Clause[] {
     const { snapshot } = this.#problem;
     const { position } = this.#order;
@@ -170,7 +184,10 @@ class Candidate {
     return clauses;
   }
 
-  /** The clause that a read violates if it missed a later version that the level makes visible to it. */
+  /**
+   * The clause that a read violates if it missed a later version that the level makes visible to
+   * it.
+   */
   #missedWriter(reader: number, key: number, source: number): Clause | undefined {
     const { compiled, shape, snapshot } = this.#problem;
     const { position } = this.#order;
@@ -192,7 +209,10 @@ class Candidate {
     return undefined;
   }
 
-  /** Update atomic: a transaction sees the writers that it reads from, and earlier writers of the keys that it writes. */
+  /**
+   * Update atomic: a transaction sees the writers that it reads from, and earlier writers of the
+   * keys that it writes.
+   */
   #isDirectlyVisible(writer: number, t: number): boolean {
     const { compiled } = this.#problem;
     const { reads, writes } = compiled;
@@ -202,8 +222,8 @@ class Candidate {
   }
 
   /**
-   * Parallel snapshot isolation: visibility is transitive along wr and ww edges. If such a path leads from the writer to
-   * the reader, returns the reversal of each of its ww edges.
+   * Parallel snapshot isolation: visibility is transitive along wr and ww edges. If such a path
+   * leads from the writer to the reader, returns the reversal of each of its ww edges.
    */
   #waysToCut(writer: number, reader: number): Precedence[] | undefined {
     const { reads, writes } = this.#problem.compiled;

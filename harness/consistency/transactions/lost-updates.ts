@@ -1,4 +1,7 @@
-/** Two transactions that read one version of a key and both write the key: whichever came second missed the first. */
+/**
+ * Two transactions that read one version of a key and both write the key: whichever came second
+ * missed the first.
+ */
 import type { Compiled, Finding } from './compiled.ts';
 import { Findings, initial } from './compiled.ts';
 import { slotOf } from './dependencies.ts';

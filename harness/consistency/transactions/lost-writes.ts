@@ -1,7 +1,8 @@
 /**
- * Counts the acknowledged writes that the last read of their key does not reflect, though they had returned before it began.
- * An append is lost if the list lacks it. A register's write is lost if the read returned the initial value, or that of a
- * write which had returned before this one began. The count is part of the report; no verdict depends on it.
+ * Counts the acknowledged writes that the last read of their key does not reflect, though they had
+ * returned before it began. An append is lost if the list lacks it. A register's write is lost if
+ * the read returned the initial value, or that of a write which had returned before this one began.
+ * The count is part of the report; no verdict depends on it.
  */
 import type { Access, TransactionalHistory, TransactionKey } from './transactions.ts';
 

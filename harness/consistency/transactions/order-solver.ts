@@ -1,10 +1,11 @@
 /**
- * Finds a total order that satisfies clauses of the form "a before b, or c before d, ...", or proves that none exists.
- * This is conflict-driven clause learning (Marques-Silva and Sakallah 1999) with acyclicity as its theory.
+ * Finds a total order that satisfies clauses of the form "a before b, or c before d, ...", or
+ * proves that none exists. This is conflict-driven clause learning (Marques-Silva and Sakallah
+ * 1999) with acyclicity as its theory.
  *
- * There are far too many clauses to list, so the caller supplies only those that the current order violates. A clause
- * that the current order satisfies needs no decision. The work therefore depends on how wrong the first order is, and
- * hardly on its length.
+ * There are far too many clauses to list, so the caller supplies only those that the current order
+ * violates. A clause that the current order satisfies needs no decision. The work therefore depends
+ * on how wrong the first order is, and hardly on its length.
  */
 import type { Budget } from '../budget.ts';
 import type { IncrementalOrder } from './incremental-order.ts';
@@ -18,7 +19,10 @@ export type Clause = readonly Precedence[];
 /** `core`: clauses that no order satisfies together. */
 export type SearchResult = 'ok' | 'unknown' | { readonly core: readonly Clause[] };
 
-/** One step of the budget pays for one decision or conflict, or for visiting this many nodes, edges or clauses. */
+/**
+ * One step of the budget pays for one decision or conflict, or for visiting this many nodes, edges
+ * or clauses.
+ */
 const workPerStep = 256;
 
 /** Pays for the work done on the order since the last call. False once the budget is exhausted. */
@@ -27,7 +31,10 @@ export function chargeWork(order: IncrementalOrder, budget: Budget): boolean {
   return budget.exhausted === undefined;
 }
 
-/** `violated` returns clauses that `order` violates, and none only if it is a solution. After `ok`, `order` is one. */
+/**
+ * `violated` returns clauses that `order` violates, and none only if it is a solution. After `ok`,
+ * `order` is one.
+ */
 export function solveOrder(
   order: IncrementalOrder,
   violated: () => readonly Clause[],
@@ -45,7 +52,10 @@ export function solveOrder(
 /** A literal is a numbered precedence. `literal ^ 1` is the opposite one, and so its negation. */
 type Literals = readonly number[];
 
-/** The clauses from which another was learned, and the literals of decision level 0 that were used as well. */
+/**
+ * The clauses from which another was learned, and the literals of decision level 0 that were used
+ * as well.
+ */
 interface Derivation {
   readonly clauses: Literals[];
   readonly facts: number[];
@@ -60,7 +70,10 @@ class Solver {
   readonly #given = new Map<Literals, Clause>();
   readonly #derivations = new Map<Literals, Derivation>();
   readonly #literalOfPair = new Map<number, number>();
-  /** By literal: its earlier node, the clauses that contain it, the decision level at which it became true, and why. */
+  /**
+   * By literal: its earlier node, the clauses that contain it, the decision level at which it
+   * became true, and why.
+   */
   readonly #earlier: number[] = [];
   readonly #occurrences: Literals[][] = [];
   readonly #level: number[] = [];
@@ -147,7 +160,10 @@ class Solver {
     this.#trail.push(literal);
   }
 
-  /** Turns new literals into edges, with unit propagation. Returns a clause whose literals are all false, if one arises. */
+  /**
+   * Turns new literals into edges, with unit propagation. Returns a clause whose literals are all
+   * false, if one arises.
+   */
   #propagate(): Literals | undefined {
     while (this.#propagated < this.#trail.length) {
       const literal = this.#trail[this.#propagated]!;
@@ -165,7 +181,10 @@ class Solver {
     return undefined;
   }
 
-  /** Learns the clause of the first unique implication point, and backjumps. False if the conflict needs no decision. */
+  /**
+   * Learns the clause of the first unique implication point, and backjumps. False if the conflict
+   * needs no decision.
+   */
   #learn(conflict: Literals): boolean {
     const levelOf = (falseLiteral: number) => this.#level[falseLiteral ^ 1]!;
     const highest = (literals: Literals) => literals.reduce((a, b) => Math.max(a, levelOf(b)), 0);

@@ -1,6 +1,6 @@
 /**
- * Describes a dependency between two transactions, naming keys and values. The dependency graph stores only edge kinds,
- * so the key is looked up here, for the few edges that are shown.
+ * Describes a dependency between two transactions, naming keys and values. The dependency graph
+ * stores only edge kinds, so the key is looked up here, for the few edges that are shown.
  */
 import type { Fault } from '../faults.ts';
 import { whereabouts } from '../whereabouts.ts';

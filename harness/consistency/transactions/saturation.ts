@@ -1,13 +1,14 @@
 /**
- * Infers a register's version order by saturation, for the two levels that require a total order consistent with
- * session or real-time order. If T read a key from V, and W writes it too:
+ * Infers a register's version order by saturation, for the two levels that require a total order
+ * consistent with session or real-time order. If T read a key from V, and W writes it too:
  *
  *     W comes before T  =>  W comes before V        (else T would have read W, or something after it)
  *     V comes before W  =>  T comes before W        (else T would have read W)
  *
- * The rules are applied to a fixed point (Biswas and Enea 2019, section 3; Cobra, OSDI 2020, prunes the same way).
- * Reachability is stored as vector clocks: for each transaction, how much of each session precedes and follows it. Only
- * each session's nearest writer matters; session order implies the rest.
+ * The rules are applied to a fixed point (Biswas and Enea 2019, section 3; Cobra, OSDI 2020, prunes
+ * the same way). Reachability is stored as vector clocks: for each transaction, how much of each
+ * session precedes and follows it. Only each session's nearest writer matters; session order
+ * implies the rest.
  *
  * A cycle is a violation. Without one, level-search.ts searches the remaining orders.
  */
@@ -28,7 +29,10 @@ export interface Saturated {
 }
 
 export interface SaturationOptions {
-  /** Adds the dependencies to start from, which include the session order. Returns how many nodes it adds. */
+  /**
+   * Adds the dependencies to start from, which include the session order. Returns how many nodes it
+   * adds.
+   */
   readonly start: (edges: Edges) => number;
   /** The transactions whose reads the order must explain; default all. */
   readonly readers?: readonly number[];
@@ -77,7 +81,10 @@ class Round {
   readonly #sessions: Sessions;
   readonly #edges: Edges;
   readonly #writers: WriterTable;
-  /** For each node and session: the last position that precedes or is the node, and the first that follows it. */
+  /**
+   * For each node and session: the last position that precedes or is the node, and the first that
+   * follows it.
+   */
   #before = new Int32Array(0);
   #after = new Int32Array(0);
 

@@ -1,10 +1,11 @@
 /**
- * The session guarantees (Terry et al. 1994), defined by visibility and arbitration as in Viotti and Vukolic 2016. They
- * state what a transaction must see besides what it read, because of its own session or the sessions that it observed.
- * Each session may have its own arbitration order, in which writers precede their observers and versions follow the
- * order that lists reveal. So sessions are checked independently, and may order concurrent writes differently. Reads
- * are checked individually: atomic visibility belongs to other levels. PRAM is read your writes, monotonic reads and
- * monotonic writes together, plus the session's own order in its own view.
+ * The session guarantees (Terry et al. 1994), defined by visibility and arbitration as in Viotti
+ * and Vukolic 2016. They state what a transaction must see besides what it read, because of its own
+ * session or the sessions that it observed. Each session may have its own arbitration order, in
+ * which writers precede their observers and versions follow the order that lists reveal. So
+ * sessions are checked independently, and may order concurrent writes differently. Reads are
+ * checked individually: atomic visibility belongs to other levels. PRAM is read your writes,
+ * monotonic reads and monotonic writes together, plus the session's own order in its own view.
  */
 import { type Forced, ordersByClock, predecessors, sessionsOf } from './clocks.ts';
 import { type Compiled, initial } from './compiled.ts';
@@ -23,7 +24,9 @@ export const sessionLevels = [
 
 export type SessionLevel = (typeof sessionLevels)[number];
 
-/** The orders that readers force on writers. Each holds only in the view of the reader's session. */
+/**
+ * The orders that readers force on writers. Each holds only in the view of the reader's session.
+ */
 export function sessionOrders(compiled: Compiled, level: SessionLevel): Forced[] | 'unknown' {
   switch (level) {
     case 'read-your-writes':
@@ -83,8 +86,9 @@ function orderOfReads(compiled: Compiled): Forced[] {
       for (const first of others)
         if (first !== second && first !== t) forced.push({ first, second, reader: t, key });
     }
-    // Earlier observed writers precede the version read now. A transaction's reads are compared with what its session
-    // saw before it, not with each other, so the update waits until after its last read.
+    // Earlier observed writers precede the version read now. A transaction's reads are compared
+    // with what its session saw before it, not with each other, so the update waits until after its
+    // last read.
     for (let slot = begin; slot < end; slot++)
       if (reads.from[slot] !== initial) seen.delete(cell(reads.key[slot]!, t));
     for (let slot = begin; slot < end; slot++) {
@@ -118,8 +122,8 @@ function addWritersInSessions({ transactions, committed, writes }: Compiled, edg
 }
 
 /**
- * Each transaction gets an extra node, numbered after all transactions, for what its session has read so far. A writer
- * follows its node.
+ * Each transaction gets an extra node, numbered after all transactions, for what its session has
+ * read so far. A writer follows its node.
  */
 function addFollowing(compiled: Compiled, edges: Edges): void {
   const { reads, writes, committed } = compiled;
@@ -144,7 +148,8 @@ export function sessionCycle(
   addRelation(compiled, level, base);
   const all = cyclicPart(2 * count, base, -1);
   if (all !== undefined) return anyCycle(all);
-  // Edges that agree with one topological order of the base cannot close a cycle, which is nearly always the case.
+  // Edges that agree with one topological order of the base cannot close a cycle, which is nearly
+  // always the case.
   const rank = orderByIndex(pack(2 * count, base));
   const rankOf = (node: number) => (node < count ? rank[node]! : rank[node - count]! - 0.5);
   for (const own of ordersOfSessions(compiled, level, forced).values()) {
@@ -173,8 +178,8 @@ function ordersOfSessions(
   };
   const before = predecessors(compiled);
   for (const [t, from] of before.entries()) {
-    // An indeterminate transaction has its own session, but follows its predecessor in the view of the predecessor's
-    // session.
+    // An indeterminate transaction has its own session, but follows its predecessor in the view of
+    // the predecessor's session.
     if (from !== -1 && (session[from] === session[t] || level === 'pram'))
       for (const step of ownSteps(compiled, level, from, t)) add(from, step);
   }
@@ -184,8 +189,8 @@ function ordersOfSessions(
 }
 
 /**
- * The edges that a transaction gets from its session predecessor. The node for what the session has written or seen is
- * numbered as in `addFollowing`.
+ * The edges that a transaction gets from its session predecessor. The node for what the session has
+ * written or seen is numbered as in `addFollowing`.
  */
 function ownSteps(compiled: Compiled, level: SessionLevel, from: number, t: number): Step[] {
   const { reads, writes, committed } = compiled;

@@ -1,7 +1,7 @@
 /**
- * What each level forbids in a graph of dependencies, as data. Theorems: Adya 1999 (read uncommitted, read committed,
- * consistent view, serializable), Cerone and Gotsman 2018 (snapshot isolation, parallel snapshot isolation), Cerone,
- * Gotsman and Yang 2017 (prefix).
+ * What each level forbids in a graph of dependencies, as data. Theorems: Adya 1999 (read
+ * uncommitted, read committed, consistent view, serializable), Cerone and Gotsman 2018 (snapshot
+ * isolation, parallel snapshot isolation), Cerone, Gotsman and Yang 2017 (prefix).
  */
 import type { LevelName } from '../levels.ts';
 import { kinds } from './dependencies.ts';
@@ -12,8 +12,9 @@ export interface Shape {
   /** Edges that count. */
   readonly edges: number;
   /**
-   * Which cycles are forbidden: `every`; `after`: those in which each rw follows an edge of `before`; `single`: those
-   * with at most one rw; `forced`: those without an rw, of an order that reads force upon writers (forced.ts).
+   * Which cycles are forbidden: `every`; `after`: those in which each rw follows an edge of
+   * `before`; `single`: those with at most one rw; `forced`: those without an rw, of an order that
+   * reads force upon writers (forced.ts).
    */
   readonly forbids: 'every' | 'after' | 'single' | 'forced' | 'conflicts';
   readonly before?: number;

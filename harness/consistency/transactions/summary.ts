@@ -1,4 +1,7 @@
-/** An overview of everything that was found in a history, so that the witness of a mild anomaly does not hide a worse one. */
+/**
+ * An overview of everything that was found in a history, so that the witness of a mild anomaly does
+ * not hide a worse one.
+ */
 import type { Fault } from '../faults.ts';
 import { lineText, whereabouts } from '../whereabouts.ts';
 import type { AnomalyName } from './anomalies.ts';

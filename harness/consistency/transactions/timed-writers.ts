@@ -1,7 +1,7 @@
 /**
- * Pairs of a register's writers that are in session or real-time order. At a level that includes that order in
- * visibility, the second must see the first, so its version is later. Only adjacent pairs are listed; the rest is
- * transitive.
+ * Pairs of a register's writers that are in session or real-time order. At a level that includes
+ * that order in visibility, the second must see the first, so its version is later. Only adjacent
+ * pairs are listed; the rest is transitive.
  */
 import type { Compiled } from './compiled.ts';
 import { kinds } from './dependencies.ts';

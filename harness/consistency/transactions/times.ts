@@ -1,7 +1,7 @@
 /**
- * The times, process and outcome of each transaction, in typed arrays. Reading them from a hundred thousand objects
- * each time would take longer than the cycle search. A fast check of well-formedness is here too; validate.ts gives the
- * messages.
+ * The times, process and outcome of each transaction, in typed arrays. Reading them from a hundred
+ * thousand objects each time would take longer than the cycle search. A fast check of
+ * well-formedness is here too; validate.ts gives the messages.
  */
 import { problemText, validateHistory } from '../validate.ts';
 import type { Transaction } from './transactions.ts';

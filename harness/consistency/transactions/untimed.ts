@@ -1,6 +1,6 @@
 /**
- * Verdicts for a history without invocation times. Levels that do not involve real time are checked as usual. A
- * real-time level can only be shown violated, through a weaker level.
+ * Verdicts for a history without invocation times. Levels that do not involve real time are checked
+ * as usual. A real-time level can only be shown violated, through a weaker level.
  */
 import { type LevelName, transactionalLevels } from '../levels.ts';
 import { kinds } from './dependencies.ts';

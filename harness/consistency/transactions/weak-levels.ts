@@ -57,7 +57,10 @@ export function weakLevel(compiled: Compiled, level: LevelName): WeakResult {
   return cycle === undefined ? 'ok' : weakWitness(compiled, { cycle, forced, level });
 }
 
-/** Read uncommitted or read committed, with session or real-time order (`kinds`) as further edges. Returns a cycle. */
+/**
+ * Read uncommitted or read committed, with session or real-time order (`kinds`) as further edges.
+ * Returns a cycle.
+ */
 export function orderedLevel(
   compiled: Compiled,
   level: LevelName,

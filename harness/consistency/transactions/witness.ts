@@ -16,7 +16,10 @@ export interface Witness {
   readonly words?: string;
 }
 
-/** Nodes numbered `transactions` and above are returns (dependencies.ts). A path through them is one real-time step. */
+/**
+ * Nodes numbered `transactions` and above are returns (dependencies.ts). A path through them is one
+ * real-time step.
+ */
 export function witnessOf(steps: readonly Step[], transactions: number): Witness {
   const cycle = alongTransactions(steps, transactions);
   return { anomaly: nameOf(cycle), transactions: cycle.map(({ from }) => from), cycle };

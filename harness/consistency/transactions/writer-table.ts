@@ -1,6 +1,6 @@
 /**
- * The writers of each key in each session, in session order, in one array. A cell is a pair of a key and a session that
- * writes it.
+ * The writers of each key in each session, in session order, in one array. A cell is a pair of a
+ * key and a session that writes it.
  */
 import type { Sessions } from './clocks.ts';
 import type { Compiled } from './compiled.ts';
@@ -53,7 +53,10 @@ export class WriterTable {
     return at < begin ? -1 : this.#writer[at]!;
   }
 
-  /** The first writer at a position of at least `position` that is neither `except` nor `other`; or -1. */
+  /**
+   * The first writer at a position of at least `position` that is neither `except` nor `other`; or
+   * -1.
+   */
   firstFrom(cell: number, position: number, except: number, other: number): number {
     const end = this.#first[cell + 1]!;
     let at = this.#search(cell, position);

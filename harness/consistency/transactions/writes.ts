@@ -25,7 +25,10 @@ export function compileWrites(table: ValueTable, committed: Uint8Array): Writes 
   return { first, key: Int32Array.from(key) };
 }
 
-/** For each transaction, the latest time at which its writes can have taken effect: its own return or a reader's. */
+/**
+ * For each transaction, the latest time at which its writes can have taken effect: its own return
+ * or a reader's.
+ */
 export function latestEffects({ times, reads, committed }: Compiled): Float64Array {
   const effect = times.end.slice();
   for (let t = 0; t < committed.length; t++)

@@ -108,7 +108,9 @@ function outputsIn(state: unknown, one: Operation, object: AnyObject): unknown[]
   return object.apply(state, one.input, one).map(({ output }) => output);
 }
 
-/** The states after the updates in their order, in reverse, repeated, and in all short sequences. */
+/**
+ * The states after the updates in their order, in reverse, repeated, and in all short sequences.
+ */
 function statesOf(part: History, object: AnyObject): Reached[] | undefined {
   const updates = part
     .filter((one) => one.outcome !== 'fail' && !isRead(one, object))

@@ -1,4 +1,7 @@
-/** Compiles calls of actions: definitions, parameters, LET definitions, and applied functions `[x \in S |-> A]`. */
+/**
+ * Compiles calls of actions: definitions, parameters, LET definitions, and applied functions
+ * `[x \in S |-> A]`.
+ */
 import type { Argument, Definition, Expr, Local } from '../semantics/ir.ts';
 import { levelOf } from '../semantics/levels.ts';
 import { resolveOverride } from '../semantics/override.ts';
@@ -43,7 +46,9 @@ export function callAction(
   context.builder.action(definition.body(), inner, { ...path, label }, back);
 }
 
-/** The arguments of a named action as JavaScript, for traces. Only constant-level ones are shown. */
+/**
+ * The arguments of a named action as JavaScript, for traces. Only constant-level ones are shown.
+ */
 function labelArguments(
   definition: Definition,
   args: readonly Argument[],

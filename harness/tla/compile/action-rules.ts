@@ -1,6 +1,7 @@
 /**
- * Compiles `[x \in S |-> A][e]`, where A is an action or has disjuncts. TLC evaluates the body as an action unless it
- * has already tabulated the function (splits.ts). A recursive function is treated like a recursive operator.
+ * Compiles `[x \in S |-> A][e]`, where A is an action or has disjuncts. TLC evaluates the body as
+ * an action unless it has already tabulated the function (splits.ts). A recursive function is
+ * treated like a recursive operator.
  */
 import { type Expr, type Local, makeLocal } from '../semantics/ir.ts';
 import { resolveOverride } from '../semantics/override.ts';
@@ -58,7 +59,10 @@ export function applyRule(
   callRule(own, expr, { ...context, ownRule: own }, path, then);
 }
 
-/** The function where its body uses it as a value. As in TLC, it sees only the variables that are assigned by now. */
+/**
+ * The function where its body uses it as a value. As in TLC, it sees only the variables that are
+ * assigned by now.
+ */
 function asValue(rule: FunctionRule, domain: string, context: Context, path: Path): string {
   const { builder, out } = context;
   const [lazy, name] = [builder.fresh('v'), builder.fresh('v')];
@@ -72,7 +76,9 @@ function asValue(rule: FunctionRule, domain: string, context: Context, path: Pat
   return name;
 }
 
-/** The bindings in scope at the function, including the parameters of the operator that returns it. */
+/**
+ * The bindings in scope at the function, including the parameters of the operator that returns it.
+ */
 function bindingsOf(applied: Expr, defining: Context): Context['bindings'] {
   if (applied.kind !== 'call') return defining.bindings;
   const definition = resolveOverride(applied.definition);
@@ -121,7 +127,10 @@ function parameterOf({ bindings }: FunctionRule): Local | undefined {
   return isPlain && local !== undefined ? makeLocal('argument', 0, local.span) : undefined;
 }
 
-/** The body in terms of that parameter. A tuple destructures in only one way, so the \E adds no branches. */
+/**
+ * The body in terms of that parameter. A tuple destructures in only one way, so the \E adds no
+ * branches.
+ */
 function bodyOn(parameter: Local, { bindings, body, span }: FunctionRule): Expr {
   if (bindings.length === 1 && bindings[0]?.tuple === false) return body;
   const names = bindings.flatMap((binding) => binding.names);

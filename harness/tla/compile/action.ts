@@ -1,8 +1,9 @@
 /**
- * Compiles actions to successor generators with TLC's semantics. Conjuncts run from left to right. The first `x' = e`
- * or `x' \in S` on a path assigns x', and every later one is a test. Disjunctions and \E split the path. The assigned
- * variables are known statically at each point, so a generator is just nested loops and assignments. Where paths join
- * with different assigned variables, the rest is compiled once per combination.
+ * Compiles actions to successor generators with TLC's semantics. Conjuncts run from left to right.
+ * The first `x' = e` or `x' \in S` on a path assigns x', and every later one is a test.
+ * Disjunctions and \E split the path. The assigned variables are known statically at each point, so
+ * a generator is just nested loops and assignments. Where paths join with different assigned
+ * variables, the rest is compiled once per combination.
  *
  * Init is compiled the same way, but assigns unprimed variables (`context.initial`).
  */
@@ -103,8 +104,8 @@ export function compileAction(expr: Expr, context: Context, path: Path, then: Co
 }
 
 /**
- * Whether the tree of disjunctions ends here. A quantifier over a constant set counts as a disjunction; other
- * quantifiers are first tried as a whole.
+ * Whether the tree of disjunctions ends here. A quantifier over a constant set counts as a
+ * disjunction; other quantifiers are first tried as a whole.
  */
 function isLeaf(expr: Expr): boolean {
   switch (expr.kind) {

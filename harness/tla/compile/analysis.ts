@@ -1,4 +1,6 @@
-/** Static analysis of expressions: whether they are closed and constant, boolean, cheap, or strict. */
+/**
+ * Static analysis of expressions: whether they are closed and constant, boolean, cheap, or strict.
+ */
 
 import {
   type Argument,
@@ -140,7 +142,10 @@ function isBooleanDefinition(definition: Definition): boolean {
 
 const strictCache = new WeakMap<Expr, ReadonlySet<Local>>();
 
-/** Strictness analysis: the locals that are always evaluated when the expression is. TLC's arguments are lazy. */
+/**
+ * Strictness analysis: the locals that are always evaluated when the expression is. TLC's arguments
+ * are lazy.
+ */
 export function strictLocals(expr: Expr): ReadonlySet<Local> {
   const known = strictCache.get(expr);
   if (known !== undefined) return known;
@@ -217,7 +222,10 @@ function strictOfCall(definition: Definition, args: readonly Argument[]): Readon
 
 const lazyCache = new Map<number, readonly boolean[]>();
 
-/** For each parameter of a definition, whether it may go unused. Such an argument is passed as a thunk. */
+/**
+ * For each parameter of a definition, whether it may go unused. Such an argument is passed as a
+ * thunk.
+ */
 export function lazyParameters(definition: Definition): readonly boolean[] {
   const known = lazyCache.get(definition.id);
   if (known !== undefined) return known;
@@ -254,7 +262,10 @@ export function isHoistable(expr: Expr): boolean {
 
 const infiniteSets = new Set(['Nat', 'Int', 'Real', 'Seq', 'STRING']);
 
-/** Whether the set is syntactically infinite, such as Nat. Its subsets and functions over it stay lazy. */
+/**
+ * Whether the set is syntactically infinite, such as Nat. Its subsets and functions over it stay
+ * lazy.
+ */
 export function isInfinite(set: Expr): boolean {
   return (
     set.kind === 'call' &&

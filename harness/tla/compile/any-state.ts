@@ -1,10 +1,16 @@
-/** Values that are read in other states than where they were bound. Each is cached by the registers that it can read. */
+/**
+ * Values that are read in other states than where they were bound. Each is cached by the registers
+ * that it can read.
+ */
 import type { Expr, Level } from '../semantics/ir.ts';
 import { type Context, inAnyState, type Meaning } from './context.ts';
 import { named } from './level-here.ts';
 import { readMeaning } from './names.ts';
 
-/** A function that evaluates `expr` in the states of its call. `bound` is the value in the states of its creation. */
+/**
+ * A function that evaluates `expr` in the states of its call. `bound` is the value in the states of
+ * its creation.
+ */
 export function cachedByState(expr: Expr, level: Level, context: Context, bound?: Meaning): string {
   const inner: Context = { ...inAnyState(context), out: [] };
   const js = context.builder.expr(expr, inner);
@@ -37,7 +43,10 @@ type Declare = (
   compile: () => string,
 ) => string;
 
-/** Reserves a line for the variants of a definition. Each is compiled when a caller first asks for its name. */
+/**
+ * Reserves a line for the variants of a definition. Each is compiled when a caller first asks for
+ * its name.
+ */
 export function declarationsIn({ builder, out }: Context): Declare {
   const line = out.push('') - 1;
   const names = new Map<string, string>();

@@ -1,4 +1,6 @@
-/** A program under construction: its functions, its constant table, and its supply of fresh names. */
+/**
+ * A program under construction: its functions, its constant table, and its supply of fresh names.
+ */
 import type { Replaced, Variable } from '../semantics/ir.ts';
 
 export class Assembly {
@@ -9,7 +11,10 @@ export class Assembly {
   readonly table: unknown[] = [];
   private readonly constants = new Map<unknown, string>();
   private names = 0;
-  /** Instance variables that have their own primed value inside an ENABLED. Their registers follow the others. */
+  /**
+   * Instance variables that have their own primed value inside an ENABLED. Their registers follow
+   * the others.
+   */
   private readonly owned: Replaced[] = [];
 
   constructor(

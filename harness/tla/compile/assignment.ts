@@ -16,7 +16,10 @@ import { levelHere } from './level-here.ts';
 import { bindArguments } from './parameters.ts';
 import { callsTlcGet } from './purity.ts';
 
-/** Once all variables are assigned, TLC evaluates the remaining conjuncts as tests, without branching. */
+/**
+ * Once all variables are assigned, TLC evaluates the remaining conjuncts as tests, without
+ * branching.
+ */
 export function isComplete(path: Path): boolean {
   return !path.assigned.includes('no');
 }
@@ -44,7 +47,10 @@ function assign(path: Path, index: number, how: Assignment): Path {
   };
 }
 
-/** The variable that `expr` primes, looking through parameters and LETs, or `undefined` if it is not a primed variable. */
+/**
+ * The variable that `expr` primes, looking through parameters and LETs, or `undefined` if it is not
+ * a primed variable.
+ */
 function targetOf(expr: Expr, context: Context): number | undefined {
   if (context.initial) return variableOf(expr, context);
   const [prime, defining] = seeThrough(expr, context);
@@ -86,9 +92,9 @@ function seeThrough(expr: Expr, context: Context): readonly [Expr, Context] {
 }
 
 /**
- * The name of a constant or bound identifier under UNCHANGED. TLC has already evaluated these and rejects them there,
- * although it compares other expressions. Inside ENABLED it compares these too, and so it does with a
- * constant that an INSTANCE substitutes for a variable.
+ * The name of a constant or bound identifier under UNCHANGED. TLC has already evaluated these and
+ * rejects them there, although it compares other expressions. Inside ENABLED it compares these too,
+ * and so it does with a constant that an INSTANCE substitutes for a variable.
  */
 function valueName(expr: Expr, context: Context): string | undefined {
   if (context.enabledDepth !== undefined) return undefined;
@@ -111,7 +117,10 @@ function valueName(expr: Expr, context: Context): string | undefined {
   }
 }
 
-/** UNCHANGED of a variable or of nested tuples of variables is a copy. Of any other expression it is a test. */
+/**
+ * UNCHANGED of a variable or of nested tuples of variables is a copy. Of any other expression it is
+ * a test.
+ */
 export function unchanged(expr: Expr, context: Context, path: Path, then: Continuation): void {
   const value = valueName(expr, context);
   if (value !== undefined) {
@@ -161,7 +170,10 @@ export function unchanged(expr: Expr, context: Context, path: Path, then: Contin
   context.out.push('}');
 }
 
-/** Copies items from index `from` while they are unassigned variables. Returns the next index and the new path. */
+/**
+ * Copies items from index `from` while they are unassigned variables. Returns the next index and
+ * the new path.
+ */
 function copyVariables(
   items: readonly Expr[],
   from: number,

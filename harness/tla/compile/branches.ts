@@ -1,6 +1,6 @@
 /**
- * Sequencing, branching and joining of an action's paths. Where paths join with different assigned variables, the rest
- * is compiled once per combination.
+ * Sequencing, branching and joining of an action's paths. Where paths join with different assigned
+ * variables, the rest is compiled once per combination.
  */
 import type { Expr } from '../semantics/ir.ts';
 import { isComplete, test } from './assignment.ts';
@@ -46,7 +46,10 @@ function remaining(items: readonly Expr[], context: Context, path: Path, then: C
 
 type Branch = (inner: Context, next: Continuation) => void;
 
-/** Emits every branch. A small continuation is inlined in each; a larger one is emitted once per set of assigned variables. */
+/**
+ * Emits every branch. A small continuation is inlined in each; a larger one is emitted once per set
+ * of assigned variables.
+ */
 export function branches(
   context: Context,
   path: Path,
@@ -64,7 +67,10 @@ export function branches(
   context.out.push('}');
 }
 
-/** V8 takes a second to optimize a function with the whole of a large next-state relation in it, and the code is no faster. */
+/**
+ * V8 takes a second to optimize a function with the whole of a large next-state relation in it, and
+ * the code is no faster.
+ */
 const linesMax = 100;
 
 /** Wraps the output of `emit` in a block, or in its own function if it is long. */

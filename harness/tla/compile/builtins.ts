@@ -72,7 +72,10 @@ export function compileBuiltin(expr: Extract<Expr, { kind: 'builtin' }>, context
   }
 }
 
-/** Calls `ofElement` if the right operand is written `{x}`, so that this set need not be built, and otherwise `ofSets`. */
+/**
+ * Calls `ofElement` if the right operand is written `{x}`, so that this set need not be built, and
+ * otherwise `ofSets`.
+ */
 function compileAlgebra(
   ofSets: string,
   ofElement: string,

@@ -1,6 +1,7 @@
 /**
- * Call by name at run time, for an operator that reads an argument in other states and cannot be inlined. The argument
- * becomes one closure for each reading, which evaluates it in the states that the registers hold at that moment.
+ * Call by name at run time, for an operator that reads an argument in other states and cannot be
+ * inlined. The argument becomes one closure for each reading, which evaluates it in the states that
+ * the registers hold at that moment.
  */
 import {
   type Argument,

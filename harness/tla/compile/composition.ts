@@ -1,8 +1,8 @@
 /**
- * Action composition `A \cdot B`: an A step to an intermediate state, then a B step. While B runs, the intermediate
- * state is the current one, in the registers and in the codes. An instance that substitutes expressions for its
- * variables has no such state, so evaluation fails there. TLC 1.7.4 rejects the operator; later versions support it as
- * an option.
+ * Action composition `A \cdot B`: an A step to an intermediate state, then a B step. While B runs,
+ * the intermediate state is the current one, in the registers and in the codes. An instance that
+ * substitutes expressions for its variables has no such state, so evaluation fails there. TLC 1.7.4
+ * rejects the operator; later versions support it as an option.
  */
 import type { Expr } from '../semantics/ir.ts';
 import {
@@ -20,7 +20,10 @@ type Composition = Extract<Expr, { kind: 'builtin' }>;
 const notHere =
   'A \\cdot B cannot be evaluated in an instance that substitutes expressions for its variables';
 
-/** Generates all composed steps. Variables that are already assigned must have those values after the second step. */
+/**
+ * Generates all composed steps. Variables that are already assigned must have those values after
+ * the second step.
+ */
 export function compose(expr: Composition, context: Context, path: Path, then: Continuation): void {
   const { variables } = context.builder;
   const [first, second] = expr.args as readonly [Expr, Expr];

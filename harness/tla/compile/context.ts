@@ -1,7 +1,7 @@
 /**
- * The code generator's context: where statements go, what names are bound to, and whether variables are read in the
- * current or the next state. Generated JavaScript contains no name or string from the specification: identifiers are
- * numbered, and values come from the table `K`.
+ * The code generator's context: where statements go, what names are bound to, and whether variables
+ * are read in the current or the next state. Generated JavaScript contains no name or string from
+ * the specification: identifiers are numbered, and values come from the table `K`.
  */
 import type {
   Argument,
@@ -25,8 +25,8 @@ export type Meaning =
   /** A JavaScript variable that holds the value, or a function that computes it on first use. */
   | { readonly kind: 'lazy'; readonly js: string }
   /**
-   * A call-by-name binding, used for action parameters and LET values. In the current state it is read through
-   * `current`; under a prime the expression is compiled again.
+   * A call-by-name binding, used for action parameters and LET values. In the current state it is
+   * read through `current`; under a prime the expression is compiled again.
    */
   | {
       readonly kind: 'named';
@@ -35,7 +35,10 @@ export type Meaning =
       readonly current: Meaning | undefined;
       /** The level, taking the bindings of its names into account (level-here.ts). */
       readonly level: Level;
-      /** The name of a function that gives the value in any states, for the caller's reading and owner (any-state.ts). */
+      /**
+       * The name of a function that gives the value in any states, for the caller's reading and
+       * owner (any-state.ts).
+       */
       readonly variant?: (caller: Context) => string;
     }
   /** A parameter that holds a closure for each reading (by-name.ts). */
@@ -57,7 +60,10 @@ export type Meaning =
       readonly level: Level;
       /** A recursive operator cannot be inlined. */
       readonly recursive: boolean;
-      /** The name of a function like `js` that is right in any states, for the caller's reading and owner. */
+      /**
+       * The name of a function like `js` that is right in any states, for the caller's reading and
+       * owner.
+       */
       readonly variant: (caller: Context, byName: ByName) => string;
     }
   | {
@@ -82,7 +88,10 @@ export interface Context {
   readonly bindings: Bindings | undefined;
   /** Statements before the expression that is being compiled. */
   readonly out: string[];
-  /** While successors are generated: which variables have a value in the next state. Undefined in predicates. */
+  /**
+   * While successors are generated: which variables have a value in the next state. Undefined in
+   * predicates.
+   */
   readonly assigned: readonly Assignment[] | undefined;
   /** Compiling Init: variables themselves are assigned, not their primes. */
   readonly initial: boolean;
@@ -90,9 +99,14 @@ export interface Context {
   readonly enabledDepth?: number | undefined;
   /** Inside an inlined call: how many more calls may be inlined in it. */
   readonly inlining?: { left: number } | undefined;
-  /** How often the next state has become the current one, as for a primed ENABLED or the second action of a composition. */
+  /**
+   * How often the next state has become the current one, as for a primed ENABLED or the second
+   * action of a composition.
+   */
   readonly shifts?: number | undefined;
-  /** Inside a recursive function that is evaluated as an action: the target of its recursive calls. */
+  /**
+   * Inside a recursive function that is evaluated as an action: the target of its recursive calls.
+   */
   readonly ownRule?: OwnRule;
   /** Inside an instance's ENABLED: that instance, whose primed variables are separate variables. */
   readonly owner?: Owner | undefined;
@@ -117,15 +131,18 @@ export interface Label {
   readonly args: readonly string[];
 }
 
-/** The state of a path: the assigned variables, and the action's label while only disjunctions have been passed. */
+/**
+ * The state of a path: the assigned variables, and the action's label while only disjunctions have
+ * been passed.
+ */
 export interface Path {
   readonly assigned: readonly Assignment[];
   readonly label: Label | undefined;
   /** True until the first conjunction: a definition called here names the step. */
   readonly open: boolean;
   /**
-   * Whether a copy may count as an assignment where paths join. It may not in a memoized step, whose key omits copied
-   * variables.
+   * Whether a copy may count as an assignment where paths join. It may not in a memoized step,
+   * whose key omits copied variables.
    */
   readonly mergesCopies?: boolean | undefined;
   /** Compiles a part that ends the path as a function of its own; false if it cannot be one. */
@@ -139,11 +156,17 @@ export interface Continuation {
   readonly small: boolean;
 }
 
-/** The recursive actions reachable from one call. All code compiled for that call shares this object. */
+/**
+ * The recursive actions reachable from one call. All code compiled for that call shares this
+ * object.
+ */
 export interface Recursions {
   /** The context of that call. */
   readonly start: Context;
-  /** For each action and initial assignment pattern: the function's name, and its final patterns by number. */
+  /**
+   * For each action and initial assignment pattern: the function's name, and its final patterns by
+   * number.
+   */
   readonly ends: Map<
     string,
     { readonly name: string; readonly patterns: (readonly Assignment[])[] }
@@ -163,7 +186,10 @@ export interface Builder {
   bool(expr: Expr, context: Context, what: string): string;
   /** JavaScript that tests whether an action is enabled. */
   enabled(expr: Expr, owner: Owner | undefined, context: Context): string;
-  /** Inside an instance's ENABLED: the register of the instance variable that the expression stands for. */
+  /**
+   * Inside an instance's ENABLED: the register of the instance variable that the expression stands
+   * for.
+   */
   ownVariable(expr: Expr, context: Context): number | undefined;
   /** The name of the function that computes a definition. */
   definition(
@@ -177,10 +203,14 @@ export interface Builder {
   fresh(prefix: string): string;
   /** A function whose value is computed once. */
   hoist(expr: Expr): string;
-  /** The coverage counters for a guard's evaluations and successes, or `undefined` without coverage. */
+  /**
+   * The coverage counters for a guard's evaluations and successes, or `undefined` without coverage.
+   */
   counters(guard: Expr): { readonly asked: string; readonly held: string } | undefined;
   argument(argument: Argument, context: Context): string;
-  /** Statements that take every path through an action, and go on with `then` at the end of each. */
+  /**
+   * Statements that take every path through an action, and go on with `then` at the end of each.
+   */
   action(expr: Expr, context: Context, path: Path, then: Continuation): void;
 }
 
@@ -198,7 +228,10 @@ export function meaningOf(context: Context, local: Local): Meaning {
   throw new Error(`unbound local ${local.name} in generated code`);
 }
 
-/** Undefined for a name that is not bound here, such as a parameter of an operator that is being defined. */
+/**
+ * Undefined for a name that is not bound here, such as a parameter of an operator that is being
+ * defined.
+ */
 export function findMeaning(context: Context, local: Local): Meaning | undefined {
   for (let entry = context.bindings; entry !== undefined; entry = entry.outer) {
     if (entry.local === local) return entry.meaning;
@@ -211,7 +244,10 @@ export function block(context: Context): Context {
   return { ...context, out: [] };
 }
 
-/** A block that may run after the action has assigned more variables, and so must not clear their registers. */
+/**
+ * A block that may run after the action has assigned more variables, and so must not clear their
+ * registers.
+ */
 export function deferred(context: Context): Context {
   const isInAction = context.reading === 'current' || context.initial;
   return { ...context, out: [], assigned: isInAction ? undefined : context.assigned };
@@ -222,13 +258,19 @@ export function primed(context: Context): Context {
   return context.reading === 'next' ? context : { ...context, reading: 'next' };
 }
 
-/** A definition or an argument has the names of the place where it is written, and the states of the place where it is used. */
+/**
+ * A definition or an argument has the names of the place where it is written, and the states of the
+ * place where it is used.
+ */
 export function usedIn(user: Context, defining: Context): Context {
   const { out, reading, assigned, initial, owner, enabledDepth, shifts, inlining } = user;
   return { ...defining, out, reading, assigned, initial, owner, enabledDepth, shifts, inlining };
 }
 
-/** A context for code that may run in any states, and so uses no cached value that depends on a variable. */
+/**
+ * A context for code that may run in any states, and so uses no cached value that depends on a
+ * variable.
+ */
 export function inAnyState(context: Context): Context {
   return { ...context, assigned: undefined, shifts: (context.shifts ?? 0) + 1 };
 }
@@ -249,7 +291,10 @@ export function fail(message: string, context: Context): string {
   return `raise(${context.builder.constant(message)})`;
 }
 
-/** Clears unassigned next-state registers, so that called definitions do not read values left by an earlier path. */
+/**
+ * Clears unassigned next-state registers, so that called definitions do not read values left by an
+ * earlier path.
+ */
 export function forget(context: Context, known: readonly Assignment[]): void {
   for (const [i, assigned] of known.entries())
     if (assigned === 'no') context.out.push(`p${i} = undefined; pn++;`);

@@ -5,7 +5,10 @@ import { parts } from '../semantics/walk.ts';
 
 type Measure = (expr: Expr) => boolean;
 
-/** Applies a measure to a definition. `known` includes definitions in progress, so that recursion terminates. */
+/**
+ * Applies a measure to a definition. `known` includes definitions in progress, so that recursion
+ * terminates.
+ */
 function through(
   measure: Measure,
   known: WeakMap<Definition, boolean>,
@@ -34,7 +37,9 @@ const loops: ReadonlySet<Expr['kind']> = new Set([
 const looping = new WeakMap<Expr, boolean>();
 const loopingDefinitions = new WeakMap<Definition, boolean>();
 
-/** Whether the expression iterates over a set or recurses, and so may cost more than a memo lookup. */
+/**
+ * Whether the expression iterates over a set or recurses, and so may cost more than a memo lookup.
+ */
 export function isHeavy(expr: Expr): boolean {
   const known = looping.get(expr);
   if (known !== undefined) return known;
@@ -91,7 +96,10 @@ const plainNatives = new Set([
 ]);
 const setOperators = new Set(['\\cup', '\\cap', '\\']);
 
-/** Matches definitions such as `Others(n) == Node \ {n}`, which are called in every state with few distinct arguments. */
+/**
+ * Matches definitions such as `Others(n) == Node \ {n}`, which are called in every state with few
+ * distinct arguments.
+ */
 export function combinesSets(expr: Expr): boolean {
   return expr.kind === 'builtin' && setOperators.has(expr.name);
 }

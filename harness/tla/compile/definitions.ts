@@ -1,4 +1,7 @@
-/** Compiles definitions to functions, cached per state, memoized by the variables that they read, or cached permanently. */
+/**
+ * Compiles definitions to functions, cached per state, memoized by the variables that they read, or
+ * cached permanently.
+ */
 import type { Definition } from '../semantics/ir.ts';
 import { definitionLevel } from '../semantics/levels.ts';
 import { lazyParameters } from './analysis.ts';
@@ -37,7 +40,8 @@ export class Definitions {
     const body = definition.body();
     const js = compileBody(context);
     const level = definitionLevel(definition);
-    // The values that an instance's ENABLED assigns to its own variables are not part of the memo keys.
+    // The values that an instance's ENABLED assigns to its own variables are not part of the memo
+    // keys.
     const isOwned = start.owner !== undefined;
     const isMemoized =
       !isOwned &&
@@ -81,7 +85,8 @@ export class Definitions {
   ): MemoizedDefinition | undefined {
     const reads = readsOf([definition.body()], reading);
     if (reads[reading === 'current' ? 'next' : 'current'].size > 0) return undefined;
-    // A constant may mention a variable in an unused LET, and is also evaluated before any state exists.
+    // A constant may mention a variable in an unused LET, and is also evaluated before any state
+    // exists.
     const variables = definitionLevel(definition) === 0 ? [] : [...reads[reading]];
     const width = variables.length + plain.parameters.length;
     if (width === 0) return undefined;
@@ -93,7 +98,10 @@ export class Definitions {
     return { ...plain, memo, variables, reading };
   }
 
-  /** Emits a constant that is evaluated on first use and cached, as in TLC. An unused constant may be undefined. */
+  /**
+   * Emits a constant that is evaluated on first use and cached, as in TLC. An unused constant may
+   * be undefined.
+   */
   pushOnce(name: string, out: readonly string[], js: string): void {
     this.assembly.functions.push(
       `var ${name}_kept;`,

@@ -1,4 +1,7 @@
-/** The code at the end of a path: it passes a complete next state to the sink, and records it if steps are memoized. */
+/**
+ * The code at the end of a path: it passes a complete next state to the sink, and records it if
+ * steps are memoized.
+ */
 import { IncompleteError, UnassignedError } from '../diagnostic.ts';
 import type { Definition } from '../semantics/ir.ts';
 import type { Assembly } from './assembly.ts';
@@ -17,8 +20,8 @@ export class Emission {
   }
 
   /**
-   * Emits the end of a path, or an error if a variable is unassigned. A memoized step is also written to `record` for
-   * replay.
+   * Emits the end of a path, or an error if a variable is unassigned. A memoized step is also
+   * written to `record` for replay.
    */
   emit(context: Context, path: Path, initial: boolean, isMemoized = false): void {
     const missing = this.assembly.variables.filter(

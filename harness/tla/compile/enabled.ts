@@ -1,4 +1,6 @@
-/** Compiles ENABLED: whether any successor exists. The next-state registers are restored afterwards. */
+/**
+ * Compiles ENABLED: whether any successor exists. The next-state registers are restored afterwards.
+ */
 import type { Expr, Owner } from '../semantics/ir.ts';
 import type { Assembly } from './assembly.ts';
 import { type Assignment, block, type Context, type Path } from './context.ts';
@@ -54,8 +56,8 @@ export function enabledIn(
 }
 
 /**
- * Wraps `lines` in a `try` that sets `result` and stops at the line `found`. A throw is slow, so that line becomes a
- * `break` unless it may be in a nested function.
+ * Wraps `lines` in a `try` that sets `result` and stops at the line `found`. A throw is slow, so
+ * that line becomes a `break` unless it may be in a nested function.
  */
 function untilFound(lines: readonly string[], found: string, result: string): readonly string[] {
   if (lines.some((line) => line.startsWith('function ')))

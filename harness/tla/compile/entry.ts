@@ -1,4 +1,7 @@
-/** The entry points of a compiled program: formulas to evaluate, and their context in the specification. */
+/**
+ * The entry points of a compiled program: formulas to evaluate, and their context in the
+ * specification.
+ */
 import type { Argument, Definition, Expr, LetDefinition, Local } from '../semantics/ir.ts';
 import type { Value } from '../values/value.ts';
 import type { Reading } from './context.ts';
@@ -14,7 +17,10 @@ export type Entry =
       /** The bindings that enclose the expression, outermost first. */
       readonly around?: readonly Surrounding[];
     }
-  /** Successors of the current state (or initial states): `sink(label)` is called with the next state in place. */
+  /**
+   * Successors of the current state (or initial states): `sink(label)` is called with the next
+   * state in place.
+   */
   | {
       readonly kind: 'action';
       readonly expr: Expr;

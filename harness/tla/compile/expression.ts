@@ -1,8 +1,8 @@
 /**
- * Compiles an expression to JavaScript, with one case per construct. Evaluation follows TLC: left to right,
- * short-circuit, with lazy arguments and LETs. Specifications rely on that: in `x # <<>> /\ Head(x) = 1` the second
- * conjunct is undefined when the first is false. Auxiliary statements precede the expression, in a block that runs only
- * if the expression would.
+ * Compiles an expression to JavaScript, with one case per construct. Evaluation follows TLC: left
+ * to right, short-circuit, with lazy arguments and LETs. Specifications rely on that: in
+ * `x # <<>> /\ Head(x) = 1` the second conjunct is undefined when the first is false. Auxiliary
+ * statements precede the expression, in a block that runs only if the expression would.
  */
 import { unreachable } from '../diagnostic.ts';
 import type { Expr } from '../semantics/ir.ts';
@@ -28,7 +28,10 @@ export function compileExpr(expr: Expr, context: Context): string {
   return outlined(expr, context) ?? compileOpen(expr, context);
 }
 
-/** Like `compileExpr`, but never hoists or outlines the expression itself. This compiles the body of a definition. */
+/**
+ * Like `compileExpr`, but never hoists or outlines the expression itself. This compiles the body of
+ * a definition.
+ */
 export function compileOpen(expr: Expr, context: Context): string {
   const { builder } = context;
   const own = context.reading === 'next' ? builder.ownVariable(expr, context) : undefined;
@@ -100,7 +103,10 @@ export function compileOpen(expr: Expr, context: Context): string {
   }
 }
 
-/** A JavaScript boolean. Like TLC, it rejects a non-boolean condition, and names the construct that it belongs to. */
+/**
+ * A JavaScript boolean. Like TLC, it rejects a non-boolean condition, and names the construct that
+ * it belongs to.
+ */
 export function compileBool(expr: Expr, context: Context, what: string): string {
   const js = context.builder.expr(expr, context);
   return isBoolean(expr) ? js : `asBoolean(${js}, ${context.builder.constant(what)})`;

@@ -1,6 +1,6 @@
 /**
- * Compiles \A in an action as TLC evaluates it: as the conjunction of its instances, each of which may assign and
- * branch.
+ * Compiles \A in an action as TLC evaluates it: as the conjunction of its instances, each of which
+ * may assign and branch.
  */
 import type { Binding, Expr } from '../semantics/ir.ts';
 import { isComplete, test } from './assignment.ts';
@@ -8,7 +8,8 @@ import type { Context, Continuation, Path } from './context.ts';
 import { bindElement } from './loops.ts';
 
 /**
- * Emits one function per assignment pattern at the start of an instance. Each calls the function for the next element.
+ * Emits one function per assignment pattern at the start of an instance. Each calls the function
+ * for the next element.
  */
 export function forAll(
   bindings: readonly Binding[],

@@ -1,4 +1,7 @@
-/** Decides which operators are not functions of their arguments' values, and so must be inlined or called by name. */
+/**
+ * Decides which operators are not functions of their arguments' values, and so must be inlined or
+ * called by name.
+ */
 
 import {
   type Argument,
@@ -16,8 +19,8 @@ import { ranksIn } from './level-here.ts';
 import { calledBy, hasEnabled, hasPart, mayBeInfinite } from './purity.ts';
 
 /**
- * A definition that primes a parameter (`Inc(v) == v' = v + 1`) is not a function of values. It is inlined, with the
- * argument expression substituted for the parameter.
+ * A definition that primes a parameter (`Inc(v) == v' = v + 1`) is not a function of values. It is
+ * inlined, with the argument expression substituted for the parameter.
  */
 export function mustInline(definition: Definition): boolean {
   if (definition.parameters.length === 0 || definition.recursive) return false;
@@ -77,8 +80,8 @@ const escapesLevelCheck = hasPart((expr) => {
 const hasComposition = hasPart((expr) => expr.kind === 'builtin' && expr.name === '\\cdot');
 
 /**
- * The level check rejects a recursive operator that primes a parameter, unless it does so through an operator argument,
- * a RECURSIVE in a LET, or the variable of a parametrised instance.
+ * The level check rejects a recursive operator that primes a parameter, unless it does so through
+ * an operator argument, a RECURSIVE in a LET, or the variable of a parametrised instance.
  */
 function primesParameter(definition: Definition): boolean {
   if (!definition.recursive) return mustInline(definition);
@@ -96,7 +99,10 @@ export function definitionOf(argument: OperatorArgument): Definition | undefined
   return argument.kind === 'operatorConstant' ? argument.constant.definition : undefined;
 }
 
-/** Whether a LET operator or an operator parameter may prime its arguments. An operator parameter also counts if it may put them under ENABLED or in a composition. */
+/**
+ * Whether a LET operator or an operator parameter may prime its arguments. An operator parameter
+ * also counts if it may put them under ENABLED or in a composition.
+ */
 export function isPriming(meaning: Meaning | undefined): boolean {
   if (meaning?.kind === 'operator')
     return remembered(meaning, () => someReached(meaning.body, meaning.context, primesNames));
@@ -132,7 +138,10 @@ export function mayChangeState(expr: Expr, context: Context): boolean {
   return someReached(expr, context, changesState);
 }
 
-/** Whether this body or that of a LET operator that it calls passes the test, or calls a priming operator parameter. */
+/**
+ * Whether this body or that of a LET operator that it calls passes the test, or calls a priming
+ * operator parameter.
+ */
 function someReached(body: Expr, context: Context, test: (body: Expr) => boolean): boolean {
   const bodies = new Map([[body, context]]);
   for (const [each, defining] of bodies) {
@@ -158,8 +167,8 @@ interface Callee {
 }
 
 /**
- * The arguments that the operator may read in other states than the caller's, as `Can(A) == ENABLED A` does. They cannot
- * be passed as values. Too many are harmless.
+ * The arguments that the operator may read in other states than the caller's, as
+ * `Can(A) == ENABLED A` does. They cannot be passed as values. Too many are harmless.
  */
 export function argumentsByName(
   callee: Callee,
@@ -190,7 +199,10 @@ export function argumentsByName(
 
 const hasLazyFunction = hasPart((expr) => expr.kind === 'function' && isLazyFunction(expr));
 
-/** Whether the value may read variables after it was computed. A name that depends on a variable may stand for one that does. */
+/**
+ * Whether the value may read variables after it was computed. A name that depends on a variable may
+ * stand for one that does.
+ */
 function mayStayLazy(expr: Expr, context: Context): boolean {
   const ranks = ranksIn(context);
   return (
@@ -203,7 +215,9 @@ function mayStayLazy(expr: Expr, context: Context): boolean {
 /** Operators that each call the previous one twice would make inlined code grow exponentially. */
 const inlinedMax = 500;
 
-/** The context for inlining a call, or undefined if the outermost inlined call has grown too large. */
+/**
+ * The context for inlining a call, or undefined if the outermost inlined call has grown too large.
+ */
 export function inlinedIn(context: Context): Context | undefined {
   const inlining = context.inlining ?? { left: inlinedMax };
   return inlining.left-- > 0 ? { ...context, inlining } : undefined;

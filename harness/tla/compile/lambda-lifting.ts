@@ -1,6 +1,7 @@
 /**
- * Lambda lifting: moves an expression into its own function. Its free names become parameters or are bound again
- * inside. V8 optimises a small function well, but does not optimise one that holds a whole next-state relation.
+ * Lambda lifting: moves an expression into its own function. Its free names become parameters or
+ * are bound again inside. V8 optimises a small function well, but does not optimise one that holds
+ * a whole next-state relation.
  */
 import type { Expr, Local } from '../semantics/ir.ts';
 import { freeLocals } from './analysis.ts';
@@ -17,7 +18,9 @@ export interface Carried {
   readonly named: readonly Expr[];
 }
 
-/** Matches JavaScript that is valid in any scope: a program constant, a number or a hoisted value. */
+/**
+ * Matches JavaScript that is valid in any scope: a program constant, a number or a hoisted value.
+ */
 const isGlobal = /^(k\d+|\(?-?\d+\)?|true|false|emptySet|emptyTuple|[dh]_\d+\(\))$/;
 
 /** Matches a name or an element of one. Reading it early cannot fail. */

@@ -1,6 +1,6 @@
 /**
- * Compiles a leaf of the next-state relation, a part that ends all its paths, as its own function. Its steps are
- * memoized if it reads few variables.
+ * Compiles a leaf of the next-state relation, a part that ends all its paths, as its own function.
+ * Its steps are memoized if it reads few variables.
  */
 import type { Expr } from '../semantics/ir.ts';
 import type { Assembly } from './assembly.ts';

@@ -19,7 +19,10 @@ import {
 import { levelHere, named, ranksIn } from './level-here.ts';
 import { thunk } from './parameters.ts';
 
-/** Values are lazy unless the body certainly needs them. Operators become JavaScript functions. `isAction`: the body may assign. */
+/**
+ * Values are lazy unless the body certainly needs them. Operators become JavaScript functions.
+ * `isAction`: the body may assign.
+ */
 export function compileLet<T>(
   expr: { readonly definitions: readonly LetDefinition[]; readonly body: Expr | undefined },
   context: Context,
@@ -46,7 +49,8 @@ export function compileLet<T>(
         continue;
       }
       const name = context.builder.fresh('v');
-      // A definition that can be an action is evaluated where it is used. In Init, any formula on variables can be one.
+      // A definition that can be an action is evaluated where it is used. In Init, any formula on
+      // variables can be one.
       const level = levelHere(definition.body, defining);
       const isActive = defining.assigned !== undefined && level >= (defining.initial ? 1 : 2);
       const isNeeded = strict.has(local) && level < 2 && !isActive && ahead.size === 0;
@@ -69,7 +73,8 @@ export function compileLet<T>(
     inner = bind(inner, local, operator);
     if (definition.recursive) Object.assign(operator, { context: inner });
     statements.push(() => {
-      // An operator may read a variable that is assigned only by the time of the call, so it checks the registers then.
+      // An operator may read a variable that is assigned only by the time of the call, so it checks
+      // the registers then.
       if (isAction && level >= (context.initial ? 1 : 2)) forget(context, context.assigned ?? []);
       const within = isAction ? deferred(operator.context) : operator.context;
       return `const ${name} = ${operatorFunction(definition, [], within)};`;
@@ -105,7 +110,10 @@ function operatorOf(
   return operator;
 }
 
-/** The RECURSIVE operators that an earlier definition mentions. No value may be computed before they are defined. */
+/**
+ * The RECURSIVE operators that an earlier definition mentions. No value may be computed before they
+ * are defined.
+ */
 function operatorsUsedAhead(
   definitions: readonly LetDefinition[],
   context: Context,

@@ -1,7 +1,7 @@
 /**
- * The level of an expression in its context. In isolation a bound name counts as a constant, but here `t` in
- * `LET s == x t == s + 1 IN t'` is known to depend on a variable, and so has another value in the
- * next state.
+ * The level of an expression in its context. In isolation a bound name counts as a constant, but
+ * here `t` in `LET s == x t == s + 1 IN t'` is known to depend on a variable, and so has another
+ * value in the next state.
  */
 import type { Expr, Level } from '../semantics/ir.ts';
 import { argumentRank, levelOf, type Rank, type Ranks } from '../semantics/levels.ts';
@@ -11,7 +11,10 @@ export function levelHere(expr: Expr, context: Context): Level {
   return levelOf(expr, ranksIn(context));
 }
 
-/** A call-by-name binding. Its level is computed once here, because it is read more often than it is bound. */
+/**
+ * A call-by-name binding. Its level is computed once here, because it is read more often than it is
+ * bound.
+ */
 export function named(
   expr: Expr,
   context: Context,

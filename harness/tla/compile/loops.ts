@@ -1,4 +1,7 @@
-/** Compiles constructs that iterate over a set: quantifiers, CHOOSE, set comprehensions and function constructors. */
+/**
+ * Compiles constructs that iterate over a set: quantifiers, CHOOSE, set comprehensions and function
+ * constructors.
+ */
 import type { Binding, Expr } from '../semantics/ir.ts';
 import { enumerationMax } from '../values/value.ts';
 import { isCheap, isInfinite, isLazyFunction } from './analysis.ts';
@@ -6,9 +9,9 @@ import { bindJs, block, type Context } from './context.ts';
 import { mayChangeState } from './inlining.ts';
 
 /**
- * Emits one loop per binding, with `body` in the innermost. The sets are evaluated first, from left to right. As in
- * TLC, the first binding varies fastest, so it is the innermost loop. With `walks`, for actions, an element is visited
- * as often as TLC would enumerate it (`LazySet.walk`).
+ * Emits one loop per binding, with `body` in the innermost. The sets are evaluated first, from left
+ * to right. As in TLC, the first binding varies fastest, so it is the innermost loop. With `walks`,
+ * for actions, an element is visited as often as TLC would enumerate it (`LazySet.walk`).
  */
 export function emitLoops(
   bindings: readonly Binding[],
@@ -21,7 +24,8 @@ export function emitLoops(
   const items = bindings.map(() => builder.fresh('x'));
   for (let i = bindings.length - 1; i >= 0; i--)
     out.push(...(heads[i] as (item: string) => string[])(items[i] as string));
-  // Destructure in the innermost loop: a non-tuple element must not cause an error if another set is empty.
+  // Destructure in the innermost loop: a non-tuple element must not cause an error if another set
+  // is empty.
   const inner = bindings.reduce(
     (around, binding, i) => bindElement(binding, items[i] as string, around),
     context,
@@ -30,7 +34,10 @@ export function emitLoops(
   for (const _ of bindings) out.push('}');
 }
 
-/** The lines that open a loop, given the name of its variable. Intervals are counted and never built. */
+/**
+ * The lines that open a loop, given the name of its variable. Intervals are counted and never
+ * built.
+ */
 function loopHead(binding: Binding, context: Context, walks: boolean): (item: string) => string[] {
   const { builder, out } = context;
   const { set } = binding;
@@ -62,7 +69,10 @@ function loopHead(binding: Binding, context: Context, walks: boolean): (item: st
   return (item) => countedLoop(item, elements, context);
 }
 
-/** The lines that open a loop over an array. `for ... of` takes several times as long until V8 has optimized it. */
+/**
+ * The lines that open a loop over an array. `for ... of` takes several times as long until V8 has
+ * optimized it.
+ */
 function countedLoop(item: string, elements: string, { builder }: Context): string[] {
   const index = builder.fresh('i');
   return [
@@ -103,7 +113,10 @@ export function existsOrForAll(
   return result;
 }
 
-/** The first matching element in TLC's order. As in TLC, an unbounded CHOOSE is an error when it is evaluated. */
+/**
+ * The first matching element in TLC's order. As in TLC, an unbounded CHOOSE is an error when it is
+ * evaluated.
+ */
 export function chooseFrom(expr: Extract<Expr, { kind: 'choose' }>, context: Context): string {
   const { builder, out } = context;
   if (expr.set === undefined) {
@@ -129,7 +142,10 @@ export function chooseFrom(expr: Extract<Expr, { kind: 'choose' }>, context: Con
   return result;
 }
 
-/** Whether the set may be too large to enumerate in memory, so that it should be iterated or stay lazy. */
+/**
+ * Whether the set may be too large to enumerate in memory, so that it should be iterated or stay
+ * lazy.
+ */
 function isLarge(set: Expr): boolean {
   if (isInfinite(set)) return true;
   if (
@@ -194,7 +210,10 @@ export function listOf(expr: Extract<Expr, { kind: 'map' }>, context: Context): 
   return items;
 }
 
-/** `[x \in S |-> e]` is evaluated eagerly over a finite set, and lazily if the set is infinite or the function is recursive. */
+/**
+ * `[x \in S |-> e]` is evaluated eagerly over a finite set, and lazily if the set is infinite or
+ * the function is recursive.
+ */
 export function functionLiteral(
   expr: Extract<Expr, { kind: 'function' }>,
   context: Context,
@@ -209,22 +228,25 @@ export function functionLiteral(
   inner = bindArgument(expr.bindings, item, inner);
   const js = builder.expr(expr.body, inner);
   const rule = `(${item}) => { ${inner.out.join('\n')} return ${js}; }`;
-  // In its own body, a function's name is a bound name: it has the same value under a prime or ENABLED.
+  // In its own body, a function's name is a bound name: it has the same value under a prime or
+  // ENABLED.
   const isPinned = expr.self !== undefined && mayChangeState(expr, context);
   const apply = isPinned ? `pinned(${rule}, allRegisters, setRegisters)` : rule;
   out.push(`const ${self} = new Rule(asDomain(${whole}), ${apply});`);
   return self;
 }
 
-/** The domain of a function constructor as one expression, so that a constant product is hoisted. */
+/**
+ * The domain of a function constructor as one expression, so that a constant product is hoisted.
+ */
 function domainOf({ bindings, span }: Extract<Expr, { kind: 'function' }>): Expr {
   const items = bindings.map(({ set }) => set);
   return items.length === 1 ? (items[0] as Expr) : { kind: 'product', items, span };
 }
 
 /**
- * Evaluates all images. If one is undefined the function stays lazy: in TLC every function is lazy until it is compared
- * or stored, and `[i \in S |-> e][a]` is defined if e is defined for a.
+ * Evaluates all images. If one is undefined the function stays lazy: in TLC every function is lazy
+ * until it is compared or stored, and `[i \in S |-> e][a]` is defined if e is defined for a.
  */
 function eagerFunction(
   expr: Extract<Expr, { kind: 'function' }>,

@@ -1,7 +1,8 @@
 /**
- * Memo tables for invariants, definitions and whole actions that depend on few variables. The key is the codes of the
- * arguments and of the variables that can be read. A table is direct-mapped and overwrites on collision, so its size is
- * bounded. If the hit rate is low, the memo is bypassed for a period that doubles each time.
+ * Memo tables for invariants, definitions and whole actions that depend on few variables. The key
+ * is the codes of the arguments and of the variables that can be read. A table is direct-mapped and
+ * overwrites on collision, so its size is bounded. If the hit rate is low, the memo is bypassed for
+ * a period that doubles each time.
  */
 import type { Assembly } from './assembly.ts';
 
@@ -33,7 +34,10 @@ class Memo {
     this.keys = none;
   }
 
-  /** Stores a value in the slot for this hash. Returns the offset at which the caller must write the key. */
+  /**
+   * Stores a value in the slot for this hash. Returns the offset at which the caller must write the
+   * key.
+   */
   put(hash: number, value: unknown): number {
     this.misses++;
     if (this.misses + this.hits >= window) this.adapt();
@@ -81,8 +85,8 @@ export interface MemoCode {
 }
 
 /**
- * Adds a memo to a program's constants. `internsAll` lifts the interning limit, for arguments that recur, as in a
- * recursion.
+ * Adds a memo to a program's constants. `internsAll` lifts the interning limit, for arguments that
+ * recur, as in a recursion.
  */
 export function memoIn(assembly: Assembly, width: number, internsAll = false): MemoCode {
   const [find, keep] = accessOf(width);
@@ -98,8 +102,8 @@ type Access = readonly [find: unknown, keep: unknown];
 const accesses: Access[] = [];
 
 /**
- * `find(memo, ...codes)` returns the value or undefined, and `keep(memo, value, ...codes)` stores one. All memos of one
- * width share the two functions, so V8 optimises them once and early.
+ * `find(memo, ...codes)` returns the value or undefined, and `keep(memo, value, ...codes)` stores
+ * one. All memos of one width share the two functions, so V8 optimises them once and early.
  */
 function accessOf(width: number): Access {
   const known = accesses[width];

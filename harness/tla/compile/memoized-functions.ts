@@ -25,7 +25,10 @@ function now({ name, parameters, out, js }: Part, extra: readonly string[] = [])
   return [`function ${name}_now(${names}) {`, ...out, js === '' ? '' : `return ${js};`, '}'];
 }
 
-/** Emits a memo lookup that computes and stores on a miss. `found` and `made` are the code for a hit and for a new value. */
+/**
+ * Emits a memo lookup that computes and stores on a miss. `found` and `made` are the code for a hit
+ * and for a new value.
+ */
 function memoLookup(
   memoized: MemoizedDefinition,
   name: string,
@@ -71,8 +74,8 @@ export function memoizedDefinition(memoized: MemoizedDefinition): string[] {
 }
 
 /**
- * A state-level definition: evaluated at most once per state, and with a memo once for all states that agree on what it
- * reads.
+ * A state-level definition: evaluated at most once per state, and with a memo once for all states
+ * that agree on what it reads.
  */
 export function perState(
   part: Part,
@@ -120,7 +123,9 @@ export function memoizedPredicate(
   ];
 }
 
-/** A part of an action. Its steps are memoized as a row, which `Emission` writes and `replay` reads. */
+/**
+ * A part of an action. Its steps are memoized as a row, which `Emission` writes and `replay` reads.
+ */
 export function memoizedAction(
   part: Part,
   memo: MemoCode,

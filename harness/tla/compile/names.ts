@@ -1,10 +1,14 @@
-/** Compiles references to names: variables in either state, parameters, bound names and LET definitions. */
+/**
+ * Compiles references to names: variables in either state, parameters, bound names and LET
+ * definitions.
+ */
 import type { Local } from '../semantics/ir.ts';
 import { type Context, fail, isReadAlike, type Meaning, meaningOf, usedIn } from './context.ts';
 
 export function readVariable(index: number, context: Context): string {
   if (context.reading === 'current') return `s${index}`;
-  // A definition does not know what is assigned at its call site. An unassigned register is undefined.
+  // A definition does not know what is assigned at its call site. An unassigned register is
+  // undefined.
   if (context.assigned === undefined) return `(p${index} ?? unassigned(${index}, sn))`;
   return context.assigned[index] === 'no' ? `unassigned(${index}, sn)` : `p${index}`;
 }
@@ -34,7 +38,10 @@ export function readMeaning(meaning: Meaning, context: Context): string {
   }
 }
 
-/** A function cannot see which next-state registers an action has assigned. Under a mere prime, expanding in place is faster. */
+/**
+ * A function cannot see which next-state registers an action has assigned. Under a mere prime,
+ * expanding in place is faster.
+ */
 function usesVariant(meaning: Extract<Meaning, { kind: 'named' }>, context: Context): boolean {
   if (context.shifts === meaning.context.shifts) return false;
   return context.assigned === undefined || (meaning.level < 2 && context.reading === 'current');
@@ -43,7 +50,10 @@ function usesVariant(meaning: Extract<Meaning, { kind: 'named' }>, context: Cont
 const otherOwner =
   'an argument of a RECURSIVE operator cannot refer to the next state of an ENABLED in an instance that substitutes expressions for its variables';
 
-/** The closure for this reading. Its primed variables are those of the instance for which it was compiled. */
+/**
+ * The closure for this reading. Its primed variables are those of the instance for which it was
+ * compiled.
+ */
 export function closureOf(
   { js, owner }: Extract<Meaning, { kind: 'byName' }>,
   context: Context,

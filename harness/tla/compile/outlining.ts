@@ -1,7 +1,7 @@
 /**
- * Outlining: a set or function constructor that reads no variable, such as `{p + d : d \in Offsets}`, has the same
- * value in every state for the same bound names. It becomes a definition with those names as parameters, and is
- * memoized like any other definition.
+ * Outlining: a set or function constructor that reads no variable, such as
+ * `{p + d : d \in Offsets}`, has the same value in every state for the same bound names. It becomes
+ * a definition with those names as parameters, and is memoized like any other definition.
  */
 import { type Definition, type Expr, localArgument, nextDefinitionId } from '../semantics/ir.ts';
 import { levelOf } from '../semantics/levels.ts';

@@ -19,7 +19,10 @@ import { peek } from './peek.ts';
 import { isPure } from './purity.ts';
 import { readsOf } from './reads.ts';
 
-/** Binds parameters by name: each argument keeps its own context, and `nameOnce` decides whether its value is cached. */
+/**
+ * Binds parameters by name: each argument keeps its own context, and `nameOnce` decides whether its
+ * value is cached.
+ */
 export function bindArguments(
   parameters: readonly Local[],
   args: readonly Argument[],
@@ -39,7 +42,10 @@ export function bindArguments(
   return inner;
 }
 
-/** Like `bindArguments` for an operator defined elsewhere: the arguments use the caller's context, and the rest uses `defining`. */
+/**
+ * Like `bindArguments` for an operator defined elsewhere: the arguments use the caller's context,
+ * and the rest uses `defining`.
+ */
 export function bindingsInside(
   defining: Context,
   parameters: readonly Local[],
@@ -53,7 +59,10 @@ export function bindingsInside(
   );
 }
 
-/** A variable that caches an argument's value in the current reading, or `undefined` if it must be evaluated in place. */
+/**
+ * A variable that caches an argument's value in the current reading, or `undefined` if it must be
+ * evaluated in place.
+ */
 export function nameOnce(expr: Expr, context: Context): Meaning | undefined {
   if (isCheap(expr)) return undefined;
   if (expr.kind === 'local') {
@@ -71,7 +80,10 @@ export function nameOnce(expr: Expr, context: Context): Meaning | undefined {
   return { kind: 'lazy', js: name };
 }
 
-/** In Init: whether an argument may change its value within the operator, which can assign the variables that it reads. */
+/**
+ * In Init: whether an argument may change its value within the operator, which can assign the
+ * variables that it reads.
+ */
 export function isUnsettled(expr: Expr, context: Context): boolean {
   const { assigned } = context;
   if (!assigned?.includes('no')) return false;
@@ -104,7 +116,10 @@ export function thunk(js: string, out: readonly string[]): string {
     : `() => { ${out.join('\n')} return ${js}; }`;
 }
 
-/** `keepsState` is set if the callee is known not to change the registers, so that variables may be read early (peek.ts). */
+/**
+ * `keepsState` is set if the callee is known not to change the registers, so that variables may be
+ * read early (peek.ts).
+ */
 export function passArgument(
   argument: Argument,
   lazy: boolean,
@@ -133,19 +148,25 @@ export function passArgument(
 }
 
 /**
- * A lazy name as an argument. A parameter's thunk caches its value. The thunk of a LET (`v_1`) does not, so the callee
- * must force the variable itself, or the value would be computed twice.
+ * A lazy name as an argument. A parameter's thunk caches its value. The thunk of a LET (`v_1`) does
+ * not, so the callee must force the variable itself, or the value would be computed twice.
  */
 function sharedThunk(js: string): string {
   return js.startsWith('v_') ? `(typeof ${js} === 'function' ? () => ${force(js)} : ${js})` : js;
 }
 
-/** A parameter of an operator that is called through JavaScript: a value, or a function that computes it on first use. */
+/**
+ * A parameter of an operator that is called through JavaScript: a value, or a function that
+ * computes it on first use.
+ */
 export function bindParameter(context: Context, parameter: Local, js: string): Context {
   return bind(context, parameter, { kind: parameter.arity === 0 ? 'lazy' : 'function', js });
 }
 
-/** Passes all arguments lazily, because the operator is not known statically and may not use them, as in TLC. */
+/**
+ * Passes all arguments lazily, because the operator is not known statically and may not use them,
+ * as in TLC.
+ */
 export function passAll(args: readonly Argument[], context: Context): string {
   return args.map((argument) => passArgument(argument, true, context)).join(', ');
 }

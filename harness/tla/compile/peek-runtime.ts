@@ -1,6 +1,7 @@
 /**
- * The runtime functions of peek.ts. Each returns what the operator would, or undefined, and never throws. They test
- * types with `instanceof`, because reading a property of an unassigned variable's placeholder throws.
+ * The runtime functions of peek.ts. Each returns what the operator would, or undefined, and never
+ * throws. They test types with `instanceof`, because reading a property of an unassigned variable's
+ * placeholder throws.
  */
 import { vocabulary } from '../values/intern.ts';
 import { Func, Rec, type Str, Tuple, type Value } from '../values/value.ts';

@@ -1,7 +1,8 @@
 /**
- * Early evaluation of lazy arguments. An argument such as `m.stamp` or `clock[p] + 1` costs less than its thunk, and
- * only a value can be part of a memo key. It is evaluated by functions that have no effects and return undefined
- * instead of failing. The thunk is then passed after all, so an unused argument may still be undefined.
+ * Early evaluation of lazy arguments. An argument such as `m.stamp` or `clock[p] + 1` costs less
+ * than its thunk, and only a value can be part of a memo key. It is evaluated by functions that
+ * have no effects and return undefined instead of failing. The thunk is then passed after all, so
+ * an unused argument may still be undefined.
  */
 import type { Expr } from '../semantics/ir.ts';
 import { resolveOverride } from '../semantics/override.ts';
@@ -16,8 +17,9 @@ const peekedNatives: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * JavaScript that yields the expression's value or undefined, or `undefined` if there is none. `readsState` allows
- * variables: the callee must not change the registers before it uses the argument.
+ * JavaScript that yields the expression's value or undefined, or `undefined` if there is none.
+ * `readsState` allows variables: the callee must not change the registers before it uses the
+ * argument.
  */
 export function peek(expr: Expr, context: Context, readsState: boolean): string | undefined {
   // Inside an instance's ENABLED, any expression can stand for a variable.
@@ -73,7 +75,10 @@ function peekMeaning(meaning: Meaning, context: Context): string | undefined {
   }
 }
 
-/** The variable that holds a constant once it has been evaluated (`Definitions.pushOnce`), given the constant's call. */
+/**
+ * The variable that holds a constant once it has been evaluated (`Definitions.pushOnce`), given the
+ * constant's call.
+ */
 function cachedConstant(js: string): string | undefined {
   if (js === 'emptySet' || js === 'emptyTuple') return js;
   return /^[dh]_\d+\(\)$/.test(js) ? `${js.slice(0, -2)}_kept` : undefined;

@@ -1,8 +1,9 @@
 /**
- * A program: JavaScript made from some entries of a specification (predicates, generators, values) and everything they
- * use. It has two sets of registers, s0 … for the current state and p0 … for the next one; z0 … are the codes of the state
- * that was loaded. Its source is made of the engine's own identifiers and numbers only; every name and string of the
- * specification stays in the table `K`.
+ * A program: JavaScript made from some entries of a specification (predicates, generators, values)
+ * and everything they use. It has two sets of registers, s0 … for the current state and p0 … for
+ * the next one; z0 … are the codes of the state that was loaded. Its source is made of the engine's
+ * own identifiers and numbers only; every name and string of the specification stays in the table
+ * `K`.
  */
 
 import { DiagnosticError } from '../diagnostic.ts';
@@ -38,7 +39,9 @@ import { runtime } from './runtime.ts';
 import { functionOf, sharesCode } from './shared-code.ts';
 
 export interface Program {
-  /** Codes of the current and of the next state. Generators fill `next` before they call the sink. */
+  /**
+   * Codes of the current and of the next state. Generators fill `next` before they call the sink.
+   */
   readonly current: Int32Array;
   readonly next: Int32Array;
   /** Reads `current` (at this offset of a larger table) into the registers. */
@@ -47,7 +50,10 @@ export interface Program {
   loadNext(table: Int32Array, offset: number): void;
   readonly entries: ((...args: Value[]) => unknown)[];
   readonly labels: readonly Definition[];
-  /** The arguments of the last label. They are recorded only if the program was compiled with `withArguments`. */
+  /**
+   * The arguments of the last label. They are recorded only if the program was compiled with
+   * `withArguments`.
+   */
   labelArguments(): readonly Value[];
   /** Called for every state that a generator makes; label -1 is a step without a name. */
   sink: (label: number) => void;
@@ -72,7 +78,10 @@ export function compileProgram(
   return new ProgramBuilder(new Assembly(variables, options)).build(entries);
 }
 
-/** Runs `compile`, and reports code that outgrows the limits of JavaScript as an error in this expression. */
+/**
+ * Runs `compile`, and reports code that outgrows the limits of JavaScript as an error in this
+ * expression.
+ */
 function withinLimits({ span }: Expr, compile: () => void): void {
   try {
     compile();
@@ -85,7 +94,8 @@ function withinLimits({ span }: Expr, compile: () => void): void {
   }
 }
 
-// Runtime functions are passed as parameters, because V8 checks each use of a `const` for initialisation.
+// Runtime functions are passed as parameters, because V8 checks each use of a `const` for
+// initialisation.
 const runtimeNames = Object.keys(runtime).join(', ');
 const runtimeValues = Object.values(runtime);
 
@@ -133,7 +143,8 @@ class ProgramBuilder implements Builder {
 
   value(value: Value): string {
     if (typeof value === 'boolean') return String(value);
-    // The variants of a specification differ mostly in their numbers, which therefore stay out of shared code.
+    // The variants of a specification differ mostly in their numbers, which therefore stay out of
+    // shared code.
     if (typeof value === 'number' && sharesCode()) return this.assembly.ownConstant(value);
     if (typeof value === 'number')
       return value < 0 || Object.is(value, -0) ? `(${value})` : String(value);
@@ -156,7 +167,10 @@ class ProgramBuilder implements Builder {
     compileAction(expr, context, path, then);
   }
 
-  /** One function per definition and reading; its parameters may be thunks where the body may not need them. */
+  /**
+   * One function per definition and reading; its parameters may be thunks where the body may not
+   * need them.
+   */
   definition(
     definition: Definition,
     { reading, owner }: Pick<Context, 'reading' | 'owner'>,
@@ -275,7 +289,10 @@ class ProgramBuilder implements Builder {
     );
   }
 
-  /** Whether only the result is needed: no label arguments, no coverage counts, no subexpression value. */
+  /**
+   * Whether only the result is needed: no label arguments, no coverage counts, no subexpression
+   * value.
+   */
   private isPlain(entry: Entry): boolean {
     const isWhole = entry.parameters.length === 0 && entry.around === undefined;
     return isWhole && !this.assembly.withArguments && !this.assembly.coverage;

@@ -1,4 +1,7 @@
-/** Which built-in operators an expression can reach through its definitions, and so whether its value may be cached. */
+/**
+ * Which built-in operators an expression can reach through its definitions, and so whether its
+ * value may be cached.
+ */
 import type { Argument, Definition, Expr } from '../semantics/ir.ts';
 import { resolveOverride } from '../semantics/override.ts';
 import { parts } from '../semantics/walk.ts';
@@ -50,8 +53,8 @@ export function isPure(expr: Expr): boolean {
 }
 
 /**
- * Whether the expression calls TLCGet, and so is not constant despite its level. Random values are still chosen once,
- * as in TLC.
+ * Whether the expression calls TLCGet, and so is not constant despite its level. Random values are
+ * still chosen once, as in TLC.
  */
 export const callsTlcGet = callsAnyOf(runQueries);
 
@@ -76,7 +79,10 @@ function callsAnyOf(natives: ReadonlySet<string>): Test {
   return reaches(({ name }) => natives.has(name));
 }
 
-/** The definitions in effect for the operator that is applied here, and for those that are passed to it. */
+/**
+ * The definitions in effect for the operator that is applied here, and for those that are passed to
+ * it.
+ */
 export function calledBy(expr: Argument, called: Definition[] = []): Definition[] {
   let named: Definition | undefined;
   if (expr.kind === 'call' || expr.kind === 'operatorDefinition') named = expr.definition;
@@ -90,7 +96,10 @@ export function calledBy(expr: Argument, called: Definition[] = []): Definition[
   return called;
 }
 
-/** Only final answers are cached: within a cycle of definitions, none is known before all have been read. */
+/**
+ * Only final answers are cached: within a cycle of definitions, none is known before all have been
+ * read.
+ */
 function reaches(isNative: (definition: Definition) => boolean, isPart: Test = () => false): Test {
   const known = new WeakMap<Expr | Definition, boolean>();
   const inDefinition = (root: Definition): boolean => {

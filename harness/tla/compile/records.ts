@@ -4,7 +4,10 @@ import { shapeOf, str } from '../values/make.ts';
 import { isCheap } from './analysis.ts';
 import { bindJs, block, type Context } from './context.ts';
 
-/** The shape is known here; the values are computed in the order of the text and stored in the order of the shape. */
+/**
+ * The shape is known here; the values are computed in the order of the text and stored in the order
+ * of the shape.
+ */
 export function compileRecord(
   names: readonly string[],
   values: readonly Expr[],
@@ -30,7 +33,10 @@ export function compileExcept(expr: Extract<Expr, { kind: 'except' }>, context: 
   return js;
 }
 
-/** One update of `base` along the remaining keys of its path. The value is evaluated only if there is an image to replace. */
+/**
+ * One update of `base` along the remaining keys of its path. The value is evaluated only if there
+ * is an image to replace.
+ */
 function compileUpdate(
   base: string,
   keys: readonly string[],
@@ -48,7 +54,8 @@ function compileUpdate(
   ];
   const inner = block(context);
   const image = compileUpdate(old, rest, update, inner);
-  // Pushed as one line, so that the line count of a branch (branches.ts) grows with its formula and not with this code.
+  // Pushed as one line, so that the line count of a branch (branches.ts) grows with its formula and
+  // not with this code.
   context.out.push(
     [
       `let ${f} = ${base};`,

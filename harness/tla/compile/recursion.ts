@@ -1,8 +1,8 @@
 /**
- * Compiles recursive actions such as `Loop(n) == IF n = 0 THEN x' = 0 ELSE x' = n \/ Loop(n - 1)`. They cannot be
- * inlined, so each becomes a function that takes its arguments and a continuation. The variables assigned on return
- * depend on the recursive calls, so the body is recompiled to a fixed point. This terminates because the set of
- * assignment patterns is finite and only grows.
+ * Compiles recursive actions such as `Loop(n) == IF n = 0 THEN x' = 0 ELSE x' = n \/ Loop(n - 1)`.
+ * They cannot be inlined, so each becomes a function that takes its arguments and a continuation.
+ * The variables assigned on return depend on the recursive calls, so the body is recompiled to a
+ * fixed point. This terminates because the set of assignment patterns is finite and only grows.
  */
 import type { Argument, Expr, Local } from '../semantics/ir.ts';
 import { isOperatorArgument } from '../semantics/ir.ts';
@@ -33,7 +33,10 @@ export interface RecursiveCall {
   readonly args: readonly Argument[];
 }
 
-/** Whether the call is a mere test: only its arguments refer to the next state, and an argument cannot assign. */
+/**
+ * Whether the call is a mere test: only its arguments refer to the next state, and an argument
+ * cannot assign.
+ */
 export function isTest({
   args,
   body,
@@ -61,7 +64,8 @@ export function callRecursive(
   path: Path,
   then: Continuation,
 ): void {
-  // An operator that is defined inside a recursive action needs its names, so its functions are declared there.
+  // An operator that is defined inside a recursive action needs its names, so its functions are
+  // declared there.
   for (let known = context.recursions; known !== undefined; known = known.start.recursions) {
     if (known.start.recursions === call.defining.recursions)
       return callKnown(call, context, known, path, then);

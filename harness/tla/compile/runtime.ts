@@ -107,7 +107,9 @@ function refuseMore(): never {
   raise(`Attempted to construct a set with more than ${enumerationMax} elements. ${insteadOfList}`);
 }
 
-/** A memoizing thunk. TLA+ values are never JavaScript functions, so thunks can be told from values. */
+/**
+ * A memoizing thunk. TLA+ values are never JavaScript functions, so thunks can be told from values.
+ */
 function lazily(compute: () => Value): () => Value {
   let kept: Value | undefined;
   return () => {
@@ -116,7 +118,9 @@ function lazily(compute: () => Value): () => Value {
   };
 }
 
-/** Caches a value until the registers hold other values. While they are as now, `bound` gives it. */
+/**
+ * Caches a value until the registers hold other values. While they are as now, `bound` gives it.
+ */
 function cachedByState(
   compute: () => Value,
   registers: () => readonly unknown[],
@@ -168,10 +172,15 @@ function readOnly(compute: () => Value): () => Value {
   };
 }
 
-/** The last key given to a lazy constant. Keys are even and negative, which no code of a value is. */
+/**
+ * The last key given to a lazy constant. Keys are even and negative, which no code of a value is.
+ */
 let lastKey = 0;
 
-/** Prepares a constant for caching: finite data is interned, and a lazy set or function gets a key for memos. */
+/**
+ * Prepares a constant for caching: finite data is interned, and a lazy set or function gets a key
+ * for memos.
+ */
 function keep(value: Value): Value {
   if (typeof value !== 'object' || (value.tag !== Tag.lazySet && value.tag !== Tag.lazyFunction))
     return intern(value);
@@ -212,7 +221,10 @@ function itemsOf(value: Composite): number {
   return 16 + (isFunction(value) ? imagesOf(value).length : 0);
 }
 
-/** Whether a value may be memoized. Lazy sets and functions may not: they can read registers, which change. */
+/**
+ * Whether a value may be memoized. Lazy sets and functions may not: they can read registers, which
+ * change.
+ */
 function isMemoizable(value: Value): boolean {
   return typeof value !== 'object' || (value.tag !== Tag.lazySet && value.tag !== Tag.lazyFunction);
 }
@@ -235,7 +247,10 @@ function withoutElement(set: Value, element: Value): Value {
   return difference(set, makeSet([element]));
 }
 
-/** The subset of `set` with these elements, in its order. They are already sorted unless the set is lazy. */
+/**
+ * The subset of `set` with these elements, in its order. They are already sorted unless the set is
+ * lazy.
+ */
 function subsetOf(set: Value, kept: Value[]): Value {
   if (typeof set === 'object' && set.tag === Tag.set) return sortedSet(kept);
   return makeSet(kept);

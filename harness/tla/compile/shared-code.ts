@@ -1,7 +1,8 @@
 /**
- * Lets the variants of a specification share their JavaScript functions. Replay loads a variant for nearly every drawn
- * setting, and uses it for one history: too short for V8 to repay the compilation. The search of `check` does not share,
- * because V8 treats the captured values of a function as constants only while it has a single closure.
+ * Lets the variants of a specification share their JavaScript functions. Replay loads a variant for
+ * nearly every drawn setting, and uses it for one history: too short for V8 to repay the
+ * compilation. The search of `check` does not share, because V8 treats the captured values of a
+ * function as constants only while it has a single closure.
  */
 import { type Vocabulary, vocabularyInUse } from '../values/intern.ts';
 

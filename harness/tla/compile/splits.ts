@@ -8,8 +8,9 @@ const splitting = new Map<number, boolean>();
 const visited = new Set<number>();
 
 /**
- * Whether the expression may assign a variable or hold in several ways. In an action, TLC follows every disjunct and
- * every witness of \E, even in state-level formulas, and counts a successor for each.
+ * Whether the expression may assign a variable or hold in several ways. In an action, TLC follows
+ * every disjunct and every witness of \E, even in state-level formulas, and counts a successor for
+ * each.
  */
 export function splits(expr: Expr, initial: boolean): boolean {
   const level = initial ? 1 : 2;
@@ -82,8 +83,9 @@ function definitionSplits(called: Definition, initial: boolean): boolean {
 export type FunctionRule = Extract<Expr, { kind: 'function' }>;
 
 /**
- * The applied constructor `[x \in S |-> A]`, written inline or as a definition. TLC evaluates the body as an action
- * unless it has tabulated the function: always for recursive functions, and for non-constant ones in a step.
+ * The applied constructor `[x \in S |-> A]`, written inline or as a definition. TLC evaluates the
+ * body as an action unless it has tabulated the function: always for recursive functions, and for
+ * non-constant ones in a step.
  */
 export function ruleOf(applied: Expr, initial: boolean): FunctionRule | undefined {
   let at = applied;

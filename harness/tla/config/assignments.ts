@@ -62,7 +62,10 @@ function readModule(reader: Reader): Identifier | undefined | 'failed' {
   return 'failed';
 }
 
-/** As in TLC, the last entry for a name wins. Both kinds are retained, because `<-` takes precedence over `=`. */
+/**
+ * As in TLC, the last entry for a name wins. Both kinds are retained, because `<-` takes precedence
+ * over `=`.
+ */
 export function lastOfEach<Entry extends Assignment | Override>(
   entries: readonly Entry[],
 ): Entry[] {

@@ -1,6 +1,6 @@
 /**
- * Parses TLC configuration files into plain data with source positions, which can be written as JSON. Names are
- * resolved later (harness/tla/semantics).
+ * Parses TLC configuration files into plain data with source positions, which can be written as
+ * JSON. Names are resolved later (harness/tla/semantics).
  */
 import type { Diagnostic } from '../diagnostic.ts';
 import type { Identifier, Span } from '../syntax/ast.ts';
@@ -93,7 +93,9 @@ const keywords = [
   'CHECK_DEADLOCK',
 ];
 
-/** Parses a configuration. Errors go to `diagnostics`, and `config` holds the rest. Never throws. */
+/**
+ * Parses a configuration. Errors go to `diagnostics`, and `config` holds the rest. Never throws.
+ */
 export function parseConfig(
   text: string,
   file: string,

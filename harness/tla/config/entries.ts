@@ -12,7 +12,10 @@ export type ConfigValue =
   | { readonly kind: 'computed'; readonly compute: () => Value; readonly span: Span }
   | { readonly kind: 'set'; readonly items: readonly ConfigValue[]; readonly span: Span };
 
-/** `N = 3`, `Server = {s1, s2}`, `F(1, 2) = 3`, and `N = [M] 3` for the constant as module M sees it. */
+/**
+ * `N = 3`, `Server = {s1, s2}`, `F(1, 2) = 3`, and `N = [M] 3` for the constant as module M sees
+ * it.
+ */
 export interface Assignment {
   readonly name: Identifier;
   readonly args: readonly ConfigValue[];

@@ -9,8 +9,8 @@ import type { Assignment, ConfigValue } from './entries.ts';
 export type GivenConstants = Readonly<Record<string, unknown>>;
 
 /**
- * If the configuration gives a constant model values, names in its new value are model values too. Throws TypeError for
- * data that is not a TLA+ value.
+ * If the configuration gives a constant model values, names in its new value are model values too.
+ * Throws TypeError for data that is not a TLA+ value.
  */
 export function withConstants(config: Config, given: GivenConstants): Config {
   const isReplaced = ({ name }: Pick<Assignment, 'name'>) => Object.hasOwn(given, name.name);
@@ -36,7 +36,9 @@ function hasModelValue(value: ConfigValue): boolean {
   return value.kind === 'modelValue' || (value.kind === 'set' && value.items.some(hasModelValue));
 }
 
-/** A name with an underscore stays a string, because TLC would read `a_b` as a typed model value. */
+/**
+ * A name with an underscore stays a string, because TLC would read `a_b` as a typed model value.
+ */
 function declareNames(plain: unknown): void {
   if (plain instanceof Set) for (const item of plain) declareNames(item);
   else if (typeof plain === 'string' && /^[A-Za-z][A-Za-z0-9]*$/.test(plain)) modelValue(plain);

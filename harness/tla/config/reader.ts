@@ -49,8 +49,8 @@ export class Reader {
   }
 
   /**
-   * As in TLC, any token can be a name, even a symbol or a keyword. The name is missing only if the next section or
-   * constant begins here.
+   * As in TLC, any token can be a name, even a symbol or a keyword. The name is missing only if the
+   * next section or constant begins here.
    */
   name(expected: string, hint?: string): Identifier | undefined {
     const isMissing = this.peek() === undefined || this.gives(1);

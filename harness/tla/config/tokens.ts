@@ -1,6 +1,7 @@
 /**
- * Tokenises a TLC configuration file. Comments are those of TLA+: `\*` to the end of the line, and nested `(* … *)`.
- * TLC silently treats an invalid token as the end of the file; here it is an error with a position.
+ * Tokenises a TLC configuration file. Comments are those of TLA+: `\*` to the end of the line, and
+ * nested `(* … *)`. TLC silently treats an invalid token as the end of the file; here it is an
+ * error with a position.
  */
 import { type Advice, adviceOn, strayByte } from '../syntax/characters.ts';
 import { endOfComment, endOfLine } from '../syntax/mask.ts';

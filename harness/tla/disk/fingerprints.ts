@@ -1,11 +1,13 @@
 /**
- * A set of 64-bit fingerprints, by extendible hashing. A full page is split in two, so the set grows
- * gradually and leaves no garbage. Other threads may read it meanwhile: they can miss a fingerprint,
- * which costs only a proposal, but never find one that was not added.
+ * A set of 64-bit fingerprints, by extendible hashing. A full page is split in two, so the set
+ * grows gradually and leaves no garbage. Other threads may read it meanwhile: they can miss a
+ * fingerprint, which costs only a proposal, but never find one that was not added.
  */
 import type { KeySet, RowsUpdate } from '../parallel/shared-rows.ts';
 
-/** The first word of a fingerprint chooses the page with its high half, and the slot with its low. */
+/**
+ * The first word of a fingerprint chooses the page with its high half, and the slot with its low.
+ */
 const slotBits = 16;
 const directoryLength = 1 << (32 - slotBits);
 const pageLength = 2 << slotBits;

@@ -1,4 +1,6 @@
-/** A state table that has outgrown the memory. Its states are in a file, and known by fingerprint. */
+/**
+ * A state table that has outgrown the memory. Its states are in a file, and known by fingerprint.
+ */
 import { OverLimit } from '../explore/limits.ts';
 import { prefetchSize, StateTable } from '../explore/state-table.ts';
 import { absent, RecentStates } from '../parallel/recent-states.ts';

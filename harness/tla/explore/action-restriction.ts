@@ -1,7 +1,8 @@
 /**
- * Restricts the next-state relation to one action. All other branches are removed, but the quantifiers that bind the
- * action's arguments stay. So a step with unknown arguments is still one formula, and the arguments range over the
- * specification's own sets. Known arguments become conditions.
+ * Restricts the next-state relation to one action. All other branches are removed, but the
+ * quantifiers that bind the action's arguments stay. So a step with unknown arguments is still one
+ * formula, and the arguments range over the specification's own sets. Known arguments become
+ * conditions.
  */
 import type { Local } from '../semantics/ir.ts';
 import { type Definition, type Expr, makeLocal, nextDefinitionId } from '../semantics/ir.ts';
@@ -15,7 +16,10 @@ export interface Restriction {
   readonly parameters: readonly Local[];
 }
 
-/** `isKnown`: for each parameter of the action, whether its value is given. Undefined if `next` never takes the action. */
+/**
+ * `isKnown`: for each parameter of the action, whether its value is given. Undefined if `next`
+ * never takes the action.
+ */
 export function restricted(
   next: Expr,
   action: Definition,
@@ -33,8 +37,8 @@ export function restricted(
 }
 
 /**
- * Like `restricted`, with the argument values substituted. This is for formulas that are evaluated part by part, where a
- * nested definition cannot see the parameters of the whole.
+ * Like `restricted`, with the argument values substituted. This is for formulas that are evaluated
+ * part by part, where a nested definition cannot see the parameters of the whole.
  */
 export function restrictedToValues(
   next: Expr,
@@ -49,8 +53,9 @@ export function restrictedToValues(
 }
 
 /**
- * Like `restricted`, as a predicate over two states, for an action whose arguments are all known. The result implies `next`.
- * A quantifier that only binds an argument becomes a membership test, so its set may be huge or infinite.
+ * Like `restricted`, as a predicate over two states, for an action whose arguments are all known.
+ * The result implies `next`. A quantifier that only binds an argument becomes a membership test, so
+ * its set may be huge or infinite.
  */
 export function restrictedPredicate(
   next: Expr,
@@ -199,7 +204,9 @@ function falsehood({ span }: Expr): Expr {
   return { kind: 'value', value: false, span };
 }
 
-/** The definitions that label the relation's steps: the innermost one at the start of each branch. */
+/**
+ * The definitions that label the relation's steps: the innermost one at the start of each branch.
+ */
 export function stepDefinitions(next: Expr): readonly Definition[] {
   const found = new Set<Definition>();
   const visit = (expr: Expr, name: Definition | undefined): void => {

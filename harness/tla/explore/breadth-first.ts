@@ -1,7 +1,8 @@
 /**
- * Breadth-first search in TLC's order. States are expanded in order of discovery, and every successor is counted.
- * Invariants are checked when a state is first generated, even outside the constraints; action properties are checked
- * on every step. The first violation ends the search, so its trace is a shortest one.
+ * Breadth-first search in TLC's order. States are expanded in order of discovery, and every
+ * successor is counted. Invariants are checked when a state is first generated, even outside the
+ * constraints; action properties are checked on every step. The first violation ends the search, so
+ * its trace is a shortest one.
  */
 import type { Program } from '../compile/program.ts';
 import { evaluationFailure, IncompleteError } from '../diagnostic.ts';
@@ -27,7 +28,9 @@ export interface SearchPlan {
   readonly invariants: readonly NamedEntry[];
   readonly constraints: readonly NamedEntry[];
   readonly actionConstraints: readonly NamedEntry[];
-  /** State predicates that every initial state must satisfy (the Init of a refined specification). */
+  /**
+   * State predicates that every initial state must satisfy (the Init of a refined specification).
+   */
   readonly initialProperties: readonly NamedEntry[];
   /** Predicates over two states that every step must satisfy: `[A]_v`. */
   readonly actionProperties: readonly NamedEntry[];
@@ -118,11 +121,16 @@ export function searchStepwise(
   });
 }
 
-/** The state of one search. A parallel search takes the same steps, with successors that other threads computed. */
+/**
+ * The state of one search. A parallel search takes the same steps, with successors that other
+ * threads computed.
+ */
 export class BreadthFirstSearch {
   readonly taken: number[];
   readonly violations: FoundViolation[] = [];
-  /** It is replaced when the workers of a parallel search start, and when the states move to disk. */
+  /**
+   * It is replaced when the workers of a parallel search start, and when the states move to disk.
+   */
   table: StateTable;
   parents: Parents = new IntList();
   generated = 0;
@@ -159,7 +167,10 @@ export class BreadthFirstSearch {
     resources.watch?.(() => this.progress());
   }
 
-  /** Generates the initial states, calls `expandAll` for the rest, and turns what either throws into the result. */
+  /**
+   * Generates the initial states, calls `expandAll` for the rest, and turns what either throws into
+   * the result.
+   */
   *run(expandAll: () => Stepwise<void>): Stepwise<SearchResult> {
     try {
       if (this.resources.keeper?.attach(this) !== true) this.generateInitial();
@@ -212,7 +223,10 @@ export class BreadthFirstSearch {
     }
   }
 
-  /** Starts a new level if the next row is in one. Throws OverLimit at the limits on depth and states. */
+  /**
+   * Starts a new level if the next row is in one. Throws OverLimit at the limits on depth and
+   * states.
+   */
   beforeState(): void {
     const { depthMax, statesMax } = this.options;
     if (this.parent === this.pause) {
@@ -238,7 +252,10 @@ export class BreadthFirstSearch {
     this.options.onProgress?.(this.progress());
   }
 
-  /** Records how the table's newest row was reached. `slot` is the index of the step's label in `taken`. */
+  /**
+   * Records how the table's newest row was reached. `slot` is the index of the step's label in
+   * `taken`.
+   */
   discover(parent: number, slot: number): void {
     this.parents.push(parent);
     if (slot >= 0) this.fresh[slot] = (this.fresh[slot] as number) + 1;

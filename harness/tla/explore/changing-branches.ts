@@ -1,10 +1,16 @@
-/** The next-state relation without the branches that, judging by their text, cannot change all of some variables. */
+/**
+ * The next-state relation without the branches that, judging by their text, cannot change all of
+ * some variables.
+ */
 import { writesOfAction } from '../compile/reads.ts';
 import { type Expr, isOperatorArgument, nextDefinitionId } from '../semantics/ir.ts';
 import { levelOf } from '../semantics/levels.ts';
 import { resolveOverride } from '../semantics/override.ts';
 
-/** Undefined if no branch is left. A branch of any other form than a disjunction, `\E` or call stays. */
+/**
+ * Undefined if no branch is left. A branch of any other form than a disjunction, `\E` or call
+ * stays.
+ */
 export function changingBranches(expr: Expr, variables: readonly number[]): Expr | undefined {
   if (expr.kind === 'or' || (expr.kind === 'builtin' && expr.name === '\\/')) {
     const all = expr.kind === 'builtin' ? expr.args : expr.items;

@@ -1,4 +1,7 @@
-/** A map from codes of values to integers; no code is 0. A lookup takes a fraction of the time of a `Map`. */
+/**
+ * A map from codes of values to integers; no code is 0. A lookup takes a fraction of the time of a
+ * `Map`.
+ */
 export class CodeMap {
   /** Open addressing with two numbers per slot: the code (0 if empty) and its integer. */
   private slots = new Int32Array(16);

@@ -1,7 +1,8 @@
 /**
- * The checks that TLC makes before the search. A constant formula in the configuration that is FALSE is an error, most
- * likely caused by a wrong constant. So is a next-state relation without instances, where the instances are its
- * disjuncts, with one per element of each constant set under an \E.
+ * The checks that TLC makes before the search. A constant formula in the configuration that is
+ * FALSE is an error, most likely caused by a wrong constant. So is a next-state relation without
+ * instances, where the instances are its disjuncts, with one per element of each constant set under
+ * an \E.
  */
 import {
   type Definition,
@@ -58,7 +59,10 @@ function opened(formula: NamedFormula): NamedFormula {
     : formula;
 }
 
-/** The conjuncts that TLC recognises as constant: TRUE, FALSE, and names of definitions, which it does not unfold. */
+/**
+ * The conjuncts that TLC recognises as constant: TRUE, FALSE, and names of definitions, which it
+ * does not unfold.
+ */
 function constantParts(expr: Expr): readonly Expr[] {
   const isName = expr.kind === 'call' && expr.args.length === 0;
   if (expr.kind === 'value' || expr.kind === 'constant' || isName)
@@ -67,7 +71,10 @@ function constantParts(expr: Expr): readonly Expr[] {
   return expr.kind === 'builtin' && expr.name === '/\\' ? expr.args.flatMap(constantParts) : [];
 }
 
-/** TLC compares names: a parameter or LET that is named like a variable makes the formula state-level. */
+/**
+ * TLC compares names: a parameter or LET that is named like a variable makes the formula
+ * state-level.
+ */
 function mentions(
   expr: Expr,
   variables: ReadonlySet<string>,
@@ -106,7 +113,10 @@ export function hasNoInstance(spec: Specification, next: Expr): boolean {
   return reduced.kind !== 'value' && isFalse(spec, reduced);
 }
 
-/** A constant formula that is TRUE if the action has an instance. An action without computable bounds is one instance. */
+/**
+ * A constant formula that is TRUE if the action has an instance. An action without computable
+ * bounds is one instance.
+ */
 function instances(action: Expr): Expr {
   switch (action.kind) {
     case 'or':

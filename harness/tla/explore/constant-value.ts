@@ -4,7 +4,10 @@ import { evaluationFailure } from '../diagnostic.ts';
 import type { Expr, Variable } from '../semantics/ir.ts';
 import type { Value } from '../values/value.ts';
 
-/** Whether this is a number or string, or a definition of one. TLC pre-evaluates constant definitions, but not these. */
+/**
+ * Whether this is a number or string, or a definition of one. TLC pre-evaluates constant
+ * definitions, but not these.
+ */
 export function isLiteral(expr: Expr): boolean {
   if (expr.kind === 'value') return typeof expr.value !== 'boolean';
   if (expr.kind !== 'call' || expr.args.length > 0) return false;

@@ -1,7 +1,7 @@
 /**
- * Coverage and vacuity of a successful search. An action that was never taken, or an invariant `A => B` whose A was
- * never true, was not tested. Guards are counted by an instrumented program; antecedents are evaluated afterwards on
- * the states found.
+ * Coverage and vacuity of a successful search. An action that was never taken, or an invariant
+ * `A => B` whose A was never true, was not tested. Guards are counted by an instrumented program;
+ * antecedents are evaluated afterwards on the states found.
  */
 import type { Entry } from '../compile/entry.ts';
 import { compileProgram, type Program } from '../compile/program.ts';
@@ -33,7 +33,10 @@ export interface GuardCoverage {
 export interface Coverage {
   readonly actions: readonly ActionCoverage[];
   readonly guards: readonly GuardCoverage[];
-  /** Invariants of the form `A => B`, perhaps below quantifiers and conjunctions, whose A was true in no state. */
+  /**
+   * Invariants of the form `A => B`, perhaps below quantifiers and conjunctions, whose A was true
+   * in no state.
+   */
   readonly neverTested: readonly {
     readonly invariant: string;
     readonly antecedent: string;
@@ -72,13 +75,19 @@ export function coverageOf(
   };
 }
 
-/** An antecedent, and a formula that is true if it holds for some values of the enclosing quantifiers. */
+/**
+ * An antecedent, and a formula that is true if it holds for some values of the enclosing
+ * quantifiers.
+ */
 interface Antecedent {
   readonly antecedent: Expr;
   readonly someTrue: Expr;
 }
 
-/** The antecedents of a formula at places where it must hold as a whole: below conjunctions, \A and definitions. */
+/**
+ * The antecedents of a formula at places where it must hold as a whole: below conjunctions, \A and
+ * definitions.
+ */
 function antecedents(expr: Expr): readonly Antecedent[] {
   switch (expr.kind) {
     case 'and':
@@ -123,7 +132,8 @@ function everTrue(spec: Specification, table: StateTable, { someTrue }: Antecede
     try {
       if ((program.entries[0] as () => boolean)()) return true;
     } catch (error) {
-      // The invariant itself was defined here, so it never reached this element of \A, and the error proves nothing.
+      // The invariant itself was defined here, so it never reached this element of \A, and the
+      // error proves nothing.
       evaluationFailure(error);
     }
   }

@@ -1,4 +1,7 @@
-/** Records the state graph's edges during the search, so that liveness checking need not generate them again. */
+/**
+ * Records the state graph's edges during the search, so that liveness checking need not generate
+ * them again.
+ */
 import { IntList } from './state-table.ts';
 
 /** Edges out of node n are those from starts[n] up to starts[n + 1]. */
@@ -7,11 +10,16 @@ export interface Digraph {
   readonly targets: Int32Array;
 }
 
-/** Each state's first edge is a self-loop, because every behaviour may stutter. There are no parallel edges. */
+/**
+ * Each state's first edge is a self-loop, because every behaviour may stutter. There are no
+ * parallel edges.
+ */
 export class FoundSteps {
   readonly starts = new IntList();
   readonly targets = new IntList();
-  /** The last state that has an edge to this one: many actions may lead from one state to another. */
+  /**
+   * The last state that has an edge to this one: many actions may lead from one state to another.
+   */
   private seenFrom = new Int32Array(1 << 12).fill(-1);
   private state = -1;
 
@@ -37,7 +45,10 @@ export class FoundSteps {
     return this.starts.bytes + this.targets.bytes + this.seenFrom.length * 4;
   }
 
-  /** The graph of the first `size` states, which must have been expanded. Edges to other states are omitted. */
+  /**
+   * The graph of the first `size` states, which must have been expanded. Edges to other states are
+   * omitted.
+   */
   digraph(size = this.starts.size): Digraph {
     const startOf = (state: number): number =>
       state < this.starts.size ? this.starts.at(state) : this.targets.size;

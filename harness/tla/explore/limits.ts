@@ -4,7 +4,10 @@ export interface Limits {
   readonly statesMax?: number;
   readonly depthMax?: number;
   readonly secondsMax?: number;
-  /** Applies to all memory if the host measures it (`memory`), and otherwise to the state and edge tables. */
+  /**
+   * Applies to all memory if the host measures it (`memory`), and otherwise to the state and edge
+   * tables.
+   */
   readonly bytesMax?: number;
   readonly memory?: Memory;
 }
@@ -46,8 +49,8 @@ export function limitBehind(error: unknown): string | undefined {
 const stride = 1 << 14;
 
 /**
- * Returns a check to call for every generated state, because one state may have more successors than fit in memory. The
- * check throws OverLimit.
+ * Returns a check to call for every generated state, because one state may have more successors
+ * than fit in memory. The check throws OverLimit.
  */
 export function limitsOf(
   limits: Limits,

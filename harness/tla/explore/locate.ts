@@ -1,6 +1,6 @@
 /**
- * Locates an evaluation error. Compiled code carries no positions, so the formula is evaluated again part by part, in
- * evaluation order, down to the innermost undefined subexpression.
+ * Locates an evaluation error. Compiled code carries no positions, so the formula is evaluated
+ * again part by part, in evaluation order, down to the innermost undefined subexpression.
  */
 import { compileProgram } from '../compile/program.ts';
 import { angled, boxed } from '../compile/steps.ts';
@@ -22,13 +22,19 @@ import {
   type Scene,
 } from './place.ts';
 
-/** The error with its span and the chain of operators, innermost first; the names bound there are in `bindings`. */
+/**
+ * The error with its span and the chain of operators, innermost first; the names bound there are in
+ * `bindings`.
+ */
 export interface LocatedError {
   readonly error: EvaluationError;
   readonly bindings: Place['bindings'];
 }
 
-/** How a formula is computed: as a value in two given states, or as an action that makes the next state. */
+/**
+ * How a formula is computed: as a value in two given states, or as an action that makes the next
+ * state.
+ */
 type Mode = 'value' | 'action' | 'initial';
 
 export function locateError(
@@ -47,7 +53,10 @@ export function locateError(
 /** The maximum depth of nested calls that are entered. */
 const pathMax = 40;
 
-/** An infinite recursion fails in every call. A few frames are enough, and each attempt overflows the stack. */
+/**
+ * An infinite recursion fails in every call. A few frames are enough, and each attempt overflows
+ * the stack.
+ */
 function isEnough({ message }: EvaluationError, { path }: Place): boolean {
   return path.length > 2 && message === endlessMessage;
 }
@@ -135,7 +144,8 @@ function inside(expr: Expr, place: Place, scene: Scene): LocatedError | undefine
         enterCall(definition, expr.args, place, scene),
         scene,
       );
-      // An undefined argument fails where the parameter is used, but its own position is more informative.
+      // An undefined argument fails where the parameter is used, but its own position is more
+      // informative.
       return found !== undefined && isParameter(found, definition.body())
         ? (firstOf(args, place, scene) ?? found)
         : found;
@@ -231,7 +241,8 @@ function safeElements(value: Value | undefined): readonly Value[] {
   }
 }
 
-// Actions run conjunct by conjunct, so the failing part is found by running longer and longer prefixes.
+// Actions run conjunct by conjunct, so the failing part is found by running longer and longer
+// prefixes.
 
 /** The error raised by running an action or a prefix of it. The next state may be incomplete. */
 function actionFails(

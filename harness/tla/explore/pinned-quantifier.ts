@@ -1,7 +1,7 @@
 /**
- * Removes the enumeration from `\E x \in S : P` where P can hold only for one known value of x. The result,
- * `\E x \in {value} : x \in S /\ P`, is equivalent. Its cost does not depend on the size of S, and when it is false because
- * of the bound, the explanation names `x \in S`.
+ * Removes the enumeration from `\E x \in S : P` where P can hold only for one known value of x. The
+ * result, `\E x \in {value} : x \in S /\ P`, is equivalent. Its cost does not depend on the size of
+ * S, and when it is false because of the bound, the explanation names `x \in S`.
  */
 import type { Binding, Expr, Local } from '../semantics/ir.ts';
 
@@ -26,7 +26,9 @@ export function pinned(quantifier: Quantifier, known: readonly Expr[]): Expr {
   return { ...quantifier, bindings, body: { kind: 'and', items: [...bounds, body], span } };
 }
 
-/** The known value that `local` must equal for `expr` to be true, if the form of `expr` shows one. */
+/**
+ * The known value that `local` must equal for `expr` to be true, if the form of `expr` shows one.
+ */
 function forcedValue(expr: Expr, local: Local, known: readonly Expr[]): Expr | undefined {
   const forcedBy = (part: Expr): Expr | undefined => forcedValue(part, local, known);
   const inEveryBranch = (branches: readonly Expr[]): Expr | undefined => {

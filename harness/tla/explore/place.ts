@@ -1,6 +1,6 @@
 /**
- * Evaluates a subexpression in its context: the enclosing bindings, and the state in which variables are read.
- * Explanations consist of many such small evaluations.
+ * Evaluates a subexpression in its context: the enclosing bindings, and the state in which
+ * variables are read. Explanations consist of many such small evaluations.
  */
 import type { Reading } from '../compile/context.ts';
 import type { Surrounding } from '../compile/entry.ts';
@@ -68,8 +68,8 @@ export function evaluate(
 interface Compiled {
   readonly program: Program;
   /**
-   * Whether the enclosing bound values are passed as arguments. Otherwise they are compiled in, and the program cannot
-   * be reused.
+   * Whether the enclosing bound values are passed as arguments. Otherwise they are compiled in, and
+   * the program cannot be reused.
    */
   readonly isGiven: boolean;
   readonly place: Pick<Place, 'around' | 'reading'>;
@@ -77,11 +77,15 @@ interface Compiled {
 }
 
 /**
- * Caches compiled subexpressions. The same one is evaluated for many set elements and states, and compiling takes a
- * hundred times as long. An expression belongs to one specification, so its programs do too.
+ * Caches compiled subexpressions. The same one is evaluated for many set elements and states, and
+ * compiling takes a hundred times as long. An expression belongs to one specification, so its
+ * programs do too.
  */
 const compiled = new WeakMap<Expr, Compiled[]>();
-/** The cache size per expression. It is bounded because some contexts are created anew for each explanation. */
+/**
+ * The cache size per expression. It is bounded because some contexts are created anew for each
+ * explanation.
+ */
 const placesMax = 8;
 
 function compiledAt(expr: Expr, place: Place, { variables, before }: Scene): Compiled {
@@ -96,7 +100,8 @@ function compiledAt(expr: Expr, place: Place, { variables, before }: Scene): Com
   );
   if (same !== undefined) return same;
   const parameters = around.filter(isValue).map(({ local }) => local);
-  // If a name is bound twice, the inner binding applies, and only the order of the bindings shows which that is.
+  // If a name is bound twice, the inner binding applies, and only the order of the bindings shows
+  // which that is.
   const isGiven = new Set(parameters).size === parameters.length;
   const inside = isGiven ? around.filter((step) => !isValue(step)) : around;
   const entry = { kind: 'value', expr, reading, around: inside } as const;

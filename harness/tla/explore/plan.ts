@@ -1,4 +1,7 @@
-/** Compiles one program for a search: the specification's behaviour and everything that is checked during the search. */
+/**
+ * Compiles one program for a search: the specification's behaviour and everything that is checked
+ * during the search.
+ */
 import type { Entry } from '../compile/entry.ts';
 import { compileProgram } from '../compile/program.ts';
 import type { Expr } from '../semantics/ir.ts';
@@ -12,8 +15,8 @@ export interface PlannedSearch extends SearchPlan {
 }
 
 /**
- * The program of a specification, with the indices of its entries. Label arguments (for traces) and coverage counters
- * slow it down.
+ * The program of a specification, with the indices of its entries. Label arguments (for traces) and
+ * coverage counters slow it down.
  */
 export function planSearch(
   spec: Specification,
@@ -23,7 +26,8 @@ export function planSearch(
 ): PlannedSearch {
   const entries: Entry[] = [];
   const add = (entry: Entry): number => entries.push(entry) - 1;
-  // A state formula reads the new state. An action formula reads both, with unprimed variables in the old one.
+  // A state formula reads the new state. An action formula reads both, with unprimed variables in
+  // the old one.
   const predicates = (formulas: readonly NamedFormula[], ofSteps = false): NamedEntry[] =>
     formulas.map(({ name, expr }) => ({
       name,
@@ -58,7 +62,8 @@ export function planSearch(
   const possible = predicates(spec.possible);
   const program = compileProgram(entries, spec.variables, options);
   const unwitnessed = new Set(spec.possible);
-  // Each becomes a last constraint that always holds, and so sees every state or step within the real constraints.
+  // Each becomes a last constraint that always holds, and so sees every state or step within the
+  // real constraints.
   for (const [i, formula] of spec.possible.entries()) {
     const observer = possible[i] as NamedEntry;
     const holds = program.entries[observer.entry] as () => boolean;

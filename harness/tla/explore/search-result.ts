@@ -51,7 +51,10 @@ export interface SearchResult {
   readonly table: StateTable;
   /** How many of the first rows are initial states. */
   readonly initialStates: number;
-  /** How often each label of the program was taken, by label; the last entry counts steps without a name. */
+  /**
+   * How often each label of the program was taken, by label; the last entry counts steps without a
+   * name.
+   */
   readonly taken: readonly number[];
   /** How many of those steps reached a new state. */
   readonly fresh: readonly number[];

@@ -1,6 +1,7 @@
 /**
- * Hashes the role of each model value in a value, independently of the model values' names: permuting the value
- * permutes the hashes in the same way. Equal hashes prove nothing. They do not depend on codes, so all threads agree.
+ * Hashes the role of each model value in a value, independently of the model values' names:
+ * permuting the value permutes the hashes in the same way. Equal hashes prove nothing. They do not
+ * depend on codes, so all threads agree.
  */
 import { codeOf, hashOf, valueOfCode } from '../values/intern.ts';
 import {
@@ -16,7 +17,10 @@ import { IntList } from './state-table.ts';
 
 export class Signatures {
   private readonly width: number;
-  /** The offset in `numbers` of each code's signature. Offset 0 holds the all-zero signature of infinite values. */
+  /**
+   * The offset in `numbers` of each code's signature. Offset 0 holds the all-zero signature of
+   * infinite values.
+   */
   private readonly known = new CodeMap();
   private readonly numbers = new IntList();
   private readonly index: ReadonlyMap<Value, number>;
@@ -29,7 +33,9 @@ export class Signatures {
     this.filled(0);
   }
 
-  /** Adds the signature of the value with this code, for the model values in the order of the sets. */
+  /**
+   * Adds the signature of the value with this code, for the model values in the order of the sets.
+   */
   addTo(sums: Int32Array, code: number, salt: number): void {
     const at = this.of(code);
     for (let i = 0; i < sums.length; i++)

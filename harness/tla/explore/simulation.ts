@@ -1,8 +1,9 @@
 /**
- * Random simulation. Each behaviour starts in a random initial state and takes random successors until it reaches the
- * depth limit, a deadlock or a state outside the constraints. Each chosen state is checked. No states are stored, so a
- * run without a violation proves nothing, and its verdict is `unknown`. A behaviour depends only on the seed and
- * its number, so workers can try different ones.
+ * Random simulation. Each behaviour starts in a random initial state and takes random successors
+ * until it reaches the depth limit, a deadlock or a state outside the constraints. Each chosen
+ * state is checked. No states are stored, so a run without a violation proves nothing, and its
+ * verdict is `unknown`. A behaviour depends only on the seed and its number, so workers can try
+ * different ones.
  */
 import { evaluationFailure } from '../diagnostic.ts';
 import { seededRandom } from '../modules/host.ts';
@@ -51,7 +52,10 @@ export interface Simulated {
   readonly statistics: SimulationStatistics;
 }
 
-/** The counts of some behaviours. `taken` is indexed by label, and its last entry counts steps without a name. */
+/**
+ * The counts of some behaviours. `taken` is indexed by label, and its last entry counts steps
+ * without a name.
+ */
 export interface Tally {
   generated: number;
   states: number;
@@ -121,7 +125,10 @@ export class Simulation {
     return this.options.depth ?? 100;
   }
 
-  /** Collects the initial states, calls `tryAll` for the behaviours, and turns what either throws into the result. */
+  /**
+   * Collects the initial states, calls `tryAll` for the behaviours, and turns what either throws
+   * into the result.
+   */
   run(tryAll: () => void): Simulated {
     let limit: string | undefined;
     try {

@@ -1,8 +1,9 @@
 /**
- * Canonicalises a state under all permutations of some sets of model values, without trying them all. Each set's
- * members are sorted by their signatures (signature.ts). The sorted lists of a state and its images correspond, so only
- * permutations that produce this order need be tried. Among members with equal signatures, those whose swap leaves the
- * state unchanged are interchangeable; every order of the rest is tried, and the smallest image wins.
+ * Canonicalises a state under all permutations of some sets of model values, without trying them
+ * all. Each set's members are sorted by their signatures (signature.ts). The sorted lists of a
+ * state and its images correspond, so only permutations that produce this order need be tried.
+ * Among members with equal signatures, those whose swap leaves the state unchanged are
+ * interchangeable; every order of the rest is tried, and the smallest image wins.
  */
 import type { ModelValue } from '../values/value.ts';
 import { Images, type Permutation } from './permutation.ts';
@@ -59,7 +60,10 @@ class SortedImage {
     return this.best;
   }
 
-  /** Sorts the members of each set. Returns false if two members of a set have the same signature, which is rare. */
+  /**
+   * Sorts the members of each set. Returns false if two members of a set have the same signature,
+   * which is rare.
+   */
   private sortsAll(): boolean {
     const { order, sums } = this;
     for (const set of this.sets) {

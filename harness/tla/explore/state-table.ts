@@ -1,13 +1,16 @@
 /**
- * The set of visited states, each stored as a row of codes. It is exact and uses no fingerprints. Rows are in chunks of
- * typed arrays, so the table grows without copying. A state is identified by its row number.
+ * The set of visited states, each stored as a row of codes. It is exact and uses no fingerprints.
+ * Rows are in chunks of typed arrays, so the table grows without copying. A state is identified by
+ * its row number.
  */
 
 const chunkBits = 14;
 const chunkSize = 1 << chunkBits;
 const chunkMask = chunkSize - 1;
 const hashMask = 0x7fffffff;
-/** The number of slots that are prefetched together. Their pages must fit into the processor's TLB. */
+/**
+ * The number of slots that are prefetched together. Their pages must fit into the processor's TLB.
+ */
 export const prefetchSize = 256;
 
 export class StateTable {
@@ -15,7 +18,10 @@ export class StateTable {
   /** Whether states are identified by a VIEW or SYMMETRY. */
   readonly isReduced: boolean = false;
   protected readonly chunks: Int32Array[] = [];
-  /** -1, or a row in the bits of `mask` with more bits of its hash above them, which saves most comparisons of rows. */
+  /**
+   * -1, or a row in the bits of `mask` with more bits of its hash above them, which saves most
+   * comparisons of rows.
+   */
   protected slots: Int32Array = this.allocate(1 << 12).fill(-1);
   protected mask = this.slots.length - 1;
   private count = 0;
@@ -56,14 +62,18 @@ export class StateTable {
     return hashRow(codes, 0, this.width) & hashMask;
   }
 
-  /** Loads a hash's slot into the processor's cache. Nothing branches on it, so the misses of successive calls overlap. */
+  /**
+   * Loads a hash's slot into the processor's cache. Nothing branches on it, so the misses of
+   * successive calls overlap.
+   */
   prefetch(hash: number): void {
     this.prefetched = (this.slots[hash & this.mask] as number) & 1;
   }
 
   /**
-   * The row of these codes, or -1 if it is not before `end`. Later rows are not read, so another thread may be adding
-   * them. They cannot hide an earlier row, because linear probing placed that one first.
+   * The row of these codes, or -1 if it is not before `end`. Later rows are not read, so another
+   * thread may be adding them. They cannot hide an earlier row, because linear probing placed that
+   * one first.
    */
   findBefore(codes: Int32Array, hash: number, end: number): number {
     const { slots, mask } = this;

@@ -1,6 +1,7 @@
 /**
- * Reproduces TLC's order of variables in a state. It is not declaration order, but that of a Java hash table with every
- * name in the root module's scope (`tla2sany.semantic.Context`). It is observable only with both VIEW and SYMMETRY.
+ * Reproduces TLC's order of variables in a state. It is not declaration order, but that of a Java
+ * hash table with every name in the root module's scope (`tla2sany.semantic.Context`). It is
+ * observable only with both VIEW and SYMMETRY.
  */
 import type { Scope } from '../semantics/scope.ts';
 import type { Specification } from '../specification.ts';

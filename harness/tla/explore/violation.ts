@@ -1,6 +1,7 @@
 /**
- * Describes a violation found by a search: the property, its false conjunct with the bound values, or the position of
- * an error. Exit codes are TLC's, and depend on the kind of failure and on what was being evaluated.
+ * Describes a violation found by a search: the property, its false conjunct with the bound values,
+ * or the position of an error. Exit codes are TLC's, and depend on the kind of failure and on what
+ * was being evaluated.
  */
 import {
   type EvaluationError,
@@ -58,10 +59,10 @@ export function sceneOf(
 const assertion = 'The first argument of Assert evaluated to FALSE';
 
 /**
- * The exit codes observed from TLC 1.7.4. Any PROPERTY that is not an invariant gives 13. Errors in the initial states
- * give 75, except for an unassigned variable. Later errors in an invariant give 76, unless the state is outside the
- * constraints. Otherwise an Assert gives 14, a built-in operator that rejects its arguments 255 (TLC's general error),
- * and the rest 75.
+ * The exit codes observed from TLC 1.7.4. Any PROPERTY that is not an invariant gives 13. Errors in
+ * the initial states give 75, except for an unassigned variable. Later errors in an invariant give
+ * 76, unless the state is outside the constraints. Otherwise an Assert gives 14, a built-in
+ * operator that rejects its arguments 255 (TLC's general error), and the rest 75.
  */
 export function exitCodeOf(violation: SearchViolation): number {
   switch (violation.kind) {
@@ -178,7 +179,9 @@ export function explainViolation(
   }
 }
 
-/** Locates the error among the formulas evaluated in that phase of the search, in evaluation order. */
+/**
+ * Locates the error among the formulas evaluated in that phase of the search, in evaluation order.
+ */
 function locate(
   spec: Specification,
   trace: readonly Int32Array[],

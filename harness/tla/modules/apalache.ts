@@ -1,6 +1,7 @@
 /**
- * The operators of Apalache's module that stand for a nondeterministic choice. Their TLA+ text is one fixed value, so a
- * search that used it silently would miss behaviours. The rest of the module is in community-library.ts.
+ * The operators of Apalache's module that stand for a nondeterministic choice. Their TLA+ text is
+ * one fixed value, so a search that used it silently would miss behaviours. The rest of the module
+ * is in community-library.ts.
  */
 import { asSet, elementsOf } from '../values/membership.ts';
 import type { Value } from '../values/value.ts';

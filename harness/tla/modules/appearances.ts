@@ -1,10 +1,10 @@
 /**
- * The identifiers of TLC's standard modules, in order of first appearance. TLC orders strings by when it first saw
- * their text as a string or an identifier, so "val" precedes a specification's own strings if the specification extends
- * TLC. The full order is: strings and model values of the configuration; STRING, BOOLEAN, TRUE, FALSE; the root
- * module's identifiers; those of the modules that it uses, breadth-first; then each module's strings, dependencies
- * first and the root last. A module's name is its first identifier, and numbers count. This is the order observed in
- * TLC 2.19.
+ * The identifiers of TLC's standard modules, in order of first appearance. TLC orders strings by
+ * when it first saw their text as a string or an identifier, so "val" precedes a specification's
+ * own strings if the specification extends TLC. The full order is: strings and model values of the
+ * configuration; STRING, BOOLEAN, TRUE, FALSE; the root module's identifiers; those of the modules
+ * that it uses, breadth-first; then each module's strings, dependencies first and the root last. A
+ * module's name is its first identifier, and numbers count. This is the order observed in TLC 2.19.
  */
 export interface Appearances {
   /** What the module extends and instantiates, in its order. */

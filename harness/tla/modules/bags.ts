@@ -21,7 +21,9 @@ import {
 /** Copies by element, in the order of the elements. */
 type Counts = Map<Value, number>;
 
-/** Accepts any function to the integers, as TLC does for most operands. A proper bag has `least` 1. */
+/**
+ * Accepts any function to the integers, as TLC does for most operands. A proper bag has `least` 1.
+ */
 function countsOf(bag: Value, least = Number.NEGATIVE_INFINITY): Counts | undefined {
   const f = asFunction(bag);
   if (f === undefined) return undefined;

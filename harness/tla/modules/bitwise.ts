@@ -1,4 +1,7 @@
-/** The community module Bitwise, on non-negative integers of any exact size; `&`, `|` and `^^` also on negative ones. */
+/**
+ * The community module Bitwise, on non-negative integers of any exact size; `&`, `|` and `^^` also
+ * on negative ones.
+ */
 import { EvaluationError } from '../diagnostic.ts';
 import type { Value } from '../values/value.ts';
 import { binary, type NativeModule, unary, wrongArgument } from './native.ts';

@@ -1,7 +1,8 @@
 /**
- * Modules that are built in as TLA+ text: small or rarely evaluated community modules, and Apalache's modules, whose
- * operators also have a meaning in TLC. The names are theirs; the definitions are our own. A file of the same name
- * beside the specification or in a library folder takes precedence.
+ * Modules that are built in as TLA+ text: small or rarely evaluated community modules, and
+ * Apalache's modules, whose operators also have a meaning in TLC. The names are theirs; the
+ * definitions are our own. A file of the same name beside the specification or in a library folder
+ * takes precedence.
  */
 import { textModule } from './text-module.ts';
 
@@ -143,7 +144,10 @@ OptionGuess(S) == IF S = {} THEN None ELSE Some(Guess(S))
 OptionPartialFun(f, holes) ==
   [x \in holes \cup DOMAIN f |-> IF x \notin holes THEN Some(f[x]) ELSE None]`;
 
-/** The timers of real-time specifications. They cannot be model-checked, but modules that use them can be loaded. */
+/**
+ * The timers of real-time specifications. They cannot be model-checked, but modules that use them
+ * can be loaded.
+ */
 const realTime = String.raw`
 VARIABLE now
 RTBound(A, v, D, E) ==

@@ -1,6 +1,6 @@
 /**
- * The community module CSV. As in its Java implementation, fields are not quoted or unquoted, every field that is read is a
- * string, writing appends, and a missing file has no records.
+ * The community module CSV. As in its Java implementation, fields are not quoted or unquoted, every
+ * field that is read is a string, writing appends, and a missing file has no records.
  */
 import { OperatorError } from '../diagnostic.ts';
 import { asFunction } from '../values/functions.ts';
@@ -20,7 +20,10 @@ function linesOf(text: string): string[] {
   return lines;
 }
 
-/** Characters, escapes and plain classes, with one `+` at the end: these mean the same in Java and cannot backtrack far. */
+/**
+ * Characters, escapes and plain classes, with one `+` at the end: these mean the same in Java and
+ * cannot backtrack far.
+ */
 const portablePattern = /^(?:[^\\^$.|?*+()[\]{}]|\\[^\w]|\\[st]|\[[^\\^&[\]-]+\])+\+?$/;
 
 /** The delimiter is a regular expression of Java. */
@@ -62,7 +65,9 @@ function countRecords(file: Value): number {
   return linesOf(readIfPresent(path, 'CSVRecords') ?? '').length;
 }
 
-/** Java's `String.format` for string arguments: `%s`, `%2$s`, widths such as `%-8s`, `%n` and `%%`. */
+/**
+ * Java's `String.format` for string arguments: `%s`, `%2$s`, widths such as `%-8s`, `%n` and `%%`.
+ */
 function format(template: string, args: readonly string[]): string {
   let next = 0;
   const specifier = /%(?:[n%]|(?:([1-9]\d*)\$)?(?:(-?)([1-9]\d{0,3}))?s|[^a-zA-Z%]*.?)/gs;

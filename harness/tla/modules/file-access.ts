@@ -1,8 +1,13 @@
-/** File access for built-in operators. The host decides which files exist and which may be written. */
+/**
+ * File access for built-in operators. The host decides which files exist and which may be written.
+ */
 import { EvaluationError } from '../diagnostic.ts';
 import { host, type WriteMode } from './host.ts';
 
-/** The operating system failed the request. `Serialize` and `Deserialize` return this as a value; other operators fail. */
+/**
+ * The operating system failed the request. `Serialize` and `Deserialize` return this as a value;
+ * other operators fail.
+ */
 export class FileError extends EvaluationError {}
 
 /** Creates the file, or replaces its contents. */

@@ -9,8 +9,8 @@ import { isFunction, kindOf, type Value } from '../values/value.ts';
 import { type NativeModule, unary } from './native.ts';
 
 /**
- * Decides finiteness structurally, as TLC does: `{} \X Nat` counts as infinite, and it is an error if finiteness
- * depends on the elements. Functions and sequences count as finite.
+ * Decides finiteness structurally, as TLC does: `{} \X Nat` counts as infinite, and it is an error
+ * if finiteness depends on the elements. Functions and sequences count as finite.
  */
 function isFiniteSet(S: Value): boolean {
   if (isFunction(S)) return true;

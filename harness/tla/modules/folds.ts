@@ -1,4 +1,7 @@
-/** The community module Folds. Elements are chosen by an operator, and folded from the last chosen to the first. */
+/**
+ * The community module Folds. Elements are chosen by an operator, and folded from the last chosen
+ * to the first.
+ */
 import { isSet, sizeOf } from '../values/membership.ts';
 import { difference, singleton } from '../values/sets.ts';
 import type { Value } from '../values/value.ts';
@@ -12,8 +15,8 @@ export function foldRight(op: Operator, items: readonly Value[], base: Value): V
 }
 
 /**
- * `op(... op(items[1], op(items[0], base)))`: the fold over a set, function or sequence. The TLA+ definitions fold in
- * the other direction, but TLC uses the community module's Java override.
+ * `op(... op(items[1], op(items[0], base)))`: the fold over a set, function or sequence. The TLA+
+ * definitions fold in the other direction, but TLC uses the community module's Java override.
  */
 export function foldOnto(op: Operator, base: Value, items: readonly Value[]): Value {
   let result = base;

@@ -1,4 +1,7 @@
-/** The community module Graphs: a graph is a record of a set of nodes and a set of edges, which are pairs of nodes. */
+/**
+ * The community module Graphs: a graph is a record of a set of nodes and a set of edges, which are
+ * pairs of nodes.
+ */
 import { EvaluationError } from '../diagnostic.ts';
 import { equal } from '../values/equality.ts';
 import { fieldOf, functionOfMany } from '../values/functions.ts';

@@ -1,6 +1,7 @@
 /**
- * The services that built-in operators get from the current run: printing, TLCGet and TLCSet, files and randomness. The
- * engine sets a host before it evaluates. The default host discards output, has no statistics and uses a fixed seed.
+ * The services that built-in operators get from the current run: printing, TLCGet and TLCSet, files
+ * and randomness. The engine sets a host before it evaluates. The default host discards output, has
+ * no statistics and uses a fixed seed.
  */
 import type { Value } from '../values/value.ts';
 
@@ -16,7 +17,10 @@ export interface WriteMode {
 export interface Host {
   /** A line of PrintT or Print. */
   print(text: string): void;
-  /** TLCGet: a register by number, or one of TLC's names such as `level`; undefined if there is none. */
+  /**
+   * TLCGet: a register by number, or one of TLC's names such as `level`; undefined if there is
+   * none.
+   */
   get(register: number | string): Value | undefined;
   /** TLCSet: a register by number, or `exit` or `pause`. */
   set(register: number | string, value: Value): void;
@@ -35,8 +39,8 @@ export interface Host {
 }
 
 /**
- * A generator with the given seed (mulberry32): enough to choose elements, and the same on every machine. It starts
- * after the first `skipped` numbers.
+ * A generator with the given seed (mulberry32): enough to choose elements, and the same on every
+ * machine. It starts after the first `skipped` numbers.
  */
 export function seededRandom(seed: number, skipped = 0): () => number {
   let state = ((seed | 0) + Math.imul(skipped, 0x6d2b79f5)) | 0;
@@ -60,8 +64,8 @@ export function silentHost(seed = 0): Host {
 }
 
 /**
- * The host in use. It is module state for the same reason as the intern table: generated code calls built-in operators
- * with their TLA+ arguments only.
+ * The host in use. It is module state for the same reason as the intern table: generated code calls
+ * built-in operators with their TLA+ arguments only.
  */
 let current: Host = silentHost();
 
@@ -84,7 +88,10 @@ export function withHost<Result>(parts: Partial<Host>, action: () => Result): Re
   }
 }
 
-/** For evaluating a formula a second time, as explanations do: files that it wrote are not written again. */
+/**
+ * For evaluating a formula a second time, as explanations do: files that it wrote are not written
+ * again.
+ */
 export function withoutWrites<Result>(action: () => Result): Result {
   return withHost(current.writeFile === undefined ? {} : { writeFile: () => undefined }, action);
 }

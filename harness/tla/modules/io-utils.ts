@@ -1,6 +1,7 @@
 /**
- * The community module IOUtils: environment variables, numbers as text, text files. Starting a program (IOExec and its
- * variants) is refused, because a specification must not be able to run code.
+ * The community module IOUtils: environment variables, numbers as text, text files. Starting a
+ * program (IOExec and its variants) is refused, because a specification must not be able to run
+ * code.
  */
 import { OperatorError } from '../diagnostic.ts';
 import { applyFunction } from '../values/functions.ts';
@@ -52,7 +53,10 @@ function requireUtf8(options: Value, operator: string): void {
     throw new OperatorError(`${operator} does not support the charset ${charset}: use UTF-8`);
 }
 
-/** The record of a finished command. A failure of the file system is exit value 1; a missing permission stays an error. */
+/**
+ * The record of a finished command. A failure of the file system is exit value 1; a missing
+ * permission stays an error.
+ */
 function resultOf(action: () => string): Value {
   try {
     return recordOf({ exitValue: 0, stdout: str(action()), stderr: str('') });
@@ -120,7 +124,10 @@ export function serializeText(
   });
 }
 
-/** TXT writes a string and returns a result record. NDJSON writes a sequence, one item a line, and returns TRUE. */
+/**
+ * TXT writes a string and returns a result record. NDJSON writes a sequence, one item a line, and
+ * returns TRUE.
+ */
 function serialize(value: Value, file: Value, options: Value): Value {
   const format = option(options, 'format', 'Serialize');
   if (format !== 'TXT' && format !== 'NDJSON')

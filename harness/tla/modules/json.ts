@@ -28,10 +28,11 @@ function toJsonObject(value: Value): Value {
 }
 
 /**
- * Converts JSON as TLC does: a string stays a string even if a model value has that name, and numbers are truncated, so
- * that logs with fractional seconds can be read. TLC keeps only the low 32 bits of a large number. Here it is exact, so
- * that milliseconds since 1970 stay ordered. An integer beyond 2^53 arrives as the string of its digits, so it is an
- * error only where it is used as a number.
+ * Converts JSON as TLC does: a string stays a string even if a model value has that name, and
+ * numbers are truncated, so that logs with fractional seconds can be read. TLC keeps only the low
+ * 32 bits of a large number. Here it is exact, so that milliseconds since 1970 stay ordered. An
+ * integer beyond 2^53 arrives as the string of its digits, so it is an error only where it is used
+ * as a number.
  */
 function fromJson(json: unknown, keys: (string | number)[]): Value {
   const inner = (part: unknown, key: string | number): Value => {

@@ -1,6 +1,7 @@
 /**
- * The interface of modules implemented in TypeScript: a name, the extended modules, and operators by canonical ASCII
- * name. An operator takes values, or functions for its operator parameters, and returns a value.
+ * The interface of modules implemented in TypeScript: a name, the extended modules, and operators
+ * by canonical ASCII name. An operator takes values, or functions for its operator parameters, and
+ * returns a value.
  */
 import { EvaluationError, OperatorError } from '../diagnostic.ts';
 import { show } from '../values/print.ts';
@@ -12,9 +13,14 @@ export type Operator = (...args: Value[]) => Value;
 export interface Native {
   /** Number of parameters; 0 for a constant such as Nat. */
   readonly arity: number;
-  /** The arity of each parameter: 0 for a value, n for an operator of n arguments. All 0 if absent. */
+  /**
+   * The arity of each parameter: 0 for a value, n for an operator of n arguments. All 0 if absent.
+   */
   readonly parameters?: readonly number[];
-  /** Positions of arguments that its definition in TLA+ does not mention: `PrintT(out) == TRUE` is constant, whatever is printed. */
+  /**
+   * Positions of arguments that its definition in TLA+ does not mention: `PrintT(out) == TRUE` is
+   * constant, whatever is printed.
+   */
   readonly unmentioned?: readonly number[];
   /** Its arguments are not computed. */
   readonly isDeferred?: true;
@@ -56,7 +62,10 @@ export function higherOrder(
   return { arity: parameters.length, parameters, apply };
 }
 
-/** An unsupported operator. A module that mentions it loads, but evaluating it is an error that names it. */
+/**
+ * An unsupported operator. A module that mentions it loads, but evaluating it is an error that
+ * names it.
+ */
 export function refused(name: string, parameters: readonly number[], refusal: string): Native {
   const apply = (): never => {
     throw new EvaluationError(`${name} is not supported: ${refusal}`);
@@ -69,7 +78,10 @@ export function asText(value: Value, operator: string, which: string): string {
   throw wrongArgument(which, operator, 'a string', value);
 }
 
-/** TLC's message for an argument of the wrong type. `which` is `first argument`, `argument` and so on. */
+/**
+ * TLC's message for an argument of the wrong type. `which` is `first argument`, `argument` and so
+ * on.
+ */
 export function wrongArgument(
   which: string,
   operator: string,

@@ -1,7 +1,7 @@
 /**
- * The TLAPS library modules, so that specifications that extend them load without the proof system. Theorems are
- * omitted; only definitions that a specification might evaluate are included. A file of the same name beside the
- * specification or in a library folder takes precedence.
+ * The TLAPS library modules, so that specifications that extend them load without the proof system.
+ * Theorems are omitted; only definitions that a specification might evaluate are included. A file
+ * of the same name beside the specification or in a library folder takes precedence.
  */
 import { textModule } from './text-module.ts';
 

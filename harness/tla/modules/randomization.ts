@@ -14,7 +14,10 @@ function count(k: Value, operator: string, which = 'first argument'): number {
   throw wrongArgument(which, operator, 'a nonnegative integer', k);
 }
 
-/** A set of k elements of S, each such set equally likely: selection sampling, which keeps the order. */
+/**
+ * A set of k elements of S, each such set equally likely: selection sampling, which keeps the
+ * order.
+ */
 function randomSubset(k: Value, S: Value): Value {
   let wanted = count(k, 'RandomSubset');
   if (isLarge(S) && wanted <= sizeOf(S) / 2) return makeSet(sampleSome(S, wanted, nextRandom));
@@ -32,7 +35,10 @@ function randomSubset(k: Value, S: Value): Value {
   return sortedSet(chosen);
 }
 
-/** At most k subsets of S, each with n elements on average: each element is taken with probability n / |S|. */
+/**
+ * At most k subsets of S, each with n elements on average: each element is taken with probability n
+ * / |S|.
+ */
 function randomSets(k: Value, n: Value, S: Value, operator: string): Value[] {
   const size = sizeOf(S);
   const average = count(n, operator, 'second argument');

@@ -1,4 +1,7 @@
-/** The module Reals. TLC has no real numbers: the names exist, so that a specification loads, and using one is an error. */
+/**
+ * The module Reals. TLC has no real numbers: the names exist, so that a specification loads, and
+ * using one is an error.
+ */
 import { OperatorError } from '../diagnostic.ts';
 import { binary, constant, type NativeModule } from './native.ts';
 

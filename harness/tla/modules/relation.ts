@@ -1,6 +1,6 @@
 /**
- * The community module Relation: a relation over S is a function from pairs to Booleans, or, in the operators whose name
- * ends in `Under`, an operator of two arguments.
+ * The community module Relation: a relation over S is a function from pairs to Booleans, or, in the
+ * operators whose name ends in `Under`, an operator of two arguments.
  */
 import { applyFunction, functionOfMany } from '../values/functions.ts';
 import { elementsOf } from '../values/membership.ts';

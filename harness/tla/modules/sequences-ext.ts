@@ -1,4 +1,7 @@
-/** The community module SequencesExt, after its published definitions. Replacing parts of sequences is in sub-sequences.ts. */
+/**
+ * The community module SequencesExt, after its published definitions. Replacing parts of sequences
+ * is in sub-sequences.ts.
+ */
 import { EvaluationError } from '../diagnostic.ts';
 import { equal } from '../values/equality.ts';
 import { applyFunction, except } from '../values/functions.ts';
@@ -97,7 +100,10 @@ function lastPositionOf(s: Value, operator: string, test: (x: Value) => boolean)
   return sequenceItems(s, operator).findLastIndex(test) + 1;
 }
 
-/** The result is a position in the whole sequence, as in the Java override; the TLA+ text counts from `from`. */
+/**
+ * The result is a position in the whole sequence, as in the Java override; the TLA+ text counts
+ * from `from`.
+ */
 function selectInSubSeq(operator: string, find: typeof positionOf): Native {
   return higherOrder([0, 0, 0, 1], (s: Value, from: Value, to: Value, test: Operator) => {
     const position = find(subSequence(s, from, to), operator, (x) => asBoolean(test(x), operator));

@@ -1,4 +1,7 @@
-/** The module Sequences, as TLC has it: strings are sequences too for Len, \o, Head, Tail, SubSeq and SelectSeq. */
+/**
+ * The module Sequences, as TLC has it: strings are sequences too for Len, \o, Head, Tail, SubSeq
+ * and SelectSeq.
+ */
 import { OperatorError } from '../diagnostic.ts';
 import { asSequence } from '../values/functions.ts';
 import { seqSet } from '../values/infinite-set.ts';

@@ -3,7 +3,10 @@ import type { Value } from '../values/value.ts';
 import { type Operator, wrongArgument } from './native.ts';
 import { sequenceItems, sequenceOf } from './sequences.ts';
 
-/** `SortSeq(s, Op)` uses insertion sort, as TLC does, so that the result matches TLC's even if `Op` is not a strict order. */
+/**
+ * `SortSeq(s, Op)` uses insertion sort, as TLC does, so that the result matches TLC's even if `Op`
+ * is not a strict order.
+ */
 export function sortSequence(s: Value, before: Operator): Value {
   const items = sequenceItems(s, 'SortSeq', 'first argument').slice();
   for (let i = 1; i < items.length; i++) {

@@ -1,6 +1,6 @@
 /**
- * All modules implemented in TypeScript, by name: the standard and the community modules. A specification's own file of
- * the same name takes precedence.
+ * All modules implemented in TypeScript, by name: the standard and the community modules. A
+ * specification's own file of the same name takes precedence.
  */
 import { bags } from './bags.ts';
 import { bitwise } from './bitwise.ts';

@@ -13,8 +13,9 @@ function countsOf(value: Value, which: string, least: number): readonly number[]
 }
 
 /**
- * The probability that a chi-square variable exceeds `statistic`: 1 - P(a, x), with the power series of the regularized
- * incomplete gamma function P. Terms are kept as logarithms, because the first ones underflow when x is large.
+ * The probability that a chi-square variable exceeds `statistic`: 1 - P(a, x), with the power
+ * series of the regularized incomplete gamma function P. Terms are kept as logarithms, because the
+ * first ones underflow when x is large.
  */
 function pValue(statistic: number, degreesOfFreedom: number): number {
   const a = degreesOfFreedom / 2;
@@ -32,7 +33,10 @@ function pValue(statistic: number, degreesOfFreedom: number): number {
   return Math.max(0, 1 - sum);
 }
 
-/** TRUE unless the test rejects `expected` at significance level `alpha`. Expected counts are scaled to the observed total. */
+/**
+ * TRUE unless the test rejects `expected` at significance level `alpha`. Expected counts are scaled
+ * to the observed total.
+ */
 function chiSquare(expected: Value, actual: Value, alpha: Value): boolean {
   const weights = countsOf(expected, 'first argument', 1);
   const observed = countsOf(actual, 'second argument', 0);

@@ -60,7 +60,10 @@ function replaceFirst(r: Value, s: Value, t: Value): Value {
   return at < 0 ? t : replaceAt(at + 1, r, s, t);
 }
 
-/** Replaces as many parts equal to `s` as there can be, from the left. An empty `s` is before each item. */
+/**
+ * Replaces as many parts equal to `s` as there can be, from the left. An empty `s` is before each
+ * item.
+ */
 function replaceAll(r: Value, s: Value, t: Value): Value {
   const [by, part, whole] = [r, s, t].map((x) => sequenceItems(x, 'ReplaceAllSubSeqs')) as [
     Value[],

@@ -1,4 +1,7 @@
-/** The module TLCExt. Operators that need TLC's internals, such as its fingerprints or the behaviour so far, are refused. */
+/**
+ * The module TLCExt. Operators that need TLC's internals, such as its fingerprints or the behaviour
+ * so far, are refused.
+ */
 import { EvaluationError } from '../diagnostic.ts';
 import { equal } from '../values/equality.ts';
 import { applyFunction } from '../values/functions.ts';

@@ -1,4 +1,7 @@
-/** The community module VectorClocks: clocks are functions to natural numbers, and a node that is not in a clock counts as 0. */
+/**
+ * The community module VectorClocks: clocks are functions to natural numbers, and a node that is
+ * not in a clock counts as 0.
+ */
 import { asFunction } from '../values/functions.ts';
 import { argumentAt, imagesOf, type Value } from '../values/value.ts';
 import { higherOrder, type NativeModule, type Operator, wrongArgument } from './native.ts';
@@ -36,8 +39,8 @@ function isCausalOrder(log: Value, clock: Operator): boolean {
 }
 
 /**
- * The log in a causal order; the published definition leaves open which one. An entry that happened before another has
- * the smaller sum of ticks, so sorting by that sum is enough.
+ * The log in a causal order; the published definition leaves open which one. An entry that happened
+ * before another has the smaller sum of ticks, so sorting by that sum is enough.
  */
 function causalOrder(log: Value, clock: Operator): Value {
   const entries = sequenceItems(log, 'CausalOrder').map((entry) => {

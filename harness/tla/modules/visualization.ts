@@ -1,4 +1,7 @@
-/** The community modules that draw states and traces: SVG, GraphViz and ShiViz, and TLC's module Toolbox. */
+/**
+ * The community modules that draw states and traces: SVG, GraphViz and ShiViz, and TLC's module
+ * Toolbox.
+ */
 import { applyFunction, asFunction } from '../values/functions.ts';
 import { emptyTuple, makeTuple, recordOf, str } from '../values/make.ts';
 import { show } from '../values/print.ts';

@@ -1,6 +1,7 @@
 /**
- * A batch is a range of states or behaviours, with room for its result, in shared memory. It is evaluated speculatively:
- * without any effect on the search. If it needs one, it is refused, and the main thread repeats it in order.
+ * A batch is a range of states or behaviours, with room for its result, in shared memory. It is
+ * evaluated speculatively: without any effect on the search. If it needs one, it is refused, and
+ * the main thread repeats it in order.
  */
 import { evaluationFailure } from '../diagnostic.ts';
 import { limitBehind } from '../explore/limits.ts';
@@ -113,7 +114,10 @@ export function refusalOf(error: unknown): Refusal {
   return 'violation';
 }
 
-/** Runs `action`, and ends it at its first side effect, or its first question whose answer depends on the search. */
+/**
+ * Runs `action`, and ends it at its first side effect, or its first question whose answer depends
+ * on the search.
+ */
 export function speculatively<Result>(level: () => number, action: () => Result): Result {
   const services: Partial<Host> = {
     print: () => refuse('print'),

@@ -1,10 +1,11 @@
 /**
- * The batches of a breadth-first search. A thread expands rows of the state table, checks all properties, and proposes
- * the successors that it does not find in the table. The main thread adds the proposals in order, so every state gets
- * the same row as with one worker.
+ * The batches of a breadth-first search. A thread expands rows of the state table, checks all
+ * properties, and proposes the successors that it does not find in the table. The main thread adds
+ * the proposals in order, so every state gets the same row as with one worker.
  *
- * A result is the count of each label, followed by records. A record is a parent row and then either a label, a key's hash, the key
- * and, under VIEW or SYMMETRY, a row; or, for liveness checking, the complement of a target that is in the table.
+ * A result is the count of each label, followed by records. A record is a parent row and then
+ * either a label, a key's hash, the key and, under VIEW or SYMMETRY, a row; or, for liveness
+ * checking, the complement of a target that is in the table.
  */
 
 import type { SpilledStates } from '../disk/spilled-states.ts';
@@ -36,7 +37,10 @@ export class Expansion implements Evaluator {
   private parent = 0;
   private generated = 0;
 
-  /** `withSteps`: report every step, for the state graph. `visibleRows`: how many rows this thread may read. */
+  /**
+   * `withSteps`: report every step, for the state graph. `visibleRows`: how many rows this thread
+   * may read.
+   */
   constructor(
     plan: SearchPlan,
     states: SharedStates,
@@ -92,8 +96,9 @@ export class Expansion implements Evaluator {
   }
 
   /**
-   * Records the step. Returns false if its target is known to be old: it is in the table, or this thread has proposed it
-   * before. A thread's batches are in ascending order, so that proposal reaches the table first.
+   * Records the step. Returns false if its target is known to be old: it is in the table, or this
+   * thread has proposed it before. A thread's batches are in ascending order, so that proposal
+   * reaches the table first.
    */
   private propose(slot: number): boolean {
     const { states } = this;

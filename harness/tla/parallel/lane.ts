@@ -1,7 +1,7 @@
 /**
- * A lane is the ring of batches between the main thread and one worker. The main thread issues batches and releases
- * them; the worker finishes them in the same order. The atomic counters also order the accesses to all other shared
- * memory.
+ * A lane is the ring of batches between the main thread and one worker. The main thread issues
+ * batches and releases them; the worker finishes them in the same order. The atomic counters also
+ * order the accesses to all other shared memory.
  */
 import { Batch } from './batch.ts';
 
@@ -109,7 +109,10 @@ export class Lane {
     this.released++;
   }
 
-  /** The worker's next batch. It blocks until there is one, and returns `undefined` once the lane is closed. */
+  /**
+   * The worker's next batch. It blocks until there is one, and returns `undefined` once the lane is
+   * closed.
+   */
   take(): Batch | undefined {
     const { finished } = this;
     while (this.status !== Status.closed) {

@@ -1,4 +1,6 @@
-/** Runs a breadth-first search or a simulation on several workers, with the same result as on one. */
+/**
+ * Runs a breadth-first search or a simulation on several workers, with the same result as on one.
+ */
 
 import type { Identification } from '../disk/spilled-states.ts';
 import {
@@ -61,9 +63,9 @@ export class ParallelSearch {
   }
 
   /**
-   * The table that `search` starts with. Until the workers start it is an ordinary one, which is faster, except under VIEW
-   * or SYMMETRY, where moving the states would compute every key again. Throws EvaluationError if SYMMETRY is not a set of
-   * permutations.
+   * The table that `search` starts with. Until the workers start it is an ordinary one, which is
+   * faster, except under VIEW or SYMMETRY, where moving the states would compute every key again.
+   * Throws EvaluationError if SYMMETRY is not a set of permutations.
    */
   tableFor(spec: Specification): StateTable {
     const states = new SharedStates(spec, growingMemory(), true);

@@ -25,14 +25,18 @@ export interface Opening {
   readonly update: Update;
 }
 
-/** Every later message: what the main thread has added. Names are in the order of the vocabulary. */
+/**
+ * Every later message: what the main thread has added. Names are in the order of the vocabulary.
+ */
 export interface Update {
   readonly names: readonly { readonly text: string; readonly isString: boolean }[];
   readonly rows: RowsUpdate | undefined;
   readonly keys: RowsUpdate | undefined;
 }
 
-/** The number of batches that a worker may have, so that it has work while the main thread is busy. */
+/**
+ * The number of batches that a worker may have, so that it has work while the main thread is busy.
+ */
 const laneCapacity = 3;
 
 export class WorkerPool {
@@ -68,7 +72,9 @@ export class WorkerPool {
     for (const lane of this.lanes) lane.waitForStart(milliseconds);
   }
 
-  /** Sends new names and arrays first, so that a worker has everything that the visible rows need. */
+  /**
+   * Sends new names and arrays first, so that a worker has everything that the visible rows need.
+   */
   publish(position: number, visible: number): void {
     const update = this.update();
     if (update.names.length > 0 || update.rows !== undefined || update.keys !== undefined)

@@ -1,11 +1,17 @@
-/** A direct-mapped cache from recent states to an integer. Most generated states were generated shortly before. */
+/**
+ * A direct-mapped cache from recent states to an integer. Most generated states were generated
+ * shortly before.
+ */
 import { hashRow } from '../explore/state-table.ts';
 
 /** What `get` returns for a state that is not in the cache. */
 export const absent = -2;
 
 export class RecentStates {
-  /** Each entry is a value and the state's codes. An unused one is filled with `absent`, which is no code. */
+  /**
+   * Each entry is a value and the state's codes. An unused one is filled with `absent`, which is no
+   * code.
+   */
   private readonly entries: Int32Array;
   private readonly width: number;
   private readonly mask: number;

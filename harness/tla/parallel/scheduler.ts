@@ -1,7 +1,8 @@
 /**
- * The main thread's loop in a parallel search. It hands out consecutive batches, evaluates some itself, and commits the
- * results strictly in order. A batch that is refused or late runs through the ordinary sequential code instead. So the
- * outcome depends neither on timing nor on whether a worker survives.
+ * The main thread's loop in a parallel search. It hands out consecutive batches, evaluates some
+ * itself, and commits the results strictly in order. A batch that is refused or late runs through
+ * the ordinary sequential code instead. So the outcome depends neither on timing nor on whether a
+ * worker survives.
  */
 import type { Stepwise } from '../explore/stepwise.ts';
 import { vocabulary } from '../values/intern.ts';
@@ -25,7 +26,10 @@ export interface Job {
   spanFrom(from: number): Span;
   /** Handles the items before `end` sequentially. */
   runUntil(end: number): void;
-  /** Applies the result of the batch at `position`. Returns false, without any change, if it must run sequentially. */
+  /**
+   * Applies the result of the batch at `position`. Returns false, without any change, if it must
+   * run sequentially.
+   */
   commit(batch: Batch): boolean;
 }
 
@@ -35,7 +39,10 @@ export interface Span {
 }
 
 const overdueMilliseconds = 10_000;
-/** The time that a batch should take. Neighbouring states share memoized results, so long batches are faster. */
+/**
+ * The time that a batch should take. Neighbouring states share memoized results, so long batches
+ * are faster.
+ */
 const batchMilliseconds = 40;
 /** The least work that is worth waking another thread for. */
 const handOverMilliseconds = 0.2;
@@ -133,7 +140,10 @@ export class Scheduler {
     return this.pool.batchSize === undefined ? Math.min(size, this.size) : 1;
   }
 
-  /** Takes a batch, gives the following ones to the workers, and evaluates it. Returns false if it could take none. */
+  /**
+   * Takes a batch, gives the following ones to the workers, and evaluates it. Returns false if it
+   * could take none.
+   */
   private workOnOwn(share: number): boolean {
     const { own, pool, queue } = this;
     if (queue.length === 0) {
@@ -222,7 +232,9 @@ export class Scheduler {
     this.estimate(milliseconds, job.position - from);
   }
 
-  /** Averages the time per item. The estimate at most halves in one step, so batches grow gradually. */
+  /**
+   * Averages the time per item. The estimate at most halves in one step, so batches grow gradually.
+   */
   private estimate(milliseconds: number, items: number): void {
     if (items > 0) this.itemMilliseconds = (this.itemMilliseconds + milliseconds / items) / 2;
   }

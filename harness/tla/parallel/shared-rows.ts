@@ -1,4 +1,7 @@
-/** A state table in shared memory. The main thread writes it, and workers read it at the same time, without locks. */
+/**
+ * A state table in shared memory. The main thread writes it, and workers read it at the same time,
+ * without locks.
+ */
 import { StateTable } from '../explore/state-table.ts';
 
 /** The arrays that a reader does not have yet. */

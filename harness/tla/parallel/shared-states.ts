@@ -1,6 +1,6 @@
 /**
- * One thread's view of the visited states of a parallel search. It takes and returns the thread's own codes, like any
- * state table, and stores shared codes.
+ * One thread's view of the visited states of a parallel search. It takes and returns the thread's
+ * own codes, like any state table, and stores shared codes.
  */
 
 import { Fingerprints } from '../disk/fingerprints.ts';
@@ -25,7 +25,10 @@ export class SharedStates extends StateTable {
   keys: KeySet;
   /** If so, `keys` are fingerprints, `rows` is empty, and each batch contains its states. */
   isOnDisk = false;
-  /** The rows of recent states. A speculative evaluation may store -1 for a state that it has proposed. */
+  /**
+   * The rows of recent states. A speculative evaluation may store -1 for a state that it has
+   * proposed.
+   */
   recent: RecentStates;
   /** False if a state's key may change, so that `recent` must stay empty. */
   readonly isStable: boolean;

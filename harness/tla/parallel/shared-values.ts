@@ -1,6 +1,7 @@
 /**
- * Translates between one thread's codes and the shared codes, which mean the same value in every thread, or in
- * a file. Both are odd for small integers, and 2 and 4 for FALSE and TRUE. Each value is translated once in each thread that needs it.
+ * Translates between one thread's codes and the shared codes, which mean the same value in every
+ * thread, or in a file. Both are odd for small integers, and 2 and 4 for FALSE and TRUE. Each value
+ * is translated once in each thread that needs it.
  */
 import { codeOf, valueOfCode, vocabulary } from '../values/intern.ts';
 import { makeFunction, makeTuple, sortedSet } from '../values/make.ts';
@@ -85,7 +86,8 @@ export class SharedValues {
       case Tag.func:
         return this.enterParts(Kind.func, value.domain, value.values, top);
       default:
-        // Only a VIEW can contain an infinite value. It has no flat form, so the main thread's id stands for it.
+        // Only a VIEW can contain an infinite value. It has no flat form, so the main thread's id
+        // stands for it.
         return this.isMain ? this.enterPair(Kind.infinite, value.id, 0, top) : refuse('view');
     }
   }
@@ -112,7 +114,10 @@ export class SharedValues {
     return this.store.enter(kind, this.stack, top, end - top);
   }
 
-  /** Builds a value after its parts. It uses no recursion, because steps can nest a value to any depth. */
+  /**
+   * Builds a value after its parts. It uses no recursion, because steps can nest a value to any
+   * depth.
+   */
   private load(shared: number): number {
     const waiting = [shared];
     for (let next = waiting.at(-1); next !== undefined; next = waiting.at(-1)) {

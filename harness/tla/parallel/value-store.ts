@@ -1,13 +1,17 @@
 /**
- * An exact, lock-free intern table of flat entries in shared memory. An entry is a kind and a list of integers, and
- * equal entries get the same id in every thread. Each hash bucket is a binary tree that branches on further bits of the
- * hash, so the table never has to be rebuilt. An entry is written first, and then linked with one compare-and-swap.
+ * An exact, lock-free intern table of flat entries in shared memory. An entry is a kind and a list
+ * of integers, and equal entries get the same id in every thread. Each hash bucket is a binary tree
+ * that branches on further bits of the hash, so the table never has to be rebuilt. An entry is
+ * written first, and then linked with one compare-and-swap.
  */
 import { OverLimit } from '../explore/limits.ts';
 import { hashRow } from '../explore/state-table.ts';
 import { mix } from '../values/intern.ts';
 
-/** A shared WebAssembly memory, which unlike a SharedArrayBuffer can grow without slowing down its typed arrays. */
+/**
+ * A shared WebAssembly memory, which unlike a SharedArrayBuffer can grow without slowing down its
+ * typed arrays.
+ */
 export interface GrowingMemory {
   readonly buffer: SharedArrayBuffer;
   grow(pages: number): number;
@@ -17,7 +21,10 @@ declare const WebAssembly: {
   readonly Memory: new (size: { initial: number; maximum: number; shared: true }) => GrowingMemory;
 };
 
-/** Sizes in 32-bit words. Word 0 of the memory counts the words that threads have reserved for entries. */
+/**
+ * Sizes in 32-bit words. Word 0 of the memory counts the words that threads have reserved for
+ * entries.
+ */
 const pageLength = 1 << 14;
 const pagesMax = (1 << 16) - 1;
 const bucketsStart = 16;

@@ -1,4 +1,7 @@
-/** A worker's side of a parallel search: it compiles the specification for itself, and evaluates the batches of its lane. */
+/**
+ * A worker's side of a parallel search: it compiles the specification for itself, and evaluates the
+ * batches of its lane.
+ */
 import type { Memory } from '../explore/limits.ts';
 import { planSearch } from '../explore/plan.ts';
 import { Simulation } from '../explore/simulation.ts';
@@ -16,8 +19,8 @@ import { SharedStates } from './shared-states.ts';
 import type { Channel } from './threads.ts';
 
 /**
- * Works until the main thread closes the lane. A worker that cannot go on sends the reason and leaves, and the main
- * thread does its share. `load` must give the main thread's specification.
+ * Works until the main thread closes the lane. A worker that cannot go on sends the reason and
+ * leaves, and the main thread does its share. `load` must give the main thread's specification.
  */
 export function serve(
   load: () => Specification,

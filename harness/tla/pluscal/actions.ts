@@ -45,7 +45,10 @@ function segmentsOf(block: Block, next: string | undefined): [Segment, ...Segmen
   return segments as [Segment, ...Segment[]];
 }
 
-/** The labelled segments inside one, in the order in which the official translator defines their actions. */
+/**
+ * The labelled segments inside one, in the order in which the official translator defines their
+ * actions.
+ */
 function segmentsInside({ statements, next }: Segment): Segment[] {
   const reachable = isEndless(statements[0]) ? statements.slice(0, 1) : statements;
   return reachable.flatMap(({ kind, blocks, label }) => {
@@ -66,7 +69,9 @@ function withInner(segment: Segment): Segment[] {
   return [segment, ...segmentsInside(segment)];
 }
 
-/** The official translator drops the test `(TRUE)`, but still gives such a loop a program counter. */
+/**
+ * The official translator drops the test `(TRUE)`, but still gives such a loop a program counter.
+ */
 export function isEndless(statement: Statement | undefined, tests = ['TRUE', '( TRUE )']): boolean {
   return (
     statement?.kind === 'while' && tests.includes(statement.value.map(({ text }) => text).join(' '))
@@ -77,7 +82,10 @@ export class ActionWriter {
   private readonly scope: Scope;
   private readonly routine: Routine;
   private readonly pc: Declared | undefined;
-  /** What a tail call restores. An outer call of a recursive procedure goes on to read its parameters. */
+  /**
+   * What a tail call restores. An outer call of a recursive procedure goes on to read its
+   * parameters.
+   */
   private readonly restoredByTailCall: readonly Binding[];
 
   constructor(

@@ -1,6 +1,7 @@
 /**
- * Finds a module's PlusCal algorithm and its translation, by the markers that the official translator uses. A mention
- * in prose does not count: a name and the start of a body must follow. Nor does one after `\*`.
+ * Finds a module's PlusCal algorithm and its translation, by the markers that the official
+ * translator uses. A mention in prose does not count: a name and the start of a body must follow.
+ * Nor does one after `\*`.
  */
 import { checksum } from './checksum.ts';
 import { tokensIn } from './tokens.ts';
@@ -81,7 +82,10 @@ const end = /\bEND\s+TRANSLATION\b/;
 /** Starts the line in which a translation records the options of the command line. */
 export const flagsComment = '\\* Translated with: ';
 
-/** The indices of the lines around the translation, or -1. A marker that starts its comment wins over one in a sentence. */
+/**
+ * The indices of the lines around the translation, or -1. A marker that starts its comment wins
+ * over one in a sentence.
+ */
 export function markersIn(lines: readonly string[]): Record<'first' | 'last', number> {
   const plain = lines.findIndex((line) => /^\W*BEGIN\s+TRANSLATION\b/.test(line));
   const first = plain >= 0 ? plain : lines.findIndex((line) => begin.test(line));

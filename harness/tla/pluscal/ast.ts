@@ -1,4 +1,7 @@
-/** The syntax tree of a PlusCal algorithm. Expressions stay lists of tokens, because the translation keeps their text. */
+/**
+ * The syntax tree of a PlusCal algorithm. Expressions stay lists of tokens, because the translation
+ * keeps their text.
+ */
 import { inAscii } from './tokens.ts';
 
 /** A token with its position in the module, from 1. */
@@ -99,7 +102,10 @@ export function statementsIn(block: Block, into: Statement[] = []): Statement[] 
   return into;
 }
 
-/** Whether the word at this index names a record field, and so is neither a variable nor a parameter. */
+/**
+ * Whether the word at this index names a record field, and so is neither a variable nor a
+ * parameter.
+ */
 export function isField(expression: Expression, index: number): boolean {
   const before = expression[index - 1]?.text;
   const after = inAscii(expression[index + 1]?.text ?? '');

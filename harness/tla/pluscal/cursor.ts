@@ -1,4 +1,7 @@
-/** Reads the tokens of an algorithm, and finds where each TLA+ expression ends. The TLA+ parser checks them later. */
+/**
+ * Reads the tokens of an algorithm, and finds where each TLA+ expression ends. The TLA+ parser
+ * checks them later.
+ */
 import { type Expression, PlusCalError, type Word } from './ast.ts';
 import { afterComment, inAscii, keywords, tokensIn } from './tokens.ts';
 

@@ -1,4 +1,7 @@
-/** Writes the declarations and definitions of a translation: the variables, Init, the actions, Next and Spec. */
+/**
+ * Writes the declarations and definitions of a translation: the variables, Init, the actions, Next
+ * and Spec.
+ */
 import { type Action, ActionWriter, isEndless } from './actions.ts';
 import {
   type Binding,
@@ -25,7 +28,10 @@ import { operand, protect, Scope } from './scope.ts';
 
 type Process = Routine & { readonly id: Binding };
 
-/** The columns from which the official translator measures whether a list in Next or Spec fits on a line. */
+/**
+ * The columns from which the official translator measures whether a list in Next or Spec fits on a
+ * line.
+ */
 const nextMargin = 36;
 const specMargin = 11;
 

@@ -1,6 +1,7 @@
 /**
- * Parses a module whose algorithm has no translation, or a stale one, as if it had a current one. All positions refer
- * to the file as it is, so an error in the translation names its line in the algorithm.
+ * Parses a module whose algorithm has no translation, or a stale one, as if it had a current one.
+ * All positions refer to the file as it is, so an error in the translation names its line in the
+ * algorithm.
  */
 import { DiagnosticError } from '../diagnostic.ts';
 import type { Module, Span } from '../syntax/ast.ts';
@@ -38,7 +39,10 @@ export function parseWithPlusCal(text: string, file: string): ParsedFile {
   }
 }
 
-/** An algorithm is only a comment if it has no translation, and is outside the module or beside a behaviour written in TLA+. */
+/**
+ * An algorithm is only a comment if it has no translation, and is outside the module or beside a
+ * behaviour written in TLA+.
+ */
 function isComment(
   { line, translation, hasLoneMarker }: Algorithm,
   { span, units }: Module,

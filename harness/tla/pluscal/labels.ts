@@ -1,6 +1,6 @@
 /**
- * The rules on where labels must stand. A step runs from one label to the next, assigns each variable at most once, and
- * contains no loop.
+ * The rules on where labels must stand. A step runs from one label to the next, assigns each
+ * variable at most once, and contains no loop.
  */
 import {
   type Block,
@@ -12,7 +12,10 @@ import {
 } from './ast.ts';
 import type { Options } from './options.ts';
 
-/** Adds the missing labels, and returns their statements. Throws PlusCalError where a label may not be added. */
+/**
+ * Adds the missing labels, and returns their statements. Throws PlusCalError where a label may not
+ * be added.
+ */
 export function completeLabels({ routines }: Program, options: Options): readonly Statement[] {
   const names = new Set(
     routines.flatMap(({ body }) => statementsIn(body)).flatMap(({ label }) => label?.name ?? []),
@@ -54,7 +57,8 @@ function visit(block: Block, before: ReadonlySet<string>, place: Place): Readonl
     const inside = whole.slice(1).find(({ label }) => label !== undefined);
     if (inside !== undefined) throw new PlusCalError('"with" cannot contain a label', inside.at);
     if (statement.label === undefined && !continuesCall(previous, statement)) {
-      // For `with`, the official translator also counts what was assigned before the block, in an earlier step.
+      // For `with`, the official translator also counts what was assigned before the block, in an
+      // earlier step.
       const isCautious = kind === 'with' && place.mayAdd;
       const twice = whole
         .flatMap((each) => targetsOf(each, routine))

@@ -1,4 +1,7 @@
-/** Prints the translation, and records where each piece comes from. Columns matter, because TLA+ reads lists by them. */
+/**
+ * Prints the translation, and records where each piece comes from. Columns matter, because TLA+
+ * reads lists by them.
+ */
 import type { Expression, Word } from './ast.ts';
 
 export type Layout =
@@ -93,8 +96,9 @@ class Printer {
   }
 
   /**
-   * Replacements push the words after them to the right. A new line moves as far as the nearest word above it that is not
-   * to its right, so it stays aligned with its bullet, and stays left of every list that it ends.
+   * Replacements push the words after them to the right. A new line moves as far as the nearest
+   * word above it that is not to its right, so it stays aligned with its bullet, and stays left of
+   * every list that it ends.
    */
   private arrange(words: Expression, parts: readonly Layout[]): void {
     const outer = this.origin;

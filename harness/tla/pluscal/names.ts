@@ -1,6 +1,7 @@
 /**
- * Gives the labels, variables and routines their names in TLA+, where they share one scope. Properties mention these
- * names, so a clash is resolved as by the official translator: with `_` and a prefix of the owner's name.
+ * Gives the labels, variables and routines their names in TLA+, where they share one scope.
+ * Properties mention these names, so a clash is resolved as by the official translator: with `_`
+ * and a prefix of the owner's name.
  */
 import {
   type Binding,

@@ -1,7 +1,7 @@
 /**
- * A form of a module in which two translations of one algorithm are equal, whichever translator wrote them. It leaves out
- * layout, the order of definitions and variables, the spelling of UNCHANGED, the name `Terminating`, and the positions in
- * the messages of assertions.
+ * A form of a module in which two translations of one algorithm are equal, whichever translator
+ * wrote them. It leaves out layout, the order of definitions and variables, the spelling of
+ * UNCHANGED, the name `Terminating`, and the positions in the messages of assertions.
  */
 import type { Expression, Module, Unit } from '../syntax/ast.ts';
 

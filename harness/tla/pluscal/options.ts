@@ -1,4 +1,6 @@
-/** The translator's options, from the command line or from `PlusCal options (...)` in the module. */
+/**
+ * The translator's options, from the command line or from `PlusCal options (...)` in the module.
+ */
 
 export interface Options {
   fairness?: 'wf' | 'sf' | 'wfNext' | 'nof';
@@ -9,7 +11,10 @@ export interface Options {
   lineWidth: number;
   writesConfig: boolean;
   hasDoneDisjunct: boolean;
-  /** For comparisons with `pcal.trans`: repeat its fault, that a tail call never restores the caller's parameters. */
+  /**
+   * For comparisons with `pcal.trans`: repeat its fault, that a tail call never restores the
+   * caller's parameters.
+   */
   keepsParameters?: boolean;
 }
 
@@ -28,7 +33,10 @@ const switches: Readonly<Record<string, Partial<Options>>> = {
   debug: {},
 };
 
-/** Each returns undefined for an invalid value. Versions of the language before 1.5 were translated differently. */
+/**
+ * Each returns undefined for an invalid value. Versions of the language before 1.5 were translated
+ * differently.
+ */
 const settings: Readonly<Record<string, (value: string) => Partial<Options> | undefined>> = {
   labelRoot: (value) => (/^[A-Za-z_]\w*$/.test(value) ? { labelRoot: value } : undefined),
   lineWidth: (value) => (Number(value) >= 60 ? { lineWidth: Number(value) } : undefined),

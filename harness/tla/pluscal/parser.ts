@@ -1,4 +1,7 @@
-/** Parses a PlusCal algorithm in the P-syntax (`begin` and `end`) or the C-syntax (braces). Throws PlusCalError. */
+/**
+ * Parses a PlusCal algorithm in the P-syntax (`begin` and `end`) or the C-syntax (braces). Throws
+ * PlusCalError.
+ */
 import {
   type Assignment,
   type Binding,
@@ -226,7 +229,8 @@ export class Parser {
     if (at.text === 'with') {
       const start = input.peek();
       const bindings = this.header(() => this.bindings(), 'do');
-      // The position appears in the comment on a renamed label, as the official translator reports it.
+      // The position appears in the comment on a renamed label, as the official translator reports
+      // it.
       const place = this.hasBraces ? start : at;
       const wrap = (body: Block, binding: Binding): Block => [
         { kind: 'with', at: place, binding, blocks: [body] },

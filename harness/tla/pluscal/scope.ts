@@ -1,4 +1,7 @@
-/** Translates the expressions and assignments of one routine: its variables get their names, primes and `[self]`. */
+/**
+ * Translates the expressions and assignments of one routine: its variables get their names, primes
+ * and `[self]`.
+ */
 import { type Expression, isField, PlusCalError, type Routine, type Word } from './ast.ts';
 import { conjunction, type Layout, list, textOf, withCommas } from './layout.ts';
 import type { Declared, Names } from './names.ts';
@@ -93,13 +96,18 @@ function isCompound([first, second]: Expression): boolean {
   return second !== undefined || (first?.argument !== undefined && isCompound(first.argument));
 }
 
-/** The right side of an equation. The official translator adds parentheses for these characters in the first line. */
+/**
+ * The right side of an equation. The official translator adds parentheses for these characters in
+ * the first line.
+ */
 export function operand(value: Layout): Layout {
   const [first = ''] = outsideBrackets(value).split('\n', 1);
   return /[=#<>]|\|-|-\||\/\\|\\[^ oX]/.test(first) ? ['(', value, ')'] : protect(value);
 }
 
-/** Operators that bind no tighter than `=`, and the constructs that take in everything after them. */
+/**
+ * Operators that bind no tighter than `=`, and the constructs that take in everything after them.
+ */
 const weak =
   /[=#∧∨⇒≡≠∈∉⊆≤≥⟹⇔⟺⊂⊃⊇≺≻⪯⪰]|<(?!:)|(?<!:)>|\/\\|\\\/|\\(?:in|notin|subseteq|land|lor|equiv|leq|geq)\b/;
 const openEnded = /\b(?:IF|CASE|LET|CHOOSE)\b|\\[AE]\b|^\s*(?:\/\\|\\\/)/;

@@ -1,6 +1,6 @@
 /**
- * Finds out whether a written translation is that of its algorithm, by translating again. Checksums cannot tell: old
- * translations have none, and each translator computes its own.
+ * Finds out whether a written translation is that of its algorithm, by translating again. Checksums
+ * cannot tell: old translations have none, and each translator computes its own.
  */
 import { type Diagnostic, DiagnosticError } from '../diagnostic.ts';
 import type { Module } from '../syntax/ast.ts';
@@ -46,7 +46,10 @@ export function staleness(
   };
 }
 
-/** For uses of a specification that ignore fairness, and whose results have no remarks. Throws DiagnosticError. */
+/**
+ * For uses of a specification that ignore fairness, and whose results have no remarks. Throws
+ * DiagnosticError.
+ */
 export function refuseStale<Loaded extends { readonly stale: readonly StaleTranslation[] }>(
   spec: Loaded,
 ): Loaded {

@@ -1,6 +1,6 @@
 /**
- * Translates the PlusCal algorithm of a module to TLA+. The translation has the same tokens as that of `pcal.trans` 1.11,
- * which `npm run fuzz:pluscal` checks.
+ * Translates the PlusCal algorithm of a module to TLA+. The translation has the same tokens as that
+ * of `pcal.trans` 1.11, which `npm run fuzz:pluscal` checks.
  */
 import { DiagnosticError } from '../diagnostic.ts';
 import type { Span } from '../syntax/ast.ts';
@@ -69,7 +69,8 @@ function translate(
   const shaping = flags.filter((flag) => !/^-(nocfg|unixEOL|debug)$/.test(flag));
   const record = shaping.length === 0 ? [] : [flagsComment + shaping.join(' ')];
   const body = print(rows([...record, writer.all()]), options.lineWidth);
-  // The algorithm's checksum is one of the official translator's own syntax tree. `\in STRING` tells TLC to skip it.
+  // The algorithm's checksum is one of the official translator's own syntax tree. `\in STRING`
+  // tells TLC to skip it.
   const sums = `chksum(pcal) \\in STRING /\\ chksum(tla) = "${checksum(body.map((line) => line.text).join(''))}"`;
   const marker = (words: string): Line => ({ text: `\\* ${words}`, origins: [] });
   const lines = [marker(`BEGIN TRANSLATION (${sums})`), ...body, marker('END TRANSLATION')];

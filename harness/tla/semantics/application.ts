@@ -214,7 +214,10 @@ export function resolveArguments(
   });
 }
 
-/** Applies the WITH substitution for a declaration of an instantiated module, with arguments if it is an operator. */
+/**
+ * Applies the WITH substitution for a declaration of an instantiated module, with arguments if it
+ * is an operator.
+ */
 export function applySubstitution(
   substitute: Expression,
   outer: Context,

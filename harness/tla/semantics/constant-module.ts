@@ -1,6 +1,7 @@
 /**
- * Constant modules (Specifying Systems, 17.2) have no variables and no action or temporal operators. In them, any
- * expression may be substituted for a constant. The test is syntactic and includes extended modules.
+ * Constant modules (Specifying Systems, 17.2) have no variables and no action or temporal
+ * operators. In them, any expression may be substituted for a constant. The test is syntactic and
+ * includes extended modules.
  */
 import type { Module, Unit } from '../syntax/ast.ts';
 

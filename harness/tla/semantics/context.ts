@@ -1,4 +1,7 @@
-/** The context of name resolution: the scope, and the position in the text up to which names are visible. */
+/**
+ * The context of name resolution: the scope, and the position in the text up to which names are
+ * visible.
+ */
 import type { Diagnostic } from '../diagnostic.ts';
 import type { Expression, Span } from '../syntax/ast.ts';
 import type { BuiltinName, Expr, LetDefinition, Local, OperatorArgument } from './ir.ts';
@@ -34,7 +37,10 @@ export const builtins: ReadonlyMap<string, number> = new Map<BuiltinName, number
 
 /** What resolving an expression needs to know besides its scope. */
 export interface Resolver {
-  /** The functions of expressions.ts and operators.ts, passed here for the files that those two import. */
+  /**
+   * The functions of expressions.ts and operators.ts, passed here for the files that those two
+   * import.
+   */
   readonly resolve: (expression: Expression, context: Context) => Expr;
   readonly resolveOperator: (
     expression: Expression,
@@ -42,7 +48,10 @@ export interface Resolver {
     context: Context,
   ) => OperatorArgument | Expr;
   readonly diagnostics: Diagnostic[];
-  /** Builds the scope of a LET's operators, functions and instances. units.ts supplies it, because it handles modules. */
+  /**
+   * Builds the scope of a LET's operators, functions and instances. units.ts supplies it, because
+   * it handles modules.
+   */
   readonly letScope: (
     definitions: readonly unknown[],
     context: Context,

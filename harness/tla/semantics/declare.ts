@@ -7,8 +7,8 @@ import { type Arrival, isCommunity, isSameKind, sameThing } from './name-clashes
 import { type Entity, type Scope, spanOf } from './scope.ts';
 
 /**
- * Adds a name, or returns false if it exists. If two entities of the same kind are imported, TLC only warns and takes
- * the first. A module's own text must not define a name twice.
+ * Adds a name, or returns false if it exists. If two entities of the same kind are imported, TLC
+ * only warns and takes the first. A module's own text must not define a name twice.
  */
 export function declare(
   scope: Scope,

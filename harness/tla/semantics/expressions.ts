@@ -1,6 +1,7 @@
 /**
- * Resolves an expression's syntax tree: looks up names, checks arities and desugars. Errors are collected as
- * diagnostics, and FALSE replaces the faulty expression, so that one run can report all of them.
+ * Resolves an expression's syntax tree: looks up names, checks arities and desugars. Errors are
+ * collected as diagnostics, and FALSE replaces the faulty expression, so that one run can report
+ * all of them.
  */
 import { unreachable } from '../diagnostic.ts';
 import type { Bound, Expression, Pattern, Span, Update } from '../syntax/ast.ts';

@@ -10,7 +10,10 @@ import {
 
 type Target = Constant | Definition;
 
-/** Wraps the override for a definition of a parametrised instance: it takes the instance's parameters and ignores them. */
+/**
+ * Wraps the override for a definition of a parametrised instance: it takes the instance's
+ * parameters and ignores them.
+ */
 export function withLeading(replaced: Definition, replacement: Target): Target {
   if (replaced.leading === 0) return replacement;
   const { span } = replacement;

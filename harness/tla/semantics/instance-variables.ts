@@ -1,4 +1,6 @@
-/** The variables of an instantiated module, and whether each is merely renamed to another variable. */
+/**
+ * The variables of an instantiated module, and whether each is merely renamed to another variable.
+ */
 import type { Resolver } from './context.ts';
 import type { Expr, Replaced, Variable } from './ir.ts';
 import type { Entity } from './scope.ts';

@@ -1,6 +1,6 @@
 /**
- * INSTANCE unfolds a module again, replacing its declarations by the WITH substitutions or by the same names in the
- * current scope.
+ * INSTANCE unfolds a module again, replacing its declarations by the WITH substitutions or by the
+ * same names in the current scope.
  */
 import type { Declaration, Expression, Instance, Module, Span } from '../syntax/ast.ts';
 import { declaresVariable, isConstantModule } from './constant-module.ts';
@@ -12,8 +12,8 @@ import { type Entity, Scope } from './scope.ts';
 import type { Unfolder, Unfolding } from './unfolding.ts';
 
 /**
- * Unfolds an instance. The definitions of a named instance are qualified by its name; those of an unnamed one are
- * imported directly.
+ * Unfolds an instance. The definitions of a named instance are qualified by its name; those of an
+ * unnamed one are imported directly.
  */
 export function instantiate(
   self: Unfolder,
@@ -122,13 +122,18 @@ export function instantiate(
   }
 }
 
-/** Whether the scope has no CONSTANT or VARIABLE so far, including extended and substituted ones. */
+/**
+ * Whether the scope has no CONSTANT or VARIABLE so far, including extended and substituted ones.
+ */
 function hasNoDeclarations(scope: Scope): boolean {
   if (scope.substituted.size > 0) return false;
   return [...scope.entries()].every(([, { kind }]) => kind !== 'constant' && kind !== 'variable');
 }
 
-/** In a non-constant module, constants need constant-level substitutions and variables at most state-level ones. */
+/**
+ * In a non-constant module, constants need constant-level substitutions and variables at most
+ * state-level ones.
+ */
 function limitSubstitution(
   self: Unfolder,
   declaration: Declaration,
@@ -149,7 +154,10 @@ function limitSubstitution(
   }));
 }
 
-/** Wraps a WITH substitution in a definition, so that it is evaluated once per state however often it is used. */
+/**
+ * Wraps a WITH substitution in a definition, so that it is evaluated once per state however often
+ * it is used.
+ */
 function substitutionDefinition(
   self: Unfolder,
   declaration: Declaration,

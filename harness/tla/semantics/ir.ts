@@ -1,7 +1,7 @@
 /**
- * The resolved form of a specification. Every name refers to its entity, syntax is desugared, and instances are
- * unfolded: each definition of an instance is a separate definition with the substitutions applied. The compiler and
- * the explainer read only this form, never the syntax tree.
+ * The resolved form of a specification. Every name refers to its entity, syntax is desugared, and
+ * instances are unfolded: each definition of an instance is a separate definition with the
+ * substitutions applied. The compiler and the explainer read only this form, never the syntax tree.
  */
 import type { Native } from '../modules/native.ts';
 import type { Span } from '../syntax/ast.ts';
@@ -27,7 +27,9 @@ export interface Constant {
   definition: Definition | undefined;
 }
 
-/** A bound name: of a quantifier, an operator's parameter (perhaps an operator itself), or a LET. */
+/**
+ * A bound name: of a quantifier, an operator's parameter (perhaps an operator itself), or a LET.
+ */
 export interface Local {
   readonly kind: 'local';
   readonly name: string;
@@ -35,7 +37,10 @@ export interface Local {
   readonly span: Span;
   /** Unique in the process; generated code is named after it. */
   readonly id: number;
-  /** Parameters of an operator of a LET, where it is known that some of them are operators themselves. */
+  /**
+   * Parameters of an operator of a LET, where it is known that some of them are operators
+   * themselves.
+   */
   signature?: readonly Local[];
 }
 
@@ -59,7 +64,10 @@ export interface Definition {
   /** Set by the configuration: `Name <- Other`. */
   override: Definition | Constant | undefined;
   level: Level | undefined;
-  /** The keys by which the configuration overrides it, if an INSTANCE made it a separate definition (override-keys.ts). */
+  /**
+   * The keys by which the configuration overrides it, if an INSTANCE made it a separate definition
+   * (override-keys.ts).
+   */
   readonly given?: OverrideKeys;
   /** Set if it belongs to an instance that substitutes for constants or variables. */
   readonly substituted?: true;
@@ -127,14 +135,17 @@ export interface Replaced {
   readonly name: string;
   /** The substituted variable, if the substitution is just a variable. */
   readonly renamed: () => Variable | undefined;
-  /** The variable of the enclosing instance that has the same name, if WITH does not mention this one. */
+  /**
+   * The variable of the enclosing instance that has the same name, if WITH does not mention this
+   * one.
+   */
   readonly outer?: Replaced | undefined;
 }
 
 /**
- * The instance that an ENABLED is written in. ENABLED binds the instance's primed variables, so substitutions apply
- * only to unprimed occurrences (Specifying Systems, 17.8). With `hour <- 2 * high + low`, ENABLED (hour' = 3) asks for
- * some hour', regardless of high' and low'.
+ * The instance that an ENABLED is written in. ENABLED binds the instance's primed variables, so
+ * substitutions apply only to unprimed occurrences (Specifying Systems, 17.8). With
+ * `hour <- 2 * high + low`, ENABLED (hour' = 3) asks for some hour', regardless of high' and low'.
  */
 export interface Owner {
   readonly replaced: readonly Replaced[];

@@ -1,6 +1,7 @@
 /**
- * Checks labels (`name(x) :: e`). A label is unique within a definition. Its parameters are exactly the names bound
- * between it and the enclosing label or definition, because a reference to it must supply them all.
+ * Checks labels (`name(x) :: e`). A label is unique within a definition. Its parameters are exactly
+ * the names bound between it and the enclosing label or definition, because a reference to it must
+ * supply them all.
  */
 import type { Diagnostic } from '../diagnostic.ts';
 import type { Expression, FunctionDefinition, Identifier, Pattern } from '../syntax/ast.ts';

@@ -9,8 +9,9 @@ import type { Unfolder, Unfolding } from './unfolding.ts';
 import { mentions } from './walk.ts';
 
 /**
- * Resolves a LET: operators become locals, and instances are unfolded into the scope. Each name gets a new nested
- * scope, because an instance's substitutions are resolved late and must not see later definitions.
+ * Resolves a LET: operators become locals, and instances are unfolded into the scope. Each name
+ * gets a new nested scope, because an instance's substitutions are resolved late and must not see
+ * later definitions.
  */
 export function letScope(
   self: Unfolder,
@@ -50,7 +51,8 @@ export function letScope(
       definitions.push({ local, parameters: [], recursive: false, body });
       enter(local);
     } else if (unit.kind === 'moduleDefinition') {
-      // The instance's definitions may use names bound around the LET, which become their parameters.
+      // The instance's definitions may use names bound around the LET, which become their
+      // parameters.
       const around: Unfolding = {
         scopes: new Map(),
         prefix: '',

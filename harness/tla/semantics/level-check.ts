@@ -1,7 +1,8 @@
 /**
- * SANY's level checking (Specifying Systems, 17.2, with the tools' own constraints on parameters): no double prime, no
- * action where a state predicate is required, no temporal formula inside a value. It checks the modules as written,
- * before configuration overrides. levels.ts computes the levels after overrides.
+ * SANY's level checking (Specifying Systems, 17.2, with the tools' own constraints on parameters):
+ * no double prime, no action where a state predicate is required, no temporal formula inside a
+ * value. It checks the modules as written, before configuration overrides. levels.ts computes the
+ * levels after overrides.
  */
 import type { Diagnostic } from '../diagnostic.ts';
 import type { Span } from '../syntax/ast.ts';
@@ -54,11 +55,17 @@ export function checkLevels({ definitions, assumptions, substitutions }: LevelIn
   return checker.diagnostics;
 }
 
-/** The level of an expression, its parameters counted as constants, and which of them would raise it. */
+/**
+ * The level of an expression, its parameters counted as constants, and which of them would raise
+ * it.
+ */
 interface Measure {
   readonly level: Level;
   readonly raises: ReadonlySet<Local>;
-  /** Set if it calls an operator whose level is still being computed. SANY assumes nothing about such an operator. */
+  /**
+   * Set if it calls an operator whose level is still being computed. SANY assumes nothing about
+   * such an operator.
+   */
   readonly unfinished: boolean;
 }
 
@@ -205,7 +212,10 @@ class LevelChecker {
     if (recursive) this.refusePrimed(local.name, parameters, body.span);
   }
 
-  /** A recursive operator cannot prime its own parameters. Those of an enclosing instance do not count. */
+  /**
+   * A recursive operator cannot prime its own parameters. Those of an enclosing instance do not
+   * count.
+   */
   private refusePrimed(name: string, parameters: readonly Local[], span: Span): void {
     const primed = parameters.find((parameter) => (this.limits.get(parameter) ?? 3) < 2);
     if (primed !== undefined)

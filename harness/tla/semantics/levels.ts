@@ -1,7 +1,7 @@
 /**
- * Computes expression levels (Specifying Systems, 17.2): 0 constant, 1 state, 2 action, 3 temporal. Unused parts do not
- * count: a LET definition contributes only where it is referenced, and an argument only if the operator uses the
- * parameter.
+ * Computes expression levels (Specifying Systems, 17.2): 0 constant, 1 state, 2 action, 3 temporal.
+ * Unused parts do not count: a LET definition contributes only where it is referenced, and an
+ * argument only if the operator uses the parameter.
  */
 import type { Argument, Definition, Expr, LetDefinition, Level, Local } from './ir.ts';
 import { resolveOverride } from './override.ts';
@@ -13,7 +13,10 @@ export interface Rank {
   readonly raising?: readonly boolean[] | undefined;
 }
 
-/** The ranks of the names bound around an expression, or `undefined` for those that count as constants. */
+/**
+ * The ranks of the names bound around an expression, or `undefined` for those that count as
+ * constants.
+ */
 export type Ranks = (local: Local) => Rank | undefined;
 
 const constants: Ranks = () => undefined;
@@ -22,7 +25,10 @@ const constants: Ranks = () => undefined;
 interface Visit {
   /** The definitions whose levels are being computed, each with its depth on the stack. */
   readonly running: Map<Definition, number>;
-  /** The least depth of a running definition that was reached again. Levels computed below it are not final. */
+  /**
+   * The least depth of a running definition that was reached again. Levels computed below it are
+   * not final.
+   */
   earliest: number;
 }
 
@@ -107,7 +113,10 @@ function builtinLevel(visit: Visit, expr: Extract<Expr, { kind: 'builtin' }>, ra
   }
 }
 
-/** Whether the expression mentions a bound name or an instance's variable, even one that a constant is substituted for. */
+/**
+ * Whether the expression mentions a bound name or an instance's variable, even one that a constant
+ * is substituted for.
+ */
 function mentionsAnyName(expr: Expr): boolean {
   if (expr.kind === 'local' || expr.kind === 'callLocal' || expr.standsFor !== undefined)
     return true;
@@ -184,7 +193,10 @@ function operatorRank(visit: Visit, { parameters, body }: Operator, ranks: Ranks
 /** Keyed by the operator's body. */
 const raisingParameters = new WeakMap<Expr, readonly boolean[] | undefined>();
 
-/** For each parameter, whether a temporal argument makes the operator temporal. All arguments of outer operators count. */
+/**
+ * For each parameter, whether a temporal argument makes the operator temporal. All arguments of
+ * outer operators count.
+ */
 function raisingOf(
   visit: Visit,
   parameters: readonly Local[],
@@ -226,8 +238,9 @@ function letRanks(visit: Visit, definitions: readonly LetDefinition[], outside: 
 }
 
 /**
- * A recursive reference to a running definition counts as level 0, because recursion adds nothing. Only the definition
- * at which the cycle was entered may cache its level: the others have not yet seen the whole cycle.
+ * A recursive reference to a running definition counts as level 0, because recursion adds nothing.
+ * Only the definition at which the cycle was entered may cache its level: the others have not yet
+ * seen the whole cycle.
  */
 function bodyLevel(visit: Visit, called: Definition): Level {
   const definition = resolveOverride(called);

@@ -1,4 +1,7 @@
-/** Loads a specification's modules: parses the root file, and then every module that is extended or instantiated. */
+/**
+ * Loads a specification's modules: parses the root file, and then every module that is extended or
+ * instantiated.
+ */
 import type { Diagnostic } from '../diagnostic.ts';
 import { communityLibrary } from '../modules/community-library.ts';
 import type { NativeModule } from '../modules/native.ts';
@@ -24,7 +27,10 @@ export interface LoadedModules {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** Reads the specification at `path`. Nothing is thrown for bad text or missing files; see `diagnostics`. */
+/**
+ * Reads the specification at `path`. Nothing is thrown for bad text or missing files; see
+ * `diagnostics`.
+ */
 export function loadModules(
   path: string,
   resolver: FileResolver,
@@ -61,8 +67,8 @@ export function loadModules(
   };
 
   /**
-   * Later versions of TLC also look for a missing module after the first module of a file. Its syntax errors are
-   * reported now.
+   * Later versions of TLC also look for a missing module after the first module of a file. Its
+   * syntax errors are reported now.
    */
   const behindFirst = (name: string, places: readonly string[]): Module | undefined => {
     const parsed = [...new Set(places)].flatMap((place) => files.get(place) ?? []);
@@ -158,7 +164,9 @@ function instancesIn(unit: Unit): readonly Identifier[] {
   return found;
 }
 
-/** The modules that are part of the language's tools: a file of the same name does not replace them. */
+/**
+ * The modules that are part of the language's tools: a file of the same name does not replace them.
+ */
 const coreModules: ReadonlySet<string> = new Set([
   'Naturals',
   'Integers',

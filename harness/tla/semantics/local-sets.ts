@@ -1,4 +1,7 @@
-/** Sets of bound names. An expression's set usually equals that of one of its parts, so sets are shared and never mutated. */
+/**
+ * Sets of bound names. An expression's set usually equals that of one of its parts, so sets are
+ * shared and never mutated.
+ */
 import type { Local } from './ir.ts';
 
 export const noLocals: ReadonlySet<Local> = new Set();

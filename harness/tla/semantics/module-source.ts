@@ -9,8 +9,8 @@ export interface ModuleSource {
 }
 
 /**
- * The standard modules have a fixed set of names. Other built-in modules may grow, and must not take a name from a
- * specification.
+ * The standard modules have a fixed set of names. Other built-in modules may grow, and must not
+ * take a name from a specification.
  */
 export const standardModules: ReadonlySet<string> = new Set([
   'Naturals',

@@ -1,6 +1,6 @@
 /**
- * SANY's observed rules for a name that enters a module twice. The same entity again is accepted. A second entity of
- * the same kind is ignored if it is imported. Anything else is an error.
+ * SANY's observed rules for a name that enters a module twice. The same entity again is accepted. A
+ * second entity of the same kind is ignored if it is imported. Anything else is an error.
  */
 import { standardModules } from './module-source.ts';
 import type { Entity } from './scope.ts';
@@ -15,12 +15,16 @@ export function sameThing(a: Entity, b: Entity): boolean {
   );
 }
 
-/** Whether both are definitions or both declarations. If both come from EXTENDS, even their arities may differ. */
+/**
+ * Whether both are definitions or both declarations. If both come from EXTENDS, even their arities
+ * may differ.
+ */
 export function isSameKind(a: Entity, b: Entity, how: Arrival): boolean {
   return a.kind === b.kind && (how === 'extended' || arityOf(a) === arityOf(b));
 }
 
-// Community modules gain operators over time, and a specification's own definition must not clash with a newer one.
+// Community modules gain operators over time, and a specification's own definition must not clash
+// with a newer one.
 export function isCommunity(entity: Entity): boolean {
   return (
     entity.kind === 'definitionEntity' &&

@@ -1,8 +1,9 @@
 /**
- * Reproduces TLC's order of strings. TLC compares strings by first appearance and enumerates sets in that order, so
- * CHOOSE and the order of states depend on it. It sees the configuration's values first, then every word of every file
- * (the root, then its dependencies breadth-first), then each module's strings, dependencies first. Field names are
- * words, so they precede all strings that are not also words.
+ * Reproduces TLC's order of strings. TLC compares strings by first appearance and enumerates sets
+ * in that order, so CHOOSE and the order of states depend on it. It sees the configuration's values
+ * first, then every word of every file (the root, then its dependencies breadth-first), then each
+ * module's strings, dependencies first. Field names are words, so they precede all strings that are
+ * not also words.
  */
 import type { Config } from '../config/config.ts';
 import type { ConfigValue } from '../config/entries.ts';
@@ -113,7 +114,10 @@ function inReadingOrder({ root, modules, references }: NameSources): (Module | s
   return order;
 }
 
-/** Every name and number of the module in a file, in order, excluding comments, strings and text outside the module. */
+/**
+ * Every name and number of the module in a file, in order, excluding comments, strings and text
+ * outside the module.
+ */
 export function wordsOf(text: string): string[] {
   const words: string[] = [];
   // The token before a subscript includes its underscore.
@@ -135,7 +139,9 @@ export function wordsOf(text: string): string[] {
   return words;
 }
 
-/** Strings in the order in which SANY builds their expressions: a binding's value precedes its uses. */
+/**
+ * Strings in the order in which SANY builds their expressions: a binding's value precedes its uses.
+ */
 function stringsIn(tree: unknown): readonly string[] {
   const found = new Set<string>();
   const visit = (node: unknown): void => {

@@ -1,7 +1,7 @@
 /**
- * Checks that each name has one meaning (Specifying Systems, 17.1.3): a name that is in scope cannot be bound, declared
- * or defined again, even identically. Each module is checked once, in source order. Unknown names and arities are
- * reported by name resolution.
+ * Checks that each name has one meaning (Specifying Systems, 17.1.3): a name that is in scope
+ * cannot be bound, declared or defined again, even identically. Each module is checked once, in
+ * source order. Unknown names and arities are reported by name resolution.
  */
 import type { Diagnostic } from '../diagnostic.ts';
 import type {
@@ -31,7 +31,10 @@ export function checkNames(root: Module, source: ModuleSource): Diagnostic[] {
   return checker.diagnostics;
 }
 
-/** Caches root modules that passed, with their imports, because a specification has many configurations. */
+/**
+ * Caches root modules that passed, with their imports, because a specification has many
+ * configurations.
+ */
 const sound = new WeakMap<Module, ReadonlyMap<string, Module>>();
 
 interface Meaning {
@@ -218,7 +221,10 @@ class NameChecker {
     }
   }
 
-  /** Adds a name to the innermost scope. Reports an error and returns false if it is already in scope. */
+  /**
+   * Adds a name to the innermost scope. Reports an error and returns false if it is already in
+   * scope.
+   */
   private enter(
     name: Identifier,
     kind: Meaning['kind'],
@@ -335,7 +341,10 @@ export function expressionsIn(expression: Expression): Expression[] {
   return found;
 }
 
-/** Path steps and EXCEPT steps lack a span or a kind. Bare identifiers and patterns are not expressions. */
+/**
+ * Path steps and EXCEPT steps lack a span or a kind. Bare identifiers and patterns are not
+ * expressions.
+ */
 function isExpression(value: object): value is Expression {
   return 'kind' in value && value.kind !== 'identifier' && value.kind !== 'tuplePattern';
 }

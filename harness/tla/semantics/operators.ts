@@ -1,4 +1,7 @@
-/** An operator where one is expected as an argument: a name, a symbol, a qualified name, a part of a body, a LAMBDA. */
+/**
+ * An operator where one is expected as an argument: a name, a symbol, a qualified name, a part of a
+ * body, a LAMBDA.
+ */
 import type { Expression, PathStep, Span } from '../syntax/ast.ts';
 import { lookUp, resolveArguments } from './application.ts';
 import { builtins, type Context, report, within } from './context.ts';
@@ -16,7 +19,10 @@ import { filling, type SubexpressionPath, throughDefinition, walkPath } from './
 import type { Entity } from './scope.ts';
 import { walkInto } from './subexpressions.ts';
 
-/** An expression where an operator of some arity is expected: a name, a symbol, a qualified name, or a LAMBDA. */
+/**
+ * An expression where an operator of some arity is expected: a name, a symbol, a qualified name, or
+ * a LAMBDA.
+ */
 export function resolveOperator(
   expression: Expression,
   arity: number,
@@ -120,7 +126,10 @@ function operatorOf(
   );
 }
 
-/** `Fold(Op!label, …)`: the bound names that the path leaves open become the parameters of an operator. */
+/**
+ * `Fold(Op!label, …)`: the bound names that the path leaves open become the parameters of an
+ * operator.
+ */
 export function resolvePartAsOperator(
   { path, navigation }: SubexpressionPath,
   arity: number,

@@ -1,8 +1,8 @@
 /**
- * Determines which definitions a configuration override replaces together. In TLC, `Size <- Small` replaces one
- * definition and everything that shares it: its copies through EXTENDS, and through an unnamed INSTANCE of a module
- * without declarations. Any other INSTANCE creates separate definitions. `Size <- [Module]Small` replaces the text,
- * which all of them share.
+ * Determines which definitions a configuration override replaces together. In TLC, `Size <- Small`
+ * replaces one definition and everything that shares it: its copies through EXTENDS, and through an
+ * unnamed INSTANCE of a module without declarations. Any other INSTANCE creates separate
+ * definitions. `Size <- [Module]Small` replaces the text, which all of them share.
  */
 import type { Span } from '../syntax/ast.ts';
 import { type Definition, nextDefinitionId, type OverrideKeys } from './ir.ts';
@@ -20,8 +20,8 @@ export interface ExportingInstance {
 }
 
 /**
- * The scope that an instance exports. Only names that the configuration mentions need a separate definition. Those are
- * added to `definitions`.
+ * The scope that an instance exports. Only names that the configuration mentions need a separate
+ * definition. Those are added to `definitions`.
  */
 export function exportedScope(
   inside: Scope,

@@ -1,6 +1,7 @@
 /**
- * Operators whose published TLA+ text is a placeholder, such as `CSVWrite(...) == TRUE`, which TLC replaces with Java code.
- * Projects often keep a copy of such a module beside their specification, so the built-in operator replaces these too.
+ * Operators whose published TLA+ text is a placeholder, such as `CSVWrite(...) == TRUE`, which TLC
+ * replaces with Java code. Projects often keep a copy of such a module beside their specification,
+ * so the built-in operator replaces these too.
  */
 import { apalacheChoices } from '../modules/apalache.ts';
 import { nativeModules } from '../modules/standard.ts';

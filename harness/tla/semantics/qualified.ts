@@ -127,7 +127,9 @@ export function nameStep({
   return { kind: 'name', name, args };
 }
 
-/** `Op(a)!1!(x)`: the part of a definition's body, with the arguments and the bound names filled in. */
+/**
+ * `Op(a)!1!(x)`: the part of a definition's body, with the arguments and the bound names filled in.
+ */
 export function resolveSubexpression(
   path: readonly PathStep[],
   navigation: readonly Navigation[],
@@ -160,7 +162,10 @@ export function resolveSubexpression(
   return named;
 }
 
-/** An operator's parameter with its argument; one that is itself an operator becomes an operator of the LET. */
+/**
+ * An operator's parameter with its argument; one that is itself an operator becomes an operator of
+ * the LET.
+ */
 export function filling(local: Local, argument: Argument): LetDefinition {
   if (!isOperatorArgument(argument))
     return { local, parameters: [], recursive: false, body: argument };

@@ -1,16 +1,22 @@
-/** The entities that names refer to, and scopes. A scope is a chain of tables, and the innermost one wins. */
+/**
+ * The entities that names refer to, and scopes. A scope is a chain of tables, and the innermost one
+ * wins.
+ */
 import type { Expression, Module, Span } from '../syntax/ast.ts';
 import type { Constant, Definition, Local, Owner, Replaced, Variable } from './ir.ts';
 
 /**
- * A definition as seen from inside its module. In a parametrised instance `I(n)`, every definition takes the instance's
- * parameters first, and `leading` are their names here.
+ * A definition as seen from inside its module. In a parametrised instance `I(n)`, every definition
+ * takes the instance's parameters first, and `leading` are their names here.
  */
 export interface DefinitionEntity {
   readonly kind: 'definitionEntity';
   readonly definition: Definition;
   readonly leading: readonly Local[];
-  /** The position in source order. A name is visible only after its definition or RECURSIVE declaration. */
+  /**
+   * The position in source order. A name is visible only after its definition or RECURSIVE
+   * declaration.
+   */
   readonly order: number;
 }
 
@@ -61,7 +67,10 @@ export class Scope {
   /** Those of them that are variables. */
   readonly variables = new Map<string, Replaced>();
   private owned: Owner | undefined;
-  /** Names imported only through a community module's own EXTENDS. Any other entity of the same name replaces them. */
+  /**
+   * Names imported only through a community module's own EXTENDS. Any other entity of the same name
+   * replaces them.
+   */
   readonly weak = new Set<string>();
   readonly modules = new Map<string, NestedModule>();
   /** The names of the parent scope that a nested module can see: those declared before it. */

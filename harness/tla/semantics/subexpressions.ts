@@ -1,14 +1,15 @@
 /**
- * Subexpression names (`Inv!1`, `Next!2!(x)!1`): a walk through the body of a definition. Numbers name the parts of a
- * construct in the order in which they are written, `<<` and `>>` the first and second, `(e)` puts e for a bound name.
+ * Subexpression names (`Inv!1`, `Next!2!(x)!1`): a walk through the body of a definition. Numbers
+ * name the parts of a construct in the order in which they are written, `<<` and `>>` the first and
+ * second, `(e)` puts e for a bound name.
  */
 import type { Expression, Navigation } from '../syntax/ast.ts';
 import { str } from '../values/make.ts';
 import type { Binding, Expr, LetDefinition, Local } from './ir.ts';
 import { parts } from './walk.ts';
 
-// The arguments of a subexpression that is itself a subexpression name, as in `Inv!1` where Inv has the conjunct
-// `Op(a)!label`. SANY treats it as an application, so numbers select its arguments.
+// The arguments of a subexpression that is itself a subexpression name, as in `Inv!1` where Inv has
+// the conjunct `Op(a)!label`. SANY treats it as an application, so numbers select its arguments.
 const applications = new WeakMap<Expr, readonly Expr[]>();
 
 export function namePart(expr: Expr, filled: readonly LetDefinition[]): void {
@@ -18,7 +19,10 @@ export function namePart(expr: Expr, filled: readonly LetDefinition[]): void {
   );
 }
 
-/** The parts that numbers name. Bounds of quantifiers come before what `(…)` leads to; CASE arms are pairs. */
+/**
+ * The parts that numbers name. Bounds of quantifiers come before what `(…)` leads to; CASE arms are
+ * pairs.
+ */
 export function numberedParts(expr: Expr): readonly (Expr | undefined)[] | undefined {
   const args = applications.get(expr);
   if (args !== undefined) return args;
@@ -198,7 +202,10 @@ function fromLet(
   return fillAll(found.parameters, args, walk) ? found.body : undefined;
 }
 
-/** `Op!label(x)`: labels are looked for below the part, but not below other labels or inside definitions of a LET. */
+/**
+ * `Op!label(x)`: labels are looked for below the part, but not below other labels or inside
+ * definitions of a LET.
+ */
 function fromLabel(
   part: Expr,
   name: string,

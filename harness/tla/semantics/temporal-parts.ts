@@ -1,6 +1,7 @@
 /**
- * Decomposes SPECIFICATION and PROPERTY formulas into initial predicates, step formulas, invariants and other temporal
- * formulas. It unfolds definitions, LET names and parameters, and evaluates nothing.
+ * Decomposes SPECIFICATION and PROPERTY formulas into initial predicates, step formulas, invariants
+ * and other temporal formulas. It unfolds definitions, LET names and parameters, and evaluates
+ * nothing.
  */
 import type { Span } from '../syntax/ast.ts';
 import { type Expr, isOperatorArgument, type LetDefinition } from './ir.ts';
@@ -12,8 +13,8 @@ import { parts as partsOf } from './walk.ts';
 export interface Invariant {
   readonly expr: Expr;
   /**
-   * Whether TLC also treats it as an invariant: it is not inside a LET or an operator with arguments, and contains no
-   * temporal LET.
+   * Whether TLC also treats it as an invariant: it is not inside a LET or an operator with
+   * arguments, and contains no temporal LET.
    */
   readonly isPlain: boolean;
   /** The span of the whole formula. */
@@ -39,9 +40,10 @@ interface Enclosing {
 }
 
 /**
- * Decomposes a conjunction of temporal formulas. `looksEverywhere` also unfolds LETs and operators with arguments.
- * Without it they count as temporal as a whole, even if they have state-level conjuncts. `entersForAll` reads
- * `\A x \in S : []F` as `[](\A x \in S : F)` if S is constant. A step's `action` then has no meaning.
+ * Decomposes a conjunction of temporal formulas. `looksEverywhere` also unfolds LETs and operators
+ * with arguments. Without it they count as temporal as a whole, even if they have state-level
+ * conjuncts. `entersForAll` reads `\A x \in S : []F` as `[](\A x \in S : F)` if S is constant. A
+ * step's `action` then has no meaning.
  */
 export function takeApart(
   formula: Expr,
@@ -150,7 +152,10 @@ function applied(
   return { body, enclosing: within(filled, enclosing) };
 }
 
-/** Whether a LET in it defines an action or a temporal formula. TLC counts such definitions even if they are unused. */
+/**
+ * Whether a LET in it defines an action or a temporal formula. TLC counts such definitions even if
+ * they are unused.
+ */
 function definesHigher(expr: Expr, least: 2 | 3, met = new Set<unknown>()): boolean {
   if (expr.kind === 'builtin' && expr.name === 'ENABLED') return false;
   if (expr.kind === 'let' && expr.definitions.some(({ body }) => levelOf(body) >= least))

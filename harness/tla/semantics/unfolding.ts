@@ -1,6 +1,6 @@
 /**
- * The results of module resolution, and the interfaces that its parts share. Each module is unfolded once for the root,
- * and once more for each instance, with its declarations substituted.
+ * The results of module resolution, and the interfaces that its parts share. Each module is
+ * unfolded once for the root, and once more for each instance, with its declarations substituted.
  */
 import type { Diagnostic } from '../diagnostic.ts';
 import type { NativeModule } from '../modules/native.ts';
@@ -45,7 +45,10 @@ export interface Unfolding {
   readonly prefix: string;
   /** The parameters of the enclosing instances, which come first in every definition. */
   readonly leading: readonly Local[];
-  /** The substitution for a declaration. Absent for the root, whose declarations are not substituted. */
+  /**
+   * The substitution for a declaration. Absent for the root, whose declarations are not
+   * substituted.
+   */
   readonly substitute?: (declaration: Declaration) => Entity | undefined;
   /** The enclosing instance's variable that stands in for a variable that WITH does not mention. */
   readonly outerVariable?: (name: string) => Replaced | undefined;

@@ -1,6 +1,7 @@
 /**
- * From modules to scopes: EXTENDS brings in names, declarations become variables and constants, definitions become
- * Definitions whose bodies are resolved when first asked for. INSTANCE is in instances.ts, LET in let-scope.ts.
+ * From modules to scopes: EXTENDS brings in names, declarations become variables and constants,
+ * definitions become Definitions whose bodies are resolved when first asked for. INSTANCE is in
+ * instances.ts, LET in let-scope.ts.
  */
 import type { Diagnostic } from '../diagnostic.ts';
 import type { NativeModule } from '../modules/native.ts';
@@ -51,7 +52,9 @@ class UnitResolver implements Unfolder {
   private readonly constants: Constant[] = [];
   private readonly assumptions: (Omit<Assumption, 'body'> & { body: () => Expr })[] = [];
   readonly definitions: Definition[] = [];
-  /** Natives are one Definition each per specification, so that the configuration can override them. */
+  /**
+   * Natives are one Definition each per specification, so that the configuration can override them.
+   */
   private readonly natives = new Map<string, Definition>();
   readonly substitutions: (() => Substitution)[] = [];
   private order = 0;
@@ -70,7 +73,8 @@ class UnitResolver implements Unfolder {
       if (definition.native === undefined) definition.body();
     const assumptions = this.assumptions.map((each) => ({ ...each, body: each.body() }));
     const substitutions = this.substitutions.map((resolveSubstitution) => resolveSubstitution());
-    // Levels are checked only if all names resolved, because the placeholder for an unknown name has no level.
+    // Levels are checked only if all names resolved, because the placeholder for an unknown name
+    // has no level.
     if (this.diagnostics.length === 0) {
       this.diagnostics.push(
         ...checkLevels({ definitions: this.definitions, assumptions, substitutions }),
@@ -119,7 +123,10 @@ class UnitResolver implements Unfolder {
     ];
   }
 
-  /** The scope of a module within an unfolding, created on first use. `nested` is set for a nested module. */
+  /**
+   * The scope of a module within an unfolding, created on first use. `nested` is set for a nested
+   * module.
+   */
   unfold(module: Module, unfolding: Unfolding, nested: NestedModule | undefined): Scope {
     const known = unfolding.scopes.get(module);
     if (known !== undefined) return known;

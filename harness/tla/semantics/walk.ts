@@ -1,7 +1,9 @@
 /** Walking resolved expressions: the parts of a construct, in the order in which it is written. */
 import { type Argument, type Expr, isOperatorArgument, type Local } from './ir.ts';
 
-/** The direct parts of an expression, including the bodies of LAMBDA arguments and LET definitions. */
+/**
+ * The direct parts of an expression, including the bodies of LAMBDA arguments and LET definitions.
+ */
 export function parts(expr: Expr): readonly Expr[] {
   switch (expr.kind) {
     case 'value':

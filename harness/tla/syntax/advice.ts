@@ -25,8 +25,8 @@ export function adviceFor(source: Source, unit: Place, at: number): void {
   source.report('TLA102', advice.at.start, advice.at.end, advice.message, advice.hint);
 }
 
-// The grammar may fail some tokens after the mistake: `A = 1` could still be the definition of an operator named =, and
-// `x != y` begins like the name `x!=`.
+// The grammar may fail some tokens after the mistake: `A = 1` could still be the definition of an
+// operator named =, and `x != y` begins like the name `x!=`.
 function commonMistake(before: readonly Token[]): Advice | undefined {
   const [first, second] = before;
   if (first !== undefined && second?.text === '=') {
@@ -43,7 +43,9 @@ function commonMistake(before: readonly Token[]): Advice | undefined {
   return undefined;
 }
 
-/** The place of `!=` or `==` among the last tokens of a body. javascript-advice.ts adds the hint. */
+/**
+ * The place of `!=` or `==` among the last tokens of a body. javascript-advice.ts adds the hint.
+ */
 function borrowedOperator(source: Source, tokens: readonly Token[]): Advice | undefined {
   const definitions = tokens.some(({ text }) => text === 'LET' || text === 'DEFINE');
   const first = tokens.findIndex(({ text }) => text === '==');
@@ -123,7 +125,10 @@ function confusion(source: Source, found: Token, last: Token | undefined): strin
 
 const keyword = /^(?:[A-Z]{2,}(?:_[A-Z]+)*_?)$/;
 
-/** Whether one operand ends and another begins. Upper-case words may be keywords, and are not counted. */
+/**
+ * Whether one operand ends and another begins. Upper-case words may be keywords, and are not
+ * counted.
+ */
 function areOperands(left: Token, right: Token): boolean {
   if (keyword.test(left.text) || keyword.test(right.text)) return false;
   return /^(?:[\w)\]}'"].*|>>)$/s.test(left.text) && /^[\w"]/.test(right.text);

@@ -1,6 +1,6 @@
 /**
- * The syntax tree of a TLA+ file. It is close to the source, and every node has its position. Names are resolved later,
- * in harness/tla/semantics. Parentheses leave no node.
+ * The syntax tree of a TLA+ file. It is close to the source, and every node has its position. Names
+ * are resolved later, in harness/tla/semantics. Parentheses leave no node.
  */
 
 /** Positions are 1-based and inclusive, as TLC prints them: line, column, end line, end column. */
@@ -10,7 +10,10 @@ export interface Span {
   readonly column: number;
   readonly endLine: number;
   readonly endColumn: number;
-  /** For a PlusCal algorithm that was translated in memory: the TLA+ that stands for this part of it. */
+  /**
+   * For a PlusCal algorithm that was translated in memory: the TLA+ that stands for this part of
+   * it.
+   */
   readonly generated?: string;
 }
 
@@ -29,7 +32,10 @@ export interface Identifier extends Node {
   readonly name: string;
 }
 
-/** A constant, or a parameter of an operator: `F(_, _)` has arity 2, `x` has arity 0. Symbols are named as operators are. */
+/**
+ * A constant, or a parameter of an operator: `F(_, _)` has arity 2, `x` has arity 0. Symbols are
+ * named as operators are.
+ */
 export interface Declaration extends Identifier {
   readonly arity: number;
 }
@@ -44,7 +50,10 @@ export type Unit =
   /** `INSTANCE M WITH …` without a name: the definitions come in unprefixed. */
   | (Instance & { readonly local: boolean })
   | Assume
-  /** The statement is kept when it is an expression (its name may be referred to); proofs are skipped. */
+  /**
+   * The statement is kept when it is an expression (its name may be referred to); proofs are
+   * skipped.
+   */
   | (Node & { readonly kind: 'theorem'; readonly name?: Identifier; readonly body?: Expression })
   | Module;
 
@@ -56,7 +65,10 @@ export interface Assume extends Node {
   readonly isAxiom: boolean;
 }
 
-/** `Op(a, F(_)) == body`, and `a \oplus b == body`, whose name is the symbol in its canonical ASCII spelling. */
+/**
+ * `Op(a, F(_)) == body`, and `a \oplus b == body`, whose name is the symbol in its canonical ASCII
+ * spelling.
+ */
 export interface OperatorDefinition extends Node {
   readonly kind: 'operator';
   readonly name: Identifier;
@@ -118,13 +130,17 @@ export type Expression =
   | (Node & { readonly kind: 'decimal'; readonly text: string })
   | (Node & { readonly kind: 'string'; readonly value: string })
   | (Node & { readonly kind: 'boolean'; readonly value: boolean })
-  /** A name without arguments, also `Nat`, `BOOLEAN`, and an operator symbol passed as an argument (`Fold(+, …)`). */
+  /**
+   * A name without arguments, also `Nat`, `BOOLEAN`, and an operator symbol passed as an argument
+   * (`Fold(+, …)`).
+   */
   | (Node & { readonly kind: 'name'; readonly name: string })
   /** `@` in EXCEPT. */
   | (Node & { readonly kind: 'at' })
   /**
-   * An operator with arguments: `Op(a)`, `a + b`, `~a`, `x'`, `DOMAIN f`. Symbols have their canonical ASCII spelling
-   * (see operators.ts); unary minus is `-.`. Infix `/\` and `\/` are here too; junction lists are `and` and `or`.
+   * An operator with arguments: `Op(a)`, `a + b`, `~a`, `x'`, `DOMAIN f`. Symbols have their
+   * canonical ASCII spelling (see operators.ts); unary minus is `-.`. Infix `/\` and `\/` are here
+   * too; junction lists are `and` and `or`.
    */
   | (Node & { readonly kind: 'apply'; readonly name: string; readonly args: readonly Expression[] })
   /** `I!J(x)!Op(a)`: the path without its last name, then the operator. */

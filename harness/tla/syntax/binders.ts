@@ -1,6 +1,6 @@
 /**
- * Builds the constructs that bind names: quantifiers, CHOOSE, set comprehensions, function constructors, LET, LAMBDA
- * and labels.
+ * Builds the constructs that bind names: quantifiers, CHOOSE, set comprehensions, function
+ * constructors, LET, LAMBDA and labels.
  */
 import type { Bound, Expression, Identifier, Pattern } from './ast.ts';
 import { type Concrete, childIn } from './concrete.ts';
@@ -88,7 +88,8 @@ export const setFilter: Builder = (context, node) => {
   };
 };
 
-// SANY parses anything that begins with `{x \in` or `{<<x, y>> \in` as a filter, and people read it that way too.
+// SANY parses anything that begins with `{x \in` or `{<<x, y>> \in` as a filter, and people read it
+// that way too.
 const filterLike = /\{\s*(?:\w+|<<\s*\w+(?:\s*,\s*\w+)*\s*>>)\s*(?:\\in\b|∈)/y;
 
 export const setMap: Builder = (context, node) => {

@@ -1,4 +1,7 @@
-/** Formats a diagnostic with its source line and carets under its position. It is plain text; the caller adds colours. */
+/**
+ * Formats a diagnostic with its source line and carets under its position. It is plain text; the
+ * caller adds colours.
+ */
 import type { Diagnostic } from '../diagnostic.ts';
 import { expandTabs } from './mask.ts';
 

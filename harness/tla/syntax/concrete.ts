@@ -1,6 +1,7 @@
 /**
- * The concrete tree as plain objects: tree-sitter's nodes live behind wasm calls, which cost more than everything we do with
- * them, so one walk copies the named ones. Only trees without errors are copied.
+ * The concrete tree as plain objects: tree-sitter's nodes live behind wasm calls, which cost more
+ * than everything we do with them, so one walk copies the named ones. Only trees without errors are
+ * copied.
  */
 import type { Tree } from 'web-tree-sitter';
 import type { Grammar } from './grammar.ts';
@@ -9,14 +10,17 @@ export interface Concrete {
   readonly type: string;
   /** The name of the field in the parent that holds this node, if any. */
   readonly field: string | undefined;
-  /** Offsets in the text; `end` is where the last token ends (tree-sitter adds white space after junction lists). */
+  /**
+   * Offsets in the text; `end` is where the last token ends (tree-sitter adds white space after
+   * junction lists).
+   */
   readonly start: number;
   end: number;
   readonly children: Concrete[];
 }
 
-// The only nodes with named children hold expressions or names; an operator symbol has one anonymous child, which is the
-// symbol again. Not descending into these halves the walk.
+// The only nodes with named children hold expressions or names; an operator symbol has one
+// anonymous child, which is the symbol again. Not descending into these halves the walk.
 const leaves =
   /^(identifier|identifier_ref|def_eq|nat_number|header_line|double_line|string|boolean|.*_bracket)$/;
 

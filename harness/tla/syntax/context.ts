@@ -1,14 +1,14 @@
 /**
- * The context of every AST builder. Expressions contain definitions (LET) and definitions contain expressions, so their
- * builders call each other through this object instead of an import cycle.
+ * The context of every AST builder. Expressions contain definitions (LET) and definitions contain
+ * expressions, so their builders call each other through this object instead of an import cycle.
  */
 import type { Expression, Span, Unit } from './ast.ts';
 import type { Concrete } from './concrete.ts';
 import type { Source } from './source.ts';
 
 /**
- * The maximum AST depth. All traversals are recursive, so deeper input must be rejected. Real specifications stay below
- * fifty.
+ * The maximum AST depth. All traversals are recursive, so deeper input must be rejected. Real
+ * specifications stay below fifty.
  */
 export const depthMax = 1000;
 

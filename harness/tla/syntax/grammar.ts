@@ -1,6 +1,7 @@
 /**
- * The tree-sitter grammar of TLA+, loaded once for each process. Its bytes come from the host (harness/files.ts in Node,
- * a download in the browser). After `loadGrammar` has settled, parsing is synchronous.
+ * The tree-sitter grammar of TLA+, loaded once for each process. Its bytes come from the host
+ * (harness/files.ts in Node, a download in the browser). After `loadGrammar` has settled, parsing
+ * is synchronous.
  */
 import { Language, Parser, type Tree } from 'web-tree-sitter';
 
@@ -22,7 +23,10 @@ export interface Grammar {
 let loading: Promise<void> | undefined;
 let loaded: Grammar | undefined;
 
-/** Loads the grammar; later calls return at once. Rejects if the bytes are not a grammar, and may then be tried again. */
+/**
+ * Loads the grammar; later calls return at once. Rejects if the bytes are not a grammar, and may
+ * then be tried again.
+ */
 export function loadGrammar(files: GrammarFiles): Promise<void> {
   loading ??= load(files).catch((error: unknown) => {
     loading = undefined;
@@ -41,15 +45,19 @@ async function load(files: GrammarFiles): Promise<void> {
   loaded = { parser, language, types, named: types.map((_, id) => language.nodeTypeIsNamed(id)) };
 }
 
-/** The grammar that was loaded. Throws if there is none: parsing before `loadGrammar` is a mistake of the caller. */
+/**
+ * The grammar that was loaded. Throws if there is none: parsing before `loadGrammar` is a mistake
+ * of the caller.
+ */
 export function grammar(): Grammar {
   if (loaded === undefined)
     throw new Error('the TLA+ grammar is not loaded: await loadGrammar(files) first');
   return loaded;
 }
 
-// The grammar's scanner asks for columns, for which tree-sitter goes back to the beginning of the line and asks for the text
-// again, about once for every three tokens. Handing out the usual 10,000 characters each time costs six times the parse.
+// The grammar's scanner asks for columns, for which tree-sitter goes back to the beginning of the
+// line and asks for the text again, about once for every three tokens. Handing out the usual 10,000
+// characters each time costs six times the parse.
 const chunk = 64;
 
 /** The concrete tree of a text. The caller deletes it. */

@@ -129,7 +129,10 @@ export const forms: Readonly<Record<'invalid' | 'mayBeValid' | 'evaluated', read
     [/(?<= )\|(?= )/, 'or is written \\/'],
     [/\([\w, ]*\)\s*=>/, definition],
   ],
-  /** These are matched with the message of an evaluation error, followed by the line of its position. */
+  /**
+   * These are matched with the message of an evaluation error, followed by the line of its
+   * position.
+   */
   evaluated: [
     [
       /to integer 0 which is out of domain/,

@@ -1,11 +1,15 @@
 /**
- * Checks the columns of junction lists. The grammar lets a bracket opened in an item close to the left of its list
- * (tree-sitter-tlaplus issue 128). SANY rejects that, and so do we, because such a list misleads its reader.
+ * Checks the columns of junction lists. The grammar lets a bracket opened in an item close to the
+ * left of its list (tree-sitter-tlaplus issue 128). SANY rejects that, and so do we, because such a
+ * list misleads its reader.
  */
 import type { Concrete } from './concrete.ts';
 import type { Source } from './source.ts';
 
-/** Reports the first token of each line that is inside an item but not to the right of the list's bullets. */
+/**
+ * Reports the first token of each line that is inside an item but not to the right of the list's
+ * bullets.
+ */
 export function checkJunctionColumns(source: Source, list: Concrete): void {
   const column = source.columnOf(list.start);
   for (const item of list.children) {

@@ -1,6 +1,7 @@
 /**
- * Checks size and nesting limits before parsing. The grammar's scanner stores its open junction lists and proofs in a
- * 1,024-byte buffer without a bounds check, so text that nests deeper must never reach it.
+ * Checks size and nesting limits before parsing. The grammar's scanner stores its open junction
+ * lists and proofs in a 1,024-byte buffer without a bounds check, so text that nests deeper must
+ * never reach it.
  */
 import type { Source } from './source.ts';
 import { tokensBetween } from './tokens.ts';
@@ -8,7 +9,10 @@ import { tokensBetween } from './tokens.ts';
 const bracketsMax = 200;
 const junctionsMax = 200;
 const proofsMax = 50;
-/** The scanner recomputes columns from the start of the line, so its time is quadratic in the line length. */
+/**
+ * The scanner recomputes columns from the start of the line, so its time is quadratic in the line
+ * length.
+ */
 const lineMax = 20_000;
 /** Parsing takes about five seconds per million characters, and cannot be interrupted. */
 const textMax = 4_000_000;
@@ -70,7 +74,8 @@ function reportJunctionDepth(source: Source): boolean {
       if (columns.length > junctionsMax)
         return report(source, start, `junction lists nest deeper than ${junctionsMax} levels here`);
     }
-    // After the end of an expression, the symbol is an infix operator, which uses no scanner memory.
+    // After the end of an expression, the symbol is an infix operator, which uses no scanner
+    // memory.
     mayBegin =
       !/^(?:[\w)\]}'"@].*|>>)$/s.test(text) ||
       /^(?:IF|THEN|ELSE|IN|CASE|OTHER|EXCEPT|CHOOSE)$/.test(text);

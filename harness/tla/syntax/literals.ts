@@ -34,7 +34,10 @@ const escapes: Readonly<Record<string, string>> = {
   r: '\r',
 };
 
-/** A string literal without its quotes. Only the escapes that SANY knows are allowed; `"/\ x"` is an error there too. */
+/**
+ * A string literal without its quotes. Only the escapes that SANY knows are allowed; `"/\ x"` is an
+ * error there too.
+ */
 export function stringLiteral(context: Context, node: Concrete): Expression {
   const { source } = context;
   const raw = source.text.slice(node.start + 1, node.end - 1);

@@ -1,7 +1,7 @@
 /**
- * Prepares a file for the grammar. It finds the modules and blanks out comments (including PlusCal) and the text around
- * modules, preserving all positions. The rules are SANY's: a module begins at `---- MODULE`, even inside prose,
- * comments nest, and text after the module is ignored.
+ * Prepares a file for the grammar. It finds the modules and blanks out comments (including PlusCal)
+ * and the text around modules, preserving all positions. The rules are SANY's: a module begins at
+ * `---- MODULE`, even inside prose, comments nest, and text after the module is ignored.
  */
 import type { Diagnostic } from '../diagnostic.ts';
 import { adviceOn, invalidCharacter, strayByte } from './characters.ts';
@@ -15,7 +15,10 @@ export interface Segment {
   readonly masked: string;
 }
 
-/** SANY has a tab stop every eight columns, and junction lists depend on columns. Tabs in strings are preserved. */
+/**
+ * SANY has a tab stop every eight columns, and junction lists depend on columns. Tabs in strings
+ * are preserved.
+ */
 export function expandTabs(text: string): string {
   if (!text.includes('\t')) return text;
   return text
@@ -37,9 +40,9 @@ function expandLine(line: string): string {
 }
 
 const header = /-{4,} *MODULE(?![A-Za-z0-9_])/g;
-// The grammar treats Nat, Int and Real as keywords and rejects them as field or parameter names, and SANY allows any
-// keyword as a field in `r.IF` and `[IF |-> 1]` (but not in `[IF : S]`). These are masked by other names of the same
-// length. The AST takes its names from the original text.
+// The grammar treats Nat, Int and Real as keywords and rejects them as field or parameter names,
+// and SANY allows any keyword as a field in `r.IF` and `[IF |-> 1]` (but not in `[IF : S]`). These
+// are masked by other names of the same length. The AST takes its names from the original text.
 const reserved = [...reservedWords].join('|');
 const landmarks = new RegExp(
   [

@@ -16,7 +16,10 @@ export function textOf(source: Source, node: Concrete): string {
   return source.text.slice(node.start, node.end);
 }
 
-/** Builds an identifier, and reports a reserved word. The grammar accepts one as a name wherever no keyword is possible. */
+/**
+ * Builds an identifier, and reports a reserved word. The grammar accepts one as a name wherever no
+ * keyword is possible.
+ */
 export function identifier(source: Source, node: Concrete): Identifier {
   const name = textOf(source, node);
   if (reservedWords.has(name) || name.startsWith('WF_') || name.startsWith('SF_')) {

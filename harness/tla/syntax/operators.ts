@@ -1,7 +1,8 @@
 /**
- * The operator symbols of TLA+: one table. Which node of the grammar a symbol is, its canonical ASCII spelling (the name it
- * has in the AST), the other spellings, and how it binds. Precedences are ranges, as in Specifying Systems, section 15.2.1
- * and as SANY has them; where the two differ (SUBSET, UNION and DOMAIN are 10-13 in SANY) SANY is followed.
+ * The operator symbols of TLA+: one table. Which node of the grammar a symbol is, its canonical
+ * ASCII spelling (the name it has in the AST), the other spellings, and how it binds. Precedences
+ * are ranges, as in Specifying Systems, section 15.2.1 and as SANY has them; where the two differ
+ * (SUBSET, UNION and DOMAIN are 10-13 in SANY) SANY is followed.
  */
 
 export type Fixity = 'prefix' | 'infix' | 'postfix';
@@ -22,7 +23,10 @@ export interface Operator {
 
 const operators: Operator[] = [];
 
-/** `nodes` is `node spelling spelling …`, the canonical spelling first, several nodes separated by ` ; `. */
+/**
+ * `nodes` is `node spelling spelling …`, the canonical spelling first, several nodes separated by
+ * ` ; `.
+ */
 function define(fixity: Fixity, range: readonly [number, number], chained: boolean, nodes: string) {
   for (const line of nodes.trim().split(/\s+;\s+/)) {
     const [node = '', symbol = '', ...others] = line.split(/\s+/);
@@ -106,7 +110,10 @@ export const operatorOfNode: ReadonlyMap<string, Operator> = new Map(
   operators.map((operator) => [operator.node, operator]),
 );
 
-/** By canonical spelling and number of operands: `-` with two is the infix operator, `-.` the prefix one. */
+/**
+ * By canonical spelling and number of operands: `-` with two is the infix operator, `-.` the prefix
+ * one.
+ */
 export function operatorOf(symbol: string, operands: number): Operator | undefined {
   const operator = operatorOfSymbol.get(symbol);
   return operator !== undefined && operands === (operator.fixity === 'infix' ? 2 : 1)

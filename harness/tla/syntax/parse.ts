@@ -1,6 +1,6 @@
 /**
- * Parses text to an AST. Call `await loadGrammar(…)` once; parsing is then synchronous. Syntax errors become
- * diagnostics, and only modules without errors are returned.
+ * Parses text to an AST. Call `await loadGrammar(…)` once; parsing is then synchronous. Syntax
+ * errors become diagnostics, and only modules without errors are returned.
  */
 import type { Diagnostic } from '../diagnostic.ts';
 import type { Module } from './ast.ts';
@@ -20,7 +20,10 @@ export interface ParseResult {
   /** The file's modules without errors, in order. The file is named after the first. */
   readonly modules: readonly Module[];
   readonly diagnostics: readonly Diagnostic[];
-  /** Errors after the end of the first module. TLC ignores that text, so the affected modules are only omitted. */
+  /**
+   * Errors after the end of the first module. TLC ignores that text, so the affected modules are
+   * only omitted.
+   */
   readonly ignored: readonly Diagnostic[];
 }
 

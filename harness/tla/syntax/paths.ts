@@ -4,7 +4,10 @@ import type { Concrete } from './concrete.ts';
 import { type Context, refused, spanOf } from './context.ts';
 import { identifier, isSymbol, symbolOf, textOf } from './names.ts';
 
-/** A name with its arguments: an `identifier_ref`, a `bound_op`, a `bound_nonfix_op`, or an operator symbol. */
+/**
+ * A name with its arguments: an `identifier_ref`, a `bound_op`, a `bound_nonfix_op`, or an operator
+ * symbol.
+ */
 export function nameWithArguments(context: Context, node: Concrete): PathStep {
   const { source } = context;
   const [head = node, ...rest] = node.children;
@@ -20,7 +23,10 @@ export function nameWithArguments(context: Context, node: Concrete): PathStep {
   }
 }
 
-/** `I!J!Op(x)` is a qualified name, or a subexpression name if the path enters a formula (`Inv!1!label`). */
+/**
+ * `I!J!Op(x)` is a qualified name, or a subexpression name if the path enters a formula
+ * (`Inv!1!label`).
+ */
 export function prefixedName(context: Context, node: Concrete): Expression {
   const [prefix, last] = node.children as [Concrete, Concrete];
   const steps = prefix.children;
@@ -44,7 +50,9 @@ export function subexpression(context: Context, node: Concrete): Expression {
   };
 }
 
-/** Names up to the first step into a formula are the path; from there on everything is navigation. */
+/**
+ * Names up to the first step into a formula are the path; from there on everything is navigation.
+ */
 function walk(
   context: Context,
   steps: readonly Concrete[],

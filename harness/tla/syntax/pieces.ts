@@ -1,6 +1,6 @@
 /**
- * Fragments of printed expressions, with what an operator needs to know to decide whether its operands need
- * parentheses. The rules are the inverse of those in precedence.ts.
+ * Fragments of printed expressions, with what an operator needs to know to decide whether its
+ * operands need parentheses. The rules are the inverse of those in precedence.ts.
  */
 import type { Operator } from './operators.ts';
 import { needsSpace } from './tokens.ts';
@@ -8,7 +8,9 @@ import { needsSpace } from './tokens.ts';
 export /** A printed expression, and how it interacts with adjacent operators. */
 interface Piece {
   readonly text: string;
-  /** The operators that an operator on the left would meet, and those that one on the right would. */
+  /**
+   * The operators that an operator on the left would meet, and those that one on the right would.
+   */
   readonly left: readonly Operator[];
   readonly right: readonly Operator[];
   /** Reaches as far to the right as it can: `\A x : …`, `IF …`. */
@@ -27,7 +29,8 @@ export function parenthesised({ text }: Piece): Piece {
   return closed(`(${text})`);
 }
 
-// SANY rejects a label that changes how the surrounding operators parse, so a labelled operand needs parentheses.
+// SANY rejects a label that changes how the surrounding operators parse, so a labelled operand
+// needs parentheses.
 const looser: Operator = {
   symbol: '::',
   fixity: 'infix',

@@ -1,7 +1,7 @@
 /**
- * Operator precedence. The grammar gives every operator a single precedence and left associativity, so its nesting is
- * discarded. A run of operators and operands is flattened and rebuilt by precedence ranges, with the conflicts that
- * SANY reports (`a = b = c`, `a /\ b \/ c`).
+ * Operator precedence. The grammar gives every operator a single precedence and left associativity,
+ * so its nesting is discarded. A run of operators and operands is flattened and rebuilt by
+ * precedence ranges, with the conflicts that SANY reports (`a = b = c`, `a /\ b \/ c`).
  */
 import type { Expression, Identifier } from './ast.ts';
 import { fieldOperator, indexOperator, type Operator } from './operators.ts';
@@ -48,7 +48,10 @@ interface Pending {
   readonly end: number;
 }
 
-/** The expression that a run stands for, by operator precedence. Conflicts are reported to the source. */
+/**
+ * The expression that a run stands for, by operator precedence. Conflicts are reported to the
+ * source.
+ */
 export function assemble(source: Source, items: readonly Item[]): Expression {
   const operands: Operand[] = [];
   const pending: Pending[] = [];

@@ -19,12 +19,18 @@ export const run: Builder = (context, node) => {
   return assemble(context.source, items);
 };
 
-/** `~(a)`, which to the grammar may be the symbol `~` applied as in `+(a, b)`; that would make `~(a)'` mean `(~a)'`. */
+/**
+ * `~(a)`, which to the grammar may be the symbol `~` applied as in `+(a, b)`; that would make
+ * `~(a)'` mean `(~a)'`.
+ */
 export function isPrefixOnParentheses(node: Concrete): boolean {
   return node.type === 'bound_nonfix_op' && node.children[0]?.type === 'prefix_op_symbol';
 }
 
-/** Operators, operands (parentheses and the like whole), and the tails `[i]` and `.name`, in the order of the text. */
+/**
+ * Operators, operands (parentheses and the like whole), and the tails `[i]` and `.name`, in the
+ * order of the text.
+ */
 function flatten(context: Context, root: Concrete): Concrete[] {
   const parts: Concrete[] = [];
   const work: Concrete[] = [root];

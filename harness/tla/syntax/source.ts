@@ -1,6 +1,6 @@
 /**
- * A file being parsed: its text, its line offsets and its diagnostics so far. Columns are counted as in SANY: from 1,
- * in UTF-16 units, with a tab as one column.
+ * A file being parsed: its text, its line offsets and its diagnostics so far. Columns are counted
+ * as in SANY: from 1, in UTF-16 units, with a tab as one column.
  */
 import type { Diagnostic } from '../diagnostic.ts';
 import type { Span } from './ast.ts';

@@ -1,7 +1,8 @@
 /**
- * Produces messages for a module that the grammar rejects. Tree-sitter's error recovery is uninformative, so the module
- * is parsed again with logging, which reveals the token at which all parses failed. The definition around that token is
- * then blanked out and the rest is parsed again, so that one run reports several errors.
+ * Produces messages for a module that the grammar rejects. Tree-sitter's error recovery is
+ * uninformative, so the module is parsed again with logging, which reveals the token at which all
+ * parses failed. The definition around that token is then blanked out and the rest is parsed again,
+ * so that one run reports several errors.
  */
 import { adviceFor } from './advice.ts';
 import { reportBrackets } from './brackets.ts';
@@ -33,7 +34,8 @@ export function explainErrors(grammar: Grammar, source: Source, segment: Segment
     if (failure === undefined) break;
     const at = wholeToken(source, failure);
     const unit = unitAround(source, segment, at);
-    // The grammar fails at the first error, so a failure before the previous one is an artefact of the blanking.
+    // The grammar fails at the first error, so a failure before the previous one is an artefact of
+    // the blanking.
     if (unit.start < from) break;
     from = unit.end;
     if (!reportBrackets(source, unit.start, unit.end)) adviceFor(source, unit, at);
@@ -76,7 +78,8 @@ function isRefused(grammar: Grammar, text: string): boolean {
   return refused;
 }
 
-// The log counts columns in bytes, two per UTF-16 unit, and points before the whitespace that precedes the token.
+// The log counts columns in bytes, two per UTF-16 unit, and points before the whitespace that
+// precedes the token.
 function offsetOf(lines: readonly string[], logged: string): number {
   const row = Number(/row:(\d+)/.exec(logged)?.[1] ?? 0);
   let offset = Number(/col:(\d+)/.exec(logged)?.[1] ?? 0) / 2;
@@ -115,8 +118,8 @@ function beginsUnit(masked: string, lineStart: number): boolean {
 }
 
 /**
- * The definition or declaration around an offset, found by layout alone: units start in the first column. A failure at
- * the very start of a unit belongs to the previous one, which was incomplete.
+ * The definition or declaration around an offset, found by layout alone: units start in the first
+ * column. A failure at the very start of a unit belongs to the previous one, which was incomplete.
  */
 function unitAround(source: Source, segment: Segment, at: number): UnitRange {
   const beginsAt = (line: number) => beginsUnit(source.masked, source.lineStart(line));

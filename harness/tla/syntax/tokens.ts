@@ -1,4 +1,7 @@
-/** An approximate tokeniser for text that the grammar rejects. It is enough to quote a token and to match brackets. */
+/**
+ * An approximate tokeniser for text that the grammar rejects. It is enough to quote a token and to
+ * match brackets.
+ */
 import { allOperators } from './operators.ts';
 
 const punctuation = ['==', '<-', '->', '|->', '::', '<<', '>>', '>>_', ']_', '----', '===='];
@@ -42,14 +45,18 @@ export function* tokensBetween(masked: string, start: number, end: number): Gene
   }
 }
 
-/** Whether a symbol needs a space after it, so that it does not merge with the following text into another symbol. */
+/**
+ * Whether a symbol needs a space after it, so that it does not merge with the following text into
+ * another symbol.
+ */
 export function needsSpace(symbol: string, following: string): boolean {
   return longerSymbol(symbol + following, 0, symbol.length) !== undefined;
 }
 
 /**
- * The symbol that SANY would read where the grammar has read a shorter one: `<-` in `a<-b`. The grammar only knows the
- * symbols that may come next; SANY knows them all, so that text is an error there.
+ * The symbol that SANY would read where the grammar has read a shorter one: `<-` in `a<-b`. The
+ * grammar only knows the symbols that may come next; SANY knows them all, so that text is an error
+ * there.
  */
 export function longerSymbol(text: string, start: number, end: number): string | undefined {
   for (let length = 3; length > 0; length--) {

@@ -1,4 +1,6 @@
-/** Modules and what they consist of: declarations, definitions, instances, assumptions, theorems. */
+/**
+ * Modules and what they consist of: declarations, definitions, instances, assumptions, theorems.
+ */
 import type { Declaration, Expression, Identifier, Instance, Module, Unit } from './ast.ts';
 import { bounds } from './binders.ts';
 import { type Concrete, childIn } from './concrete.ts';

@@ -1,4 +1,7 @@
-/** Prints the definitions of a LET on one line. Their bodies are printed by unparse.ts, which is passed in. */
+/**
+ * Prints the definitions of a LET on one line. Their bodies are printed by unparse.ts, which is
+ * passed in.
+ */
 import type { Bound, Declaration, Expression, Instance, Unit } from './ast.ts';
 import { operatorOf } from './operators.ts';
 import { needsSpace } from './tokens.ts';

@@ -1,6 +1,6 @@
 /**
- * Prints an expression as one line of TLA+ for reports, with only the parentheses that the meaning or SANY requires. A
- * junction list is printed as an infix chain, `a /\ b /\ c`.
+ * Prints an expression as one line of TLA+ for reports, with only the parentheses that the meaning
+ * or SANY requires. A junction list is printed as an infix chain, `a /\ b /\ c`.
  */
 import { unreachable } from '../diagnostic.ts';
 import type { Bound, Expression, Navigation, PathStep, Pattern, Update } from './ast.ts';

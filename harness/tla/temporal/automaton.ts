@@ -1,7 +1,8 @@
 /**
- * Builds a generalized Büchi automaton for a temporal formula in negation normal form, by the tableau of Gerth, Peled,
- * Vardi and Wolper (Simple On-the-fly Automatic Verification of Linear Temporal Logic, PSTV 1995), for [] and <> only.
- * Each node has the atoms that must be true or false at a position, and the obligations for the next position.
+ * Builds a generalized Büchi automaton for a temporal formula in negation normal form, by the
+ * tableau of Gerth, Peled, Vardi and Wolper (Simple On-the-fly Automatic Verification of Linear
+ * Temporal Logic, PSTV 1995), for [] and <> only. Each node has the atoms that must be true or
+ * false at a position, and the obligations for the next position.
  */
 import type { Temporal } from './formula.ts';
 
@@ -10,7 +11,10 @@ export interface AutomatonNode {
   readonly holds: readonly number[];
   readonly fails: readonly number[];
   readonly successors: readonly number[];
-  /** For each eventuality: whether it is not pending here, because it is fulfilled or was never required. */
+  /**
+   * For each eventuality: whether it is not pending here, because it is fulfilled or was never
+   * required.
+   */
   readonly fulfils: readonly boolean[];
 }
 
@@ -49,8 +53,8 @@ function counter(): Count {
 type KeyOf = (formula: Temporal) => string;
 
 /**
- * Gives equal formulas the same short key, so that subformulas are shared. Keys are compared in every node, and the
- * text of a formula quantified over a thousand elements would be long.
+ * Gives equal formulas the same short key, so that subformulas are shared. Keys are compared in
+ * every node, and the text of a formula quantified over a thousand elements would be long.
  */
 function shortKeys(): KeyOf {
   const known = new WeakMap<Temporal, string>();
@@ -89,7 +93,10 @@ interface Sketch {
   readonly next: ReadonlyMap<string, Temporal>;
 }
 
-/** The ways in which formulas can hold at a position: what holds now, and the obligations for the next position. */
+/**
+ * The ways in which formulas can hold at a position: what holds now, and the obligations for the
+ * next position.
+ */
 function expand(formulas: readonly Temporal[], keyOf: KeyOf, count: Count): Sketch[] {
   const results = new Map<string, Sketch>();
   const visit = (

@@ -1,7 +1,7 @@
 /**
- * Splits a formula into cases in disjunctive normal form. Each case separates its acceptance conditions ([]<>P, <>[]P,
- * and SF's pairs <>[]P \/ []<>Q) from the part that needs an automaton. Otherwise n fairness conditions would give an
- * automaton of 2^n nodes.
+ * Splits a formula into cases in disjunctive normal form. Each case separates its acceptance
+ * conditions ([]<>P, <>[]P, and SF's pairs <>[]P \/ []<>Q) from the part that needs an automaton.
+ * Otherwise n fairness conditions would give an automaton of 2^n nodes.
  */
 import { type Fairness, fairnessFormula, junction, type Temporal } from './formula.ts';
 import { isPropositional, persisting, recurring, simplified } from './simplify.ts';
@@ -22,10 +22,16 @@ export interface Case {
   readonly pairs: readonly Pair[];
 }
 
-/** The maximum number of cases searched separately. Beyond it, the disjunction goes into the automaton. */
+/**
+ * The maximum number of cases searched separately. Beyond it, the disjunction goes into the
+ * automaton.
+ */
 const casesMax = 512;
 
-/** A behaviour satisfies the formula and the fairness conditions if and only if it satisfies one of the cases. */
+/**
+ * A behaviour satisfies the formula and the fairness conditions if and only if it satisfies one of
+ * the cases.
+ */
 export function casesOf(formula: Temporal, fairness: readonly Fairness[]): Case[] {
   const conditions = fairness.map((condition) => simplified(fairnessFormula(condition, false)));
   return alternatives(simplified(formula)).map((items) => caseOf([...items, ...conditions]));

@@ -1,13 +1,15 @@
 /**
- * Strongly connected components (Tarjan, Depth-First Search and Linear Graph Algorithms, SIAM J. Comput. 1972) of a part
- * of a graph, without recursion and in typed arrays: graphs have millions of nodes. One finder serves many searches, each
- * within a component that an earlier one found.
+ * Strongly connected components (Tarjan, Depth-First Search and Linear Graph Algorithms, SIAM J.
+ * Comput. 1972) of a part of a graph, without recursion and in typed arrays: graphs have millions
+ * of nodes. One finder serves many searches, each within a component that an earlier one found.
  */
 import type { Digraph } from '../explore/found-steps.ts';
 
 export type EdgeFilter = (node: number, edge: number) => boolean;
 
-/** Component i has the nodes order[bounds[i] .. bounds[i + 1]), sorted, and the region `first + i`. */
+/**
+ * Component i has the nodes order[bounds[i] .. bounds[i + 1]), sorted, and the region `first + i`.
+ */
 export interface Components {
   readonly order: Int32Array;
   readonly bounds: readonly number[];
@@ -21,7 +23,10 @@ export class ComponentFinder {
   private regions = 1;
   private readonly index: Int32Array;
   private readonly low: Int32Array;
-  /** Nodes whose component is not known yet, and the path of the search with the edge each node is at. */
+  /**
+   * Nodes whose component is not known yet, and the path of the search with the edge each node is
+   * at.
+   */
   private readonly open: Int32Array;
   private readonly path: Int32Array;
   private readonly cursors: Int32Array;
@@ -38,7 +43,10 @@ export class ComponentFinder {
     this.cursors = new Int32Array(size);
   }
 
-  /** The components of the region's nodes by edges that `allows`; those without an edge inside are left out. */
+  /**
+   * The components of the region's nodes by edges that `allows`; those without an edge inside are
+   * left out.
+   */
   find(nodes: Int32Array, within: number, allows: EdgeFilter | undefined): Components {
     const { index, region } = this;
     const order = new Int32Array(nodes.length);

@@ -1,8 +1,8 @@
 /**
- * Searches for a behaviour that the automaton accepts and that meets a case's acceptance conditions: a component of the
- * product in which all of them can hold infinitely often. If a pair <>[]P \/ []<>Q has no Q in a component, the
- * component is searched again without the steps that violate P (Streett emptiness; Emerson and Lei, Modalities for
- * Model Checking, 1987).
+ * Searches for a behaviour that the automaton accepts and that meets a case's acceptance
+ * conditions: a component of the product in which all of them can hold infinitely often. If a pair
+ * <>[]P \/ []<>Q has no Q in a component, the component is searched again without the steps that
+ * violate P (Streett emptiness; Emerson and Lei, Modalities for Model Checking, 1987).
  */
 import type { Case } from './cases.ts';
 import { ComponentFinder, type EdgeFilter } from './components.ts';
@@ -22,7 +22,10 @@ export function findFairPart(product: Product, wanted: Case): FairPart | undefin
   return new FairSearch(product, wanted).find();
 }
 
-/** The goals that a component must meet, and the pairs that it can satisfy only by avoiding some steps. */
+/**
+ * The goals that a component must meet, and the pairs that it can satisfy only by avoiding some
+ * steps.
+ */
 interface Requirements {
   readonly goals: readonly EdgeFilter[];
   readonly avoid: readonly Temporal[];
@@ -61,7 +64,9 @@ class FairSearch {
       product.graph.satisfies(formula, product.stateOf(node), product.stepOf(edge));
   }
 
-  /** The first reachable fair part of the region in which every step satisfies all of `required`. */
+  /**
+   * The first reachable fair part of the region in which every step satisfies all of `required`.
+   */
   private search(
     nodes: Int32Array,
     within: number,
@@ -102,7 +107,10 @@ class FairSearch {
     return { nodes, isInside, allows: allows ?? (() => true), goals };
   }
 
-  /** Returns `undefined` if a condition that must hold infinitely often holds nowhere in the component. */
+  /**
+   * Returns `undefined` if a condition that must hold infinitely often holds nowhere in the
+   * component.
+   */
   private requirementsOf(
     nodes: Int32Array,
     region: number,

@@ -1,6 +1,7 @@
 /**
- * Temporal formulas in negation normal form over numbered atoms. An atom has no temporal operators: it is a state
- * predicate, or an action evaluated on a step. Quantifiers are already expanded, so these formulas are propositional.
+ * Temporal formulas in negation normal form over numbered atoms. An atom has no temporal operators:
+ * it is a state predicate, or an action evaluated on a step. Quantifiers are already expanded, so
+ * these formulas are propositional.
  */
 import type { Entry, Surrounding } from '../compile/entry.ts';
 import { compileProgram, type Program } from '../compile/program.ts';
@@ -108,7 +109,10 @@ export function literal(atom: number, negated: boolean): Temporal {
   return { kind: 'atom', atom, negated };
 }
 
-/** The condition, or its negation: WF is []<>(not enabled, or taken); SF is <>[](not enabled) or []<>(taken). */
+/**
+ * The condition, or its negation: WF is []<>(not enabled, or taken); SF is <>[](not enabled) or
+ * []<>(taken).
+ */
 export function fairnessFormula(condition: Fairness, negated: boolean): Temporal {
   const idle = literal(condition.enabled, !negated);
   const taken = literal(condition.taken, negated);

@@ -1,13 +1,17 @@
 /**
- * The graph of reachable states, labelled with atoms. Its edges are the specification's steps plus a self-loop on every
- * state, because every behaviour may stutter forever. Each atom is evaluated lazily, once per state or step.
+ * The graph of reachable states, labelled with atoms. Its edges are the specification's steps plus
+ * a self-loop on every state, because every behaviour may stutter forever. Each atom is evaluated
+ * lazily, once per state or step.
  */
 import type { Program } from '../compile/program.ts';
 import { type Digraph, FoundSteps } from '../explore/found-steps.ts';
 import type { StateTable } from '../explore/state-table.ts';
 import { type Atom, type AtomSet, compileAtoms, type Temporal } from './formula.ts';
 
-/** Receives the bytes used besides the states, and a description of the progress. Throws if a limit is exceeded. */
+/**
+ * Receives the bytes used besides the states, and a description of the progress. Throws if a limit
+ * is exceeded.
+ */
 export type Watch = (bytes: number, what: () => string) => void;
 
 /** The next-state relation from which the graph was built. */
@@ -94,8 +98,8 @@ export class StateGraph {
   }
 
   /**
-   * Loading a state discards the program's cached values. A state's steps are mostly evaluated in a row, so it stays
-   * loaded.
+   * Loading a state discards the program's cached values. A state's steps are mostly evaluated in a
+   * row, so it stays loaded.
    */
   private load(state: number, target: number): void {
     const { table, program } = this;
@@ -117,7 +121,9 @@ export class StateGraph {
 /** The number of states expanded between two checks of the limits. */
 const stride = 1024;
 
-/** Generates every step again and records its target. Targets outside the constraints are omitted. */
+/**
+ * Generates every step again and records its target. Targets outside the constraints are omitted.
+ */
 export function edgesOf(
   { table, prefix = table.size }: { readonly table: StateTable; readonly prefix?: number },
   { program, next, inModel }: Steps,

@@ -1,6 +1,6 @@
 /**
- * Builds a lasso from a fair part of the product: a shortest stem into the part, then a loop that visits every goal,
- * always going to the nearest remaining one.
+ * Builds a lasso from a fair part of the product: a shortest stem into the part, then a loop that
+ * visits every goal, always going to the nearest remaining one.
  */
 import type { FairPart } from './fair.ts';
 import type { Product } from './product.ts';
@@ -70,7 +70,9 @@ class Walk {
     throw new Error('a part of the product cannot be reached');
   }
 
-  /** The nodes of a path from the entry through all goals. The last has an edge back to the entry. */
+  /**
+   * The nodes of a path from the entry through all goals. The last has an edge back to the entry.
+   */
   round(entry: number): number[] {
     const { goals } = this.part;
     const round = [entry];
@@ -90,7 +92,9 @@ class Walk {
     return round;
   }
 
-  /** A shortest non-empty path whose last edge is wanted: its nodes after `start`, and its edges. */
+  /**
+   * A shortest non-empty path whose last edge is wanted: its nodes after `start`, and its edges.
+   */
   private nearest(
     start: number,
     isWanted: (node: number, edge: number, target: number) => boolean,

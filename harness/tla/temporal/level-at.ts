@@ -1,6 +1,7 @@
 /**
- * The level of a formula in its context. A definition's level counts its parameters as constants, but here their
- * arguments are known, so `F` in `Eventually(F) == <>F` has the level of its argument.
+ * The level of a formula in its context. A definition's level counts its parameters as constants,
+ * but here their arguments are known, so `F` in `Eventually(F) == <>F` has the level of its
+ * argument.
  */
 import type { Surrounding } from '../compile/entry.ts';
 import type { Argument, Expr, LetDefinition, Level, Local } from '../semantics/ir.ts';

@@ -1,7 +1,8 @@
 /**
- * Liveness checking: searches the state graph for a fair behaviour that violates a property. Each negated
- * property and the specification's assumptions are split into cases (cases.ts), and each case is searched in the
- * product of the state graph and an automaton. A counterexample is replayed before it is reported.
+ * Liveness checking: searches the state graph for a fair behaviour that violates a property. Each
+ * negated property and the specification's assumptions are split into cases (cases.ts), and each
+ * case is searched in the product of the state graph and an automaton. A counterexample is replayed
+ * before it is reported.
  */
 import type { Entry } from '../compile/entry.ts';
 import { compileProgram } from '../compile/program.ts';
@@ -34,8 +35,8 @@ export interface LivenessViolation extends Word {
 }
 
 /**
- * The result. `vacuous`: no behaviour is fair, so every property holds. `merged`: a counterexample through merged
- * states that corresponds to no behaviour of the specification.
+ * The result. `vacuous`: no behaviour is fair, so every property holds. `merged`: a counterexample
+ * through merged states that corresponds to no behaviour of the specification.
  */
 export type LivenessResult =
   | { readonly kind: 'ok' }
@@ -60,7 +61,10 @@ export interface LivenessPlan {
   readonly questions: readonly Question[];
 }
 
-/** Returns `undefined` if there is nothing to check. Throws DiagnosticError for unsupported formulas. */
+/**
+ * Returns `undefined` if there is nothing to check. Throws DiagnosticError for unsupported
+ * formulas.
+ */
 export function planLiveness(spec: Specification, scene: Scene): LivenessPlan | undefined {
   const { init, next } = spec;
   if (spec.liveness.length === 0 || init === undefined || next === undefined) return undefined;
@@ -82,7 +86,10 @@ export interface Found {
   readonly prefix?: number;
   /** If the edges were not recorded, they are generated again. */
   readonly steps?: FoundSteps | undefined;
-  /** Called before formulas are evaluated on a state, with its row; undefined for a state that has none. */
+  /**
+   * Called before formulas are evaluated on a state, with its row; undefined for a state that has
+   * none.
+   */
   readonly onState?: (row: number | undefined) => void;
 }
 
@@ -114,7 +121,10 @@ class LivenessSearch {
   private readonly initialStates: number;
   private readonly watch: Watch;
   private readonly graph: StateGraph;
-  /** Keyed by the automaton's formula, because cases often differ only in their acceptance conditions. */
+  /**
+   * Keyed by the automaton's formula, because cases often differ only in their acceptance
+   * conditions.
+   */
   private readonly products = new Map<string, Product>();
   private readonly onState: NonNullable<Found['onState']>;
   /** Where the states of a counterexample are in the table. */
@@ -191,7 +201,9 @@ class LivenessSearch {
     return codes;
   }
 
-  /** Why the word is not a fair behaviour that satisfies the formula, or `undefined` if it is one. */
+  /**
+   * Why the word is not a fair behaviour that satisfies the formula, or `undefined` if it is one.
+   */
   private flawOf(word: Word, formula: Temporal): string | undefined {
     const { plan } = this;
     const whole = junction('and', [

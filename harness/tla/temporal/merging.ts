@@ -1,6 +1,7 @@
 /**
- * Whether temporal properties may be checked on a graph in which VIEW or SYMMETRY has merged different states. TLC warns
- * and goes on, but a merged graph can hide a violation, so here `--unsound` must ask for it.
+ * Whether temporal properties may be checked on a graph in which VIEW or SYMMETRY has merged
+ * different states. TLC warns and goes on, but a merged graph can hide a violation, so here
+ * `--unsound` must ask for it.
  */
 import type { Definition, Expr } from '../semantics/ir.ts';
 import { resolveOverride } from '../semantics/override.ts';
@@ -9,8 +10,9 @@ import type { Specification } from '../specification.ts';
 import { str } from '../values/make.ts';
 
 /**
- * Why there is no verdict; undefined if the properties can be checked. A property that reads `TLCGet("queue")` describes
- * the search itself, VIEW included, so the merged graph is the one that it is about.
+ * Why there is no verdict; undefined if the properties can be checked. A property that reads
+ * `TLCGet("queue")` describes the search itself, VIEW included, so the merged graph is the one that
+ * it is about.
  */
 export function refuseMerged(spec: Specification): string | undefined {
   const refused = spec.liveness.find(

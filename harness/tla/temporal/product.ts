@@ -1,7 +1,7 @@
 /**
- * The product of the state graph and the automaton. A node is a state with a compatible automaton node; nodes are
- * numbered breadth-first, initial ones first. For a trivial automaton, which is the common case (cases.ts), the product
- * is the state graph itself and costs nothing.
+ * The product of the state graph and the automaton. A node is a state with a compatible automaton
+ * node; nodes are numbered breadth-first, initial ones first. For a trivial automaton, which is the
+ * common case (cases.ts), the product is the state graph itself and costs nothing.
  */
 import type { Digraph } from '../explore/found-steps.ts';
 import { IntList } from '../explore/state-table.ts';
@@ -66,7 +66,10 @@ class Synchronous implements Product {
   private readonly states = new IntList();
   private readonly nodes = new IntList();
   private readonly steps = new IntList();
-  /** For each node of the automaton, the number of the product node for each state; made when first reached. */
+  /**
+   * For each node of the automaton, the number of the product node for each state; made when first
+   * reached.
+   */
   private readonly numbers: (Int32Array | undefined)[] = [];
 
   constructor(graph: StateGraph, initialStates: number, automaton: Automaton, watch: Watch) {

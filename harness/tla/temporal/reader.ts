@@ -1,8 +1,8 @@
 /**
- * Translates expressions to temporal formulas over atoms. Definitions, LETs and operator arguments are unfolded,
- * quantifiers over constant sets are expanded, and WF and SF are replaced by their definitions (Specifying Systems,
- * 8.4). A subformula without temporal operators becomes an atom. Unsupported formulas are reported, with their
- * position, before the search.
+ * Translates expressions to temporal formulas over atoms. Definitions, LETs and operator arguments
+ * are unfolded, quantifiers over constant sets are expanded, and WF and SF are replaced by their
+ * definitions (Specifying Systems, 8.4). A subformula without temporal operators becomes an atom.
+ * Unsupported formulas are reported, with their position, before the search.
  */
 
 import type { Surrounding } from '../compile/entry.ts';
@@ -67,7 +67,10 @@ export class FormulaReader {
     return this.visit(expr, placeOf(this.scene), negated);
   }
 
-  /** The conjuncts that are WF or SF, and the rest as one formula. With `implied`, so is F in `c => F` if the constant c holds. */
+  /**
+   * The conjuncts that are WF or SF, and the rest as one formula. With `implied`, so is F in
+   * `c => F` if the constant c holds.
+   */
   readAssumptions(
     exprs: readonly Expr[],
     implied?: 'implied',
@@ -160,7 +163,10 @@ export class FormulaReader {
     return inside(definition.body(), place, { kind: 'arguments', parameters, args });
   }
 
-  /** Constant arguments are evaluated at each call, so that the formula does not grow with the depth. */
+  /**
+   * Constant arguments are evaluated at each call, so that the formula does not grow with the
+   * depth.
+   */
   private recursion(
     { name, parameters, body, span }: Pick<Definition, 'name' | 'parameters' | 'body' | 'span'>,
     args: readonly Argument[],

@@ -1,7 +1,7 @@
 /**
- * Independently verifies a lasso before it is reported. A separate program checks that the first state is initial, that
- * each step is allowed, and that the translated formulas hold on the infinite word by their definitions. It does not
- * use the graph, the automaton or the search.
+ * Independently verifies a lasso before it is reported. A separate program checks that the first
+ * state is initial, that each step is allowed, and that the translated formulas hold on the
+ * infinite word by their definitions. It does not use the graph, the automaton or the search.
  */
 
 import type { Entry } from '../compile/entry.ts';
@@ -27,7 +27,10 @@ export type FlawOf = (word: Word, formula: Temporal) => string | undefined;
 
 type OnState = (state: Int32Array) => void;
 
-/** Compiles the checker once, because shortening a lasso calls it many times. `onState` is called before each evaluation. */
+/**
+ * Compiles the checker once, because shortening a lasso calls it many times. `onState` is called
+ * before each evaluation.
+ */
 export function lassoChecker(
   { variables, init, next }: Behaviour,
   atomSet: AtomSet,
@@ -74,7 +77,10 @@ class Replay {
     return (states[i + 1] ?? states[loop]) as Int32Array;
   }
 
-  /** Evaluates an entry of the program on the state at a position and its successor, or the state at `next`. */
+  /**
+   * Evaluates an entry of the program on the state at a position and its successor, or the state at
+   * `next`.
+   */
   ask(entry: number, i: number, next?: number): boolean {
     const { program, word } = this;
     this.onState(word.states[i] as Int32Array);

@@ -1,6 +1,7 @@
 /**
- * Removes redundant cycles from a counterexample. They arise because the loop always goes to the nearest goal, and a
- * stuttering step is the nearest of all. A replay confirms that the result is still a counterexample.
+ * Removes redundant cycles from a counterexample. They arise because the loop always goes to the
+ * nearest goal, and a stuttering step is the nearest of all. A replay confirms that the result is
+ * still a counterexample.
  */
 import type { Word } from './replay.ts';
 

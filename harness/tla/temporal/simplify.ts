@@ -1,8 +1,9 @@
 /**
- * Simplifies formulas so that they need a smaller automaton. The truth of `[]<>F` and `<>[]F` ("limits") does not
- * depend on the position, so they can be pulled out of other operators, and nested `[]` and `<>` collapse under them:
- * []<>[]F is <>[]F, [](P \/ []<>Q) is []P \/ []<>Q, and []<>(P /\ []Q) is []<>P /\ <>[]Q. What remains is []<>P and
- * <>[]P with P propositional, which the search treats as acceptance conditions.
+ * Simplifies formulas so that they need a smaller automaton. The truth of `[]<>F` and `<>[]F`
+ * ("limits") does not depend on the position, so they can be pulled out of other operators, and
+ * nested `[]` and `<>` collapse under them: []<>[]F is <>[]F, [](P \/ []<>Q) is []P \/ []<>Q, and
+ * []<>(P /\ []Q) is []<>P /\ <>[]Q. What remains is []<>P and <>[]P with P propositional, which the
+ * search treats as acceptance conditions.
  */
 import { always, eventually, junction, type Temporal } from './formula.ts';
 
@@ -70,12 +71,15 @@ function boxed(operator: Operator, body: Temporal): Temporal {
   return junction(body.kind, [...outside, boxed(operator, rest)]);
 }
 
-/** The maximum number of items from distributing a junction. A larger formula goes to the automaton unchanged. */
+/**
+ * The maximum number of items from distributing a junction. A larger formula goes to the automaton
+ * unchanged.
+ */
 const itemsMax = 64;
 
 /**
- * `[]<>body` for 'eventually' and `<>[]body` for 'always'. The first distributes over disjunctions, the second over
- * conjunctions; the other junction is multiplied out where it is mixed.
+ * `[]<>body` for 'eventually' and `<>[]body` for 'always'. The first distributes over disjunctions,
+ * the second over conjunctions; the other junction is multiplied out where it is mixed.
  */
 function limit(inner: Operator, body: Temporal): Temporal {
   const whole = apply(dual[inner], apply(inner, body));

@@ -1,7 +1,8 @@
 /**
- * Turns a lasso of merged states (SYMMETRY or VIEW) into a real behaviour. An edge of the graph may lead to another
- * member of the class than the stored one, so each step is taken again, to a successor equivalent to the wanted state.
- * The loop may need several rounds to return to the identical state.
+ * Turns a lasso of merged states (SYMMETRY or VIEW) into a real behaviour. An edge of the graph may
+ * lead to another member of the class than the stored one, so each step is taken again, to a
+ * successor equivalent to the wanted state. The loop may need several rounds to return to the
+ * identical state.
  */
 import type { StateTable } from '../explore/state-table.ts';
 import type { Steps } from './graph.ts';

@@ -1,6 +1,7 @@
 /**
- * Describes the difference between two values of a variable, by path: `phase[rm1]: "working" -> "prepared"`. Sets and
- * function domains list additions and removals, and sequences list appended items. Large values are abbreviated.
+ * Describes the difference between two values of a variable, by path:
+ * `phase[rm1]: "working" -> "prepared"`. Sets and function domains list additions and removals, and
+ * sequences list appended items. Large values are abbreviated.
  */
 import { show, showPretty } from '../values/print.ts';
 import {

@@ -1,6 +1,6 @@
 /**
- * Explores the state graph again for export: states in breadth-first order, and the steps from each. Print output is
- * suppressed, and an evaluation error ends the steps of its state.
+ * Explores the state graph again for export: states in breadth-first order, and the steps from
+ * each. Print output is suppressed, and an evaluation error ends the steps of its state.
  */
 import { evaluationFailure } from '../diagnostic.ts';
 import { searchBreadthFirst } from '../explore/breadth-first.ts';

@@ -1,7 +1,7 @@
 /**
- * Reads and writes counterexamples as TLC's JSON (`-dumpTrace json`) or ITF. The file name selects the format for
- * writing, and the content for reading. TLC's JSON loses the distinction between sets and functions; judge.ts
- * recovers it.
+ * Reads and writes counterexamples as TLC's JSON (`-dumpTrace json`) or ITF. The file name selects
+ * the format for writing, and the content for reading. TLC's JSON loses the distinction between
+ * sets and functions; judge.ts recovers it.
  */
 import { JsonError, parseJson } from '../../json.ts';
 import { EvaluationError, FormatError } from '../diagnostic.ts';
@@ -44,7 +44,10 @@ export function writeTrace(
   return `${JSON.stringify(itf, undefined, 2)}\n`;
 }
 
-/** States with their numbers, and steps `[from, action, to]`; the step back of a lasso is the last one. */
+/**
+ * States with their numbers, and steps `[from, action, to]`; the step back of a lasso is the last
+ * one.
+ */
 function tlcTrace(
   spec: Specification,
   trace: readonly TraceState[],

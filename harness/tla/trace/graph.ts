@@ -1,4 +1,7 @@
-/** Exports the state graph as Graphviz or as one JSON object per line. It is meant for graphs small enough to inspect. */
+/**
+ * Exports the state graph as Graphviz or as one JSON object per line. It is meant for graphs small
+ * enough to inspect.
+ */
 import type { Specification } from '../specification.ts';
 import { show } from '../values/print.ts';
 import { toTlcJson } from '../values/tlc-json.ts';

@@ -1,7 +1,7 @@
 /**
- * Checks that a stored trace is a behaviour of the specification. Each step must satisfy the next-state relation, and
- * the first that does not is explained by the false conjunct. Invariants are not checked, because a counterexample
- * violates one.
+ * Checks that a stored trace is a behaviour of the specification. Each step must satisfy the
+ * next-state relation, and the first that does not is explained by the false conjunct. Invariants
+ * are not checked, because a counterexample violates one.
  */
 import type { Program } from '../compile/program.ts';
 import { runEntry } from '../compile/run-entry.ts';
@@ -58,7 +58,9 @@ export function judgeTrace(spec: Specification, { states, loop }: LoadedTrace): 
   };
 }
 
-/** The codes of a stored state: those of the matching successor, or else those parsed from the file. */
+/**
+ * The codes of a stored state: those of the matching successor, or else those parsed from the file.
+ */
 function match(
   spec: Specification,
   program: Program,
@@ -109,7 +111,10 @@ function written(
   });
 }
 
-/** Converts TLC's JSON using an earlier value as a template: where that is a set, an array becomes a set. */
+/**
+ * Converts TLC's JSON using an earlier value as a template: where that is a set, an array becomes a
+ * set.
+ */
 function shaped(json: unknown, like: Value | undefined): Value {
   if (Array.isArray(json)) {
     if (typeof like === 'object' && like.tag === Tag.set)

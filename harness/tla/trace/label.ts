@@ -1,4 +1,6 @@
-/** Labels a path through the state graph with each step's action and arguments, and with the ALIAS. */
+/**
+ * Labels a path through the state graph with each step's action and arguments, and with the ALIAS.
+ */
 import { compileProgram } from '../compile/program.ts';
 import { evaluationFailure } from '../diagnostic.ts';
 import { host, setHost, withHost, withoutWrites } from '../modules/host.ts';
@@ -12,7 +14,10 @@ export interface TraceState {
   readonly args: readonly Value[];
   /** One value for each variable. */
   readonly state: readonly Value[];
-  /** What the configuration's ALIAS makes of this state and the next one; the last state is its own next. */
+  /**
+   * What the configuration's ALIAS makes of this state and the next one; the last state is its own
+   * next.
+   */
   readonly alias?: Value;
 }
 
@@ -56,7 +61,10 @@ export function labelTrace(spec: Specification, rows: readonly Int32Array[]): Tr
   }
 }
 
-/** The step from the last state of a lasso back to the first state of its loop. The trace does not name it. */
+/**
+ * The step from the last state of a lasso back to the first state of its loop. The trace does not
+ * name it.
+ */
 export function closingStep(
   spec: Specification,
   trace: readonly TraceState[],

@@ -1,4 +1,7 @@
-/** A check as one plain JSON object: what `--json` prints. Values are written as TLC's module Json writes them. */
+/**
+ * A check as one plain JSON object: what `--json` prints. Values are written as TLC's module Json
+ * writes them.
+ */
 
 import { verdictOfExitCode } from '../exit-verdict.ts';
 import type { Coverage } from '../explore/coverage.ts';
@@ -64,7 +67,10 @@ export interface OutcomeJson {
   readonly [more: string]: unknown;
 }
 
-/** An evaluation error gives the verdict `error`: the specification is at fault, and no property was decided. */
+/**
+ * An evaluation error gives the verdict `error`: the specification is at fault, and no property was
+ * decided.
+ */
 export function outcomeJson(variables: readonly string[], outcome: CheckOutcome): OutcomeJson {
   const { verdict, exitCode, distinct, generated, depth, seconds, violation, loop, limit } =
     outcome;

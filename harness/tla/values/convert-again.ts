@@ -1,6 +1,7 @@
 /**
- * Incremental conversion of a variable's value in successive states. Mappings rebuild their maps and sets for each state,
- * but most maps are unchanged, and a set of messages only grows. Unchanged parts are not converted again.
+ * Incremental conversion of a variable's value in successive states. Mappings rebuild their maps
+ * and sets for each state, but most maps are unchanged, and a set of messages only grows. Unchanged
+ * parts are not converted again.
  */
 import { fromPlain } from './convert.ts';
 import { intern } from './intern.ts';
@@ -20,8 +21,8 @@ export function convertedAfter(last: Converted | undefined, plain: unknown): Con
 }
 
 /**
- * Whether both have the same parts in the same order. Comparing needs no hash tables, so it is faster than
- * converting. `one` has been converted, so it has no cycle and nothing undefined.
+ * Whether both have the same parts in the same order. Comparing needs no hash tables, so it is
+ * faster than converting. `one` has been converted, so it has no cycle and nothing undefined.
  */
 function isSame(one: unknown, other: unknown): boolean {
   if (one === other) return true;
@@ -72,7 +73,9 @@ function isSameSet(one: Set<unknown>, other: Set<unknown>): boolean {
 /** Each insertion copies the set, so that many of them take longer than sorting. */
 const addedMax = 8;
 
-/** The value of a set that begins with the elements of the last one; undefined for anything else. */
+/**
+ * The value of a set that begins with the elements of the last one; undefined for anything else.
+ */
 function grown({ plain: old, value }: Converted, plain: unknown): Value | undefined {
   if (!(old instanceof Set && plain instanceof Set)) return undefined;
   if (plain === old) return value;

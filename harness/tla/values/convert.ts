@@ -1,7 +1,8 @@
 /**
- * Plain data to values and back: array <-> tuple, Set <-> set, Map <-> function, object <-> record. Input is assumed
- * to be immutable and is cached by identity, separately for each vocabulary, so only the parts of a system state that a
- * step replaced are converted again. Data without a TLA+ value causes a FormatError.
+ * Plain data to values and back: array <-> tuple, Set <-> set, Map <-> function, object <-> record.
+ * Input is assumed to be immutable and is cached by identity, separately for each vocabulary, so
+ * only the parts of a system state that a step replaced are converted again. Data without a TLA+
+ * value causes a FormatError.
  */
 import { EvaluationError, FormatError } from '../diagnostic.ts';
 import { intern, type Vocabulary, vocabularyInUse } from './intern.ts';
@@ -82,8 +83,9 @@ function currentMemory(): Memory {
 }
 
 /**
- * Plain data as an interned value. A string becomes the model value of that name if the vocabulary in use has one, else
- * a string. Throws FormatError with the path to the part that cannot be converted, such as `.log[2].term: undefined`.
+ * Plain data as an interned value. A string becomes the model value of that name if the vocabulary
+ * in use has one, else a string. Throws FormatError with the path to the part that cannot be
+ * converted, such as `.log[2].term: undefined`.
  */
 export function fromPlain(plain: unknown): Value {
   if (typeof plain === 'string') return findModelValue(plain) ?? str(plain);
@@ -199,7 +201,10 @@ function convertMap(plain: ReadonlyMap<unknown, unknown>, values: WeakMap<object
   );
 }
 
-/** Caches the domain for these string keys, because maps of one kind have the same keys in the same order. */
+/**
+ * Caches the domain for these string keys, because maps of one kind have the same keys in the same
+ * order.
+ */
 function domainOf(keys: readonly string[]): NamedDomain {
   const place = placeOf(memory.domains, keys);
   if (place.found !== undefined) return place.found;
@@ -209,7 +214,10 @@ function domainOf(keys: readonly string[]): NamedDomain {
   return place.found;
 }
 
-/** The path to the invalid part, with the reason; undefined if each part can be converted and only the whole cannot. */
+/**
+ * The path to the invalid part, with the reason; undefined if each part can be converted and only
+ * the whole cannot.
+ */
 function locate(plain: unknown, values: WeakMap<object, Value>, path = ''): string | undefined {
   for (const [step, part] of partsOf(plain)) {
     const found = locate(part, values, `${path}${step}`);
@@ -239,8 +247,8 @@ function partsOf(plain: unknown): [step: string, part: unknown][] {
 }
 
 /**
- * A value as plain data: tuple to array, set to Set, record to object, any other function to Map, strings and model
- * values to strings. Throws EvaluationError for an infinite set or function.
+ * A value as plain data: tuple to array, set to Set, record to object, any other function to Map,
+ * strings and model values to strings. Throws EvaluationError for an infinite set or function.
  */
 export function toPlain(value: Value): unknown {
   if (typeof value !== 'object') return value;

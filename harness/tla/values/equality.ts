@@ -19,7 +19,10 @@ import {
   type Value,
 } from './value.ts';
 
-/** `a = b`. Throws where TLC cannot tell, such as `1 = "a"`. Interns nothing: elements of composites are interned already. */
+/**
+ * `a = b`. Throws where TLC cannot tell, such as `1 = "a"`. Interns nothing: elements of composites
+ * are interned already.
+ */
 export function equal(a: Value, b: Value): boolean {
   if (a === b) return true;
   return typeof a === 'number' && typeof b === 'number' ? false : equalInContent(a, b);
@@ -82,8 +85,9 @@ function differInType(a: Value, b: Value): false {
 }
 
 /**
- * As in TLC, a tuple treats a string as the tuple of its characters, but not the other way round: `"a" = <<1>>` is an
- * error, and `<<1, 2>> = "a"` is not. If the characters match we throw, because the two are not the same value here.
+ * As in TLC, a tuple treats a string as the tuple of its characters, but not the other way round:
+ * `"a" = <<1>>` is an error, and `<<1, 2>> = "a"` is not. If the characters match we throw, because
+ * the two are not the same value here.
  */
 function differFromText(tuple: Tuple, text: Str): false {
   const letters = Array.from(text.text, str);
@@ -97,7 +101,8 @@ function isModelValue(value: Value): value is ModelValue {
   return typeof value === 'object' && value.tag === Tag.model;
 }
 
-// An untyped model value differs from everything; a typed one may be compared with its own type and with untyped ones.
+// An untyped model value differs from everything; a typed one may be compared with its own type and
+// with untyped ones.
 function differModelValues(a: Value, b: Value): false {
   const [model, other] = isModelValue(a) && a.type !== undefined ? [a, b] : [b, a];
   if (!isModelValue(model) || model.type === undefined) return false;

@@ -1,7 +1,7 @@
 /**
- * Functions, tuples and records: application, DOMAIN, EXCEPT, and construction from a rule. A tuple is indexed, a record
- * is searched by name, any other function by the position of the argument in its domain. A function of several
- * arguments takes one tuple.
+ * Functions, tuples and records: application, DOMAIN, EXCEPT, and construction from a rule. A tuple
+ * is indexed, a record is searched by name, any other function by the position of the argument in
+ * its domain. A function of several arguments takes one tuple.
  */
 import { EvaluationError } from '../diagnostic.ts';
 import { cachedResult, cacheResult, codeOf, intern, lookup, valueOfCode } from './intern.ts';
@@ -86,7 +86,8 @@ function cannotApply(f: Value, x: Value): EvaluationError {
       );
     }
     if (f.tag === Tag.func || f.tag === Tag.lazyFunction) {
-      // The images of a lazy function are not shown: a recursive one would fail here again while it computes them.
+      // The images of a lazy function are not shown: a recursive one would fail here again while it
+      // computes them.
       const shown = f.tag === Tag.func ? show(f) : `[x \\in ${show(f.domain)} |-> ...]`;
       return new EvaluationError(
         `In applying the function\n${shown},\nthe first argument is:\n${show(x)}\nwhich is not in its domain.`,
@@ -154,15 +155,19 @@ export function domainOfShape(shape: Shape): SetValue {
 }
 
 /**
- * `[f EXCEPT ![x] = ...]`, where `update` computes the new image from the old one (`@`). As in TLC, an argument outside
- * the domain leaves f unchanged, and `update` is not called. Generated code calls the three steps itself.
+ * `[f EXCEPT ![x] = ...]`, where `update` computes the new image from the old one (`@`). As in TLC,
+ * an argument outside the domain leaves f unchanged, and `update` is not called. Generated code
+ * calls the three steps itself.
  */
 export function except(f: Value, x: Value, update: (old: Value) => Value): Value {
   const position = positionToUpdate(f, x);
   return position < 0 ? f : replaceImage(f, x, position, update(imageToUpdate(f, x, position)));
 }
 
-/** The first step of EXCEPT: the position of x in the domain of f, or -1. In a lazy function every position is 0. */
+/**
+ * The first step of EXCEPT: the position of x in the domain of f, or -1. In a lazy function every
+ * position is 0.
+ */
 export function positionToUpdate(f: Value, x: Value): number {
   if (typeof f === 'object') {
     if (typeof x === 'object') {
@@ -224,7 +229,10 @@ export function replaceImage(f: Value, x: Value, position: number, image: Value)
   return cacheResult(function_, position, code, made);
 }
 
-/** `[x \in S |-> rule(x)]`: evaluated now for a finite S, and where it is applied for an infinite one. */
+/**
+ * `[x \in S |-> rule(x)]`: evaluated now for a finite S, and where it is applied for an infinite
+ * one.
+ */
 export function makeFunctionFrom(domain: Value, rule: (x: Value) => Value): Value {
   if (typeof domain === 'object') {
     if (domain.tag === Tag.set) {
@@ -250,8 +258,8 @@ function functionOnInterval(domain: Interval, rule: (x: Value) => Value): Value 
 }
 
 /**
- * `[x \in S, y \in T |-> rule(x, y)]`. The rule is called in TLC's order, the first bound fastest; the domain of the
- * function is sorted like any other.
+ * `[x \in S, y \in T |-> rule(x, y)]`. The rule is called in TLC's order, the first bound fastest;
+ * the domain of the function is sorted like any other.
  */
 export function functionOfMany(
   sets: readonly Value[],
@@ -279,7 +287,9 @@ export function functionOfMany(
   return makeFunction(domain.force(), images);
 }
 
-/** The stride of each coordinate in the sorted product, where the last coordinate varies fastest. */
+/**
+ * The stride of each coordinate in the sorted product, where the last coordinate varies fastest.
+ */
 function stridesOf(lists: readonly (readonly Value[])[]): number[] {
   const strides = lists.map(() => 1);
   for (let i = lists.length - 2; i >= 0; i--) {
@@ -288,7 +298,9 @@ function stridesOf(lists: readonly (readonly Value[])[]): number[] {
   return strides;
 }
 
-/** `f[x \in S] == rule(x)` where the rule may apply f itself: always evaluated where it is applied. */
+/**
+ * `f[x \in S] == rule(x)` where the rule may apply f itself: always evaluated where it is applied.
+ */
 export function recursiveFunction(
   domain: Value,
   rule: (self: LazyFunction, x: Value) => Value,
@@ -302,7 +314,10 @@ export function recursiveFunction(
   return self;
 }
 
-/** The value as a sequence if it is one: functions with domain 1..n are tuples whatever they were made from. */
+/**
+ * The value as a sequence if it is one: functions with domain 1..n are tuples whatever they were
+ * made from.
+ */
 export function asSequence(value: Value): Tuple | undefined {
   if (typeof value !== 'object') return undefined;
   if (value.tag === Tag.tuple) return value;

@@ -1,6 +1,7 @@
 /**
- * The infinite sets that a specification can name: Nat, Int, STRING, Seq(S), and TLC's Any. Membership is decided from
- * the value's kind; there is nothing to enumerate. Each is one object, so that `Nat = Nat` is a pointer comparison.
+ * The infinite sets that a specification can name: Nat, Int, STRING, Seq(S), and TLC's Any.
+ * Membership is decided from the value's kind; there is nothing to enumerate. Each is one object,
+ * so that `Nat = Nat` is a pointer comparison.
  */
 import { EvaluationError, OperatorError } from '../diagnostic.ts';
 import { intern, universal, vocabularyInUse } from './intern.ts';

@@ -1,6 +1,7 @@
 /**
- * The Informal Trace Format (Apalache ADR-015), so that other tools can read our traces and we theirs. Integers are
- * written as `#bigint`, which every reader knows; sequences and tuples, which are the same in TLA+, as `#tup`.
+ * The Informal Trace Format (Apalache ADR-015), so that other tools can read our traces and we
+ * theirs. Integers are written as `#bigint`, which every reader knows; sequences and tuples, which
+ * are the same in TLA+, as `#tup`.
  */
 import { FormatError } from '../diagnostic.ts';
 import { fromPlain } from './convert.ts';
@@ -92,7 +93,9 @@ function functionFrom(pairs: readonly unknown[]): Value {
   );
 }
 
-/** A behaviour as an ITF trace. `loop`: the position to which the last state returns, for a lasso. */
+/**
+ * A behaviour as an ITF trace. `loop`: the position to which the last state returns, for a lasso.
+ */
 export interface ItfTrace {
   readonly '#meta': Readonly<Record<string, unknown>>;
   readonly vars: readonly string[];
@@ -126,7 +129,10 @@ function describe(description: string | undefined): Record<string, string> {
   return description === undefined ? {} : { description };
 }
 
-/** The states of an ITF trace, each with one value for each of its variables. Throws FormatError with the state's number. */
+/**
+ * The states of an ITF trace, each with one value for each of its variables. Throws FormatError
+ * with the state's number.
+ */
 export function fromItfTrace(trace: unknown): {
   variables: string[];
   states: Value[][];

@@ -18,7 +18,10 @@ export abstract class DescribedSet extends LazySet {
 const foundMax = 1 << 12;
 const askedMin = 1 << 8;
 
-/** The ids of known members of a lazy set, direct-mapped. A type invariant tests the same few values in every state. */
+/**
+ * The ids of known members of a lazy set, direct-mapped. A type invariant tests the same few values
+ * in every state.
+ */
 export class MemberCache {
   private found: Int32Array | undefined = undefined;
   private asked = 0;
@@ -63,7 +66,10 @@ export class Rule extends LazyFunction {
   }
 }
 
-/** Forces a lazy function with a finite domain, so that an undefined image is an error even if it is never used. */
+/**
+ * Forces a lazy function with a finite domain, so that an undefined image is an error even if it is
+ * never used.
+ */
 export function lookAt(value: Value): void {
   if (!(value instanceof LazyFunction)) return;
   const { domain } = value;

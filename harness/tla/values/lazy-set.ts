@@ -1,7 +1,7 @@
 /**
- * Lazy sets that are finite if their parts are: intervals, SUBSET S, [S -> T], [a: S, b: T], S \X T. Membership is
- * decided from the parts. Enumeration is lazy and in TLC's sorted order, so `force` needs no sorting. Infinite sets are
- * in infinite-set.ts.
+ * Lazy sets that are finite if their parts are: intervals, SUBSET S, [S -> T], [a: S, b: T], S \X
+ * T. Membership is decided from the parts. Enumeration is lazy and in TLC's sorted order, so
+ * `force` needs no sorting. Infinite sets are in infinite-set.ts.
  */
 import { EvaluationError } from '../diagnostic.ts';
 import { equal } from './equality.ts';
@@ -115,7 +115,10 @@ function* subsetsOf(base: Value): Iterable<SetValue> {
   for (let size = 0; size <= items.length; size++) yield* subsetsOfSize(items, size);
 }
 
-/** The subsets of a small interned set. The last of them is the set itself, which identifies the cache entry. */
+/**
+ * The subsets of a small interned set. The last of them is the set itself, which identifies the
+ * cache entry.
+ */
 function cachedSubsets(base: SetValue): readonly SetValue[] {
   const { subsets } = vocabularyInUse();
   const place = base.id % subsets.length;
@@ -150,7 +153,10 @@ function walkedParts(set: Value): readonly Value[] {
   return sizeMaxOf(set) > enumerationMax ? runThrough(set) : [...walk(set)];
 }
 
-/** Every way to take one item from each list, the last list fastest. Each result is an array of its own. */
+/**
+ * Every way to take one item from each list, the last list fastest. Each result is an array of its
+ * own.
+ */
 function* choices(lists: readonly (readonly Value[])[]): Iterable<Value[]> {
   if (lists.some((list) => list.length === 0)) return;
   const positions = lists.map(() => 0);
@@ -303,7 +309,8 @@ export class Product extends DescribedSet {
         return true;
       }
       if (value.tag === Tag.lazyFunction) return this.has(value.force());
-      // A function on integers could have been a tuple, so the result is FALSE. Any other value is an error.
+      // A function on integers could have been a tuple, so the result is FALSE. Any other value is
+      // an error.
       if (value.tag === Tag.func && value.domain.items.every((x) => typeof x === 'number'))
         return false;
       if (isUntypedModelValue(value)) return false;

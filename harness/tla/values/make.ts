@@ -1,4 +1,7 @@
-/** Constructs values in canonical form: sets are sorted, and a function's representation depends on its domain. */
+/**
+ * Constructs values in canonical form: sets are sorted, and a function's representation depends on
+ * its domain.
+ */
 import { intern, mix, universal, vocabulary } from './intern.ts';
 import { compare } from './order.ts';
 import { Func, ModelValue, Rec, SetValue, Shape, Str, Tag, Tuple, type Value } from './value.ts';
@@ -41,7 +44,10 @@ export const emptyTuple = universal(new Tuple([]));
 
 export const booleanSet = universal(new SetValue([false, true]));
 
-/** The set of these values, in any order and with repetitions. Throws where TLC cannot compare two of them. */
+/**
+ * The set of these values, in any order and with repetitions. Throws where TLC cannot compare two
+ * of them.
+ */
 export function makeSet(values: readonly Value[]): SetValue {
   if (values.length === 0) return emptySet;
   if (values.length === 1) return new SetValue([intern(values[0] as Value)]);
@@ -74,7 +80,10 @@ function insertionSorted(items: Value[]): Value[] {
   return items;
 }
 
-/** Like `insertionSorted`. Duplicates are removed first, because an identity test is cheaper than a comparison. */
+/**
+ * Like `insertionSorted`. Duplicates are removed first, because an identity test is cheaper than a
+ * comparison.
+ */
 function sorted(items: Value[]): Value[] {
   const distinct = new Set(items);
   return (distinct.size === items.length ? items : [...distinct]).sort(compare);
@@ -137,7 +146,8 @@ export function makeFunction(domain: SetValue, values: readonly Value[]): Tuple 
   if (first === undefined) return emptyTuple;
   const images = internAll(values.slice());
   if (first === 1 && items[items.length - 1] === items.length) return new Tuple(images);
-  // Model values sort before strings, and nothing else can be in a set with strings, so the first element decides.
+  // Model values sort before strings, and nothing else can be in a set with strings, so the first
+  // element decides.
   if (typeof first === 'object' && first.tag === Tag.str)
     return new Rec(shapeOfSet(domain), images);
   return new Func(intern(domain) as SetValue, images);

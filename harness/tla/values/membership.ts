@@ -1,6 +1,6 @@
 /**
- * Set queries: membership, elements and size. They work on every kind of set through `SetValue` and `LazySet`, and
- * never add a value to the intern table. sets.ts constructs sets.
+ * Set queries: membership, elements and size. They work on every kind of set through `SetValue` and
+ * `LazySet`, and never add a value to the intern table. sets.ts constructs sets.
  */
 import { EvaluationError } from '../diagnostic.ts';
 import { assertComparable } from './equality.ts';
@@ -67,7 +67,10 @@ export function contains(set: SetValue, x: Value): boolean {
   return false;
 }
 
-/** `[type |-> "Vote", ...] \in messages`: comparing the fields with those of a few records is cheaper than hashing them. */
+/**
+ * `[type |-> "Vote", ...] \in messages`: comparing the fields with those of a few records is
+ * cheaper than hashing them.
+ */
 function hasRecord(items: readonly Value[], x: Rec): boolean {
   const { shape, values } = x;
   for (let i = 0; i < items.length; i++) {
@@ -81,7 +84,10 @@ function hasRecord(items: readonly Value[], x: Rec): boolean {
   return false;
 }
 
-/** The position of an interned value in the domain of a function, or -1. Large domains get an index on first use. */
+/**
+ * The position of an interned value in the domain of a function, or -1. Large domains get an index
+ * on first use.
+ */
 export function positionIn(set: SetValue, x: Value): number {
   const { items } = set;
   if (vocabularyInUse().hasTypedModelValues) return positionOneByOne(items, x);
@@ -103,9 +109,9 @@ function guessFor(x: number | boolean, first: Value | undefined): number {
   return typeof x === 'number' && typeof first === 'number' ? x - first : 0;
 }
 
-// TLC compares with each element in turn, and fails on an incomparable one. One element is enough here: the elements of
-// a set have one type, apart from model values, which come first. Only a mismatch deep inside another element can go
-// unnoticed.
+// TLC compares with each element in turn, and fails on an incomparable one. One element is enough
+// here: the elements of a set have one type, apart from model values, which come first. Only a
+// mismatch deep inside another element can go unnoticed.
 function assertSortable(x: Value, items: readonly Value[]): void {
   const first = items[0];
   if (first === undefined || (typeof x === 'number' && typeof first === 'number')) return;
@@ -114,7 +120,10 @@ function assertSortable(x: Value, items: readonly Value[]): void {
     assertComparable(items[items.length - 1] as Value, x);
 }
 
-/** TLC's linear search, in which an earlier incomparable element is an error. It is needed only with typed model values. */
+/**
+ * TLC's linear search, in which an earlier incomparable element is an error. It is needed only with
+ * typed model values.
+ */
 export function positionOneByOne(items: readonly Value[], x: Value): number {
   const known = lookup(x);
   for (let i = 0; i < items.length; i++) {
@@ -138,7 +147,10 @@ export function search(items: readonly Value[], x: Value): number {
   return -1 - low;
 }
 
-/** The elements in TLC's order. Throws for what is not a set, is infinite, or too large to be enumerated. */
+/**
+ * The elements in TLC's order. Throws for what is not a set, is infinite, or too large to be
+ * enumerated.
+ */
 export function elementsOf(S: Value): readonly Value[] {
   if (typeof S === 'object') {
     if (S.tag === Tag.set) return S.items;
@@ -147,7 +159,10 @@ export function elementsOf(S: Value): readonly Value[] {
   throw notEnumerable(S);
 }
 
-/** As `elementsOf`, one after the other: for searches that may stop early in a set too large to be listed. */
+/**
+ * As `elementsOf`, one after the other: for searches that may stop early in a set too large to be
+ * listed.
+ */
 export function enumerate(S: Value): Iterable<Value> {
   if (typeof S === 'object') {
     if (S.tag === Tag.set) return S.items;
@@ -167,8 +182,9 @@ export function runThrough(S: Value): readonly Value[] {
 }
 
 /**
- * An array-like view that holds one element at a time. Generated loops index arrays, which is fastest, and this lets
- * them run unchanged on the few sets too large for an array. Its length is unbounded while there is a next element.
+ * An array-like view that holds one element at a time. Generated loops index arrays, which is
+ * fastest, and this lets them run unchanged on the few sets too large for an array. Its length is
+ * unbounded while there is a next element.
  */
 export function passing(run: () => Iterable<Value>): readonly Value[] {
   const begin = (): Iterator<Value> => run()[Symbol.iterator]();

@@ -1,6 +1,7 @@
 /**
- * Arithmetic. Integers are JavaScript numbers and exact: a result beyond 2^53 - 1 is an error, never a wrong number. TLC
- * has an error beyond 2^31 - 1 already; where a specification overflows there, we go on and this is the only difference.
+ * Arithmetic. Integers are JavaScript numbers and exact: a result beyond 2^53 - 1 is an error,
+ * never a wrong number. TLC has an error beyond 2^31 - 1 already; where a specification overflows
+ * there, we go on and this is the only difference.
  */
 import { EvaluationError, OperatorError } from '../diagnostic.ts';
 import { vocabularyInUse } from './intern.ts';
@@ -16,7 +17,10 @@ function notAnInteger(operator: string, a: Value, b: Value): string {
   return `The ${which} argument of ${operator} should be an integer, but instead it is:\n${show(value)}`;
 }
 
-/** TLC's Java methods for these operators take integers, so any other value fails before the operator runs. */
+/**
+ * TLC's Java methods for these operators take integers, so any other value fails before the
+ * operator runs.
+ */
 function notComputable(operator: string, a: Value, b: Value): EvaluationError {
   return new EvaluationError(notAnInteger(operator, a, b));
 }
@@ -50,7 +54,10 @@ export function multiply(a: Value, b: Value): number {
   return result + 0; // -0 becomes 0
 }
 
-/** `a \div b`, rounded down. The quotient of two integers below 2^53 is never rounded up to an integer. */
+/**
+ * `a \div b`, rounded down. The quotient of two integers below 2^53 is never rounded up to an
+ * integer.
+ */
 export function divide(a: Value, b: Value): number {
   if (typeof a !== 'number' || typeof b !== 'number') throw notComputable('\\div', a, b);
   if (b === 0) throw new OperatorError('The second argument of \\div is 0.');
@@ -77,7 +84,8 @@ export function power(a: Value, b: Value): number {
     );
   }
   if (a === 0 && b === 0) throw new OperatorError('0^0 is undefined.');
-  // Repeated squaring, because `a ** b` is not guaranteed to be exact. The loop ends as soon as it overflows.
+  // Repeated squaring, because `a ** b` is not guaranteed to be exact. The loop ends as soon as it
+  // overflows.
   let result = 1;
   let square = a;
   for (let rest = b; rest > 0; rest = Math.floor(rest / 2)) {

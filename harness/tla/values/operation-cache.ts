@@ -1,10 +1,13 @@
 /**
- * A cache of the results of operations on interned values, like the computed table of a BDD package. A search applies
- * the same few updates to the same few values in many states, and a hit reads neither operand. The table is
- * direct-mapped and overwrites on collision, so its size is bounded. Failed operations are not cached.
+ * A cache of the results of operations on interned values, like the computed table of a BDD
+ * package. A search applies the same few updates to the same few values in many states, and a hit
+ * reads neither operand. The table is direct-mapped and overwrites on collision, so its size is
+ * bounded. Failed operations are not cached.
  */
 
-/** The operations. EXCEPT uses the position of the changed image instead, which is never negative. */
+/**
+ * The operations. EXCEPT uses the position of the changed image instead, which is never negative.
+ */
 export const Operation = {
   insert: -1,
   remove: -2,
@@ -20,7 +23,10 @@ const entriesMin = 1 << 8;
 const entriesMax = 1 << 14;
 
 export class OperationCache {
-  /** Four numbers per entry: the left operand's id, the operation, the right operand's code, and the result's id. */
+  /**
+   * Four numbers per entry: the left operand's id, the operation, the right operand's code, and the
+   * result's id.
+   */
   private entries = new Int32Array(4 * entriesMin);
   private shift = 32 - Math.log2(entriesMin);
   private stored = 0;

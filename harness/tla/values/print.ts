@@ -1,6 +1,7 @@
 /**
- * How TLC writes values. `show` gives one line; `showPretty` breaks what is wider than 80 columns over several lines, as
- * TLC does in traces and in PrintT. Printing never changes a value and never enumerates a large or infinite set.
+ * How TLC writes values. `show` gives one line; `showPretty` breaks what is wider than 80 columns
+ * over several lines, as TLC does in traces and in PrintT. Printing never changes a value and never
+ * enumerates a large or infinite set.
  */
 import {
   argumentAt,
@@ -13,7 +14,10 @@ import {
   type Value,
 } from './value.ts';
 
-/** The value on one line, as TLC prints it. The empty function is always `<<>>`, though TLC has `<< >>` for some. */
+/**
+ * The value on one line, as TLC prints it. The empty function is always `<<>>`, though TLC has
+ * `<< >>` for some.
+ */
 export function show(value: Value): string {
   if (typeof value === 'number') return String(value);
   if (typeof value === 'boolean') return value ? 'TRUE' : 'FALSE';
@@ -42,7 +46,10 @@ function showLazySet(set: LazySet): string {
   return set.isListed() ? show(set.force()) : set.describe();
 }
 
-/** Could the record have been written with fields? `"" :> 1` could not, and is printed as it is written. */
+/**
+ * Could the record have been written with fields? `"" :> 1` could not, and is printed as it is
+ * written.
+ */
 function hasNames(record: Rec): boolean {
   return record.shape.names.every(({ text }) => /^(?!(?:WF|SF)_.)\w*[A-Za-z]\w*$/.test(text));
 }
@@ -75,13 +82,19 @@ export function quote(text: string): string {
 
 const columnsMax = 80;
 
-/** Where a value is printed: the column where it begins, and how many characters follow on its last line. */
+/**
+ * Where a value is printed: the column where it begins, and how many characters follow on its last
+ * line.
+ */
 interface Place {
   readonly indent: number;
   readonly suffix: number;
 }
 
-/** The value as TLC prints it when it has more than one line to do so; `indent` is the column where it begins. */
+/**
+ * The value as TLC prints it when it has more than one line to do so; `indent` is the column where
+ * it begins.
+ */
 export function showPretty(value: Value, indent = 0): string {
   return pretty(value, { indent, suffix: 0 });
 }

@@ -1,6 +1,6 @@
 /**
- * Uniform random sampling from sets. Lazy sets are not enumerated: an element of `[S -> T]` is an element of T for each
- * element of S. So sets that are too large to enumerate can be sampled.
+ * Uniform random sampling from sets. Lazy sets are not enumerated: an element of `[S -> T]` is an
+ * element of T for each element of S. So sets that are too large to enumerate can be sampled.
  */
 import { intern } from './intern.ts';
 import { FunctionSet, Interval, Product, RecordSet, Subset } from './lazy-set.ts';

@@ -1,6 +1,7 @@
 /**
- * Set algebra. Enumerated operands give an enumerated result at once, by an order-preserving merge. An unchanged set is
- * returned as it is, so it keeps its identity. Everything else stays symbolic until it is enumerated.
+ * Set algebra. Enumerated operands give an enumerated result at once, by an order-preserving merge.
+ * An unchanged set is returned as it is, so it keeps its identity. Everything else stays symbolic
+ * until it is enumerated.
  */
 import { EvaluationError, OperatorError } from '../diagnostic.ts';
 import { cachedResult, cacheResult, canonical, codeOf, intern, vocabularyInUse } from './intern.ts';
@@ -141,7 +142,8 @@ export function difference(S: Value, T: Value): AnySet {
     );
   }
   const rest = new DifferenceSet(S, asSet(T));
-  // A recursion removes one element after the other, and must not enumerate the whole chain at each level.
+  // A recursion removes one element after the other, and must not enumerate the whole chain at each
+  // level.
   const { forced } = S as LazySet;
   if (single !== undefined && forced !== undefined && positionOfRemoved(forced, single) >= 0)
     rest.forced = remove(forced, single);
@@ -166,12 +168,18 @@ export function remove(S: SetValue, x: Value): SetValue {
   return cacheResult(S, Operation.remove, code, at < 0 ? S : without(S, at));
 }
 
-/** The position of x, or -1 if removing it might fail. An element is comparable with all others, unless they are typed. */
+/**
+ * The position of x, or -1 if removing it might fail. An element is comparable with all others,
+ * unless they are typed.
+ */
 function positionOfRemoved(S: SetValue, x: Value): number {
   return vocabularyInUse().hasTypedModelValues ? -1 : S.items.indexOf(x);
 }
 
-/** The elements of S for which `keeps`, a test against T, holds. If S is empty, an undefined lazy function T still fails. */
+/**
+ * The elements of S for which `keeps`, a test against T, holds. If S is empty, an undefined lazy
+ * function T still fails.
+ */
 function among(S: SetValue, T: Value, keeps: (x: Value) => boolean): SetValue {
   if (S.items.length === 0) lookAt(T);
   return keep(S, keeps);
@@ -182,7 +190,9 @@ function keep(S: SetValue, keeps: (x: Value) => boolean): SetValue {
   return kept.length === S.items.length ? S : sortedSet(kept);
 }
 
-/** `{x \in S : P(x)}`. The predicate may be called later, and more than once, if S is not listed. */
+/**
+ * `{x \in S : P(x)}`. The predicate may be called later, and more than once, if S is not listed.
+ */
 export function filter(S: Value, keeps: (x: Value) => boolean): AnySet {
   if (isPlain(S)) return keep(listed(S), keeps);
   return new FilterSet(asSet(S), keeps);
@@ -202,8 +212,8 @@ export function bigUnion(S: Value): AnySet {
 }
 
 /**
- * `UNION {s, t}` and `UNION {s : x \in S}`, with the sets as they were evaluated. TLC merges them at once only if all
- * are enumerated, and otherwise iterates over one after the other.
+ * `UNION {s, t}` and `UNION {s : x \in S}`, with the sets as they were evaluated. TLC merges them
+ * at once only if all are enumerated, and otherwise iterates over one after the other.
  */
 export function bigUnionOf(given: readonly Value[]): AnySet {
   if (given.length === 1 || given.every((set) => typeof set === 'object' && set.tag === Tag.set))
@@ -246,7 +256,10 @@ export function recordSet(names: readonly Str[], sets: readonly Value[]): LazySe
   return new RecordSet(names, sets);
 }
 
-/** Number of elements. Throws for what is not a set, is infinite, or has more elements than an integer can count. */
+/**
+ * Number of elements. Throws for what is not a set, is infinite, or has more elements than an
+ * integer can count.
+ */
 export function cardinality(S: Value): number {
   const size = isSet(S) ? sizeOf(S) : Number.POSITIVE_INFINITY;
   if (isSet(S) && S.tag === Tag.lazySet) S.settled = true;

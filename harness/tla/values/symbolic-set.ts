@@ -1,7 +1,8 @@
 /**
- * Symbolic set algebra, for operands that are infinite or too large to enumerate eagerly: `{x \in Nat : P(x)}`,
- * `Nat \ {0}`, `Nat \cup {-1}`, `[S -> T] \cup {f}`. Membership is delegated to the parts. The set can still be
- * enumerated if all parts are finite, or the finite ones bound the result.
+ * Symbolic set algebra, for operands that are infinite or too large to enumerate eagerly:
+ * `{x \in Nat : P(x)}`, `Nat \ {0}`, `Nat \cup {-1}`, `[S -> T] \cup {f}`. Membership is delegated
+ * to the parts. The set can still be enumerated if all parts are finite, or the finite ones bound
+ * the result.
  */
 import { EvaluationError } from '../diagnostic.ts';
 import { vocabulary } from './intern.ts';
@@ -108,7 +109,10 @@ export class FilterSet extends Symbolic {
   protected *parts(): Iterable<Value> {
     for (const value of walk(this.base)) if (this.keeps(value)) yield value;
   }
-  /** A constant set is iterated in every step, so a short enumeration is cached if the base has no repetitions. */
+  /**
+   * A constant set is iterated in every step, so a short enumeration is cached if the base has no
+   * repetitions.
+   */
   override walk(): Iterable<Value> {
     const isShort = this.walks > 2 && this.base instanceof Subset && this.base.size() <= shortMax;
     if (isShort) return this.elements();
@@ -140,7 +144,10 @@ abstract class Algebra extends Symbolic {
 
 export class UnionSet extends Algebra {
   readonly operator = '\\cup';
-  /** Caches interned members, because the set of all messages is tested for the same values in every state. */
+  /**
+   * Caches interned members, because the set of all messages is tested for the same values in every
+   * state.
+   */
   private readonly found = new Set<Value>();
   has(value: Value): boolean {
     if (this.found.has(value)) return true;
@@ -178,7 +185,8 @@ export class IntersectionSet extends Algebra {
     return Math.min(sizeMaxOf(this.left), sizeMaxOf(this.right));
   }
   protected *run(): Iterable<Value> {
-    // As in TLC, prefer the left operand: a small right one such as `[{} -> Nat]` or `Nat \X {}` may not be enumerable.
+    // As in TLC, prefer the left operand: a small right one such as `[{} -> Nat]` or `Nat \X {}`
+    // may not be enumerable.
     const [outer, inner] = isFiniteSet(this.left)
       ? [this.left, this.right]
       : [this.right, this.left];

@@ -1,6 +1,7 @@
 /**
- * JSON as TLC's module Json writes and reads it: tuples and sets are arrays, functions are objects whose names are the
- * printed arguments. Not invertible, which is why our own traces are ITF: a set comes back as a tuple.
+ * JSON as TLC's module Json writes and reads it: tuples and sets are arrays, functions are objects
+ * whose names are the printed arguments. Not invertible, which is why our own traces are ITF: a set
+ * comes back as a tuple.
  */
 import { fromPlain } from './convert.ts';
 import { show } from './print.ts';
@@ -32,7 +33,10 @@ function nameOf(argument: Value): string {
   return typeof argument === 'object' && argument.tag === Tag.str ? argument.text : show(argument);
 }
 
-/** Arrays become tuples, and objects records. Throws TypeError, with the path, for null and for non-integer numbers. */
+/**
+ * Arrays become tuples, and objects records. Throws TypeError, with the path, for null and for
+ * non-integer numbers.
+ */
 export function fromTlcJson(json: unknown): Value {
   return fromPlain(json);
 }

@@ -1,7 +1,8 @@
 /**
- * Single-point updates of interned values: EXCEPT, `S \cup {x}`, `S \ {x}` and Append. The new hash is the old one with
- * one summand changed. Most results are already interned, because a specification moves between few values, and are
- * then found without allocating or rehashing. Callers try the operation cache first, which is faster still.
+ * Single-point updates of interned values: EXCEPT, `S \cup {x}`, `S \ {x}` and Append. The new hash
+ * is the old one with one summand changed. Most results are already interned, because a
+ * specification moves between few values, and are then found without allocating or rehashing.
+ * Callers try the operation cache first, which is faster still.
  */
 import { candidate, hashAt, hashOf, saltOf } from './intern.ts';
 import { sortedSet } from './make.ts';

@@ -1,12 +1,15 @@
 /**
- * TLA+ values. Integers and booleans are JavaScript's own; everything else is an object of one of the classes below.
+ * TLA+ values. Integers and booleans are JavaScript's own; everything else is an object of one of
+ * the classes below.
  *
- * Canonical forms: a function whose domain is 1..n is a Tuple, one whose domain is a non-empty set of strings is a
- * Record; the empty function is the empty Tuple. Sets are sorted in TLC's order, so that enumeration, CHOOSE and
- * printing agree with TLC. Intervals, SUBSET, [S -> T], Nat and their like are LazySets and are enumerated when needed.
+ * Canonical forms: a function whose domain is 1..n is a Tuple, one whose domain is a non-empty set
+ * of strings is a Record; the empty function is the empty Tuple. Sets are sorted in TLC's order, so
+ * that enumeration, CHOOSE and printing agree with TLC. Intervals, SUBSET, [S -> T], Nat and their
+ * like are LazySets and are enumerated when needed.
  *
- * A composite's `place` is the position at which it was last found in a function's domain. It is only a guess for the
- * next search. `uses` counts the first operations on it, to decide whether their results are worth caching.
+ * A composite's `place` is the position at which it was last found in a function's domain. It is
+ * only a guess for the next search. `uses` counts the first operations on it, to decide whether
+ * their results are worth caching.
  */
 import { EvaluationError } from '../diagnostic.ts';
 
@@ -39,7 +42,10 @@ export class Str {
   }
 }
 
-/** A model value of a configuration. `type` is `A` for a typed one, written `A_name`; untyped ones equal nothing but themselves. */
+/**
+ * A model value of a configuration. `type` is `A` for a typed one, written `A_name`; untyped ones
+ * equal nothing but themselves.
+ */
 export class ModelValue {
   readonly tag = Tag.model;
   id = 0;
@@ -124,22 +130,33 @@ export class Func {
   }
 }
 
-/** A set that is represented symbolically instead of by its elements. Subclasses are in lazy-set.ts. */
+/**
+ * A set that is represented symbolically instead of by its elements. Subclasses are in lazy-set.ts.
+ */
 export abstract class LazySet {
   readonly tag = Tag.lazySet;
   id = 0;
   hash = 0;
   place = 0;
-  /** Infinite sets of the same family, such as Nat and Int, are known to differ if they are not the same. */
+  /**
+   * Infinite sets of the same family, such as Nat and Int, are known to differ if they are not the
+   * same.
+   */
   readonly family: string | undefined = undefined;
-  /** Set once the set has been counted or compared. From then on TLC stores it enumerated, and iterates without repetitions. */
+  /**
+   * Set once the set has been counted or compared. From then on TLC stores it enumerated, and
+   * iterates without repetitions.
+   */
   settled = false;
   /** The result of `force`, once it has been computed. */
   forced: SetValue | undefined = undefined;
   /** Nonzero for a constant of a program: it stands for the set in memo keys. */
   key = 0;
   abstract has(value: Value): boolean;
-  /** Elements, distinct, in TLC's order, which for every kind of set in TLC 2.19 is the sorted order. Throws if infinite. */
+  /**
+   * Elements, distinct, in TLC's order, which for every kind of set in TLC 2.19 is the sorted
+   * order. Throws if infinite.
+   */
   abstract elements(): Iterable<Value>;
   /** Number of elements; Infinity if infinite. */
   abstract size(): number;
@@ -147,7 +164,10 @@ export abstract class LazySet {
   sizeMax(): number {
     return this.size();
   }
-  /** The elements over which an action branches, in TLC's order. A lazy union repeats the elements that its parts share. */
+  /**
+   * The elements over which an action branches, in TLC's order. A lazy union repeats the elements
+   * that its parts share.
+   */
   walk(): Iterable<Value> {
     return this.elements();
   }
@@ -177,14 +197,20 @@ export abstract class LazySet {
 /** TLC prints larger sets of functions, records and tuples as they are written. */
 const listedMax = 2000;
 
-/** TLC's MAX_SET default: the largest set that is enumerated in memory. Iteration alone has no limit. */
+/**
+ * TLC's MAX_SET default: the largest set that is enumerated in memory. Iteration alone has no
+ * limit.
+ */
 export const enumerationMax = 1_000_000;
 
 /** The advice for a set that is too large to enumerate. */
 export const insteadOfList =
   'A set that is compared or stored in a variable must be enumerated in memory; one that a quantifier, CHOOSE or {x \\in S : P(x)} only iterates over need not be. Or choose smaller constants';
 
-/** A function given by a rule and evaluated where applied: recursive definitions, and rules over infinite domains. */
+/**
+ * A function given by a rule and evaluated where applied: recursive definitions, and rules over
+ * infinite domains.
+ */
 export abstract class LazyFunction {
   readonly tag = Tag.lazyFunction;
   id = 0;

@@ -20,7 +20,10 @@ interface Example extends Timestamp {
 export class Clocks {
   readonly #examples = new Map<string, Example>();
   #untimed: string | undefined;
-  /** Of the times without a year or a date: the first, their range, and whether any may be in another year or day. */
+  /**
+   * Of the times without a year or a date: the first, their range, and whether any may be in
+   * another year or day.
+   */
   #origin: bigint | undefined;
   #range: readonly [bigint, bigint] | undefined;
   #wraps = false;

@@ -1,6 +1,7 @@
 /**
- * Finds the messages that span several lines. PostgreSQL begins each further line with a tab, so its messages are joined.
- * In other layouts an indented line may also be a record of its own, so both readings are kept.
+ * Finds the messages that span several lines. PostgreSQL begins each further line with a tab, so
+ * its messages are joined. In other layouts an indented line may also be a record of its own, so
+ * both readings are kept.
  */
 import { dateIn } from './dates.ts';
 import type { LogRecord } from './log-records.ts';

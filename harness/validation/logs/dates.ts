@@ -1,12 +1,15 @@
-/** Finds a date in text, in the forms of common loggers. Forms whose day and month can be confused are not read. */
+/**
+ * Finds a date in text, in the forms of common loggers. Forms whose day and month can be confused
+ * are not read.
+ */
 
 export interface Timestamp {
   readonly nanos: bigint;
   /** The value of the last digit, in nanoseconds. The true time is below `nanos + resolution`. */
   readonly resolution: bigint;
   /**
-   * `local`: a date without a known offset, read as UTC. `yearless` and `dateless` lack those parts. `count`: a number that
-   * is no Unix time, read as milliseconds.
+   * `local`: a date without a known offset, read as UTC. `yearless` and `dateless` lack those
+   * parts. `count`: a number that is no Unix time, read as milliseconds.
    */
   readonly kind: 'absolute' | 'local' | 'yearless' | 'dateless' | 'count';
   readonly text: string;
@@ -15,7 +18,10 @@ export interface Timestamp {
   readonly offset?: number | undefined;
 }
 
-/** The abbreviations of the tz database, by hours east of UTC. Each of the last group has several common meanings. */
+/**
+ * The abbreviations of the tz database, by hours east of UTC. Each of the last group has several
+ * common meanings.
+ */
 const zonesByHours: readonly (readonly [number | undefined, string])[] = [
   [-10, 'HST'],
   [-9, 'AKST HDT'],
@@ -62,7 +68,10 @@ const forms: readonly RegExp[] = [
   String.raw`(?<=^(?:[\w.-]{1,64} {1,32}\| )?\[?)${clock}`,
 ].map((source) => new RegExp(source));
 
-/** The last date that was read. A line's date is asked for several times, and the next line often has the same. */
+/**
+ * The last date that was read. A line's date is asked for several times, and the next line often
+ * has the same.
+ */
 let cached: Timestamp | undefined;
 
 export function dateIn(text: string): Timestamp | undefined {

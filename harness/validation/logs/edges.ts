@@ -1,9 +1,14 @@
-/** Finds the times at the top and the bottom of a file, whether or not those lines are events. They show its direction. */
+/**
+ * Finds the times at the top and the bottom of a file, whether or not those lines are events. They
+ * show its direction.
+ */
 import type { Timestamp } from './dates.ts';
 import { fieldOf, type LogRecord } from './log-records.ts';
 import { parseTime, timeFields } from './timestamps.ts';
 
-/** A title, a footer or a stack trace has no time, so this many records are searched at each end. */
+/**
+ * A title, a footer or a stack trace has no time, so this many records are searched at each end.
+ */
 const searchedMax = 64;
 
 export class Edges {

@@ -1,4 +1,7 @@
-/** What the paths of logs say: which files are the rotated parts of one log, and which node wrote them. */
+/**
+ * What the paths of logs say: which files are the rotated parts of one log, and which node wrote
+ * them.
+ */
 import type { LogFile } from './log-file.ts';
 import { runsBackwards } from './timestamps.ts';
 
@@ -42,7 +45,10 @@ export function groupedBy<T>(
   return [...groups.values()];
 }
 
-/** The parts of each log, oldest first. Without a current file, `out.1` and `out.2` may be two nodes. */
+/**
+ * The parts of each log, oldest first. Without a current file, `out.1` and `out.2` may be two
+ * nodes.
+ */
 export function rotatedLogs(files: readonly LogFile[]): readonly (readonly LogFile[])[] {
   return groupedBy(files, ({ name }) => unrotated(name)).flatMap((parts) => {
     const sorted = inSuccession(parts);
@@ -77,7 +83,10 @@ export interface NodeName {
 /** The names for the lines that have no node, by their file and host. */
 export type NodeNames = ReadonlyMap<LogFile, ReadonlyMap<string | undefined, NodeName>>;
 
-/** Of the file's name, its folders and the host, takes a name that `isKnown`, and that not all writers share. */
+/**
+ * Of the file's name, its folders and the host, takes a name that `isKnown`, and that not all
+ * writers share.
+ */
 export function nodeNames(
   files: readonly LogFile[],
   isKnown: (name: string) => boolean,

@@ -22,7 +22,10 @@ export class ForeignStrings {
     }
   }
 
-  /** Why a rejection of the event may be due to its notation. `logged` are its values without a replacement. */
+  /**
+   * Why a rejection of the event may be due to its notation. `logged` are its values without a
+   * replacement.
+   */
   caveatOf(
     { file, line }: StoredEvent,
     logged: Fields,

@@ -1,4 +1,7 @@
-/** Finds the signs that a log lacks lines: a logger's notice, a missing rotated part, or a file that is no log. */
+/**
+ * Finds the signs that a log lacks lines: a logger's notice, a missing rotated part, or a file that
+ * is no log.
+ */
 import { dateIn } from './dates.ts';
 import { missingParts } from './file-names.ts';
 import type { LogFile } from './log-file.ts';

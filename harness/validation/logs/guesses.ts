@@ -1,6 +1,7 @@
 /**
- * Chooses the likeliest interpretation of logs, and lists the others that they allow. Each differs from it in one guess.
- * The search is repeated for each, and a verdict stands only if none changes it.
+ * Chooses the likeliest interpretation of logs, and lists the others that they allow. Each differs
+ * from it in one guess. The search is repeated for each, and a verdict stands only if none changes
+ * it.
  */
 import { listOf } from '../trace/list.ts';
 import type { Rival } from '../trace/trace.ts';
@@ -21,7 +22,10 @@ export interface Evidence {
   readonly clocks: Clocks;
   readonly leads: Leads;
   readonly names: NodeNames;
-  /** The first line with a second reading of its values, its time or its extent, as `Rival.reading` words it. */
+  /**
+   * The first line with a second reading of its values, its time or its extent, as `Rival.reading`
+   * words it.
+   */
   readonly ambiguous: { values?: string; time?: string; indented?: string; quoted?: string };
 }
 
@@ -212,7 +216,10 @@ function* aboutConcatenation({ files }: Evidence, { writerOf }: Interpretation):
     };
 }
 
-/** Log viewers export the newest line first. A file whose events have one time may be such an export too. */
+/**
+ * Log viewers export the newest line first. A file whose events have one time may be such an export
+ * too.
+ */
 function* aboutDirection({ files, mapping }: Evidence): Generator<Guess> {
   const reversible = files.filter(
     ({ forwardSteps, backwardSteps, first }) =>
@@ -274,7 +281,10 @@ function logsByNode(
   });
 }
 
-/** Files of one node whose names show no rotation may be successive parts, or streams such as stdout and stderr. */
+/**
+ * Files of one node whose names show no rotation may be successive parts, or streams such as stdout
+ * and stderr.
+ */
 function* aboutParts({ names }: Evidence, { logs }: Interpretation): Generator<Guess> {
   const joined = logsByNode(logs, names).flatMap((group) => {
     const parts = group.length > 1 ? inSuccession(group.flat()) : undefined;
@@ -290,7 +300,10 @@ function* aboutParts({ names }: Evidence, { logs }: Interpretation): Generator<G
     };
 }
 
-/** Logs of one run cover the same time. If they do so only when moved by half hours, their zones may differ. */
+/**
+ * Logs of one run cover the same time. If they do so only when moved by half hours, their zones may
+ * differ.
+ */
 function* aboutZones({ mapping, clocks }: Evidence, { logs }: Interpretation): Generator<Guess> {
   // A skew of 0 is the default, so stating it can only confirm that the clocks agree.
   if (mapping.sameZone === true || mapping.skew === 0) return;

@@ -1,9 +1,15 @@
-/** Reads the `key=value` pairs at the end of a line, as logfmt, slog, logrus and klog write them. All values are text. */
+/**
+ * Reads the `key=value` pairs at the end of a line, as logfmt, slog, logrus and klog write them.
+ * All values are text.
+ */
 
 export interface Pairs {
   /** The text before the first pair. */
   readonly head: string;
-  /** Undefined if a quote is not closed or is followed by other text, or if two records share the line. */
+  /**
+   * Undefined if a quote is not closed or is followed by other text, or if two records share the
+   * line.
+   */
   readonly fields: Readonly<Record<string, string>> | undefined;
   /** The first values of the keys that are repeated. `fields` has the last. */
   readonly shadowed?: Readonly<Record<string, string>> | undefined;

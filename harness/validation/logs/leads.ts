@@ -1,6 +1,7 @@
 /**
- * Finds the lines of plain text that may only quote an event. A logger puts the same kind of prefix before each message,
- * so a match is doubtful if it has more words before it than other matches have.
+ * Finds the lines of plain text that may only quote an event. A logger puts the same kind of prefix
+ * before each message, so a match is doubtful if it has more words before it than other matches
+ * have.
  */
 import { isProse } from './prefix.ts';
 

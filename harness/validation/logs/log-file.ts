@@ -61,7 +61,10 @@ export class LogFile {
   needsNode = false;
   readonly #events: Spool<StoredEvent>;
   readonly #lastNodes = new Map<string | undefined, string | undefined>();
-  /** The finest resolution among the times of each form. Undefined if the form has several true resolutions. */
+  /**
+   * The finest resolution among the times of each form. Undefined if the form has several true
+   * resolutions.
+   */
   readonly #finest = new Map<string, bigint | undefined>();
 
   constructor(name: string, scratch: Scratch) {
@@ -108,8 +111,9 @@ export class LogFile {
   }
 
   /**
-   * Numbers and RFC 3339 dates may drop trailing zeros, so the finest of them tells the resolution of all. Other dates have
-   * a fixed width, and a file may mix several: etcd's Raft library logs whole seconds between lines with microseconds.
+   * Numbers and RFC 3339 dates may drop trailing zeros, so the finest of them tells the resolution
+   * of all. Other dates have a fixed width, and a file may mix several: etcd's Raft library logs
+   * whole seconds between lines with microseconds.
    */
   resolutionOf(time: Timestamp): bigint {
     return (

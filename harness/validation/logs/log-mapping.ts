@@ -1,12 +1,16 @@
 /**
- * Translates the records of a service's log into lines of a trace. A mapping gives, for each message of the service,
- * the line that it stands for. In a line, `{name}` is replaced by the record's field of that name.
+ * Translates the records of a service's log into lines of a trace. A mapping gives, for each
+ * message of the service, the line that it stands for. In a line, `{name}` is replaced by the
+ * record's field of that name.
  */
 import { parseJson } from '../../json.ts';
 import { TraceError } from '../trace/header.ts';
 import type { Fields } from './log-records.ts';
 
-/** A line of a trace, with placeholders. It applies to the records whose fields equal those of `where`. */
+/**
+ * A line of a trace, with placeholders. It applies to the records whose fields equal those of
+ * `where`.
+ */
 export interface Rule {
   readonly where: Fields;
   readonly line: Fields;
@@ -25,7 +29,10 @@ export interface LogMapping {
   readonly sameZone?: boolean | undefined;
   /** Whether one process wrote each file, whatever nodes and hosts its lines name. */
   readonly fileOrder?: boolean | undefined;
-  /** By message or pattern. The first rule that applies is used. A message without rules is no event. */
+  /**
+   * By message or pattern. The first rule that applies is used. A message without rules is no
+   * event.
+   */
   readonly events: ReadonlyMap<string, readonly Rule[]>;
   /** Replacements for the values of fields, by their text. */
   readonly values: ReadonlyMap<string, unknown>;

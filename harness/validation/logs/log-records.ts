@@ -1,8 +1,9 @@
 /**
- * Splits a log into records, one piece of the file at a time. Every line has the same form, of which any part may be
- * missing: text, `key=value` pairs, and a JSON object. That covers JSON logs with or without a prefix, logfmt, zap's
- * console format and plain text. The envelopes of Docker, CRI and journald are opened first. Nothing is dropped here: what
- * cannot be read becomes a damaged record.
+ * Splits a log into records, one piece of the file at a time. Every line has the same form, of
+ * which any part may be missing: text, `key=value` pairs, and a JSON object. That covers JSON logs
+ * with or without a prefix, logfmt, zap's console format and plain text. The envelopes of Docker,
+ * CRI and journald are opened first. Nothing is dropped here: what cannot be read becomes a damaged
+ * record.
  */
 import { depthMax, isLongInteger, withQuoted } from '../../json.ts';
 import { parseLine } from '../trace/header.ts';
@@ -38,7 +39,10 @@ interface Envelope {
 const opening = /\{\s*"/g;
 /** Each attempt parses the rest of the line, so their number is limited. */
 const attemptsMax = 8;
-/** ECMA-48: control sequences, operating system commands such as hyperlinks, and short escape sequences. */
+/**
+ * ECMA-48: control sequences, operating system commands such as hyperlinks, and short escape
+ * sequences.
+ */
 const escapeSequence = new RegExp(
   String.raw`ESC(?:\[[0-?]*[ -/]*[@-~]|\][^\x07ESC]*(?:\x07|ESC\\)|[(-+][0-~]|[78=>McDE])`.replaceAll(
     'ESC',
@@ -99,7 +103,8 @@ function jsonEnvelope(outer: Fields): Envelope | undefined {
     return { outer, content: new TextDecoder().decode(Uint8Array.from(MESSAGE)), isPartial: false };
   if (typeof log !== 'string' || stream === undefined || (msg ?? message) !== undefined)
     return undefined;
-  // Other collectors use these fields too and drop the line break, so its absence does not prove a split.
+  // Other collectors use these fields too and drop the line break, so its absence does not prove a
+  // split.
   const isPartial =
     !log.endsWith('\n') &&
     ((log.startsWith('{') && !log.endsWith('}')) ||
@@ -115,7 +120,9 @@ function recordsIn(raw: string, line: number, file: string): readonly LogRecord[
   return records.map((each) => ({ ...each, untrimmed: plain.replace(text, () => each.text) }));
 }
 
-/** A line has several records if a process was restarted in mid-line, or if a line break is missing. */
+/**
+ * A line has several records if a process was restarted in mid-line, or if a line break is missing.
+ */
 function recordsInTrimmed(text: string, line: number, file: string): readonly LogRecord[] {
   if (text === '') return [];
   const found = objectIn(text, `${file}:${line}`);
@@ -200,7 +207,10 @@ function hasHugeNumber(value: unknown): boolean {
   return typeof value === 'object' && value !== null && Object.values(value).some(hasHugeNumber);
 }
 
-/** The value of a field. A name with dots is tried as it is, and then as a path into nested objects and arrays. */
+/**
+ * The value of a field. A name with dots is tried as it is, and then as a path into nested objects
+ * and arrays.
+ */
 export function fieldOf(fields: Fields, name: string): unknown {
   if (Object.hasOwn(fields, name)) return fields[name];
   if (!name.includes('.')) return undefined;
@@ -213,7 +223,10 @@ export function fieldOf(fields: Fields, name: string): unknown {
   return value;
 }
 
-/** The first values of those fields that the record repeats, if any. slog and zap repeat keys even in JSON. */
+/**
+ * The first values of those fields that the record repeats, if any. slog and zap repeat keys even
+ * in JSON.
+ */
 export function shadowedIn(
   { json, shadowed }: LogRecord,
   names: readonly string[],

@@ -1,6 +1,7 @@
 /**
- * Merges the events of several writers by time. Each writer's events keep their order. Events of different writers
- * are ordered only if their times are further apart than the resolution of the timestamps and the clock skew.
+ * Merges the events of several writers by time. Each writer's events keep their order. Events of
+ * different writers are ordered only if their times are further apart than the resolution of the
+ * timestamps and the clock skew.
  */
 import { concatenated, type List, mapped } from '../trace/list.ts';
 import type { TimedEvent, Trace, TraceEvent } from '../trace/trace.ts';
@@ -46,7 +47,10 @@ export class WriterLog {
     this.#rows.push([event, String(start), String(end), String(likeliest)]);
   }
 
-  /** A clock can step backwards, so an event's interval runs from the minimum of later times to the maximum of earlier ones. */
+  /**
+   * A clock can step backwards, so an event's interval runs from the minimum of later times to the
+   * maximum of earlier ones.
+   */
   list<Item>(skew: bigint, make: (bounded: Bounded) => Item): List<Item> {
     const [starts, ends] = [suffixMinima(this.#starts), suffixMinima(this.#ends)];
     return this.#rows.list((rows, block) => {

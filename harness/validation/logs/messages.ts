@@ -1,6 +1,7 @@
 /**
- * Decides what a record is: an event of the mapping, a line that is certainly none, or a line that may be one and cannot
- * be read. The last kind makes the verdict unknown, so any doubt is resolved in its favour.
+ * Decides what a record is: an event of the mapping, a line that is certainly none, or a line that
+ * may be one and cannot be read. The last kind makes the verdict unknown, so any doubt is resolved
+ * in its favour.
  */
 import { pairsOf, unescaped } from './key-values.ts';
 import { isTraceLine, type LogMapping, lineFields, type Rule } from './log-mapping.ts';
@@ -59,7 +60,10 @@ const messageFields: readonly string[] = [
   '@message',
 ];
 const delimitersMax = 24;
-/** zap's console format has tabs between the time, the level, perhaps the logger and the caller, and the message. */
+/**
+ * zap's console format has tabs between the time, the level, perhaps the logger and the caller, and
+ * the message.
+ */
 const zapConsole = /^\S+\t[A-Za-z]+\t/;
 
 export class Messages {
@@ -146,7 +150,9 @@ export class Messages {
       : undefined;
   }
 
-  /** What looks like the field with the message may be a part of a message that begins before it. */
+  /**
+   * What looks like the field with the message may be a part of a message that begins before it.
+   */
   #inText(record: LogRecord, own: Candidate | undefined): string | undefined {
     const { text, head } = record;
     if (own === undefined || head === '' || this.#names !== messageFields) return undefined;
@@ -168,7 +174,9 @@ export class Messages {
     return this.#firstMatch(record, longer, anchored) ?? found;
   }
 
-  /** Whole messages come before patterns. A pattern takes as little of a line's prefix as it can. */
+  /**
+   * Whole messages come before patterns. A pattern takes as little of a line's prefix as it can.
+   */
   #firstMatch(
     record: LogRecord,
     candidates: readonly Candidate[],
@@ -206,7 +214,10 @@ export class Messages {
     return undefined;
   }
 
-  /** Why a record that no rule matches may be an event all the same. `message` is given if its extent is certain. */
+  /**
+   * Why a record that no rule matches may be an event all the same. `message` is given if its
+   * extent is certain.
+   */
   #doubtAbout({ text, json, fields }: LogRecord, message: string | undefined): string | undefined {
     if (this.#entries.size === 0)
       return json === undefined && /\bactions?["']?\s*[:=]/.test(text) ? 'is not JSON' : undefined;
@@ -254,7 +265,9 @@ export class Messages {
   }
 }
 
-/** Removes what a terminal or a web page adds to a message: escape sequences and no-break spaces. */
+/**
+ * Removes what a terminal or a web page adds to a message: escape sequences and no-break spaces.
+ */
 function cleaned(text: string): string {
   return withoutEscapes(text.includes('\xa0') ? text.replace(/ ?\xa0 ?/g, ' ') : text);
 }
@@ -278,7 +291,10 @@ function other(message: string | undefined): Meaning & { readonly kind: 'other' 
   return { kind: 'other', label };
 }
 
-/** The ends of a text, longest first. A prefix ends in the first line. klog puts the message in quotes. */
+/**
+ * The ends of a text, longest first. A prefix ends in the first line. klog puts the message in
+ * quotes.
+ */
 function candidatesIn(text: string): readonly Candidate[] {
   if (text === '') return [];
   const starts = [0];

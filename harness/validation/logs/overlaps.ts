@@ -1,4 +1,7 @@
-/** Finds the events that two files of one log both have, as after a rotation by copying or a repeated download. */
+/**
+ * Finds the events that two files of one log both have, as after a rotation by copying or a
+ * repeated download.
+ */
 import type { LogFile, StoredEvent } from './log-file.ts';
 
 interface Overlap {
@@ -14,7 +17,10 @@ export function overlapsOf(files: readonly LogFile[]): readonly Overlap[] {
   );
 }
 
-/** The common events must reach the end of one file. Without times, equal events are no sign of a copy. */
+/**
+ * The common events must reach the end of one file. Without times, equal events are no sign of a
+ * copy.
+ */
 function overlapOf(original: LogFile, copy: LogFile): Overlap | undefined {
   const { first, last } = original;
   if (first === undefined || last === undefined || copy.first === undefined) return undefined;

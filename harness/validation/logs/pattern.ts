@@ -1,6 +1,7 @@
 /**
- * Patterns for messages with values in them: `{node} became leader at term {term}`. `{name}` matches one word, and
- * `{name...}` any text. They are not compiled to regular expressions, whose backtracking a long message could make slow.
+ * Patterns for messages with values in them: `{node} became leader at term {term}`. `{name}`
+ * matches one word, and `{name...}` any text. They are not compiled to regular expressions, whose
+ * backtracking a long message could make slow.
  */
 
 export interface Pattern {
@@ -23,7 +24,10 @@ export function patternOf(text: string): Pattern {
   };
 }
 
-/** The values of the placeholders, if the whole text matches. `isLoose` lets every placeholder match any text. */
+/**
+ * The values of the placeholders, if the whole text matches. `isLoose` lets every placeholder match
+ * any text.
+ */
 export function matchOf(
   { literals, names }: Pattern,
   text: string,
@@ -42,7 +46,9 @@ export function matchOf(
   );
 }
 
-/** `matchOf` takes the last place for each literal. This takes the first, if a literal has several. */
+/**
+ * `matchOf` takes the last place for each literal. This takes the first, if a literal has several.
+ */
 export function earliestMatchOf(
   { literals, names }: Pattern,
   text: string,
@@ -61,7 +67,10 @@ export function earliestMatchOf(
   );
 }
 
-/** Adds a placeholder and the literal after it. At each place, the prefix that ends last leaves the shortest value. */
+/**
+ * Adds a placeholder and the literal after it. At each place, the prefix that ends last leaves the
+ * shortest value.
+ */
 function extended(
   prefixes: readonly Prefix[],
   text: string,

@@ -1,9 +1,15 @@
-/** Reads the text before a message: where it may end, the host that it names, and the words that no layout accounts for. */
+/**
+ * Reads the text before a message: where it may end, the host that it names, and the words that no
+ * layout accounts for.
+ */
 import { dateIn, zoneNames } from './dates.ts';
 import type { LogRecord } from './log-records.ts';
 
 const levels = 'TRACE|DEBUG|INFO|NOTICE|WARN|WARNING|ERROR|FATAL|CRITICAL|DBG|INF|WRN|ERR';
-/** In plain text, a message begins after a separator, a time, a source position or a level. Redis's levels are signs. */
+/**
+ * In plain text, a message begins after a separator, a time, a source position or a level. Redis's
+ * levels are signs.
+ */
 export const delimiter: RegExp = new RegExp(
   String.raw`\t|\s{2,}|(?<!["']):\s|[\]|>]\s|(?<=\s)--?\s|(?<=\.\d{3} )[*#.]\s|:signal-handler \(\d+\)\s|:\d[\d.,]*(?:Z| ?[+-]\d\d(?::?\d\d)?)?\s|(?<=\d )(?:${zoneNames}|[AP]M|(?:UTC|GMT)[+-]\d+)\s|\b(?:${levels})(?::[\w.]+:|\s)`,
   'gi',
@@ -13,7 +19,10 @@ export const postgresLevel: RegExp =
 const anyLevel = new RegExp(String.raw`\b(?:${levels}|LOG)\b`, 'i');
 const upToLevel = new RegExp(String.raw`^[^:]*?\b(?:${levels}|LOG)\b`);
 
-/** Syslog as in RFC 3164, with a full date, and as in RFC 5424; Docker Compose; `kubectl logs --prefix`. */
+/**
+ * Syslog as in RFC 3164, with a full date, and as in RFC 5424; Docker Compose;
+ * `kubectl logs --prefix`.
+ */
 const hostForms: readonly RegExp[] = [
   /^(?:<\d+>)?[A-Z][a-z]{2} +\d+ [\d:.]+ ([\w.-]+) [^\s:]+: /,
   /^\d{4}-\d\d-\d\dT\S+ ([\w.-]+) [\w./-]+\[\d+\]: /,
@@ -31,7 +40,10 @@ function hostIn(text: string): RegExpExecArray | undefined {
   return undefined;
 }
 
-/** The machine or container that wrote the record, if the layout says so. pino and bunyan write `hostname` with `pid`. */
+/**
+ * The machine or container that wrote the record, if the layout says so. pino and bunyan write
+ * `hostname` with `pid`.
+ */
 export function hostOf({ head, fields, outer }: LogRecord): string | undefined {
   const named = outer?._HOSTNAME ?? (fields.pid === undefined ? undefined : fields.hostname);
   return (
@@ -40,8 +52,8 @@ export function hostOf({ head, fields, outer }: LogRecord): string | undefined {
 }
 
 /**
- * The plain words of a prefix. They may name a logger (`raft:`), or begin the message (`dropping old report:`), in
- * which case the rest is only quoted.
+ * The plain words of a prefix. They may name a logger (`raft:`), or begin the message
+ * (`dropping old report:`), in which case the rest is only quoted.
  */
 export function leadOf(prefix: string): string {
   if (prefix === '') return '';

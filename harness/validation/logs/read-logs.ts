@@ -1,6 +1,7 @@
 /**
- * Makes one trace from the logs of a service. Each file is read once, before the specification is loaded. Of an event,
- * only the values that its rule uses are stored; every other line is counted and forgotten.
+ * Makes one trace from the logs of a service. Each file is read once, before the specification is
+ * loaded. Of an event, only the values that its rule uses are stored; every other line is counted
+ * and forgotten.
  */
 import type { LoadedSpec } from '../../tla/engine.ts';
 import type { Spec } from '../../tla/spec.ts';
@@ -49,7 +50,9 @@ export function isHeader({ fields, json }: LogRecord): boolean {
   return fields.trace === 'lockstep' && json !== undefined;
 }
 
-/** The header is the one that the logs have, if any, overridden by the mapping. Throws TraceError. */
+/**
+ * The header is the one that the logs have, if any, overridden by the mapping. Throws TraceError.
+ */
 export function openLogs(
   logs: Iterable<Log>,
   mapping: LogMapping,
@@ -205,7 +208,10 @@ class LogReader {
     log.add(event, this.#clocks.add(first?.time, at, log.last), record.text);
   }
 
-  /** If the fields inside a message are only text, they supply just what the mapping needs and finds nowhere else. */
+  /**
+   * If the fields inside a message are only text, they supply just what the mapping needs and finds
+   * nowhere else.
+   */
   #fieldsOf(
     { text }: LogRecord,
     { fields: own, outside, key }: EventMeaning,
@@ -219,7 +225,8 @@ class LogReader {
       ...(host && { host }),
       ...outside,
     };
-    // PostgreSQL appends no fields to a message, and `node={peer}` in a pattern says what the pair means.
+    // PostgreSQL appends no fields to a message, and `node={peer}` in a pattern says what the pair
+    // means.
     return postgresLevel.test(text) || /\bnode=["']?\{/.test(key)
       ? { fields: asText }
       : { fields, asText };
@@ -238,7 +245,10 @@ class LogReader {
     return textOf(node);
   }
 
-  /** Leaves the node out if the line has none, and the mapping names no field for it. Throws TypeError. */
+  /**
+   * Leaves the node out if the line has none, and the mapping names no field for it. Throws
+   * TypeError.
+   */
   #valuesOf(names: readonly string[], fields: Fields): Fields {
     const { node } = this.#mapping;
     const values = names.map((name) => {

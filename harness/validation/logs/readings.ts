@@ -1,7 +1,8 @@
 /**
- * Gives types to the values of a log. Text logs have none, and many JSON encoders put numbers in quotes, so `"7"` may be
- * the number or the string. The likelier reading comes first: the string if the specification contains it, and otherwise
- * the number. The search tries the other readings only where the specification refuses that one.
+ * Gives types to the values of a log. Text logs have none, and many JSON encoders put numbers in
+ * quotes, so `"7"` may be the number or the string. The likelier reading comes first: the string if
+ * the specification contains it, and otherwise the number. The search tries the other readings only
+ * where the specification refuses that one.
  */
 import { isLongInteger } from '../../json.ts';
 import type { LoadedSpec } from '../../tla/engine.ts';
@@ -10,11 +11,17 @@ import { type Fields, textOf } from './log-records.ts';
 /** The strings that the specification and its configuration contain. */
 export type Strings = ReadonlySet<string>;
 
-/** All combinations are tried for this many fields that the specification has in both types, and for this many of any kind. */
+/**
+ * All combinations are tried for this many fields that the specification has in both types, and for
+ * this many of any kind.
+ */
 const contestedMax = 8;
 const combinedMax = 4;
 
-/** The vocabulary also has every identifier and numeral, so only model values and what stands in quotes count. */
+/**
+ * The vocabulary also has every identifier and numeral, so only model values and what stands in
+ * quotes count.
+ */
 export function stringsOf({ specification, files }: LoadedSpec): Strings {
   const source = [...specification.texts.values(), files.config?.text].join('\n');
   const quoted = new Set(source.split('"'));
@@ -60,7 +67,10 @@ export function likeliest(logged: Fields, strings: Strings): Reading {
   return { values: values as Fields, caveat };
 }
 
-/** A string that the specification lacks may be a value in another notation, or with the text around it. */
+/**
+ * A string that the specification lacks may be a value in another notation, or with the text around
+ * it.
+ */
 function oddityOf(text: string, strings: Strings): string | undefined {
   const hint = 'replace it through "values" in the mapping';
   if (/^[-+]?(?:\d[\d.,_]*(?:e[-+]?\d+|[nuµm]?s)?|0x[\da-f]+|NaN|Inf(?:inity)?)$/i.test(text))
@@ -85,7 +95,10 @@ function contested(logged: Fields, strings: Strings): readonly string[] {
   });
 }
 
-/** The other readings. Each field is as logged, or has numbers for its strings, or has known strings for its numbers. */
+/**
+ * The other readings. Each field is as logged, or has numbers for its strings, or has known strings
+ * for its numbers.
+ */
 export function alternatives(logged: Fields, first: Fields, strings: Strings): readonly Fields[] {
   const formsOf = (name: string): readonly unknown[] =>
     distinct([

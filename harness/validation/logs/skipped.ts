@@ -1,6 +1,7 @@
 /**
- * Accounts for the lines of logs that did not become events. No verdict may rest on a line that could have been one. The
- * exception is the end of a file that a crash cut off: the lines before it can still be accepted.
+ * Accounts for the lines of logs that did not become events. No verdict may rest on a line that
+ * could have been one. The exception is the end of a file that a crash cut off: the lines before it
+ * can still be accepted.
  */
 import type { TraceEvent } from '../trace/trace.ts';
 import type { Clocks } from './clocks.ts';
@@ -17,7 +18,10 @@ export interface Unread {
   readonly notBefore: bigint | undefined;
 }
 
-/** A logger's notice that it dropped lines. If they are another program's, only a violation is in doubt. */
+/**
+ * A logger's notice that it dropped lines. If they are another program's, only a violation is in
+ * doubt.
+ */
 export interface Notice extends Unread {
   readonly isOwn: boolean;
 }

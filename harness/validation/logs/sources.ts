@@ -1,4 +1,7 @@
-/** Says how logs were read: where the event, the time and the node came from, whose order holds, and what became a number. */
+/**
+ * Says how logs were read: where the event, the time and the node came from, whose order holds, and
+ * what became a number.
+ */
 import type { Evidence } from './guesses.ts';
 import type { Fields } from './log-records.ts';
 import { type Strings, typed, withLeaves } from './readings.ts';

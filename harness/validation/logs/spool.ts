@@ -1,10 +1,13 @@
 /**
- * Keeps the events of a long log out of memory. They are written in blocks while the files are read, which happens once,
- * so a pipe works too. A search then reads the blocks that it needs.
+ * Keeps the events of a long log out of memory. They are written in blocks while the files are
+ * read, which happens once, so a pipe works too. A search then reads the blocks that it needs.
  */
 import { type List, listOf } from '../trace/list.ts';
 
-/** Storage for blocks, such as a temporary file. `put` returns the function that reads the text again. */
+/**
+ * Storage for blocks, such as a temporary file. `put` returns the function that reads the text
+ * again.
+ */
 export interface Scratch {
   put(text: string): () => string;
 }

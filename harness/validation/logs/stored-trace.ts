@@ -1,4 +1,7 @@
-/** Makes a trace of events that were stored before the specification was loaded, and are decoded when a search needs them. */
+/**
+ * Makes a trace of events that were stored before the specification was loaded, and are decoded
+ * when a search needs them.
+ */
 import type { LoadedSpec } from '../../tla/engine.ts';
 import { reloaded, valueCount } from '../../tla/reload.ts';
 import type { Spec } from '../../tla/spec.ts';
@@ -23,9 +26,15 @@ export interface OpenedTrace {
 
 export type Start = Pick<Trace, 'initial' | 'hidden'>;
 
-/** The specification is renewed when it has this many values more than twice those that the last renewal kept. */
+/**
+ * The specification is renewed when it has this many values more than twice those that the last
+ * renewal kept.
+ */
 const garbageMax = 50_000;
-/** The errors of this many events are reported together, before the search. A later one ends the search. */
+/**
+ * The errors of this many events are reported together, before the search. A later one ends the
+ * search.
+ */
 const checkedMax = 2000;
 
 /** `at` is the place of the header. `make` is called again for each renewal. Throws TraceError. */

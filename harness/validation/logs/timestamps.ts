@@ -27,9 +27,9 @@ export const timeFields: readonly string[] = [
 ];
 
 /**
- * The record's time, and perhaps a second one that could be it. A date beats a small number, and the logger's time beats a
- * collector's. The logger's is in a field if the message is, and otherwise before the message.
- * Throws TypeError if the only candidate is a field that is no time.
+ * The record's time, and perhaps a second one that could be it. A date beats a small number, and
+ * the logger's time beats a collector's. The logger's is in a field if the message is, and
+ * otherwise before the message. Throws TypeError if the only candidate is a field that is no time.
  */
 export function timesOf(record: LogRecord, message: Message, field?: string): readonly Sourced[] {
   const { outer = {} } = record;
@@ -78,7 +78,10 @@ function ranked(
   return /\d:\d\d\b/.test(prefix) ? [] : own;
 }
 
-/** A collector, such as `docker logs -t`, puts its date before the logger's. It is preferred only for its time zone. */
+/**
+ * A collector, such as `docker logs -t`, puts its date before the logger's. It is preferred only
+ * for its time zone.
+ */
 function timesBefore(prefix: string): readonly Sourced[] {
   if (prefix === '') return [];
   const time = dateIn(prefix) ?? parseTime(/^\[?(\d[\d.e+]{9,})[\]\s]/.exec(prefix)?.[1]);

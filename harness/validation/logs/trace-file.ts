@@ -1,4 +1,7 @@
-/** Reads a file in Lockstep's own trace format as a program may have left it: with prefixes, or with half a last line. */
+/**
+ * Reads a file in Lockstep's own trace format as a program may have left it: with prefixes, or with
+ * half a last line.
+ */
 import { addedVariables, isRecordedLine } from '../trace/added-variables.ts';
 import { checkedHeader, parseLine, type TraceHeader } from '../trace/header.ts';
 import { mapped } from '../trace/list.ts';
@@ -10,13 +13,18 @@ import { lazy, type Scratch, Spool } from './spool.ts';
 import { type OpenedTrace, type ReadTrace, readAt, storedTrace } from './stored-trace.ts';
 import { BackwardSteps, parseTime, timeFields } from './timestamps.ts';
 
-/** Whether a file's first record is a header that no logger has added to. Such a file is read strictly. */
+/**
+ * Whether a file's first record is a header that no logger has added to. Such a file is read
+ * strictly.
+ */
 export function beginsTraceFile(first: LogRecord): boolean {
   const isLogged = timeFields.some((name) => Object.hasOwn(first.fields, name));
   return isHeader(first) && !isLogged && first.outer === undefined && first.text === first.json;
 }
 
-/** `log` has the records after `first`, which are taken in the order of the file. Throws TraceError. */
+/**
+ * `log` has the records after `first`, which are taken in the order of the file. Throws TraceError.
+ */
 export function openTraceFile(
   first: LogRecord,
   { file, records }: Log,

@@ -1,4 +1,7 @@
-/** Divides the events of the files among their writers, under one interpretation. The order of a writer always holds. */
+/**
+ * Divides the events of the files among their writers, under one interpretation. The order of a
+ * writer always holds.
+ */
 import { TraceError } from '../trace/header.ts';
 import { Clocks, minute } from './clocks.ts';
 import type { Indented } from './continuations.ts';
@@ -12,7 +15,10 @@ import { parseTime, runsBackwards } from './timestamps.ts';
 export interface Interpretation {
   /** The files of each log, oldest first. */
   readonly logs: readonly (readonly LogFile[])[];
-  /** Who wrote a file's lines: one process, each host, each node, or another process wherever time runs backwards or is tied. */
+  /**
+   * Who wrote a file's lines: one process, each host, each node, or another process wherever time
+   * runs backwards or is tied.
+   */
   writerOf(file: LogFile): 'file' | 'host' | 'node' | 'run' | 'tie';
   /** The default is `apart`. */
   readonly indented?: Indented;

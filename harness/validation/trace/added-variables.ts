@@ -1,7 +1,7 @@
 /**
- * Keeps recorded traces valid when their specification gains a variable. `replay --record` logs every variable in
- * `initial`, so one that such a trace never mentions was added later, and is unknown. In a trace from any other source,
- * `unmentioned: "unchanged"` applies to every variable.
+ * Keeps recorded traces valid when their specification gains a variable. `replay --record` logs
+ * every variable in `initial`, so one that such a trace never mentions was added later, and is
+ * unknown. In a trace from any other source, `unmentioned: "unchanged"` applies to every variable.
  */
 import type { Spec } from '../../tla/spec.ts';
 import type { TraceHeader } from './header.ts';
@@ -28,7 +28,10 @@ export function isRecordedLine(line: Line): boolean {
   return isEvent && recordedFields.test(Object.keys(line).join());
 }
 
-/** The variables that a trace of recorded lines never mentions. Empty unless the header is a recorded one too. */
+/**
+ * The variables that a trace of recorded lines never mentions. Empty unless the header is a
+ * recorded one too.
+ */
 export function addedVariables(spec: Spec, { header, initial, events }: Parts): readonly string[] {
   const isRecorded =
     header.unmentioned === 'unchanged' &&

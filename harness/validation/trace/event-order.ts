@@ -1,6 +1,7 @@
 /**
- * The orders in which the events of a trace may have happened. A trace from one file has one order. Merged logs have
- * one sequence for each node, and an event may come next unless another node's next event certainly preceded it.
+ * The orders in which the events of a trace may have happened. A trace from one file has one order.
+ * Merged logs have one sequence for each node, and an event may come next unless another node's
+ * next event certainly preceded it.
  */
 import type { Trace, TraceEvent } from './trace.ts';
 

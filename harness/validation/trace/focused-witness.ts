@@ -2,7 +2,8 @@
  * A first attempt to explain observed states beside hidden variables. It follows only the likely
  * unlogged steps: those that change no observed place but the ones that the next event changes. A
  * hidden step, such as a send, may show many events later. So when the search is stuck, it revises
- * all earlier positions in turn, each by its fewest steps. It can only prove that a trace is accepted.
+ * all earlier positions in turn, each by its fewest steps. It can only prove that a trace is
+ * accepted.
  */
 import { EvaluationError, orError } from '../../tla/diagnostic.ts';
 import { argumentAt, imagesOf, isFunction, type Value } from '../../tla/values/value.ts';
@@ -93,7 +94,9 @@ function isTowards({ after }: TraceEvent, from: Candidate, to: Candidate): boole
   );
 }
 
-/** Whether a change of a value leaves alone what is already as wanted: all of it, or its entries. */
+/**
+ * Whether a change of a value leaves alone what is already as wanted: all of it, or its entries.
+ */
 function keepsAgreement(old: Value | undefined, now: Value | undefined, wanted: Value): boolean {
   if (old === now) return true;
   if (old === wanted) return false;

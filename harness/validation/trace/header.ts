@@ -1,7 +1,7 @@
 /**
- * The header of a trace, which names the specification and its constants, and says how to read the lines. A trace is
- * NDJSON: the header, then one line for each event (see trace.ts). The header is read before the specification is
- * loaded.
+ * The header of a trace, which names the specification and its constants, and says how to read the
+ * lines. A trace is NDJSON: the header, then one line for each event (see trace.ts). The header is
+ * read before the specification is loaded.
  */
 
 import { isRevisionNumber } from '../../conformance/model/revision.ts';
@@ -30,7 +30,10 @@ export interface TraceHeader {
   readonly hidden?: readonly string[];
   /** Actions that may occur between two lines without being logged. */
   readonly unlogged?: readonly string[];
-  /** The most unlogged steps that the system takes between two lines. Absent: 3 are tried, and a need for more is `unknown`. */
+  /**
+   * The most unlogged steps that the system takes between two lines. Absent: 3 are tried, and a
+   * need for more is `unknown`.
+   */
   readonly unloggedMax?: number;
   /** The known part of the initial state, in the same form as in the lines. */
   readonly initial?: Readonly<Record<string, unknown>>;
@@ -80,7 +83,10 @@ export function readHeader(text: string, file = 'the trace'): TraceHeader {
   return checkedHeader(json, at, 'refused');
 }
 
-/** `others` says what becomes of unknown fields, which a logger adds to every line. Throws TraceError. */
+/**
+ * `others` says what becomes of unknown fields, which a logger adds to every line. Throws
+ * TraceError.
+ */
 export function checkedHeader(
   json: Readonly<Record<string, unknown>>,
   at: string,

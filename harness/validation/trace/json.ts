@@ -1,8 +1,8 @@
 /**
- * The JSON encoding of TLA+ values in a trace. Arrays are sequences, objects are records, and whole numbers are
- * integers. Other values are written as in ITF (Apalache ADR-015): `{"#set": [...]}` and `{"#map": [[x, y], ...]}`.
- * ITF's `{"#tup": [...]}` and `{"#bigint": "7"}` are accepted too. A string is a model value if the configuration has
- * one of that name.
+ * The JSON encoding of TLA+ values in a trace. Arrays are sequences, objects are records, and whole
+ * numbers are integers. Other values are written as in ITF (Apalache ADR-015): `{"#set": [...]}`
+ * and `{"#map": [[x, y], ...]}`. ITF's `{"#tup": [...]}` and `{"#bigint": "7"}` are accepted too. A
+ * string is a model value if the configuration has one of that name.
  */
 import { argumentAt, imagesOf, Tag, type Value } from '../../tla/values/value.ts';
 
@@ -35,7 +35,10 @@ export function toTraceJson(value: Value): unknown {
   }
 }
 
-/** Converts JSON to the plain data that `Spec.toValue` takes. Throws TypeError if it encodes no value. */
+/**
+ * Converts JSON to the plain data that `Spec.toValue` takes. Throws TypeError if it encodes no
+ * value.
+ */
 export function fromTraceJson(json: unknown): unknown {
   if (json === null) throw new TypeError('null has no TLA+ value');
   if (typeof json !== 'object') return json;

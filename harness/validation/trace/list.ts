@@ -1,4 +1,7 @@
-/** A list whose items are made on demand, so that a long trace need not be in memory. An array is such a list too. */
+/**
+ * A list whose items are made on demand, so that a long trace need not be in memory. An array is
+ * such a list too.
+ */
 
 export interface List<T> extends Iterable<T> {
   readonly length: number;

@@ -1,6 +1,7 @@
 /**
- * The state logged on one line of a trace: values at paths, and the elements added to or removed from sets. A line is
- * partial. What it does not mention is unknown or, if the header says so, unchanged.
+ * The state logged on one line of a trace: values at paths, and the elements added to or removed
+ * from sets. A line is partial. What it does not mention is unknown or, if the header says so,
+ * unchanged.
  */
 import type { Spec, State } from '../../tla/spec.ts';
 import { intern } from '../../tla/values/intern.ts';
@@ -63,7 +64,9 @@ export function isWholeState({ variables }: Spec, logged: readonly Logged[]): bo
   return whole.length === variables.length;
 }
 
-/** The value that the line requires at the path. Undefined if it changes a set that did not exist. */
+/**
+ * The value that the line requires at the path. Undefined if it changes a set that did not exist.
+ */
 export function wantedAt(logged: Logged, before: State): Value | undefined {
   if ('is' in logged) return logged.is;
   const old = valueAt(before, logged.place);
@@ -76,8 +79,8 @@ function changed(old: Value, { plus, minus }: { plus: Value; minus: Value }): Va
 }
 
 /**
- * Applies the logged values to `before`. Returns undefined if a path does not exist. If unmentioned state is unchanged,
- * the result is the next state.
+ * Applies the logged values to `before`. Returns undefined if a path does not exist. If unmentioned
+ * state is unchanged, the result is the next state.
  */
 export function withLogged(logged: readonly Logged[], before: State): State | undefined {
   const after = [...before];

@@ -1,7 +1,8 @@
 /**
- * The steps that both searches of a trace take. A candidate carries all that the result says about the behaviour that
- * led to it, so a search can forget its past. A false invariant or property does not end a behaviour. It is noted, and
- * counts only if the behaviour explains the whole trace, because the system was never in the states of a dead end.
+ * The steps that both searches of a trace take. A candidate carries all that the result says about
+ * the behaviour that led to it, so a search can forget its past. A false invariant or property does
+ * not end a behaviour. It is noted, and counts only if the behaviour explains the whole trace,
+ * because the system was never in the states of a dead end.
  */
 import { EvaluationError, orError } from '../../tla/diagnostic.ts';
 import type { Spec, State } from '../../tla/spec.ts';
@@ -31,11 +32,17 @@ export interface Candidate {
   /** Replaced when the specification is renewed. */
   state: State;
   readonly cut: Cut;
-  /** The first fault on the way here. A state that is reached both with and without one is two candidates. */
+  /**
+   * The first fault on the way here. A state that is reached both with and without one is two
+   * candidates.
+   */
   fault: Fault | undefined;
   /** The candidates from which a step leads here, as far as the search remembers them. */
   from: Candidate[];
-  /** Of the first way here: its last events, how often it takes each action, and its number of unlogged steps. */
+  /**
+   * Of the first way here: its last events, how often it takes each action, and its number of
+   * unlogged steps.
+   */
   readonly recent: readonly TraceEvent[];
   readonly actions: Readonly<Record<string, number>>;
   readonly unlogged: number;
@@ -58,7 +65,10 @@ export class Moves {
   trace: Trace;
   /** The limit on the candidates at one position. */
   readonly limit: number;
-  /** The most events that were explained, the pairs of cut and state explored, and the most at one position. */
+  /**
+   * The most events that were explained, the pairs of cut and state explored, and the most at one
+   * position.
+   */
   readonly counts = { explained: 0, states: 0, widest: 0 };
   /** The event that was tried last. */
   tried: TraceEvent | undefined;
@@ -134,7 +144,10 @@ export class Moves {
       this.#add(into, from, { state, by: [{ name: name ?? action, args }] }, undefined);
   }
 
-  /** The next layer, by the one event or else by all that may come next. Empty if no candidate can take one. */
+  /**
+   * The next layer, by the one event or else by all that may come next. Empty if no candidate can
+   * take one.
+   */
   after(layer: readonly Candidate[], only?: NextEvent): readonly Candidate[] {
     const into: Layer = new Map();
     for (const from of layer) {
@@ -146,7 +159,10 @@ export class Moves {
     return [...into.values()];
   }
 
-  /** The steps of the first reading that has any. Throws EvaluationError if no reading can be evaluated. */
+  /**
+   * The steps of the first reading that has any. Throws EvaluationError if no reading can be
+   * evaluated.
+   */
   #stepsOf(event: TraceEvent, state: State): readonly Taken[] {
     this.#count();
     this.tried = event;
@@ -230,7 +246,10 @@ export class Moves {
     if (this.#steps++ % stepsPerPoll === 0) this.#poll();
   }
 
-  /** Frees the values that no live candidate has, if there are many. Returns whether it did, which changes all keys. */
+  /**
+   * Frees the values that no live candidate has, if there are many. Returns whether it did, which
+   * changes all keys.
+   */
   renew(live: () => Iterable<Candidate>): boolean {
     const { renewal } = this.trace;
     if (renewal?.isDue() !== true) return false;

@@ -1,4 +1,7 @@
-/** For a line that names no action: the step that comes nearest to the logged state, even if a guard forbids it. */
+/**
+ * For a line that names no action: the step that comes nearest to the logged state, even if a guard
+ * forbids it.
+ */
 import { whyNotAllowed } from '../../conformance/mapping/allowed-steps.ts';
 import { differences } from '../../conformance/mapping/difference.ts';
 import { EvaluationError, orError } from '../../tla/diagnostic.ts';
@@ -15,7 +18,10 @@ export interface NearestAction {
 
 const statesMax = 50;
 
-/** Among equals, an earlier state wins, and then an enabled step. A step that changes nothing is near to no change. */
+/**
+ * Among equals, an earlier state wins, and then an enabled step. A step that changes nothing is
+ * near to no change.
+ */
 export function nearestAction(
   spec: Spec,
   states: readonly State[],

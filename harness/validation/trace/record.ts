@@ -1,6 +1,7 @@
 /**
- * Records a run of the code as a trace: the mapped actions of each event, and the paths of the abstract state that it
- * changed. Reading it back (trace.ts) needs only the spec, as for a trace of a real system.
+ * Records a run of the code as a trace: the mapped actions of each event, and the paths of the
+ * abstract state that it changed. Reading it back (trace.ts) needs only the spec, as for a trace of
+ * a real system.
  */
 import fc from 'fast-check';
 import type { NamedAction } from '../../conformance/mapping/dictionary.ts';
@@ -32,7 +33,10 @@ export interface RecordOptions {
   readonly hidden?: readonly string[];
 }
 
-/** One random history of the code in the model's replay scope, with its settling. Throws MappingError. */
+/**
+ * One random history of the code in the model's replay scope, with its settling. Throws
+ * MappingError.
+ */
 export function recordHistory(model: Model, spec: Spec, options: RecordOptions): string {
   const session = bindWhole(spec, model.mapping, model.replay);
   const eventsMax = options.eventsMax ?? model.replay.eventsMax;
@@ -57,7 +61,9 @@ export function recordEvents(
   return traceText(session, run.finish(false), headerOf(model, session, options));
 }
 
-/** added-variables.ts recognises a recorded trace by the order of the fields here and in its lines. */
+/**
+ * added-variables.ts recognises a recorded trace by the order of the fields here and in its lines.
+ */
 function headerOf(
   model: Model,
   session: Session,
@@ -113,7 +119,8 @@ function wholeState(spec: Spec, state: State, hidden: readonly string[]): Record
 }
 
 /**
- * The innermost changed paths. Sets are logged by added and removed elements, so that lines stay short as a set grows.
+ * The innermost changed paths. Sets are logged by added and removed elements, so that lines stay
+ * short as a set grows.
  */
 function changes(
   spec: Spec,
@@ -152,7 +159,10 @@ function isSet(value: Value): value is SetValue {
   return typeof value === 'object' && value.tag === Tag.set;
 }
 
-/** The path segments of two functions with the same domain. Undefined if an argument cannot be written in a path. */
+/**
+ * The path segments of two functions with the same domain. Undefined if an argument cannot be
+ * written in a path.
+ */
 function sharedSteps(before: Value, after: Value): readonly string[] | undefined {
   if (!isFunction(before) || !isFunction(after)) return undefined;
   const count = imagesOf(before).length;

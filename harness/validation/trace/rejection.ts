@@ -1,7 +1,8 @@
 /**
- * Explains why a trace was rejected. The search stopped at a line that no state of the frontier can explain. For each
- * such state and each action, the report gives the first false conjunct, or how the action's result differs from the
- * log. Several states are reported, because the first one found may not be the relevant one.
+ * Explains why a trace was rejected. The search stopped at a line that no state of the frontier can
+ * explain. For each such state and each action, the report gives the first false conjunct, or how
+ * the action's result differs from the log. Several states are reported, because the first one
+ * found may not be the relevant one.
  */
 
 import { whyDisabled } from '../../conformance/mapping/allowed-steps.ts';
@@ -25,7 +26,10 @@ const notInNext = 'Next never takes it';
 const listedMax = 3;
 const midRunHint = 'If the log begins in mid-run, use --mid-run or --init.';
 
-/** `layer` has the candidates that explain the most events. `isExhaustive`: no order was left untried. */
+/**
+ * `layer` has the candidates that explain the most events. `isExhaustive`: no order was left
+ * untried.
+ */
 export function reportRejection(
   spec: Spec,
   trace: Trace,
@@ -239,7 +243,10 @@ function explain(spec: Spec, action: LoggedAction, before: State, after: State) 
     : spec.explainInferred(name, args, before, after);
 }
 
-/** The paths at which the spec's state differs from the log, including unmentioned ones that must be unchanged. */
+/**
+ * The paths at which the spec's state differs from the log, including unmentioned ones that must be
+ * unchanged.
+ */
 function wrongPlaces(
   spec: Spec,
   trace: Trace,

@@ -1,15 +1,18 @@
 /**
- * Restricts the next-state relation to one action, as TLA+ text. explore/action-restriction.ts does the same on the resolved form. A
- * trace line that omits arguments means a step of Next by this action, with arguments from the sets that Next
- * quantifies over. TLC has no such notion, so the branches are written out, with one definition for each one that Next
- * passes through.
+ * Restricts the next-state relation to one action, as TLA+ text. explore/action-restriction.ts does
+ * the same on the resolved form. A trace line that omits arguments means a step of Next by this
+ * action, with arguments from the sets that Next quantifies over. TLC has no such notion, so the
+ * branches are written out, with one definition for each one that Next passes through.
  */
 import type { Argument, Definition, Expr } from '../../tla/semantics/ir.ts';
 import { resolveOverride } from '../../tla/semantics/override.ts';
 import type { Span } from '../../tla/syntax/ast.ts';
 import { TraceError } from './header.ts';
 
-/** Definitions, and the formula that uses them; the known arguments are the parameters `traceArg1`, ... of both. */
+/**
+ * Definitions, and the formula that uses them; the known arguments are the parameters `traceArg1`,
+ * ... of both.
+ */
 export interface OnlyText {
   readonly definitions: readonly string[];
   readonly formula: string;
@@ -26,7 +29,10 @@ export interface OnlyOptions {
   readonly texts: ReadonlyMap<string, string>;
 }
 
-/** Returns undefined if Next never takes the action. Throws TraceError for a form of Next that cannot be rewritten. */
+/**
+ * Returns undefined if Next never takes the action. Throws TraceError for a form of Next that
+ * cannot be rewritten.
+ */
 export function onlyText(options: OnlyOptions): OnlyText | undefined {
   const writer = new Writer(options);
   const formula = writer.restrict(options.next);
@@ -44,7 +50,9 @@ class Writer {
     this.#given = options.isKnown.flatMap((known, i) => (known ? [`traceArg${i + 1}`] : []));
   }
 
-  /** Restricts an expression to the action. Returns undefined if the action does not occur in it. */
+  /**
+   * Restricts an expression to the action. Returns undefined if the action does not occur in it.
+   */
   restrict(expr: Expr): string | undefined {
     switch (expr.kind) {
       case 'call':

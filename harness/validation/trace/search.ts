@@ -1,12 +1,15 @@
 /**
- * Finds all behaviours of a specification that explain a trace. The search is breadth-first over (cut, state) pairs and
- * visits each pair once. A cut is the set of events so far (event-order.ts), and its size is the position. While the
- * frontier (the candidates at one position) stays bounded, it takes linear time and constant memory.
+ * Finds all behaviours of a specification that explain a trace. The search is breadth-first over
+ * (cut, state) pairs and visits each pair once. A cut is the set of events so far (event-order.ts),
+ * and its size is the position. While the frontier (the candidates at one position) stays bounded,
+ * it takes linear time and constant memory.
  */
 import type { Candidate, Moves } from './moves.ts';
 
 export interface Searched {
-  /** The candidates at the last position that has any. Undefined if a frontier exceeded the limit. */
+  /**
+   * The candidates at the last position that has any. Undefined if a frontier exceeded the limit.
+   */
   readonly layer: readonly Candidate[] | undefined;
   /** The number of pairs that lead to that layer. */
   readonly surviving: number;

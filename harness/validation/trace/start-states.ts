@@ -1,6 +1,6 @@
 /**
- * The states in which a trace may begin. They are the initial states, unless the trace begins in mid-run: then the header
- * names a predicate for them, or any reachable state will do.
+ * The states in which a trace may begin. They are the initial states, unless the trace begins in
+ * mid-run: then the header names a predicate for them, or any reachable state will do.
  */
 
 import { createStateTable } from '../../conformance/mapping/state-table.ts';
@@ -19,7 +19,10 @@ export function beginsLate({ header }: Trace): boolean {
   return header.midRun === true || header.init !== undefined;
 }
 
-/** `limit` bounds the search for reachable states. Throws TraceError if the header's predicate does not exist. */
+/**
+ * `limit` bounds the search for reachable states. Throws TraceError if the header's predicate does
+ * not exist.
+ */
 export function startStates(spec: Spec, { header, initial }: Trace, limit: number): StartStates {
   const first = satisfying(spec, header.init);
   if (header.midRun !== true)

@@ -1,6 +1,7 @@
 /**
- * Paths into a state, in TLA+ syntax: `total`, `votedFor[s1]`, `log[s1][2].term`, `channel[a, b]`. A trace logs values
- * by path, so that a node can log its own part of a variable and leave the rest open.
+ * Paths into a state, in TLA+ syntax: `total`, `votedFor[s1]`, `log[s1][2].term`, `channel[a, b]`.
+ * A trace logs values by path, so that a node can log its own part of a variable and leave the rest
+ * open.
  */
 import type { Spec, State } from '../../tla/spec.ts';
 import { asFunction, except } from '../../tla/values/functions.ts';

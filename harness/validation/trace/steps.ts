@@ -1,6 +1,6 @@
 /**
- * The successors of one state under one line of a trace: steps of the logged actions, with the logged arguments, that
- * match the logged state. The spec fills in what the line leaves open.
+ * The successors of one state under one line of a trace: steps of the logged actions, with the
+ * logged arguments, that match the logged state. The spec fills in what the line leaves open.
  */
 
 import { allowedSuccessors, isAllowed } from '../../conformance/mapping/allowed-steps.ts';
@@ -38,7 +38,8 @@ export function stepsOf(
   if (!agrees(event.before, before, before)) return [];
   const found = orError(() => generatedSteps(spec, trace, event, before));
   if (!(found instanceof EvaluationError)) return found;
-  // An action may choose from an infinite set, as in `until' \in Nat`. An observed state can still be tested.
+  // An action may choose from an infinite set, as in `until' \in Nat`. An observed state can still
+  // be tested.
   const isKnown = trace.isObserved === true && isWholeState(spec, event.after);
   const state = isKnown ? withLogged(event.after, before) : undefined;
   const { actions = [] } = event;
@@ -55,7 +56,10 @@ export function stepsOf(
   return [{ state, by: [{ name: taken.name, args: isComplete(taken.args) ? taken.args : [] }] }];
 }
 
-/** Whether the action leads from one state to the other. The step is tested if the successors cannot be generated. */
+/**
+ * Whether the action leads from one state to the other. The step is tested if the successors cannot
+ * be generated.
+ */
 export function isStepOf(spec: Spec, action: LoggedAction, from: State, to: State): boolean {
   const steps = orError(() => take(spec, action, from));
   if (!(steps instanceof EvaluationError))
@@ -106,7 +110,9 @@ function generatedSteps(
   return frontier;
 }
 
-/** If the trace determines the next state, test that one step instead of generating all successors. */
+/**
+ * If the trace determines the next state, test that one step instead of generating all successors.
+ */
 function lastSteps(
   spec: Spec,
   action: LoggedAction,
@@ -137,7 +143,10 @@ function isComplete(args: readonly (Value | undefined)[]): args is readonly Valu
   return !args.includes(undefined);
 }
 
-/** The next state, if the trace determines it: unmentioned state is unchanged, and no variable is hidden. */
+/**
+ * The next state, if the trace determines it: unmentioned state is unchanged, and no variable is
+ * hidden.
+ */
 export function exactAfter(
   trace: Trace,
   event: TraceEvent,

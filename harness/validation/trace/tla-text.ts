@@ -1,6 +1,7 @@
 /**
- * Prints values as TLA+ text for a generated module. A model value can be named there only through a constant. Missing
- * constants are declared, and the generated configuration binds them to their model values.
+ * Prints values as TLA+ text for a generated module. A model value can be named there only through
+ * a constant. Missing constants are declared, and the generated configuration binds them to their
+ * model values.
  */
 import type { Entity } from '../../tla/semantics/scope.ts';
 import type { Specification } from '../../tla/specification.ts';

@@ -1,6 +1,6 @@
 /**
- * Parses a trace against its specification. Each line has what was logged of one event: the action, perhaps its
- * arguments, and parts of the state before and after.
+ * Parses a trace against its specification. Each line has what was logged of one event: the action,
+ * perhaps its arguments, and parts of the state before and after.
  *
  *     {"action": "Handle", "args": [{"source": "c1", "id": 1}], "state": {"total": 1}}
  *     {"action": "Handle", "args": [null], "state": {"last[c1]": 1}}      an argument that was not logged
@@ -35,7 +35,10 @@ export interface TraceEvent {
   readonly actions: readonly LoggedAction[] | undefined;
   readonly before: readonly Logged[];
   readonly after: readonly Logged[];
-  /** The same event with other types, if the log does not tell whether a value is a number or a string. */
+  /**
+   * The same event with other types, if the log does not tell whether a value is a number or a
+   * string.
+   */
   readonly readings?: () => readonly TraceEvent[];
   /** Why the specification may refuse the event although the system is correct. */
   readonly caveat?: string;
@@ -47,7 +50,9 @@ export interface TraceEvent {
   ): boolean;
 }
 
-/** An event that happened at or after `earliest` and before `latest`, and probably near `likeliest`. */
+/**
+ * An event that happened at or after `earliest` and before `latest`, and probably near `likeliest`.
+ */
 export interface TimedEvent {
   readonly event: () => TraceEvent;
   readonly earliest: bigint;
@@ -55,7 +60,10 @@ export interface TimedEvent {
   readonly likeliest: bigint;
 }
 
-/** The engine never frees a value, so a long search continues now and then with a fresh copy of the specification. */
+/**
+ * The engine never frees a value, so a long search continues now and then with a fresh copy of the
+ * specification.
+ */
 export interface Renewal {
   isDue(): boolean;
   /** The specification, the trace and these states, with none of the other values. */
@@ -70,7 +78,10 @@ export interface Rival {
   readonly hint: string;
   /** The only verdict that it can change. */
   readonly against?: 'ok' | 'violation';
-  /** Whether the options or the rule of one writer for each file exclude it, so that a difference is only reported. */
+  /**
+   * Whether the options or the rule of one writer for each file exclude it, so that a difference is
+   * only reported.
+   */
   readonly isRemark?: boolean;
   /** Undefined if the logs cannot be read in this way. */
   trace(): Trace | undefined;
@@ -80,19 +91,31 @@ export interface Trace {
   readonly file: string;
   readonly header: TraceHeader;
   readonly events: List<TraceEvent>;
-  /** The same events by node, if their times allow more than one order. Neither bound decreases in a sequence. */
+  /**
+   * The same events by node, if their times allow more than one order. Neither bound decreases in a
+   * sequence.
+   */
   readonly sequences?: readonly List<TimedEvent>[];
-  /** Why lines that were not read could change the verdict: a failure at `failed`, or else acceptance. */
+  /**
+   * Why lines that were not read could change the verdict: a failure at `failed`, or else
+   * acceptance.
+   */
   readonly doubt?: (failed?: TraceEvent) => string | undefined;
   readonly rivals?: readonly Rival[];
   readonly renewal?: Renewal;
-  /** The events are successive states, whose steps are inferred. Unless the header lists them, all actions may be unlogged. */
+  /**
+   * The events are successive states, whose steps are inferred. Unless the header lists them, all
+   * actions may be unlogged.
+   */
   readonly isObserved?: boolean;
   /** The known part of the initial state. */
   readonly initial: readonly Logged[];
   /** By position of the variable: whether it is never logged. */
   readonly hidden: readonly boolean[];
-  /** The variables that the specification has gained since Lockstep recorded the trace, if any. They are hidden. */
+  /**
+   * The variables that the specification has gained since Lockstep recorded the trace, if any. They
+   * are hidden.
+   */
   readonly added?: readonly string[];
 }
 
@@ -127,7 +150,8 @@ export class LineErrors {
  * @param spec The specification, from `loadFor`.
  * @param file The name of the trace in messages.
  * @returns The trace, for `validate`.
- * @throws TraceError if the trace is malformed. The message lists the first ten errors with their lines.
+ * @throws TraceError if the trace is malformed. The message lists the first ten errors with their
+ * lines.
  */
 export function readTrace(
   text: string,
@@ -160,7 +184,10 @@ export function withAdded<T extends Trace>(spec: Spec, trace: T, added: readonly
   return { ...trace, hidden, added };
 }
 
-/** Checks a header against the specification, and returns what it says of the state. Throws TypeError. */
+/**
+ * Checks a header against the specification, and returns what it says of the state. Throws
+ * TypeError.
+ */
 export function readStart(spec: Spec, header: TraceHeader): Pick<Trace, 'initial' | 'hidden'> {
   checkHeader(spec, header);
   const hidden = spec.variables.map((name) => header.hidden?.includes(name) === true);
@@ -182,7 +209,10 @@ function checkHeader(spec: Spec, { module, hidden = [], unlogged = [] }: TraceHe
   }
 }
 
-/** The fields of an event that are read. `event`, `node`, `time` and `note` are allowed, and not part of the step. */
+/**
+ * The fields of an event that are read. `event`, `node`, `time` and `note` are allowed, and not
+ * part of the step.
+ */
 const read = ['action', 'args', 'actions', 'state', 'before'];
 const carried = ['event', 'node', 'time', 'note'];
 
@@ -203,7 +233,8 @@ export function readEvent(
     line,
     actions: actionsOf(spec, json),
     before: parseLogged(spec, withoutNulls(json.before)),
-    // Where omitted state is unchanged, omitting a null would claim something that the line does not say.
+    // Where omitted state is unchanged, omitting a null would claim something that the line does
+    // not say.
     after: parseLogged(
       spec,
       header.unmentioned === 'unchanged' ? json.state : withoutNulls(json.state),
@@ -276,7 +307,10 @@ export function showLogged({ name, args }: LoggedAction): string {
   return `${name}(${args.map((value) => (value === undefined ? '?' : show(value))).join(', ')})`;
 }
 
-/** A step that stuttered when it was recorded may now be an action that changes only added variables. */
+/**
+ * A step that stuttered when it was recorded may now be an action that changes only added
+ * variables.
+ */
 export function withOpenStutters(trace: Trace): Trace {
   if (trace.added === undefined) return trace;
   const events = mapped(trace.events, (event) =>

@@ -9,16 +9,25 @@ export interface RefusedAction {
   readonly action: string;
   /** Whether this is the action that the line names. */
   readonly logged: boolean;
-  /** The first false conjunct and its location. Absent if the action is enabled but leads to a different state. */
+  /**
+   * The first false conjunct and its location. Absent if the action is enabled but leads to a
+   * different state.
+   */
   readonly conjunct?: string;
   readonly at?: string;
-  /** The two sides of the conjunct, or where the nearest step leads and what was logged: `total = 1, logged 2`. */
+  /**
+   * The two sides of the conjunct, or where the nearest step leads and what was logged:
+   * `total = 1, logged 2`.
+   */
   readonly because: readonly string[];
 }
 
 /** Why a trace is not a behaviour of the specification. */
 export interface TraceFailure {
-  /** No behaviour explains this line; or all lines are explained but an invariant or property is false; or evaluation failed. */
+  /**
+   * No behaviour explains this line; or all lines are explained but an invariant or property is
+   * false; or evaluation failed.
+   */
   readonly kind: 'rejected' | 'invariant' | 'property' | 'evaluation';
   readonly summary: string;
   readonly story: string;
@@ -27,7 +36,10 @@ export interface TraceFailure {
   /** The file of that line, if the trace was made from logs. */
   readonly file?: string;
   readonly name?: string;
-  /** The candidate states before this line, closest first, each with the reason why every action fails. */
+  /**
+   * The candidate states before this line, closest first, each with the reason why every action
+   * fails.
+   */
   readonly frontier?: readonly {
     readonly state: string;
     readonly actions: readonly RefusedAction[];
@@ -36,7 +48,10 @@ export interface TraceFailure {
 
 /** The result of validating a recorded trace against a specification. */
 export interface ValidateResult {
-  /** `vacuous`: no line constrains anything. `unknown`: a limit was reached, or an unread line could matter. */
+  /**
+   * `vacuous`: no line constrains anything. `unknown`: a limit was reached, or an unread line could
+   * matter.
+   */
   readonly verdict: Verdict;
   /** For `unknown`, unless the trace itself is in doubt: the code of the reason. */
   readonly reasonCode?: UnknownCode;
@@ -49,8 +64,8 @@ export interface ValidateResult {
   readonly states: number;
   readonly widest: number;
   /**
-   * The number of pairs on the behaviours found to explain the whole trace. Beyond 50,000 pairs it may include dead ends
-   * that showed late.
+   * The number of pairs on the behaviours found to explain the whole trace. Beyond 50,000 pairs it
+   * may include dead ends that showed late.
    */
   readonly surviving: number;
   /** The number of unlogged steps in the first behaviour found. */
@@ -62,7 +77,10 @@ export interface ValidateResult {
   readonly unchecked: readonly string[];
   /** How often each action is taken in that behaviour. */
   readonly actions: Readonly<Record<string, number>>;
-  /** What may bear on the verdict: skipped lines, time that runs backwards, another order that fails. */
+  /**
+   * What may bear on the verdict: skipped lines, time that runs backwards, another order that
+   * fails.
+   */
   readonly remarks?: readonly string[];
   readonly error?: string;
   readonly failure?: TraceFailure;

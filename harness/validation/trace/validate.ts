@@ -1,8 +1,8 @@
 /**
- * Trace validation: which search runs, and what its outcome means. A trace with one order and a known start must keep
- * the invariants and properties on every behaviour that explains it (search.ts). Where the order, the start or the actions are open,
- * one such behaviour is enough, because the system may have taken it, so the search for a witness runs first
- * (witness.ts).
+ * Trace validation: which search runs, and what its outcome means. A trace with one order and a
+ * known start must keep the invariants and properties on every behaviour that explains it
+ * (search.ts). Where the order, the start or the actions are open, one such behaviour is enough,
+ * because the system may have taken it, so the search for a witness runs first (witness.ts).
  */
 
 import type { OnProgress } from '../../conformance/result/result.ts';
@@ -28,7 +28,10 @@ import { type Attempt, searchWitness } from './witness.ts';
 
 export interface ValidateOptions {
   readonly onProgress?: OnProgress;
-  /** The limit on matching states at one position; default 20,000. Beyond it the verdict is `unknown`. */
+  /**
+   * The limit on matching states at one position; default 20,000. Beyond it the verdict is
+   * `unknown`.
+   */
   readonly frontierMax?: number;
   /** The time limit. After it the verdict is `unknown`. */
   readonly seconds?: number;
@@ -39,18 +42,22 @@ export interface ValidateOptions {
 }
 
 const frontierMaxDefault = 20_000;
-/** A rejection is confirmed with this many unlogged steps, in this many polls plus a multiple of the first search's. */
+/**
+ * A rejection is confirmed with this many unlogged steps, in this many polls plus a multiple of the
+ * first search's.
+ */
 const confirmation = { unloggedMax: 64, polls: 400, factor: 16 } as const;
 const timeIsUp = Symbol('time is up');
 
 /**
- * Checks that a recorded trace is a behaviour of a specification, and that the invariants and action properties hold
- * along it.
+ * Checks that a recorded trace is a behaviour of a specification, and that the invariants and
+ * action properties hold along it.
  *
  * @param spec The specification, from `loadFor`.
  * @param trace The trace, from `readTrace`.
  * @param options The limits on matching states and time, and progress reporting.
- * @returns The verdict and counts. A rejected trace or an evaluation error is a result with `failure`, not an
+ * @returns The verdict and counts. A rejected trace or an evaluation error is a result with
+ * `failure`, not an
  *   exception.
  * @example
  * const spec = await loadFor({ specs: 'specs/lamp' }, 'MCLamp.cfg');
@@ -107,7 +114,10 @@ type Search = (
   pollsMax?: number,
 ) => { readonly outcome: Outcome; readonly isCutShort: boolean; readonly polls: number };
 
-/** The header's `unloggedMax` is a statement about the system. The default is only a limit of the search. */
+/**
+ * The header's `unloggedMax` is a statement about the system. The default is only a limit of the
+ * search.
+ */
 function withinUnloggedLimit(trace: Trace, search: Search): Outcome {
   const { outcome, isCutShort, polls } = search(trace);
   const mayBeAvoided = outcome.failure?.kind === 'rejected' || isOpen(trace);

@@ -1,7 +1,8 @@
 /**
- * Looks for one behaviour that explains a trace and keeps all invariants and properties. Coarse timestamps allow far too
- * many orders to try them all, and one is enough. The search is depth-first, with the likeliest event first. It revises
- * only its recent choices, so it can prove that a trace is accepted but never that it is rejected.
+ * Looks for one behaviour that explains a trace and keeps all invariants and properties. Coarse
+ * timestamps allow far too many orders to try them all, and one is enough. The search is
+ * depth-first, with the likeliest event first. It revises only its recent choices, so it can prove
+ * that a trace is accepted but never that it is rejected.
  */
 import { EvaluationError, orError } from '../../tla/diagnostic.ts';
 import { nextEvents } from './event-order.ts';
@@ -31,13 +32,17 @@ interface Choice {
 /** The search can revise at least this many choices. */
 const choicesMin = 4096;
 
-/** Gives up when it has tried more than `moves.limit` times this many pairs without explaining another event. */
+/**
+ * Gives up when it has tried more than `moves.limit` times this many pairs without explaining
+ * another event.
+ */
 const patience = 2;
 
 export function searchWitness(moves: Moves, first: readonly Candidate[]): Attempt {
   const { counts } = moves;
   const total = moves.trace.events.length;
-  // The choices above `top` were given up. Their visited pairs are dead ends, whatever way leads to them.
+  // The choices above `top` were given up. Their visited pairs are dead ends, whatever way leads to
+  // them.
   const choices: Choice[] = [
     { from: undefined, ways: 0, waiting: first.toReversed(), visited: new Set() },
   ];

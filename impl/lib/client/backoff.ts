@@ -1,6 +1,7 @@
 /**
- * Capped exponential backoff with jitter. The jitter is a hash of the client, the request and the retry, so it needs no random
- * state: a run replays exactly, and clients that failed together still retry at different times.
+ * Capped exponential backoff with jitter. The jitter is a hash of the client, the request and the
+ * retry, so it needs no random state: a run replays exactly, and clients that failed together still
+ * retry at different times.
  */
 import { murmur3 } from '../hash/murmur3.ts';
 
@@ -21,7 +22,10 @@ export function backoffTicks(
   return retries === 0 ? retryTicks : Math.min(retryTicks * 2 ** retries, retryTicksMax);
 }
 
-/** The wait with jitter, at least one tick. `request` is any text that identifies the request, such as `c1 7`. */
+/**
+ * The wait with jitter, at least one tick. `request` is any text that identifies the request, such
+ * as `c1 7`.
+ */
 export function jitteredTicks(backoff: Backoff, retries: number, request: string): number {
   const ticks = backoffTicks(backoff, retries);
   if (!backoff.jitter || !Number.isFinite(ticks)) return ticks;

@@ -1,4 +1,7 @@
-/** Completion of an operation, for any node that keeps its operation in `open` and retransmits on the timer `retry`. */
+/**
+ * Completion of an operation, for any node that keeps its operation in `open` and retransmits on
+ * the timer `retry`.
+ */
 import type { Outcome, Step } from '../../protocol.ts';
 import { type CancelTimer, type Complete, cancelTimer, complete } from '../effects.ts';
 

@@ -1,10 +1,11 @@
 /**
- * Request numbers that survive a crash. Servers deduplicate by them, so a client must never reuse one. The client reserves numbers
- * in blocks, with one durable record for each block, and after a restart it continues after the last reserved block. In Liskov and
- * Cowling (Viewstamped Replication Revisited, 2012) a recovering client asks the servers for its last number instead.
+ * Request numbers that survive a crash. Servers deduplicate by them, so a client must never reuse
+ * one. The client reserves numbers in blocks, with one durable record for each block, and after a
+ * restart it continues after the last reserved block. In Liskov and Cowling (Viewstamped
+ * Replication Revisited, 2012) a recovering client asks the servers for its last number instead.
  *
- * A client's numbers only increase, so a delayed request from before a crash is recognized as stale. A client that loses its disk
- * needs a new name.
+ * A client's numbers only increase, so a delayed request from before a crash is recognized as
+ * stale. A client that loses its disk needs a new name.
  */
 import { type Persist, persist } from '../effects.ts';
 
@@ -26,7 +27,10 @@ export function lastNumber(records: readonly BlockTaken[], size = blockSize): nu
   return records.length * size;
 }
 
-/** The effects that must precede a request with this number: the first number of a block reserves the block. */
+/**
+ * The effects that must precede a request with this number: the first number of a block reserves
+ * the block.
+ */
 export function takeBlock(number: number, size = blockSize): readonly Persist<BlockTaken>[] {
   return (number - 1) % size === 0 ? [persist('block of numbers')] : [];
 }

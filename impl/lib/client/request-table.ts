@@ -1,7 +1,8 @@
 /**
- * A server's deduplication table: the last request that it executed for each client. A client has one open request and its numbers
- * only increase (retrying-client.ts), so one entry for each client gives at-most-once execution. The entry must become durable,
- * or be replicated, atomically with the effect of the request.
+ * A server's deduplication table: the last request that it executed for each client. A client has
+ * one open request and its numbers only increase (retrying-client.ts), so one entry for each client
+ * gives at-most-once execution. The entry must become durable, or be replicated, atomically with
+ * the effect of the request.
  */
 import type { NodeId } from '../../protocol.ts';
 import { withEntry } from '../collections/sorted-map.ts';
@@ -14,7 +15,8 @@ export type RequestTable<Entry extends TableEntry = number> = ReadonlyMap<NodeId
 /**
  * - `new`: execute the request.
  * - `duplicate`: it is the last one executed. Repeat the reply.
- * - `stale`: the client has moved on. Do not execute it, and do not claim that it was executed: it may have been abandoned.
+ * - `stale`: the client has moved on. Do not execute it, and do not claim that it was executed: it
+ *   may have been abandoned.
  */
 export type RequestStatus = 'new' | 'duplicate' | 'stale';
 
@@ -35,7 +37,10 @@ export function isNewRequest(table: Lookup, client: NodeId, number: number): boo
   return requestStatus(table, client, number) === 'new';
 }
 
-/** Records a request as executed. An entry never replaces a later one, so a log may be replayed over a snapshot. */
+/**
+ * Records a request as executed. An entry never replaces a later one, so a log may be replayed over
+ * a snapshot.
+ */
 export function recordRequest<Entry extends TableEntry>(
   table: RequestTable<Entry>,
   client: NodeId,

@@ -1,10 +1,12 @@
 /**
- * A client with one open request, which it retransmits until it gets a reply or gives up. Every attempt carries the same request
- * number, so a server can deduplicate them (request-table.ts). An operation ends as `ok`, as `fail` (it certainly had no effect)
- * or as `info` (it may have had an effect, or may still have one).
+ * A client with one open request, which it retransmits until it gets a reply or gives up. Every
+ * attempt carries the same request number, so a server can deduplicate them (request-table.ts). An
+ * operation ends as `ok`, as `fail` (it certainly had no effect) or as `info` (it may have had an
+ * effect, or may still have one).
  *
- * `retryingClient` builds the whole program; impl/outbox-inbox/client.ts is a short example. If a specification has actions for
- * the client, write each as a tagged function that calls `beginRequest`, `endRequest` or the like, and override the handler:
+ * `retryingClient` builds the whole program; impl/outbox-inbox/client.ts is a short example. If a
+ * specification has actions for the client, write each as a tagged function that calls
+ * `beginRequest`, `endRequest` or the like, and override the handler:
  * `{ ...retryingClient(definition), call: invoke }`.
  */
 import type { Effect, Envelope, GiveUp, NodeId, Outcome, Program, Step } from '../../protocol.ts';
@@ -20,7 +22,10 @@ import {
 import { type Backoff, backoffTicks, jitteredTicks } from './backoff.ts';
 import { type BlockTaken, blockOf, lastNumber, takeBlock } from './request-numbers.ts';
 
-/** The state that every retrying client has. A protocol extends it, for example with the server that it takes for the leader. */
+/**
+ * The state that every retrying client has. A protocol extends it, for example with the server that
+ * it takes for the leader.
+ */
 export interface ClientState<Open> {
   readonly self: NodeId;
   /** The number of the last request. After a crash it is at least that number. */
@@ -28,8 +33,9 @@ export interface ClientState<Open> {
   /** The operation that awaits a reply. */
   readonly open: Open | undefined;
   /**
-   * Retries of the open request. Each value multiplies the states that `refine` explores, so retries are counted only while the
-   * count matters: up to `attemptsMax`, or until the backoff reaches its cap. With neither it stays 0.
+   * Retries of the open request. Each value multiplies the states that `refine` explores, so
+   * retries are counted only while the count matters: up to `attemptsMax`, or until the backoff
+   * reaches its cap. With neither it stays 0.
    */
   readonly retries: number;
   /** Whether a redirect was followed since the last timeout. */
@@ -47,7 +53,10 @@ export interface RetryPolicy extends Backoff {
   readonly deadlineTicks?: number | undefined;
   /** The size of a block of request numbers; see request-numbers.ts. */
   readonly numbersAtOnce?: number | undefined;
-  /** The ticks of further timers, by name. They start with the call and stop with its outcome; the protocol handles them. */
+  /**
+   * The ticks of further timers, by name. They start with the call and stop with its outcome; the
+   * protocol handles them.
+   */
   readonly otherTimers?: ReadonlyMap<string, number>;
 }
 
@@ -58,11 +67,17 @@ export interface RequestRules<State extends AnyClient, Message extends Envelope>
   request(state: State, open: OpenOf<State>): Message | readonly Message[];
   /** Changes the state before each retry, typically to choose the next server. */
   failover?(state: State): State;
-  /** The outcome when the client or its caller gives up. The default is `info`; `fail` is right only for a read. */
+  /**
+   * The outcome when the client or its caller gives up. The default is `info`; `fail` is right only
+   * for a read.
+   */
   unanswered?(open: OpenOf<State>): Outcome<never>;
 }
 
-/** The effects of a retrying client. They fit any protocol's effects that include this message type and `BlockTaken`. */
+/**
+ * The effects of a retrying client. They fit any protocol's effects that include this message type
+ * and `BlockTaken`.
+ */
 export type ClientEffect<Message extends Envelope> = Effect<Message, BlockTaken, never>;
 
 const idle = { open: undefined, retries: 0, redirected: false } as const;
@@ -97,7 +112,10 @@ function callTimers({
   return Number.isFinite(deadlineTicks) ? [['deadline', deadlineTicks], ...others] : others;
 }
 
-/** Sends the open request, if any, and restarts the timer `retry`. A client with several phases calls this for each phase. */
+/**
+ * Sends the open request, if any, and restarts the timer `retry`. A client with several phases
+ * calls this for each phase.
+ */
 export function sendRequest<State extends AnyClient, Message extends Envelope>(
   state: State,
   rules: RequestRules<State, Message>,
@@ -128,8 +146,9 @@ export function retryRequest<State extends AnyClient, Message extends Envelope>(
 }
 
 /**
- * Sends the request at once to the server that a redirect named; the caller has put that server into `state`. Only one redirect is
- * followed between two timeouts, since two servers may name each other.
+ * Sends the request at once to the server that a redirect named; the caller has put that server
+ * into `state`. Only one redirect is followed between two timeouts, since two servers may name each
+ * other.
  */
 export function followRedirect<State extends AnyClient, Message extends Envelope>(
   state: State,
@@ -139,7 +158,10 @@ export function followRedirect<State extends AnyClient, Message extends Envelope
   return sendRequest({ ...state, redirected: state.open !== undefined }, rules);
 }
 
-/** Completes the open operation and cancels its timers. Returns undefined if none is open, as for a duplicate reply. */
+/**
+ * Completes the open operation and cancels its timers. Returns undefined if none is open, as for a
+ * duplicate reply.
+ */
 export function endRequest<State extends AnyClient, Output = never>(
   state: State,
   outcome: Outcome<Output>,
@@ -170,8 +192,8 @@ export interface ClientDefinition<State extends AnyClient, Message extends Envel
   /** The initial values of the fields that `State` adds to `ClientState`. */
   readonly initial: Omit<State, keyof AnyClient>;
   /**
-   * The outcome that a message gives the open operation. Undefined ignores the message, which is right for a reply with another
-   * request number, and for "try again later".
+   * The outcome that a message gives the open operation. Undefined ignores the message, which is
+   * right for a reply with another request number, and for "try again later".
    */
   outcome?(state: State, message: Message): Outcome<Output> | undefined;
   /** If the message redirects the last request: the state with the new server. */
@@ -189,7 +211,9 @@ export type RetryingClient<
   >
 >;
 
-/** The program of a retrying client. Throws RangeError if `numbersAtOnce` is not a positive integer. */
+/**
+ * The program of a retrying client. Throws RangeError if `numbersAtOnce` is not a positive integer.
+ */
 export function retryingClient<State extends AnyClient, Message extends Envelope, Output = unknown>(
   definition: ClientDefinition<State, Message, Output>,
 ): RetryingClient<State, Message, Output> {

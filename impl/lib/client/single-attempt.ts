@@ -1,6 +1,6 @@
 /**
- * A client that sends each request once and waits until a timeout. Only its caller knows whether a retry is safe. The timeout's
- * timer is named `timeout`.
+ * A client that sends each request once and waits until a timeout. Only its caller knows whether a
+ * retry is safe. The timeout's timer is named `timeout`.
  */
 import type { Envelope, NodeId, Outcome, Step } from '../../protocol.ts';
 import {
@@ -16,7 +16,9 @@ import type { ClientEffect } from './retrying-client.ts';
 
 export interface SingleAttemptClient {
   readonly self: NodeId;
-  /** The number of the open request, or else of the next one. A reply with another number is late. */
+  /**
+   * The number of the open request, or else of the next one. A reply with another number is late.
+   */
   readonly number: number;
 }
 
@@ -27,7 +29,10 @@ export function startSingleAttempt(
   return { state: { self, number: lastNumber(records) + 1 }, effects: [] };
 }
 
-/** Sends the request, which must carry `state.number`. Without `timeoutTicks` the client waits forever. */
+/**
+ * Sends the request, which must carry `state.number`. Without `timeoutTicks` the client waits
+ * forever.
+ */
 export function sendAttempt<const Message extends Envelope>(
   state: SingleAttemptClient,
   request: Message,

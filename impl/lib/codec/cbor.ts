@@ -1,7 +1,9 @@
 /**
- * Plain data as bytes, in the deterministic encoding of CBOR (RFC 8949, section 4.2): null, booleans, integers from 0 on,
- * texts, lists, and records with their names in order; a map is written as a record, and read as one. For what an implementation writes on its disk and sends in pieces:
- * equal data has equal bytes on every server. The runtime, which speaks with strangers, has a library (impl/runtime).
+ * Plain data as bytes, in the deterministic encoding of CBOR (RFC 8949, section 4.2): null,
+ * booleans, integers from 0 on, texts, lists, and records with their names in order; a map is
+ * written as a record, and read as one. For what an implementation writes on its disk and sends in
+ * pieces: equal data has equal bytes on every server. The runtime, which speaks with strangers, has
+ * a library (impl/runtime).
  */
 import type { Bytes } from '../../protocol.ts';
 import { fromUtf8, toUtf8 } from './utf8.ts';
@@ -23,7 +25,10 @@ export function encode(data: Data): Bytes {
   return write(data, (number) => head(kind.number, number));
 }
 
-/** The same bytes as `encode`, and also for negative integers and, always in 64 bits, for other numbers. */
+/**
+ * The same bytes as `encode`, and also for negative integers and, always in 64 bits, for other
+ * numbers.
+ */
 export function encodeJson(data: Data): Bytes {
   return write(data, anyNumber);
 }
@@ -73,7 +78,9 @@ function bigEndian(number: number, bytes: number): Bytes {
   return text;
 }
 
-/** Undefined: the bytes are no encoding of anything, or of more than one thing. Nothing is thrown. */
+/**
+ * Undefined: the bytes are no encoding of anything, or of more than one thing. Nothing is thrown.
+ */
 export function decode(bytes: Bytes): Data | undefined {
   return readAll({ bytes, hasAnyNumber: false });
 }

@@ -1,6 +1,7 @@
 /**
- * Any text as UTF-8 and back. Half a surrogate pair, which JavaScript's strings may hold, gets the three bytes that its number
- * would have (WTF-8): a text that comes back changed would be another key.
+ * Any text as UTF-8 and back. Half a surrogate pair, which JavaScript's strings may hold, gets the
+ * three bytes that its number would have (WTF-8): a text that comes back changed would be another
+ * key.
  */
 import type { Bytes } from '../../protocol.ts';
 

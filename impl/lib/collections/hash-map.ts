@@ -1,10 +1,12 @@
 /**
- * Immutable maps whose newest version is read and updated in constant time. All versions of a large map share one hash table.
- * The version that was used last owns it, and every other one is a list of differences from it (Baker, "Shallow Binding Makes
- * Functional Arrays Fast", 1991). Using an old version first undoes those differences, so it is correct but slow.
+ * Immutable maps whose newest version is read and updated in constant time. All versions of a large
+ * map share one hash table. The version that was used last owns it, and every other one is a list
+ * of differences from it (Baker, "Shallow Binding Makes Functional Arrays Fast", 1991). Using an
+ * old version first undoes those differences, so it is correct but slow.
  *
- * A running node only ever uses its newest state. A search goes back and forth, but its maps are small, and a small map is a
- * built-in Map that an update copies. Iteration is in no useful order, and sorts a large map.
+ * A running node only ever uses its newest state. A search goes back and forth, but its maps are
+ * small, and a small map is a built-in Map that an update copies. Iteration is in no useful order,
+ * and sorts a large map.
  */
 import { builtInSizeMax } from './sorted-map.ts';
 
@@ -56,7 +58,10 @@ function tableOf<T>(version: Version<T>): Map<string, T> {
   return table;
 }
 
-/** The storage that this class inherits stays empty. It extends Map so that `instanceof Map` holds for every map in a state. */
+/**
+ * The storage that this class inherits stays empty. It extends Map so that `instanceof Map` holds
+ * for every map in a state.
+ */
 class SharedMap<T> extends Map<string, T> {
   readonly #version: Version<T>;
 
@@ -84,7 +89,10 @@ class SharedMap<T> extends Map<string, T> {
     return tableOf(this.#version).has(key);
   }
 
-  /** A sorted copy: the table's own order depends on which versions were used, and it may change during the iteration. */
+  /**
+   * A sorted copy: the table's own order depends on which versions were used, and it may change
+   * during the iteration.
+   */
   #copy(): Map<string, T> {
     return new Map([...tableOf(this.#version)].sort(([one], [other]) => (one < other ? -1 : 1)));
   }

@@ -1,6 +1,6 @@
 /**
- * An immutable map whose keys are hashed into 256 numbered pieces, for protocols that copy or compare their data piece by
- * piece. For any other map of many keys, use sorted-map.ts.
+ * An immutable map whose keys are hashed into 256 numbered pieces, for protocols that copy or
+ * compare their data piece by piece. For any other map of many keys, use sorted-map.ts.
  */
 import { withEntry, without } from './sorted-map.ts';
 

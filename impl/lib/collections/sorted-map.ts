@@ -1,10 +1,12 @@
 /**
- * Immutable maps in the order of their keys, so that equal states are equal whatever led to them. State that is keyed by
- * users' or peers' names lives in these: with a plain object `store['constructor']` is a function.
+ * Immutable maps in the order of their keys, so that equal states are equal whatever led to them.
+ * State that is keyed by users' or peers' names lives in these: with a plain object
+ * `store['constructor']` is a function.
  *
- * A small map is a built-in Map, which an update copies. A large one is a subclass of Map that reads from a persistent tree,
- * and an update takes O(log n). Both are read in the same way, and the functions here accept any Map. Only code that bypasses
- * a Map's methods sees a difference: `structuredClone` and `v8.serialize` need the copy `new Map(map)`.
+ * A small map is a built-in Map, which an update copies. A large one is a subclass of Map that
+ * reads from a persistent tree, and an update takes O(log n). Both are read in the same way, and
+ * the functions here accept any Map. Only code that bypasses a Map's methods sees a difference:
+ * `structuredClone` and `v8.serialize` need the copy `new Map(map)`.
  */
 import {
   type Change,
@@ -19,7 +21,10 @@ import {
   walk,
 } from './tree.ts';
 
-/** Up to this size, copying a built-in collection is about as fast as updating a tree, and reading it is faster. */
+/**
+ * Up to this size, copying a built-in collection is about as fast as updating a tree, and reading
+ * it is faster.
+ */
 export const builtInSizeMax = 32;
 
 /** The entries in the order of their keys; of equal keys the last one counts. */
@@ -41,7 +46,10 @@ export function withEntry<T, K extends Key = string>(
   return map.has(key) ? new Map(map).set(key, value) : sortedMap([...map, [key, value]]);
 }
 
-/** The map without `key`, which need not be in it. A built-in Map is copied in its own order, whatever its size. */
+/**
+ * The map without `key`, which need not be in it. A built-in Map is copied in its own order,
+ * whatever its size.
+ */
 export function without<T, K extends Key = string>(
   map: ReadonlyMap<K, T>,
   key: NoInfer<K>,
@@ -63,7 +71,10 @@ export function mapValues<T, U, K extends Key = string>(
   return map instanceof TreeMap ? new TreeMap(treeOf(entries)) : new Map(entries);
 }
 
-/** The entries in ascending order, from the first key that is not below `from`. Finding that key takes O(log n). */
+/**
+ * The entries in ascending order, from the first key that is not below `from`. Finding that key
+ * takes O(log n).
+ */
 export function entriesFrom<T, K extends Key = string>(
   map: ReadonlyMap<K, T>,
   from: NoInfer<K>,
@@ -76,7 +87,10 @@ function byKey([one]: readonly [Key, unknown], [other]: readonly [Key, unknown])
   return one < other ? -1 : 1;
 }
 
-/** The keys whose values differ (by `!==`), in ascending order. If one map was derived from the other, only the updates cost time. */
+/**
+ * The keys whose values differ (by `!==`), in ascending order. If one map was derived from the
+ * other, only the updates cost time.
+ */
 export function changesBetween<T, K extends Key = string>(
   before: ReadonlyMap<K, T>,
   after: ReadonlyMap<K, T>,
@@ -84,7 +98,10 @@ export function changesBetween<T, K extends Key = string>(
   return changes(TreeMap.treeOf(before), TreeMap.treeOf(after));
 }
 
-/** The storage that this class inherits stays empty. It extends Map so that `instanceof Map` holds for every map in a state. */
+/**
+ * The storage that this class inherits stays empty. It extends Map so that `instanceof Map` holds
+ * for every map in a state.
+ */
 class TreeMap<K extends Key, T> extends Map<K, T> {
   readonly #tree: Tree<K, T>;
 

@@ -1,7 +1,8 @@
 /**
- * Immutable sets in ascending order. Like the maps of sorted-map.ts, a small one is a built-in Set and a large one shares
- * structure, with O(log n) updates. `structuredClone`, `v8.serialize` and the built-in methods that are newer than ES2023
- * (`union` and its relatives) need the copy `new Set(set)`.
+ * Immutable sets in ascending order. Like the maps of sorted-map.ts, a small one is a built-in Set
+ * and a large one shares structure, with O(log n) updates. `structuredClone`, `v8.serialize` and
+ * the built-in methods that are newer than ES2023 (`union` and its relatives) need the copy
+ * `new Set(set)`.
  */
 import { builtInSizeMax, sortedMap, withEntry, without } from './sorted-map.ts';
 import type { Key } from './tree.ts';
@@ -28,7 +29,10 @@ function setOf<K extends Key>(map: ReadonlyMap<K, K>): ReadonlySet<K> {
   return map.size > builtInSizeMax ? new TreeSet(map) : new Set(map.keys());
 }
 
-/** A view of a sorted map in which each element is its own value. The storage that it inherits stays empty. */
+/**
+ * A view of a sorted map in which each element is its own value. The storage that it inherits stays
+ * empty.
+ */
 class TreeSet<K extends Key> extends Set<K> {
   readonly #map: ReadonlyMap<K, K>;
 

@@ -1,10 +1,13 @@
 /**
- * A persistent weight-balanced search tree (Adams 1993, with the parameters of Hirai and Yamamoto 2011). An update copies the
- * O(log n) nodes on one path and shares the rest. The shape depends on the order of updates, so protocols never see a tree:
- * they use sorted-map.ts and sorted-set.ts.
+ * A persistent weight-balanced search tree (Adams 1993, with the parameters of Hirai and Yamamoto
+ * 2011). An update copies the O(log n) nodes on one path and shares the rest. The shape depends on
+ * the order of updates, so protocols never see a tree: they use sorted-map.ts and sorted-set.ts.
  */
 
-/** The keys of one collection are all strings, or all numbers other than NaN. They are ordered by `<`. */
+/**
+ * The keys of one collection are all strings, or all numbers other than NaN. They are ordered by
+ * `<`.
+ */
 export type Key = string | number;
 
 export type Tree<K, T> = TreeNode<K, T> | undefined;
@@ -82,7 +85,10 @@ function weight(tree: Tree<unknown, unknown>): number {
   return sizeOf(tree) + 1;
 }
 
-/** No subtree weighs more than three times its sibling. After one update, a single or a double rotation restores that. */
+/**
+ * No subtree weighs more than three times its sibling. After one update, a single or a double
+ * rotation restores that.
+ */
 function balanced<K, T>(top: Entry<K, T>, left: Tree<K, T>, right: Tree<K, T>): Tree<K, T> {
   if (right !== undefined && weight(right) > 3 * weight(left)) {
     const { left: inner, right: outer } = right;
@@ -105,7 +111,8 @@ export type Change<K, T> = readonly [key: K, before: T | undefined, after: T | u
 /** In ascending order. Shared subtrees are skipped, so k updates are found in about O(k log n). */
 export function changes<K extends Key, T>(before: Tree<K, T>, after: Tree<K, T>): Change<K, T>[] {
   const found: Change<K, T>[] = [];
-  // Each stack holds what is left of its tree, smallest keys on top. An opened node is replaced by its three parts.
+  // Each stack holds what is left of its tree, smallest keys on top. An opened node is replaced by
+  // its three parts.
   const [olds, news] = [before ? [before] : [], after ? [after] : []];
   for (;;) {
     const [old, next] = [olds.at(-1), news.at(-1)];

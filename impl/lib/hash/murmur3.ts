@@ -1,6 +1,7 @@
 /**
- * MurmurHash3 of a text in UTF-8, as 32 bits without a sign (Appleby, 2011, `x86_32`). It spreads keys well and is quick, and
- * every platform has it. Whoever chooses the keys can make them collide: where that matters, take sha256.ts.
+ * MurmurHash3 of a text in UTF-8, as 32 bits without a sign (Appleby, 2011, `x86_32`). It spreads
+ * keys well and is quick, and every platform has it. Whoever chooses the keys can make them
+ * collide: where that matters, take sha256.ts.
  */
 import { toUtf8 } from '../codec/utf8.ts';
 

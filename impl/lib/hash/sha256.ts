@@ -1,6 +1,7 @@
 /**
- * SHA-256 of a text in UTF-8 (FIPS 180-4), as 64 hexadecimal digits. Pure steps may not ask their runtime for it, and a weaker
- * hash would let whoever chooses the keys make two different trees look equal.
+ * SHA-256 of a text in UTF-8 (FIPS 180-4), as 64 hexadecimal digits. Pure steps may not ask their
+ * runtime for it, and a weaker hash would let whoever chooses the keys make two different trees
+ * look equal.
  */
 import { toUtf8 } from '../codec/utf8.ts';
 

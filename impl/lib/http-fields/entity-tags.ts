@@ -1,4 +1,7 @@
-/** The comparison of entity tags (ETags) in `If-Match` and `If-None-Match` (RFC 9110, sections 8.8.3.2, 13.1.1 and 13.1.2). */
+/**
+ * The comparison of entity tags (ETags) in `If-Match` and `If-None-Match` (RFC 9110, sections
+ * 8.8.3.2, 13.1.1 and 13.1.2).
+ */
 import { listOf } from './fields.ts';
 
 const isWeak = (tag: string): boolean => tag.startsWith('W/');
@@ -8,7 +11,10 @@ export function strongTagsOf(field: string): readonly string[] {
   return listOf(field).filter((tag) => !isWeak(tag));
 }
 
-/** `If-Match`, for a resource that exists. A weak tag never matches, since different states may share it. */
+/**
+ * `If-Match`, for a resource that exists. A weak tag never matches, since different states may
+ * share it.
+ */
 export function matchesStrongly(field: string, etag: string | undefined): boolean {
   return strongTagsOf(field).some((tag) => tag === '*' || tag === etag);
 }

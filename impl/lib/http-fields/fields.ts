@@ -1,6 +1,6 @@
 /**
- * Header fields as data: pairs of a name and a value, in any case and order, as they were sent. This module only parses them;
- * their meaning for a cache is in impl/http-cache/policy.ts.
+ * Header fields as data: pairs of a name and a value, in any case and order, as they were sent.
+ * This module only parses them; their meaning for a cache is in impl/http-cache/policy.ts.
  */
 
 export type Field = readonly [name: string, value: string];
@@ -33,7 +33,10 @@ export function listOf(text = ''): readonly string[] {
   return members.map((member) => member.trim()).filter((member) => member !== '');
 }
 
-/** The directives of Cache-Control, by name. Of two with one name the first counts (RFC 9111, section 4.2.1). */
+/**
+ * The directives of Cache-Control, by name. Of two with one name the first counts (RFC 9111,
+ * section 4.2.1).
+ */
 export function directivesOf(fields: Fields): ReadonlyMap<string, string> {
   const directives = new Map<string, string>();
   for (const member of listOf(fieldOf(fields, 'cache-control'))) {

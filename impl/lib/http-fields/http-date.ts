@@ -1,6 +1,7 @@
 /**
- * Dates as HTTP writes them, `Sun, 06 Nov 1994 08:49:37 GMT`, and as seconds since 1970. The two obsolete formats of
- * RFC 9110, section 5.6.7, are read too. There is no clock here, so a year of two digits is one from 1970 to 2069.
+ * Dates as HTTP writes them, `Sun, 06 Nov 1994 08:49:37 GMT`, and as seconds since 1970. The two
+ * obsolete formats of RFC 9110, section 5.6.7, are read too. There is no clock here, so a year of
+ * two digits is one from 1970 to 2069.
  */
 
 const days = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'];

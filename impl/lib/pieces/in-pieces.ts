@@ -1,9 +1,11 @@
 /**
- * Lets a protocol write records and send messages that are larger than the runtime's frame, such as a snapshot of its store.
- * The programs never see a piece. While no record or message is that large, every step is exactly the program's own.
+ * Lets a protocol write records and send messages that are larger than the runtime's frame, such as
+ * a snapshot of its store. The programs never see a piece. While no record or message is that
+ * large, every step is exactly the program's own.
  *
- * A large record becomes several records, and counts only once the last one is durable: a crash in between is a crash before
- * the `persist`. Large messages are in piece-transfer.ts. The state of each node must be a plain object.
+ * A large record becomes several records, and counts only once the last one is durable: a crash in
+ * between is a crash before the `persist`. Large messages are in piece-transfer.ts. The state of
+ * each node must be a plain object.
  */
 
 import type { Effect, Program, Protocol, Step } from '../../protocol.ts';
@@ -110,7 +112,10 @@ interface PieceRecord {
   readonly piece: Piece | string;
 }
 
-/** A record is split well before it fills a frame, because flat pieces encode much faster than a large nested snapshot. */
+/**
+ * A record is split well before it fills a frame, because flat pieces encode much faster than a
+ * large nested snapshot.
+ */
 function splitRecord(record: unknown): readonly unknown[] {
   if (!exceedsPiece(record)) return [record];
   const type = 'piece of a record';
@@ -119,7 +124,10 @@ function splitRecord(record: unknown): readonly unknown[] {
   );
 }
 
-/** One string encodes many times faster than its tokens one by one. A piece that JSON would change stays as it is. */
+/**
+ * One string encodes many times faster than its tokens one by one. A piece that JSON would change
+ * stays as it is.
+ */
 function packed(piece: Piece): Piece | string {
   const fitsJson = (token: unknown): boolean =>
     typeof token === 'number'
@@ -136,7 +144,10 @@ function isPieceRecord(record: unknown): record is PieceRecord {
   return (record as Partial<PieceRecord> | null)?.type === 'piece of a record';
 }
 
-/** Pieces that a crash left without their last one are dropped. `unfinished`: such pieces at the very end. */
+/**
+ * Pieces that a crash left without their last one are dropped. `unfinished`: such pieces at the
+ * very end.
+ */
 function joinRecords(records: readonly unknown[]): {
   readonly whole: readonly unknown[];
   readonly unfinished: readonly PieceRecord[];

@@ -1,10 +1,11 @@
 /**
- * Messages that are larger than a frame, for in-pieces.ts. The sender has one piece under way and waits for its acknowledgement
- * (stop-and-wait), so a message of any size fits through the runtime's bounded queue. Later messages to the same node wait
- * behind it, which keeps a link in order. While an acknowledgement is overdue, the sender probes
- * the receiver, and repeats the piece only if the answer shows that it is missing. So a narrow link
- * does not fill with copies. If the receiver stays silent or no longer knows the transfer, all that
- * waits behind it is lost, as when a connection breaks.
+ * Messages that are larger than a frame, for in-pieces.ts. The sender has one piece under way and
+ * waits for its acknowledgement (stop-and-wait), so a message of any size fits through the
+ * runtime's bounded queue. Later messages to the same node wait behind it, which keeps a link in
+ * order. While an acknowledgement is overdue, the sender probes the receiver, and repeats the piece
+ * only if the answer shows that it is missing. So a narrow link does not fill with copies. If the
+ * receiver stays silent or no longer knows the transfer, all that waits behind it is lost, as when
+ * a connection breaks.
  */
 
 import type { Effect, Envelope, NodeId } from '../../protocol.ts';
@@ -56,7 +57,9 @@ export interface TransferStep {
 
 const probeTicks = 10;
 const probesMax = 50;
-/** As in the runtime's queue. Of large messages only one waits: they are snapshots, which get stale. */
+/**
+ * As in the runtime's queue. Of large messages only one waits: they are snapshots, which get stale.
+ */
 const waitingMax = 10_000;
 
 export function isTransferMessage(message: Envelope): message is PieceMessage | PieceAck {
@@ -131,7 +134,8 @@ function receivePiece(transfers: Transfers, message: PieceMessage): TransferStep
   };
   const known = transfers.incoming.get(source);
   const before = known?.id === id ? known.pieces : [];
-  // A probe, a duplicate, or the same message again after a timeout: the sender learns where to go on.
+  // A probe, a duplicate, or the same message again after a timeout: the sender learns where to go
+  // on.
   if (index !== before.length) return { transfers, effects: acknowledge(before.length) };
   const pieces = [...before, piece];
   const incoming = new Map(transfers.incoming).set(source, { id, pieces });
@@ -144,7 +148,8 @@ function receivePiece(transfers: Transfers, message: PieceMessage): TransferStep
 function receiveAck(transfers: Transfers, { source: peer, id, held }: PieceAck): TransferStep {
   const current = transfers.outgoing.get(peer);
   if (current?.id !== id) return { transfers, effects: [] };
-  // A late acknowledgement changes nothing, and neither does a late 0 while the first piece is under way.
+  // A late acknowledgement changes nothing, and neither does a late 0 while the first piece is
+  // under way.
   const isLost = held === 0 && current.index > 0;
   const isMissing = held === current.index && current.probes > 0;
   if (!isLost && !isMissing && held <= current.index) return { transfers, effects: [] };

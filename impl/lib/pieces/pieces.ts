@@ -1,15 +1,22 @@
 /**
- * Splits plain data of any size into pieces of bounded size, and joins them again. A value is flattened into tokens in
- * prefix order, and a piece is a run of tokens. Strings are shared with the value, not copied.
+ * Splits plain data of any size into pieces of bounded size, and joins them again. A value is
+ * flattened into tokens in prefix order, and a piece is a run of tokens. Strings are shared with
+ * the value, not copied.
  */
 
 type Kind = 'array' | 'object' | 'map' | 'set' | 'text';
-/** A scalar, or the header of a container or of a long string, with the number of values that follow in it. */
+/**
+ * A scalar, or the header of a container or of a long string, with the number of values that follow
+ * in it.
+ */
 type Token = string | number | boolean | null | undefined | readonly [kind: Kind, parts: number];
 
 export type Piece = readonly Token[];
 
-/** Sizes are upper bounds of the runtime's encoding: three bytes for a UTF-16 code unit, and this much for a header. */
+/**
+ * Sizes are upper bounds of the runtime's encoding: three bytes for a UTF-16 code unit, and this
+ * much for a header.
+ */
 const tokenBytes = 24;
 /** A larger value is split. The runtime's frame carries 16 MiB. */
 const wholeBytesMax = 15 << 20;

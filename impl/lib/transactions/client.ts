@@ -1,9 +1,10 @@
 /**
- * A client whose operations are whole transactions. If the store aborts one or loses it in a crash, the client executes all of
- * it again under the next number, since its earlier reads may be stale. After sending `Commit` it waits for the outcome.
+ * A client whose operations are whole transactions. If the store aborts one or loses it in a crash,
+ * the client executes all of it again under the next number, since its earlier reads may be stale.
+ * After sending `Commit` it waits for the outcome.
  *
- * A restarted client asks the store to abort its open transaction. If that request is lost, the client's next transaction or
- * the store's idle timeout aborts it.
+ * A restarted client asks the store to abort its open transaction. If that request is lost, the
+ * client's next transaction or the store's idle timeout aborts it.
  */
 import type { Effect, GiveUp, NamedValues, Outcome, Program, Step } from '../../protocol.ts';
 import type { BlockTaken } from '../client/request-numbers.ts';
@@ -95,7 +96,8 @@ function ask(
   { accesses }: Operation,
 ): Message {
   const envelope = { source, dest: storeName, number, ...(incarnation && { incarnation }) };
-  // A store that knows at the beginning that a transaction only reads need not watch it for as long.
+  // A store that knows at the beginning that a transaction only reads need not watch it for as
+  // long.
   if (step === 'begin') return { type: 'Begin', ...envelope, readOnly: accesses.every(isReading) };
   if (step === 'end') return { type: 'Commit', ...envelope };
   return { type: 'Access', ...envelope, step, access: accesses[step] as Access };

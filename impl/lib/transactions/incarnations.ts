@@ -1,7 +1,8 @@
 /**
- * Protects a transactional store from delayed copies of requests. A store forgets its open transactions in a crash, so a late `Begin`
- * would open one again, and its client would commit what is left of it. Each start of the store is therefore a new incarnation. Replies
- * name it, and a client's requests name the one in which their transaction began.
+ * Protects a transactional store from delayed copies of requests. A store forgets its open
+ * transactions in a crash, so a late `Begin` would open one again, and its client would commit what
+ * is left of it. Each start of the store is therefore a new incarnation. Replies name it, and a
+ * client's requests name the one in which their transaction began.
  */
 import type { Effect, Program, Step } from '../../protocol.ts';
 import { persist } from '../effects.ts';
@@ -18,7 +19,9 @@ interface Store extends Partial<Started> {
 
 const isStarted = (record: object): record is Started => 'incarnation' in record;
 
-/** If not `isOn`, the store works as before, and its records of earlier incarnations are only kept. */
+/**
+ * If not `isOn`, the store works as before, and its records of earlier incarnations are only kept.
+ */
 export function withIncarnations<State extends Store, Durable extends object, Input>(
   store: Program<State, Message, Durable, never, Input, Effect<Message, Durable>>,
   isOn: boolean,
@@ -49,7 +52,10 @@ export function withIncarnations<State extends Store, Durable extends object, In
   };
 }
 
-/** The request is for a transaction of an earlier incarnation, and a late `Begin` has opened another one under its number. */
+/**
+ * The request is for a transaction of an earlier incarnation, and a late `Begin` has opened another
+ * one under its number.
+ */
 function isReopened({ incarnation, transactions }: Store, message: Message): boolean {
   if (incarnation === undefined || message.incarnation === undefined) return false;
   return (

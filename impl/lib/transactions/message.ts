@@ -1,6 +1,7 @@
 /**
- * The messages between clients and the store. They may be lost, and with incarnations.ts also reordered and duplicated.
- * A request has the number of its transaction and its step, from 0; its answer has both.
+ * The messages between clients and the store. They may be lost, and with incarnations.ts also
+ * reordered and duplicated. A request has the number of its transaction and its step, from 0; its
+ * answer has both.
  */
 
 import type { Envelope, NamedValues, NodeId } from '../../protocol.ts';
@@ -22,7 +23,10 @@ export function isReading(access: Access): access is Reading {
 
 interface Numbered extends Envelope {
   readonly number: number;
-  /** Of the store, see incarnations.ts: in a reply the current one, in a request the one in which the transaction began. */
+  /**
+   * Of the store, see incarnations.ts: in a reply the current one, in a request the one in which
+   * the transaction began.
+   */
   readonly incarnation?: number;
 }
 
@@ -33,7 +37,10 @@ export type Request =
   /** Aborts the session's open transaction, unless that has a higher number. */
   | (Numbered & { readonly type: 'Abort' });
 
-/** `rejected`: it has not happened. `gone`: the store does not know the transaction, and will not commit it. */
+/**
+ * `rejected`: it has not happened. `gone`: the store does not know the transaction, and will not
+ * commit it.
+ */
 export type Result =
   | { readonly type: 'begun' }
   | { readonly type: 'committed' }

@@ -1,4 +1,7 @@
-/** A transaction is called by its session and a number: `a1`. Names of sessions do not end with a digit. */
+/**
+ * A transaction is called by its session and a number: `a1`. Names of sessions do not end with a
+ * digit.
+ */
 
 export type Tx = string;
 

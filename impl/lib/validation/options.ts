@@ -8,7 +8,10 @@ export function checkPositive(options: Readonly<Record<string, number>>): void {
   }
 }
 
-/** Throws RangeError, naming the option, unless each is above 0. A timer may last a fraction of a tick. */
+/**
+ * Throws RangeError, naming the option, unless each is above 0. A timer may last a fraction of a
+ * tick.
+ */
 export function checkDurations(options: Readonly<Record<string, number>>): void {
   for (const [name, value] of Object.entries(options))
     if (!(value > 0)) throw new RangeError(`${name} must be above 0`);

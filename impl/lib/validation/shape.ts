@@ -1,11 +1,14 @@
 /**
- * Shapes of operations and operator inputs, for `Protocol.validateOperation` and `Protocol.validateInput`. A shape accepts
- * plain data of one TypeScript type within stated limits, or says what is wrong and where. It never converts a value.
- * This is not a schema library because protocols import no packages: the mutant loader and the study site link them alone.
+ * Shapes of operations and operator inputs, for `Protocol.validateOperation` and
+ * `Protocol.validateInput`. A shape accepts plain data of one TypeScript type within stated limits,
+ * or says what is wrong and where. It never converts a value. This is not a schema library because
+ * protocols import no packages: the mutant loader and the study site link them alone.
  */
 
 export interface Shape<T> {
-  /** Why `value` is refused, or undefined. `path` names the value in the message, as in `put.key`. */
+  /**
+   * Why `value` is refused, or undefined. `path` names the value in the message, as in `put.key`.
+   */
   readonly check: (value: unknown, path: string) => string | undefined;
   /** Never set: lets the compiler compare a shape with the type that it is declared for. */
   readonly type?: T;
@@ -19,10 +22,16 @@ export const nameBytesMax = 1 << 14;
 export const itemsMax = 1 << 12;
 /** The limit of a clock reading: adding 1 to it still gives a larger number. */
 export const clockMax = 2 ** 52;
-/** The limit of a whole operation: a quarter of the runtime's frame, so that a message may repeat it. */
+/**
+ * The limit of a whole operation: a quarter of the runtime's frame, so that a message may repeat
+ * it.
+ */
 export const operationBytesMax = 1 << 22;
 
-/** The function for `Protocol.validateOperation` or, with the name `input`, for `Protocol.validateInput`. */
+/**
+ * The function for `Protocol.validateOperation` or, with the name `input`, for
+ * `Protocol.validateInput`.
+ */
 export function validator<T>(
   shape: Shape<T>,
   name = 'operation',
@@ -164,7 +173,10 @@ export function dictionary<T>(
 /** A shape for each field of T. */
 export type FieldShapes<T> = { readonly [Field in keyof T]-?: Shape<T[Field] | undefined> };
 
-/** An object with these fields and no others. An optional field may be undefined. An unknown one may not: a spread would copy it. */
+/**
+ * An object with these fields and no others. An optional field may be undefined. An unknown one may
+ * not: a spread would copy it.
+ */
 export function fields<T>(shapes: FieldShapes<T>): Shape<T> {
   const known = new Map(Object.entries<Shape<unknown>>(shapes));
   return {
@@ -207,8 +219,8 @@ export function variants<T extends { readonly type: string }>(shapes: VariantSha
 }
 
 /**
- * An upper bound of the bytes that plain data takes in the runtime's encoding: strings in UTF-8, and 12 bytes for each
- * value's header.
+ * An upper bound of the bytes that plain data takes in the runtime's encoding: strings in UTF-8,
+ * and 12 bytes for each value's header.
  */
 export function sizeOf(value: unknown): number {
   const header = 12;
@@ -232,7 +244,10 @@ function utf8Length(value: string): number {
   return bytes;
 }
 
-/** For a stored field that should be a string: records written before operations were validated may hold any JSON value. */
+/**
+ * For a stored field that should be a string: records written before operations were validated may
+ * hold any JSON value.
+ */
 export function asText(value: unknown): string {
   return typeof value === 'string' ? value : (JSON.stringify(value) ?? '');
 }

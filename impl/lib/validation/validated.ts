@@ -1,7 +1,8 @@
 /**
- * Gives a protocol its `validateOperation` and `validateInput`, from the file shapes.ts in its folder. Shapes check form and
- * size; a refusal that depends on state is the program's, as a `fail` outcome. Write the tables with `satisfies`: automatic
- * mutants leave such expressions alone, and no specification could judge them. test/models/operations.test.ts does.
+ * Gives a protocol its `validateOperation` and `validateInput`, from the file shapes.ts in its
+ * folder. Shapes check form and size; a refusal that depends on state is the program's, as a `fail`
+ * outcome. Write the tables with `satisfies`: automatic mutants leave such expressions alone, and
+ * no specification could judge them. test/models/operations.test.ts does.
  */
 import type { GiveUp, NodeId, Protocol } from '../../protocol.ts';
 import { type Shape, validator, variants } from './shape.ts';

@@ -1,4 +1,7 @@
-/** The acceptor of single-decree Paxos (Lamport, Paxos Made Simple, section 2.2). Its state is durable before it replies. */
+/**
+ * The acceptor of single-decree Paxos (Lamport, Paxos Made Simple, section 2.2). Its state is
+ * durable before it replies.
+ */
 import { persist, send } from '../../lib/effects.ts';
 import type { NodeId, Program, Step } from '../../protocol.ts';
 import type { AcceptorRecord, DecreeEffect, Message, MessageOf } from './message.ts';

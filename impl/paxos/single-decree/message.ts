@@ -15,7 +15,10 @@ export type Message =
   | Of<'Promise', { ballot: number; last: Proposal | null }>
   | Of<'Accept', { proposal: Proposal }>
   | Of<'Accepted', { proposal: Proposal }>
-  /** The acceptor has promised a higher ballot. Safety does not need this message: it saves hopeless ballots. */
+  /**
+   * The acceptor has promised a higher ballot. Safety does not need this message: it saves hopeless
+   * ballots.
+   */
   | Of<'Refused', { promised: number }>;
 
 export type MessageOf<Type extends Message['type']> = Extract<Message, { type: Type }>;

@@ -1,6 +1,7 @@
 /**
- * The proposer of single-decree Paxos, which is also a learner. A call proposes a value and returns the chosen one, which may be
- * another proposer's. A ballot that times out is followed by a higher one. Backoff with jitter ends a duel between proposers.
+ * The proposer of single-decree Paxos, which is also a learner. A call proposes a value and returns
+ * the chosen one, which may be another proposer's. A ballot that times out is followed by a higher
+ * one. Backoff with jitter ends a duel between proposers.
  */
 import { type Backoff, jitteredTicks } from '../../lib/client/backoff.ts';
 import { completeOperation } from '../../lib/client/complete.ts';

@@ -1,6 +1,7 @@
 /**
- * Single-decree Paxos, also called the synod protocol: consensus on one value, as in specs/paxos/Paxos.tla. An acceptor that has
- * lost its disk must not be started again, since this protocol cannot distinguish it from a new one.
+ * Single-decree Paxos, also called the synod protocol: consensus on one value, as in
+ * specs/paxos/Paxos.tla. An acceptor that has lost its disk must not be started again, since this
+ * protocol cannot distinguish it from a new one.
  */
 
 import { withOptions } from '../../lib/option-classes.ts';
@@ -16,7 +17,10 @@ export interface SingleDecreeOptions {
   readonly proposers: readonly NodeId[];
   /** The number of ballots after which a call ends with `info`; default 12. */
   readonly attemptsMax?: number;
-  /** The timeout of the first ballot; default 10. It doubles up to three times, and jitter takes off up to half. */
+  /**
+   * The timeout of the first ballot; default 10. It doubles up to three times, and jitter takes off
+   * up to half.
+   */
   readonly retryTicks?: number;
 }
 

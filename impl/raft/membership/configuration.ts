@@ -1,6 +1,7 @@
 /**
- * Cluster configurations (thesis, chapter 4): which servers vote, and which only receive the log. A server uses the latest
- * configuration in its log, committed or not. impl/raft-reconfig decides when a leader may append one.
+ * Cluster configurations (thesis, chapter 4): which servers vote, and which only receive the log. A
+ * server uses the latest configuration in its log, committed or not. impl/raft-reconfig decides
+ * when a leader may append one.
  */
 import { includesMajority } from '../../lib/quorum.ts';
 import type { NodeId } from '../../protocol.ts';
@@ -48,7 +49,10 @@ export interface Configured {
   readonly configurationIndex: number;
 }
 
-/** Call it whenever entries are replaced: an uncommitted configuration is rolled back with its entry. */
+/**
+ * Call it whenever entries are replaced: an uncommitted configuration is rolled back with its
+ * entry.
+ */
 export function latestConfiguration({ bootstrap, log, snapshot }: Logged): Configured {
   const offset = log.findLastIndex((entry) => entry.configuration !== undefined);
   return {
@@ -71,8 +75,9 @@ interface Member extends Logged, Configured {
 }
 
 /**
- * Learners and removed servers start no election. A server whose removal may be uncommitted still does, without counting
- * its own vote: it may have the only log that can win (thesis, section 4.2.2).
+ * Learners and removed servers start no election. A server whose removal may be uncommitted still
+ * does, without counting its own vote: it may have the only log that can win (thesis, section
+ * 4.2.2).
  */
 export function mayCampaign(server: Member): boolean {
   const { self, configuration, configurationIndex, commitIndex } = server;

@@ -1,4 +1,7 @@
-/** A step with its action in the specification, and its result. The action is null if the specification lacks the step. */
+/**
+ * A step with its action in the specification, and its result. The action is null if the
+ * specification lacks the step.
+ */
 import type { RaftEffect } from '../message.ts';
 import type { Server, ServerStep } from '../server.ts';
 

@@ -23,14 +23,19 @@ export interface NodeOptions extends ReactionOptions {
   readonly waitingMax: number;
 }
 
-/** A step that waits until the log is synced up to this record; its effects are the messages that it then sends. */
+/**
+ * A step that waits until the log is synced up to this record; its effects are the messages that it
+ * then sends.
+ */
 interface Waiting extends NamedStep {
   readonly lsn: number;
 }
 
 export interface Checkpoint {
   readonly control: Control;
-  /** The cause: a start, a completed new ring, the server's own snapshot, or a leader's snapshot. */
+  /**
+   * The cause: a start, a completed new ring, the server's own snapshot, or a leader's snapshot.
+   */
   readonly why: 'start' | 'ring' | 'snapshot' | InstallSnapshotRequest;
   /** Null: the control file holds everything. */
   readonly writing: Writing | null;
@@ -51,8 +56,9 @@ export interface Node {
   /** All segments of the log are durable at their full size. Checkpoints record this. */
   readonly isRingComplete: boolean;
   /**
-   * Files that a start removes unless its control file lists them, and only when that file is durable. The control file that
-   * was read may have been in the cache alone, and an older one may need them.
+   * Files that a start removes unless its control file lists them, and only when that file is
+   * durable. The control file that was read may have been in the cache alone, and an older one may
+   * need them.
    */
   readonly stale: readonly FileName[];
 }

@@ -1,10 +1,11 @@
 /**
- * A server and its disk. A step is taken in memory at once, but its messages wait until its record is synced, and so do all
- * later steps. `stable` is the server without the waiting steps. One sync serves all steps that arrived during the previous
- * sync (group commit).
+ * A server and its disk. A step is taken in memory at once, but its messages wait until its record
+ * is synced, and so do all later steps. `stable` is the server without the waiting steps. One sync
+ * serves all steps that arrived during the previous sync (group commit).
  *
- * A checkpoint (checkpoint.ts) writes a snapshot while the server continues. Only while it installs a leader's snapshot does
- * a server ignore its inputs, because its whole state is about to be replaced.
+ * A checkpoint (checkpoint.ts) writes a snapshot while the server continues. Only while it installs
+ * a leader's snapshot does a server ignore its inputs, because its whole state is about to be
+ * replaced.
  */
 import { controlFileSync, controlNameSync } from '../../lib/control-file.ts';
 import type { StorageEffect, SyncOutcome } from '../../protocol.ts';
@@ -76,7 +77,10 @@ function install(
   return beginCheckpoint(options, node, { start: lastLsn(node.log) + 1, durable, why });
 }
 
-/** Writes one record for each step. All steps of one input are released together, with the last record. */
+/**
+ * Writes one record for each step. All steps of one input are released together, with the last
+ * record.
+ */
 function take(options: NodeOptions, node: Node, steps: readonly NamedStep[]): Advance | undefined {
   if (steps.length === 0) return undefined;
   let { log, server } = node;
@@ -135,7 +139,10 @@ function keepDiskBusy(options: NodeOptions, node: Node): Advance {
   return { node: next, released: [], effects: [...(sync?.effects ?? []), ...effects] };
 }
 
-/** After a failed sync the process halts. A retry could report success for data that was lost (see impl/write-ahead-log). */
+/**
+ * After a failed sync the process halts. A retry could report success for data that was lost (see
+ * impl/write-ahead-log).
+ */
 function synced(
   options: NodeOptions,
   node: Node,

@@ -1,6 +1,7 @@
 /**
- * A server as its driver sees it. This file only decides which timers run: heartbeat and CheckQuorum on a leader, and the
- * election timer on the others. A server that has no leader and may not campaign needs no timer.
+ * A server as its driver sees it. This file only decides which timers run: heartbeat and
+ * CheckQuorum on a leader, and the election timer on the others. A server that has no leader and
+ * may not campaign needs no timer.
  */
 import { cancelTimer } from '../../lib/effects.ts';
 import type { NodeId, Program } from '../../protocol.ts';

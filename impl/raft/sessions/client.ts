@@ -1,6 +1,7 @@
 /**
- * A client sends one numbered request at a time, and retries it at one server after another. If it gives up, a command may
- * or may not take effect, so the outcome is `info`; an unanswered read fails. The actions are those of RaftClients.tla.
+ * A client sends one numbered request at a time, and retries it at one server after another. If it
+ * gives up, a command may or may not take effect, so the outcome is `info`; an unanswered read
+ * fails. The actions are those of RaftClients.tla.
  */
 
 import type { BlockTaken } from '../../lib/client/request-numbers.ts';
@@ -71,7 +72,10 @@ export const clientActions = { invoke, receiveResponse, abandon } satisfies Acti
   RaftEffect
 >;
 
-/** `redirected` stays set until the next call, so a late redirect does not replace the server that has answered. */
+/**
+ * `redirected` stays set until the next call, so a late redirect does not replace the server that
+ * has answered.
+ */
 function ended(client: Client, outcome: Outcome): ClientStep {
   const step = endRequest(client, outcome);
   return step && { ...step, state: { ...step.state, redirected: client.redirected } };
@@ -125,7 +129,10 @@ function redirect(client: Client, { number, leader }: Redirect, rules: Rules): C
   return sendRequest({ ...client, leader, redirected: true }, rules);
 }
 
-/** The request may have been executed before its session ended. The next request begins a new session. */
+/**
+ * The request may have been executed before its session ended. The next request begins a new
+ * session.
+ */
 function reopen(
   client: Client,
   { number, opened }: SessionExpired,

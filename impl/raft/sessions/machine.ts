@@ -1,11 +1,11 @@
 /**
- * The replicated state: the application's state (state-machine.ts), and a session for each client (thesis, section 6.3), so
- * that a command that is in the log twice is executed once. It is a function of the log alone. If there are too many
- * sessions, the least recently used one expires.
+ * The replicated state: the application's state (state-machine.ts), and a session for each client
+ * (thesis, section 6.3), so that a command that is in the log twice is executed once. It is a
+ * function of the log alone. If there are too many sessions, the least recently used one expires.
  *
- * A late copy of an executed command must not open a new session. So a command opens one only if its client already knew
- * (`opened`) the last index at which an expired session was used (`ended`). This replaces the thesis's RegisterClient entry.
- * See specs/raft/sessions/Sessions.tla.
+ * A late copy of an executed command must not open a new session. So a command opens one only if
+ * its client already knew (`opened`) the last index at which an expired session was used (`ended`).
+ * This replaces the thesis's RegisterClient entry. See specs/raft/sessions/Sessions.tla.
  */
 
 import { isNewRequest, type RequestTable } from '../../lib/client/request-table.ts';
@@ -21,13 +21,18 @@ export interface Session {
   readonly used: number;
 }
 
-/** In a snapshot the state is encoded as a `Store`. A server applies entries to the decoded state. */
+/**
+ * In a snapshot the state is encoded as a `Store`. A server applies entries to the decoded state.
+ */
 export interface Machine<State = Store> {
   readonly store: State;
   readonly sessions: RequestTable<Session>;
   /** The last index at which an expired session was used. */
   readonly ended: number;
-  /** The last configuration that was applied, so that snapshots contain it. Absent before the first membership change. */
+  /**
+   * The last configuration that was applied, so that snapshots contain it. Absent before the first
+   * membership change.
+   */
   readonly configuration?: Configuration;
 }
 

@@ -1,6 +1,7 @@
 /**
- * Only a leader serves clients. Any other server redirects them. If it knows no leader, it sends another redirect as soon as
- * it does, so that clients need not wait for a retry after an election. The specification does not model this.
+ * Only a leader serves clients. Any other server redirects them. If it knows no leader, it sends
+ * another redirect as soon as it does, so that clients need not wait for a retry after an election.
+ * The specification does not model this.
  */
 
 import { withEntry } from '../../lib/collections/sorted-map.ts';

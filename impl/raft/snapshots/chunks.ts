@@ -1,7 +1,8 @@
 /**
- * A snapshot as a sequence of chunks. A small one is the bytes of its encoded state machine. A large one is first the keys
- * and values of its store, and then the bytes of the rest, so that no step encodes the whole store. An offset counts the keys
- * and then the bytes. Equal snapshots give equal sequences, so chunks from different leaders fit together.
+ * A snapshot as a sequence of chunks. A small one is the bytes of its encoded state machine. A
+ * large one is first the keys and values of its store, and then the bytes of the rest, so that no
+ * step encodes the whole store. An offset counts the keys and then the bytes. Equal snapshots give
+ * equal sequences, so chunks from different leaders fit together.
  */
 import { type Data, decodeJson, encodeJson } from '../../lib/codec/cbor.ts';
 import { sortedMap } from '../../lib/collections/sorted-map.ts';
@@ -40,7 +41,10 @@ interface Layout {
 
 const layouts = new WeakMap<Machine, Layout>();
 
-/** A snapshot is weighed and encoded once for all its chunks. Machines are immutable, so the cache changes no result. */
+/**
+ * A snapshot is weighed and encoded once for all its chunks. Machines are immutable, so the cache
+ * changes no result.
+ */
 function layoutOf(machine: Machine, pieceBytes: number): Layout {
   const known = layouts.get(machine);
   if (known?.pieceBytes === pieceBytes) return known;

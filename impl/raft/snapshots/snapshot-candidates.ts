@@ -1,6 +1,7 @@
 /**
- * A server takes its snapshot of an earlier state of its state machine, so that some applied entries stay in the log. A follower
- * that lags a little then gets entries, and not a snapshot. States are immutable, so keeping an old one needs no copy.
+ * A server takes its snapshot of an earlier state of its state machine, so that some applied
+ * entries stay in the log. A follower that lags a little then gets entries, and not a snapshot.
+ * States are immutable, so keeping an old one needs no copy.
  */
 import { sortedMap } from '../../lib/collections/sorted-map.ts';
 import { entriesFrom, type Server, type Snapshot, termAt } from '../server.ts';
@@ -8,8 +9,9 @@ import type { StateMachine } from '../state-machine.ts';
 import { entryWeight, weighsMore } from '../storage/weight.ts';
 
 /**
- * Two decoded states that are at least `keptEntries` apart, or fewer entries that are large. The older one is therefore always
- * old enough: it is the next snapshot, or the one that the server has.
+ * Two decoded states that are at least `keptEntries` apart, or fewer entries that are large. The
+ * older one is therefore always old enough: it is the next snapshot, or the one that the server
+ * has.
  */
 export interface SnapshotCandidates {
   readonly older: Snapshot<unknown>;

@@ -1,7 +1,7 @@
 /**
- * Snapshots (paper, section 7). Each server takes its own. A follower that needs entries which the leader has discarded is
- * sent the leader's snapshot, one chunk at a time. In Raft.tla the last chunk stands for the whole snapshot;
- * SnapshotTransfer.tla has the others.
+ * Snapshots (paper, section 7). Each server takes its own. A follower that needs entries which the
+ * leader has discarded is sent the leader's snapshot, one chunk at a time. In Raft.tla the last
+ * chunk stands for the whole snapshot; SnapshotTransfer.tla has the others.
  */
 import { send } from '../../lib/effects.ts';
 import type { Actions, NodeId } from '../../protocol.ts';
@@ -114,9 +114,9 @@ function offsetOf({ snapshot, sending }: Server, peer: NodeId): number {
 }
 
 /**
- * A lagging server receives only chunks from the leader, so it must answer them whatever their term. It collects those
- * of a later term, and enters that term with the last one. To an earlier term it answers with its own.
- * This is ReceiveChunk of SnapshotTransfer.tla.
+ * A lagging server receives only chunks from the leader, so it must answer them whatever their
+ * term. It collects those of a later term, and enters that term with the last one. To an earlier
+ * term it answers with its own. This is ReceiveChunk of SnapshotTransfer.tla.
  */
 export function receiveChunk(server: Server, message: SnapshotChunk): ServerStep | undefined {
   if (message.term < server.currentTerm)

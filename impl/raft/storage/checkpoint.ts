@@ -1,7 +1,8 @@
 /**
- * A checkpoint makes a server's term, vote, snapshot and entries durable outside the write-ahead log, so that the log can be
- * cut. The order is: the pieces of the snapshot files, one sync at a time so that the server keeps working between them; the names
- * of new files; the control file; its name. Files that the new control file does not list are removed only after that.
+ * A checkpoint makes a server's term, vote, snapshot and entries durable outside the write-ahead
+ * log, so that the log can be cut. The order is: the pieces of the snapshot files, one sync at a
+ * time so that the server keeps working between them; the names of new files; the control file; its
+ * name. Files that the new control file does not list are removed only after that.
  */
 
 import { nameControlFile, writeControlFile } from '../../lib/control-file.ts';
@@ -84,7 +85,10 @@ function only(node: Node, effects: readonly StorageEffect[]): Advance {
   return { node, released: [], effects };
 }
 
-/** Begins a checkpoint if there is enough for a snapshot, or if the ring is half full and some of it can be cut. */
+/**
+ * Begins a checkpoint if there is enough for a snapshot, or if the ring is half full and some of it
+ * can be cut.
+ */
 export function checkpointIfDue(options: NodeOptions, node: Node): Advance {
   const { checkpoint, stable, log, candidates } = node;
   if (checkpoint !== null) return only(node, []);
@@ -110,9 +114,9 @@ function hasLaggingPeer(server: Server, { index }: Snapshot<unknown>): boolean {
 }
 
 /**
- * A leader with a large store keeps its snapshot for a lagging peer until the log outweighs it. A new snapshot restarts the
- * transfer, so without this a peer would never catch up under load. An entry counts as one frame at least, which bounds how
- * many there are.
+ * A leader with a large store keeps its snapshot for a lagging peer until the log outweighs it. A
+ * new snapshot restarts the transfer, so without this a peer would never catch up under load. An
+ * entry counts as one frame at least, which bounds how many there are.
  */
 function isLogLighter({ log: { frameBytes } }: NodeOptions, { log, snapshot }: Server): boolean {
   const weight = totalWeight(log, (entry) => Math.max(frameBytes, entryWeight(entry)));

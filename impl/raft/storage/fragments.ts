@@ -1,7 +1,8 @@
 /**
- * Records that span frames of the write-ahead log, as in LevelDB's log format. A record that fits is the content of one
- * frame. A longer one is cut into fragments, each after a byte that says whether more follow. A record counts only if its
- * last fragment is there, so a crash keeps it whole or not at all.
+ * Records that span frames of the write-ahead log, as in LevelDB's log format. A record that fits
+ * is the content of one frame. A longer one is cut into fragments, each after a byte that says
+ * whether more follow. A record counts only if its last fragment is there, so a crash keeps it
+ * whole or not at all.
  */
 import type { Bytes, StorageEffect } from '../../protocol.ts';
 import {
@@ -20,7 +21,10 @@ import {
 const moreFollow = '\x01';
 const lastFragment = '\x02';
 
-/** A record takes half of the ring at most: a checkpoint frees the ring when it is half full, so each record gets its room. */
+/**
+ * A record takes half of the ring at most: a checkpoint frees the ring when it is half full, so
+ * each record gets its room.
+ */
 export function spanningBytesMax(ring: Ring): number {
   return Math.max(1, Math.floor(capacity(ring) / 2)) * (recordBytesMax(ring) - 1);
 }
@@ -67,7 +71,10 @@ export function recordsIn({ entries }: Log<Bytes>): readonly Bytes[] {
   return records;
 }
 
-/** The last frame of the last record that is durable as a whole. A sync may end in the middle of a record. */
+/**
+ * The last frame of the last record that is durable as a whole. A sync may end in the middle of a
+ * record.
+ */
 export function syncedRecordEnd(log: Log<Bytes>): Lsn {
   let lsn = log.synced;
   while (entryAt(log, lsn)?.[0] === moreFollow) lsn--;

@@ -1,8 +1,9 @@
 /**
- * The files `snapshot.<n>`, which hold the store of the snapshot and the entries after it once these are too large for the
- * control file. A checkpoint appends only what has changed, in pieces with a checksum each, and the control file then says
- * how many bytes of each file count. When most of what the files hold is obsolete, a checkpoint writes the live data to new
- * files. So the bytes written are proportional to the bytes that clients write, however large the store is.
+ * The files `snapshot.<n>`, which hold the store of the snapshot and the entries after it once
+ * these are too large for the control file. A checkpoint appends only what has changed, in pieces
+ * with a checksum each, and the control file then says how many bytes of each file count. When most
+ * of what the files hold is obsolete, a checkpoint writes the live data to new files. So the bytes
+ * written are proportional to the bytes that clients write, however large the store is.
  */
 
 import { type Data, decodeJson, encodeJson } from '../../lib/codec/cbor.ts';
@@ -16,7 +17,10 @@ import type { Store } from '../state-machine.ts';
 import { dataOfEntry, entryOfData, type Manifest } from './codec.ts';
 import { entryWeight, firstWithin, pairWeight, totalWeight } from './weight.ts';
 
-/** A key with its value (null: deleted), or an index with its entry. A later item replaces an earlier one. */
+/**
+ * A key with its value (null: deleted), or an index with its entry. A later item replaces an
+ * earlier one.
+ */
 export type Item = readonly [key: string, value: Opaque] | readonly [index: number, entry: Entry];
 
 /** The content of the files, and their manifest. */
@@ -54,7 +58,10 @@ function itemWeight(item: Item): number {
   return isPair(item) ? pairWeight(item) : entryWeight(item[1]);
 }
 
-/** The items that turn `before` into `after`. Entries of one term at one index are the same (Log Matching). */
+/**
+ * The items that turn `before` into `after`. Entries of one term at one index are the same (Log
+ * Matching).
+ */
 function difference(before: Durable, after: Durable): readonly Item[] {
   const changes = changesBetween(before.snapshot.machine.store, after.snapshot.machine.store);
   const [items, deletions]: [Item[], Item[]] = [[], []];
@@ -80,7 +87,10 @@ export interface Writing {
   readonly storeWeight: number;
 }
 
-/** The items that a checkpoint of `durable` must write. Undefined: everything fits into the control file. */
+/**
+ * The items that a checkpoint of `durable` must write. Undefined: everything fits into the control
+ * file.
+ */
 export function plan(
   saved: Saved | null,
   durable: Durable,
@@ -109,7 +119,10 @@ export function weightAfter(saved: Saved | null, store: Store): number {
   );
 }
 
-/** Writes and syncs one piece. Bytes after those that the manifest counts are left over from a crash, and overwritten. */
+/**
+ * Writes and syncs one piece. Bytes after those that the manifest counts are left over from a
+ * crash, and overwritten.
+ */
 export function writePiece(
   writing: Writing,
   pieceBytes: number,
@@ -143,8 +156,9 @@ export function writePiece(
 }
 
 /**
- * `outline` with its store and its `logLength` entries, or a text that names the damage. A manifest counts only bytes that
- * were durable before it was written, so no crash leaves a file missing, short or corrupt.
+ * `outline` with its store and its `logLength` entries, or a text that names the damage. A manifest
+ * counts only bytes that were durable before it was written, so no crash leaves a file missing,
+ * short or corrupt.
  */
 export function readSnapshotFiles(
   files: ReadonlyMap<FileName, Bytes>,

@@ -1,7 +1,8 @@
 /**
- * Startup. A server reads its files and writes their content again before it runs, because data that was read may not be durable.
- * It writes the control file first, and then an empty log. If the log's segments are new, it writes the control file once more to
- * record that they are complete. From then on a missing or short segment is damage.
+ * Startup. A server reads its files and writes their content again before it runs, because data
+ * that was read may not be durable. It writes the control file first, and then an empty log. If the
+ * log's segments are new, it writes the control file once more to record that they are complete.
+ * From then on a missing or short segment is damage.
  */
 import type { FileName, NodeId } from '../../protocol.ts';
 import { isSegmentFile, lastLsn, nextSegment, rewrite } from '../../write-ahead-log/log.ts';
@@ -41,8 +42,9 @@ export function start(options: NodeOptions, self: NodeId, files: Files): Advance
 }
 
 /**
- * Segments are created again unless their names are known to be durable: after a failed sync a name is visible, but a second sync
- * does not make it durable. If the log has entries, the names were durable before the first one was written.
+ * Segments are created again unless their names are known to be durable: after a failed sync a name
+ * is visible, but a second sync does not make it durable. If the log has entries, the names were
+ * durable before the first one was written.
  */
 function staleFiles(found: Recovered | undefined, files: Files): readonly FileName[] {
   const keepsRing =
@@ -52,7 +54,10 @@ function staleFiles(found: Recovered | undefined, files: Files): readonly FileNa
   );
 }
 
-/** Erases frames that survived after the end of the log, so that they are not taken for entries when the log grows. */
+/**
+ * Erases frames that survived after the end of the log, so that they are not taken for entries when
+ * the log grows.
+ */
 export function emptyLog(options: NodeOptions, node: Node): Advance {
   const { log, effects } = rewrite(options.log, node.log);
   return { node: { ...node, log }, released: [], effects };

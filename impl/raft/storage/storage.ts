@@ -1,7 +1,8 @@
 /**
- * A server's files. The control file has the durable state at the last checkpoint. A write-ahead log
- * (impl/write-ahead-log/log.ts) has one record for each later step that changed it. A large state is in snapshot files, which the
- * control file lists. Recovery is a pure function of the files.
+ * A server's files. The control file has the durable state at the last checkpoint. A write-ahead
+ * log (impl/write-ahead-log/log.ts) has one record for each later step that changed it. A large
+ * state is in snapshot files, which the control file lists. Recovery is a pure function of the
+ * files.
  */
 import { type Data, decodeJson, encodeJson } from '../../lib/codec/cbor.ts';
 import { controlFile } from '../../lib/control-file.ts';
@@ -55,7 +56,10 @@ export function changeBetween(before: Durable, after: Durable): Change | undefin
   return { currentTerm, votedFor, from, entries };
 }
 
-/** The first index at which the logs differ, or 0. Entries of one term at one index are the same (Log Matching). */
+/**
+ * The first index at which the logs differ, or 0. Entries of one term at one index are the same
+ * (Log Matching).
+ */
 function firstChanged(before: Durable, after: Durable): number {
   if (before.log === after.log) return 0;
   const last = Math.max(lastIndex(before), lastIndex(after));
@@ -74,8 +78,9 @@ export function changed(durable: Durable, change: Change): Durable {
 }
 
 /**
- * The checksum and the length come first, and bytes after that length are ignored. Format 2 inverts the checksum, so that
- * a program that knows only format 1 refuses the file and does not overwrite a log that it cannot read.
+ * The checksum and the length come first, and bytes after that length are ignored. Format 2 inverts
+ * the checksum, so that a program that knows only format 1 refuses the file and does not overwrite
+ * a log that it cannot read.
  */
 export function encodeControl(control: Control, manifest?: Manifest): Bytes {
   const content = encodeJson(dataOfControl(control, manifest));
@@ -100,7 +105,10 @@ export interface Recovered {
   readonly isRingComplete: boolean;
 }
 
-/** `none`: the server has never completed a start. `refused` names damage that no crash of a sound disk leaves. */
+/**
+ * `none`: the server has never completed a start. `refused` names damage that no crash of a sound
+ * disk leaves.
+ */
 export function recover(
   options: RaftLogOptions,
   files: Files,

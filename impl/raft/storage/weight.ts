@@ -1,7 +1,8 @@
 /**
- * Weights: a cheap estimate of how large entries and stores are, by which batches, chunks and files are bounded. A weight
- * counts the UTF-16 code units of the strings and a constant for the rest, so it never reads a string. The encoding of an
- * item has at most `bytesPerWeight` times as many bytes; for long ASCII strings, weight and bytes are about equal.
+ * Weights: a cheap estimate of how large entries and stores are, by which batches, chunks and files
+ * are bounded. A weight counts the UTF-16 code units of the strings and a constant for the rest, so
+ * it never reads a string. The encoding of an item has at most `bytesPerWeight` times as many
+ * bytes; for long ASCII strings, weight and bytes are about equal.
  */
 import type { Entry } from '../command.ts';
 
@@ -42,7 +43,10 @@ export function totalWeight<T>(items: Iterable<T>, weigh: (item: T) => number): 
   return sum;
 }
 
-/** The first items that together weigh at most `max`. The very first one is always included, so that there is progress. */
+/**
+ * The first items that together weigh at most `max`. The very first one is always included, so that
+ * there is progress.
+ */
 export function firstWithin<T>(
   items: Iterable<T>,
   weigh: (item: T) => number,

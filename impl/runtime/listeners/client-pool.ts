@@ -1,6 +1,7 @@
 /**
- * Runs concurrent operations on client nodes, each of which takes one at a time. An operation goes to the client that
- * has been idle longest, or waits in a bounded queue. It is never sent twice, because it may have taken effect.
+ * Runs concurrent operations on client nodes, each of which takes one at a time. An operation goes
+ * to the client that has been idle longest, or waits in a bounded queue. It is never sent twice,
+ * because it may have taken effect.
  */
 import type { NodeId, Outcome, Protocol } from '../../protocol.ts';
 

@@ -1,4 +1,6 @@
-/** The `Cryptography` that real nodes give to programs: HMAC-SHA-256 and Ed25519 from node:crypto. */
+/**
+ * The `Cryptography` that real nodes give to programs: HMAC-SHA-256 and Ed25519 from node:crypto.
+ */
 import {
   createHash,
   createHmac,

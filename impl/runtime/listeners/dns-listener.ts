@@ -1,4 +1,7 @@
-/** Serves a DNS adapter over UDP, and over TCP on the same port, where clients repeat a query after a truncated response. */
+/**
+ * Serves a DNS adapter over UDP, and over TCP on the same port, where clients repeat a query after
+ * a truncated response.
+ */
 import { createSocket, type Socket as UdpSocket } from 'node:dgram';
 import { createServer, isIPv6, type Socket } from 'node:net';
 import type { DnsAdapter, DnsResponse } from '../../adapter.ts';
@@ -9,7 +12,10 @@ import { bind, responseTo, type Service, type ServiceOptions } from './service.t
 
 type Respond = (bytes: Buffer, transport: 'udp' | 'tcp') => Promise<Buffer | undefined>;
 
-/** A TCP connection is closed this long after its last complete query, which is longer than an operation may take. */
+/**
+ * A TCP connection is closed this long after its last complete query, which is longer than an
+ * operation may take.
+ */
 const idleMillis = 40_000;
 /** A TCP connection is not read while this many of its queries are unanswered. */
 const pipelinedMax = 64;
@@ -74,7 +80,10 @@ function serveDatagrams({ host, port }: Address, respond: Respond): Promise<UdpS
   });
 }
 
-/** Each message is preceded by its length. Responses may overtake each other (RFC 7766, section 6.2.1.1). */
+/**
+ * Each message is preceded by its length. Responses may overtake each other (RFC 7766, section
+ * 6.2.1.1).
+ */
 function serveStream(socket: Socket, respond: Respond): void {
   const timer = setTimeout(() => socket.destroy(), idleMillis);
   let length: number | undefined;

@@ -1,6 +1,7 @@
 /**
- * Reads DNS queries and writes responses (RFC 1035, with EDNS from RFC 6891), through dns-packet. The question is read
- * and echoed as bytes, because dns-packet's dotted strings cannot represent every label.
+ * Reads DNS queries and writes responses (RFC 1035, with EDNS from RFC 6891), through dns-packet.
+ * The question is read and echoed as bytes, because dns-packet's dotted strings cannot represent
+ * every label.
  */
 import { isIPv4, isIPv6 } from 'node:net';
 import dnsPacket, { type Answer, type OptAnswer, type Packet } from 'dns-packet';
@@ -23,7 +24,10 @@ export interface Query {
   readonly flags: number;
   /** The question section as it was sent. Empty if it cannot be read. */
   readonly question: Buffer;
-  /** The name in its original case. Dots, backslashes and unprintable bytes within a label are escaped as `\DDD`. */
+  /**
+   * The name in its original case. Dots, backslashes and unprintable bytes within a label are
+   * escaped as `\DDD`.
+   */
   readonly name: string;
   readonly type: string;
   readonly edns?: OptAnswer | undefined;
@@ -36,7 +40,10 @@ const [responseFlag, opcodeBits] = [0x8000, 0x7800];
 /** The limit of a UDP response with EDNS, which avoids IP fragmentation, and without it. */
 const [ednsBytesMax, plainBytesMax] = [1232, 512];
 
-/** Undefined for a packet that gets no response. Answering a response could start a loop between two servers. */
+/**
+ * Undefined for a packet that gets no response. Answering a response could start a loop between two
+ * servers.
+ */
 export function readQuery(bytes: Buffer): Query | undefined {
   if (bytes.length < headerBytes) return undefined;
   const [id, flags] = [bytes.readUInt16BE(0), bytes.readUInt16BE(2)];
@@ -74,7 +81,10 @@ function decoded(bytes: Buffer): Packet | undefined {
   }
 }
 
-/** The first name of a packet, and the offset after it. It cannot be compressed, since no name precedes it. */
+/**
+ * The first name of a packet, and the offset after it. It cannot be compressed, since no name
+ * precedes it.
+ */
 function nameIn(bytes: Buffer): { readonly text: string; readonly end: number } | undefined {
   const escaped = (byte: string): string => `\\${String(byte.charCodeAt(0)).padStart(3, '0')}`;
   const labels: string[] = [];
@@ -89,7 +99,10 @@ function nameIn(bytes: Buffer): { readonly text: string; readonly end: number } 
   return at - headerBytes < 255 ? { text: labels.join('.'), end: at + 1 } : undefined;
 }
 
-/** A response that is too large has no records and the flag TC. Throws RangeError for a record that is not valid. */
+/**
+ * A response that is too large has no records and the flag TC. Throws RangeError for a record that
+ * is not valid.
+ */
 export function writeResponse(
   query: Query,
   reply: Reply,

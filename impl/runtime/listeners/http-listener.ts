@@ -1,6 +1,6 @@
 /**
- * Serves an HTTP adapter over HTTP/1.1. node:http parses strictly and enforces the time limits. This file routes a
- * request, reads its body, runs its operation and frames the response.
+ * Serves an HTTP adapter over HTTP/1.1. node:http parses strictly and enforces the time limits.
+ * This file routes a request, reads its body, runs its operation and frames the response.
  */
 import { isUtf8 } from 'node:buffer';
 import {
@@ -43,13 +43,21 @@ export interface HttpOptions extends ServiceOptions {
   readonly receiveMillis?: number;
 }
 
-/** A connection without any traffic is closed after this time, which is longer than an operation may take. */
+/**
+ * A connection without any traffic is closed after this time, which is longer than an operation may
+ * take.
+ */
 const silenceMillis = 60_000;
 
-/** Connections beyond `connectionsMax` get a 503, and those beyond this limit are closed at once. */
+/**
+ * Connections beyond `connectionsMax` get a 503, and those beyond this limit are closed at once.
+ */
 const acceptedMax = 4_096;
 
-/** RFC 3986, section 3.2.2: an IP literal or a registered name, which may be empty, and an optional port. */
+/**
+ * RFC 3986, section 3.2.2: an IP literal or a registered name, which may be empty, and an optional
+ * port.
+ */
 const hostPattern = /^(\[[\w.:~!$&'()*+,;=%-]+\]|([\w.~!$&'()*+,;=-]|%[\da-f]{2})*)(:\d*)?$/i;
 const requestLinePattern = /^[\w!#$%&'*+.^`|~-]+ \S+ HTTP\/1\.\d\r\n/;
 
@@ -112,7 +120,10 @@ export function listenHttp(adapter: HttpAdapter, options: HttpOptions): Promise<
   return bind(server, address, onWarning);
 }
 
-/** The body is read first: closing a connection with unread bytes resets it, and the client would lose the response. */
+/**
+ * The body is read first: closing a connection with unread bytes resets it, and the client would
+ * lose the response.
+ */
 function refuseConnection(message: IncomingMessage, out: ServerResponse): void {
   out.shouldKeepAlive = false;
   const problem = `${connectionsMax} connections are open`;
@@ -134,7 +145,10 @@ interface RoutedRequest {
   readonly request: HttpRequest;
 }
 
-/** The request with its route, or the response that refuses it. If the body is cut off, `clientError` responds. */
+/**
+ * The request with its route, or the response that refuses it. If the body is cut off,
+ * `clientError` responds.
+ */
 async function readRequest(
   message: IncomingMessage,
   routes: readonly HttpRoute[],
@@ -143,7 +157,8 @@ async function readRequest(
   const refusal = headerProblem(message);
   if (refusal !== undefined) return refusal;
   const { method = '', url = '' } = message;
-  // The authority of an absolute target is ignored: the listener is no forward proxy (RFC 9112, section 3.2.2).
+  // The authority of an absolute target is ignored: the listener is no forward proxy (RFC 9112,
+  // section 3.2.2).
   const target = url.replace(/^https?:\/\/[^/?]*\/?/i, '/');
   const [path = ''] = target.split('?', 1);
   const found = findRoute(routes, method, path);
@@ -189,7 +204,10 @@ interface ParseError extends NodeJS.ErrnoException {
   readonly bytesParsed?: number;
 }
 
-/** node:http knows a fixed list of methods, and gives the same error for another one as for text that is not HTTP. */
+/**
+ * node:http knows a fixed list of methods, and gives the same error for another one as for text
+ * that is not HTTP.
+ */
 function isUnknownMethod({ code, rawPacket, bytesParsed = 0 }: ParseError): boolean {
   if (code !== 'HPE_INVALID_METHOD' || rawPacket === undefined) return false;
   const start = rawPacket.subarray(0, bytesParsed).lastIndexOf('\n') + 1;
@@ -253,7 +271,9 @@ function send(out: ServerResponse, response: HttpResponse): void {
   out.writeHead(status, fields.flat()).end(content);
 }
 
-/** The Content-Length. For HEAD it is that of the GET, which may be unknown (RFC 9110, section 8.6). */
+/**
+ * The Content-Length. For HEAD it is that of the GET, which may be unknown (RFC 9110, section 8.6).
+ */
 function lengthOf(
   method: string | undefined,
   status: number,

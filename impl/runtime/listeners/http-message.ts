@@ -1,8 +1,14 @@
-/** Reads the header fields and the body of a node:http message, for the listener and for the relay to an origin. */
+/**
+ * Reads the header fields and the body of a node:http message, for the listener and for the relay
+ * to an origin.
+ */
 import type { IncomingMessage } from 'node:http';
 import { type Field, type Fields, withoutHopByHop } from '../../lib/http-fields/fields.ts';
 
-/** The limit of a body. As a string of `Bytes` it then fits the 1 MiB that a value may have in UTF-8. */
+/**
+ * The limit of a body. As a string of `Bytes` it then fits the 1 MiB that a value may have in
+ * UTF-8.
+ */
 export const bodyBytesMax = 1 << 19;
 /** The limit of the first line and all header fields. */
 export const headerBytesMax = 1 << 14;
@@ -22,7 +28,10 @@ export function withoutFraming(fields: Fields): Fields {
   );
 }
 
-/** Resolves as soon as the body is complete, exceeds the limit, or is cut off. Excess bytes are discarded. */
+/**
+ * Resolves as soon as the body is complete, exceeds the limit, or is cut off. Excess bytes are
+ * discarded.
+ */
 export function readBody(message: IncomingMessage): Promise<Buffer | 'too large' | 'incomplete'> {
   return new Promise((resolve) => {
     const pieces: Buffer[] = [];

@@ -1,6 +1,7 @@
 /**
- * Orders the requests of one HTTP connection. Only safe methods run in parallel (RFC 9112, section 9.3.2): any other request
- * waits for all earlier ones, and all later ones wait for it. node:http sends the responses in order.
+ * Orders the requests of one HTTP connection. Only safe methods run in parallel (RFC 9112, section
+ * 9.3.2): any other request waits for all earlier ones, and all later ones wait for it. node:http
+ * sends the responses in order.
  */
 import type { ServerResponse } from 'node:http';
 
@@ -14,7 +15,10 @@ export class Pipeline {
   readonly #open = new Set<ServerResponse>();
   #hasFailed = false;
 
-  /** Runs `handle`, which must not reject. It must wait for `turn` before it acts, and may act only if that is true. */
+  /**
+   * Runs `handle`, which must not reject. It must wait for `turn` before it acts, and may act only
+   * if that is true.
+   */
   add(out: ServerResponse, handle: (turn: () => Promise<boolean>) => Promise<void>): void {
     if (this.#hasFailed) return;
     const isSafe = safeMethods.includes(out.req.method ?? '');
@@ -29,8 +33,9 @@ export class Pipeline {
   }
 
   /**
-   * The connection has a malformed or late request. `report` is called once, after the responses to the complete requests,
-   * since the client would take an earlier error for one of them. `isAnswered`: the failed request has a response already.
+   * The connection has a malformed or late request. `report` is called once, after the responses to
+   * the complete requests, since the client would take an earlier error for one of them.
+   * `isAnswered`: the failed request has a response already.
    */
   fail(report: (isAnswered: boolean) => void): void {
     if (this.#hasFailed) return;

@@ -1,4 +1,7 @@
-/** The OpenAPI 3.1 description of an HTTP adapter's routes, including the errors that the listener itself returns. */
+/**
+ * The OpenAPI 3.1 description of an HTTP adapter's routes, including the errors that the listener
+ * itself returns.
+ */
 import type { HttpRoute } from '../../adapter.ts';
 import { methodsOf } from './http-routes.ts';
 
@@ -60,7 +63,8 @@ function descriptionOf(title: string, routes: readonly HttpRoute[]): object {
 
 function operationOf(route: HttpRoute, method: string): object {
   const { summary, parameters = [], body, security, responses } = route;
-  // An exact status hides a range, so the listener's error must keep the content that the range allows.
+  // An exact status hides a range, so the listener's error must keep the content that the range
+  // allows.
   const errors = Object.entries(listenerErrors).map(
     ([status, error]) =>
       [status, { ...(responses[`${status[0]}XX`] ?? responses.default), ...error }] as const,

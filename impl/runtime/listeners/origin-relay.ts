@@ -1,6 +1,7 @@
 /**
- * Replaces one node of a protocol with a relay to a real HTTP server (`lockstep run --origin`). The user names the
- * server. A request chooses only the path, and redirects are passed on, never followed.
+ * Replaces one node of a protocol with a relay to a real HTTP server (`lockstep run --origin`). The
+ * user names the server. A request chooses only the path, and redirects are passed on, never
+ * followed.
  */
 import { type IncomingMessage, request as requestHttp } from 'node:http';
 import { request as requestHttps } from 'node:https';

@@ -1,4 +1,7 @@
-/** What the HTTP and DNS listeners share: their options, their handle, and the execution of an adapter's call. */
+/**
+ * What the HTTP and DNS listeners share: their options, their handle, and the execution of an
+ * adapter's call.
+ */
 import type { AddressInfo, Server, Socket } from 'node:net';
 import type { AdapterCall } from '../../adapter.ts';
 import type { Address } from '../connection.ts';
@@ -22,7 +25,10 @@ export const connectionsMax = 256;
 
 export type Failure = Exclude<CallResult, { readonly type: 'ok' }>;
 
-/** The response to what an adapter returned. `failed` makes the default response to a call without a result. */
+/**
+ * The response to what an adapter returned. `failed` makes the default response to a call without a
+ * result.
+ */
 export async function responseTo<Response extends object>(
   handled: Response | AdapterCall<Response>,
   clients: ServiceOptions['clients'],
@@ -35,7 +41,10 @@ export async function responseTo<Response extends object>(
   return (isOutcome ? handled.otherwise?.(result) : undefined) ?? failed(result);
 }
 
-/** Binds a TCP server. Rejects with the system's error. Closing it also ends its connections. Its default limit is `connectionsMax`. */
+/**
+ * Binds a TCP server. Rejects with the system's error. Closing it also ends its connections. Its
+ * default limit is `connectionsMax`.
+ */
 export function bind(
   server: Server,
   address: Address,

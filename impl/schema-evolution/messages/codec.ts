@@ -1,7 +1,7 @@
 /**
- * A codec for messages that programs of different versions read and write. As in Protocol Buffers, fields are identified by
- * number, and a program preserves unknown fields when it writes a message back. Never reuse a field number: the codec cannot
- * detect that.
+ * A codec for messages that programs of different versions read and write. As in Protocol Buffers,
+ * fields are identified by number, and a program preserves unknown fields when it writes a message
+ * back. Never reuse a field number: the codec cannot detect that.
  */
 import { type Data, decode, encode } from '../../lib/codec/cbor.ts';
 import type { Bytes } from '../../protocol.ts';
@@ -13,8 +13,8 @@ export interface Field {
   readonly number: number;
   readonly type: FieldType;
   /**
-   * `needed`: required for reading, and always written. `written`: always written, but optional for reading, which is how a new
-   * field starts and an old one ends.
+   * `needed`: required for reading, and always written. `written`: always written, but optional for
+   * reading, which is how a new field starts and an old one ends.
    */
   readonly presence: 'needed' | 'written' | 'optional';
 }

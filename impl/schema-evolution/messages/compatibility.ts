@@ -1,4 +1,7 @@
-/** Backward and forward compatibility of message schemas, and the expand-and-contract steps that rename a field. */
+/**
+ * Backward and forward compatibility of message schemas, and the expand-and-contract steps that
+ * rename a field.
+ */
 import type { Field, FieldType, MessageSchema } from './codec.ts';
 
 /** The reasons for which a reader may reject a writer's messages, one for each field. */
@@ -27,7 +30,9 @@ export function brokenBy(before: MessageSchema, after: MessageSchema) {
   return {
     /** Breaks of backward compatibility: new programs must read old messages. */
     newReaders: incompatibilities(after, before),
-    /** Breaks of forward compatibility: old programs must read new messages, also after a rollback. */
+    /**
+     * Breaks of forward compatibility: old programs must read new messages, also after a rollback.
+     */
     oldReaders: incompatibilities(before, after),
   };
 }
@@ -40,8 +45,8 @@ export interface Renaming {
 }
 
 /**
- * The four versions of a program that rename a field. Adjacent versions may run together. Between the second and the third, every
- * stored message must be rewritten.
+ * The four versions of a program that rename a field. Adjacent versions may run together. Between
+ * the second and the third, every stored message must be rewritten.
  */
 export function renaming(from: string, to: string): readonly Renaming[] {
   return [

@@ -1,7 +1,8 @@
 /**
- * Renames the field `old` of a stored message to `new` by expand and contract, while two versions of a program read and write it.
- * Version 2 also adds the field `mail`, which version 1 must preserve. A deployment is admitted only if the schemas are compatible
- * in both directions, so every step can be rolled back.
+ * Renames the field `old` of a stored message to `new` by expand and contract, while two versions
+ * of a program read and write it. Version 2 also adds the field `mail`, which version 1 must
+ * preserve. A deployment is admitted only if the schemas are compatible in both directions, so
+ * every step can be rolled back.
  */
 import type { Data } from '../../lib/codec/cbor.ts';
 import type { Bytes } from '../../protocol.ts';

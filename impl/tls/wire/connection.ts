@@ -1,6 +1,6 @@
 /**
- * One connection as a stream of bytes. The state machines of impl/tls make the decisions. This class adds framing,
- * HelloRetryRequest, and the alerts for malformed input.
+ * One connection as a stream of bytes. The state machines of impl/tls make the decisions. This
+ * class adds framing, HelloRetryRequest, and the alerts for malformed input.
  */
 import type { Bytes } from '../../protocol.ts';
 import type { CipherSuite } from '../cipher-suite.ts';

@@ -1,4 +1,7 @@
-/** The extensions that we know, with the numbers of RFC 8446, section 4.2. Others are passed over, where a peer may send them. */
+/**
+ * The extensions that we know, with the numbers of RFC 8446, section 4.2. Others are passed over,
+ * where a peer may send them.
+ */
 import type { Bytes } from '../../protocol.ts';
 import { type Format, fixed, list, opaque, readAll, struct, uint } from './format.ts';
 import { refuse } from './refusal.ts';

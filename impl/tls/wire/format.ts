@@ -1,6 +1,7 @@
 /**
- * The presentation language of RFC 8446, section 3. A structure is described once, and can then be written and read. A length is
- * compared with the bytes that are there before anything is made of it.
+ * The presentation language of RFC 8446, section 3. A structure is described once, and can then be
+ * written and read. A length is compared with the bytes that are there before anything is made of
+ * it.
  */
 import type { Bytes } from '../../protocol.ts';
 import { refuse } from './refusal.ts';
@@ -69,7 +70,9 @@ export function fixed(size: number): Format<Bytes> {
   };
 }
 
-/** `opaque name<min..max>`. Its length stands before it, in as many bytes as the greatest one takes. */
+/**
+ * `opaque name<min..max>`. Its length stands before it, in as many bytes as the greatest one takes.
+ */
 export function opaque(min: number, max: number): Format<Bytes> {
   const length = uint(max < 2 ** 8 ? 1 : max < 2 ** 16 ? 2 : 3);
   const fits = (size: number) => size >= min && size <= max;

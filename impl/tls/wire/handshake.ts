@@ -1,6 +1,6 @@
 /**
- * The messages of a handshake (RFC 8446, section 4) as bytes. A message from elsewhere keeps the bytes that it came in: signatures and
- * MACs cover them, also where we make nothing of them.
+ * The messages of a handshake (RFC 8446, section 4) as bytes. A message from elsewhere keeps the
+ * bytes that it came in: signatures and MACs cover them, also where we make nothing of them.
  */
 import type { Bytes } from '../../protocol.ts';
 import type { ClientHello, Group, Handshake } from '../message.ts';
@@ -111,7 +111,9 @@ export function writeRetry(hello: ClientHello, groups: readonly Group[]): Bytes 
   return body && handshake.write({ type: codes.ServerHello, body });
 }
 
-/** Where there are two hellos, a hash stands for the first one in the transcript (section 4.4.1). */
+/**
+ * Where there are two hellos, a hash stands for the first one in the transcript (section 4.4.1).
+ */
 export const writeHash = (hash: Bytes): Bytes => handshake.write({ type: 254, body: hash });
 
 /** Throws Refusal. */
@@ -158,7 +160,10 @@ function readBody(type: number, body: Bytes): Handshake {
   }
 }
 
-/** Section 4.3.2. Only a request after the handshake has a context, and our client does not offer that. */
+/**
+ * Section 4.3.2. Only a request after the handshake has a context, and our client does not offer
+ * that.
+ */
 function readCertificateRequest(body: Bytes): Handshake {
   const { context, extensions } = readAll(certificateRequest, body);
   if (context !== '') refuse('illegal_parameter');

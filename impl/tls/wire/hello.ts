@@ -1,6 +1,6 @@
 /**
- * The encoding of ClientHello and ServerHello (RFC 8446, section 4.1), with one cipher suite. Our client sends a share for every
- * group, so it refuses a HelloRetryRequest.
+ * The encoding of ClientHello and ServerHello (RFC 8446, section 4.1), with one cipher suite. Our
+ * client sends a share for every group, so it refuses a HelloRetryRequest.
  */
 import type { Bytes } from '../../protocol.ts';
 import type { ClientHello, Group, ServerHello } from '../message.ts';
@@ -138,8 +138,8 @@ export function sessionIdOf({ wire = '' }: ClientHello & { readonly wire?: Bytes
 }
 
 /**
- * Where a client has sent no share that we can use, but knows a group that we know: the best one, and the message that asks for
- * another hello with its share (section 4.1.4).
+ * Where a client has sent no share that we can use, but knows a group that we know: the best one,
+ * and the message that asks for another hello with its share (section 4.1.4).
  */
 export function askAgain(
   hello: ClientHello & { readonly wire?: Bytes },

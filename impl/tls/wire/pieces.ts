@@ -1,4 +1,7 @@
-/** Reassembles length-prefixed messages from fragments. Fragments are joined once, however small they are. */
+/**
+ * Reassembles length-prefixed messages from fragments. Fragments are joined once, however small
+ * they are.
+ */
 import type { Bytes } from '../../protocol.ts';
 
 export class Pieces {

@@ -1,4 +1,7 @@
-/** Records (RFC 8446, section 5): how long they may be, and what they hold. Messages may be cut, and share a record. */
+/**
+ * Records (RFC 8446, section 5): how long they may be, and what they hold. Messages may be cut, and
+ * share a record.
+ */
 import type { Bytes } from '../../protocol.ts';
 import type { Content, TlsRecord } from '../message.ts';
 import { readAlert, writeAlert } from './alerts.ts';

@@ -1,4 +1,7 @@
-/** The error for malformed input, with the alert that RFC 8446 prescribes. It is caught once, in connection.ts. */
+/**
+ * The error for malformed input, with the alert that RFC 8446 prescribes. It is caught once, in
+ * connection.ts.
+ */
 import type { Alert } from '../message.ts';
 
 export class Refusal extends Error {

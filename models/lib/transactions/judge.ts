@@ -1,6 +1,6 @@
 /**
- * The clients' history of a transactional store, for the isolation checker. An operation is one transaction, however often it was
- * attempted. No client sees the reads of a rejected attempt.
+ * The clients' history of a transactional store, for the isolation checker. An operation is one
+ * transaction, however often it was attempted. No client sees the reads of a rejected attempt.
  */
 import {
   type Access as JudgedAccess,

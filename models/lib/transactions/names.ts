@@ -1,4 +1,7 @@
-/** The names of sessions, transactions and keys in generated histories, and the specification's constants for them. */
+/**
+ * The names of sessions, transactions and keys in generated histories, and the specification's
+ * constants for them.
+ */
 import { type Scope, similarNames } from 'lockstep/model';
 import type { Key, Range } from '../../../impl/lib/transactions/keys.ts';
 import { type Tx, txOf } from '../../../impl/lib/transactions/names.ts';

@@ -1,4 +1,7 @@
-/** Step properties of the exchange between a transactional store and its clients, which the specifications leave out. */
+/**
+ * Step properties of the exchange between a transactional store and its clients, which the
+ * specifications leave out.
+ */
 import {
   type NodeStep,
   type StepProperty,
@@ -20,7 +23,10 @@ interface Store {
   readonly sessions: ReadonlyMap<string, { readonly number: number; readonly end: string }>;
 }
 
-/** The accesses of the transaction that a reply belongs to, if its client still waits for that transaction. */
+/**
+ * The accesses of the transaction that a reply belongs to, if its client still waits for that
+ * transaction.
+ */
 export function awaited(world: World, { dest, number }: Reply): readonly Access[] | undefined {
   const client = world.nodes.get(dest)?.state as Client | undefined;
   return client?.number === number ? client.open?.accesses : undefined;
@@ -43,7 +49,10 @@ const requestIn = ({ node, event }: NodeStep): Message | undefined =>
 
 const writes = ({ type }: Access): boolean => type === 'write' || type === 'append';
 
-/** Requests of the previous transaction, and of this one before a restart. The network rarely delays one for so long. */
+/**
+ * Requests of the previous transaction, and of this one before a restart. The network rarely delays
+ * one for so long.
+ */
 function lateRequests({ dest: source, number, incarnation }: Reply): readonly Message[] {
   const previous = { source, dest: storeName, number: number - 1 };
   const beforeRestart = incarnation ? [{ ...previous, number, incarnation: incarnation - 1 }] : [];

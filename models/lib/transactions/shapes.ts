@@ -1,6 +1,7 @@
 /**
- * Transactions of two to four accesses, in shapes that conflict: reading one key and writing the next, reading
- * a range and writing into it, appending to two lists. In one world all of them are about lists, or all about registers.
+ * Transactions of two to four accesses, in shapes that conflict: reading one key and writing the
+ * next, reading a range and writing into it, appending to two lists. In one world all of them are
+ * about lists, or all about registers.
  */
 import type { TransactionalHistory } from 'lockstep/model';
 import type { Operation } from '../../../impl/lib/transactions/client.ts';

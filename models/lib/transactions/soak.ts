@@ -1,4 +1,7 @@
-/** What the soaks of the transactional stores share: an endless load on three keys, the bounds, and a fault that makes late copies common. */
+/**
+ * What the soaks of the transactional stores share: an endless load on three keys, the bounds, and
+ * a fault that makes late copies common.
+ */
 import type { SoakClientView } from 'lockstep/model';
 import { crash, type Event, restart, type SoakView } from 'lockstep/model';
 import type { Operation } from '../../../impl/lib/transactions/client.ts';
@@ -50,7 +53,10 @@ const setRestarts =
     return [];
   };
 
-/** The client repeats every request before the first copy has arrived. The soak's operator must call `restarts`. */
+/**
+ * The client repeats every request before the first copy has arrived. The soak's operator must call
+ * `restarts`.
+ */
 export const lateCopies = {
   name: 'late copies while the store restarts',
   kind: 'slow node',

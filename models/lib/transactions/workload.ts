@@ -1,4 +1,7 @@
-/** The workload of the transactional stores in generated histories: clients read, write, and give up. */
+/**
+ * The workload of the transactional stores in generated histories: clients read, write, and give
+ * up.
+ */
 import { callsOf, type Event, type NodeWorld, openOperation, type World } from 'lockstep/model';
 import type { Client, Operation } from '../../../impl/lib/transactions/client.ts';
 import type { Key, Range } from '../../../impl/lib/transactions/keys.ts';
@@ -24,7 +27,9 @@ export const givingUp = (node: string): Event => ({
   input: { type: 'give up' },
 });
 
-/** The events that one client may take next, without using a transaction number above `numbersMax`. */
+/**
+ * The events that one client may take next, without using a transaction number above `numbersMax`.
+ */
 export function eventsOf(
   world: World,
   client: string,

@@ -1,4 +1,7 @@
-/** Measures how many schedules `lockstep/concurrent` runs in a second, on the fixed examples, whose search never stops early. */
+/**
+ * Measures how many schedules `lockstep/concurrent` runs in a second, on the fixed examples, whose
+ * search never stops early.
+ */
 import { checkConcurrent, type Result } from '../../../concurrent/concurrent.ts';
 import { FixedCache } from '../../../examples/concurrent/cache.ts';
 import { FixedLock } from '../../../examples/concurrent/lock.ts';

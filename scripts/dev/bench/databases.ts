@@ -1,4 +1,7 @@
-/** Starts a database server in a temporary folder, for the benchmark and the tests of `env.database`. */
+/**
+ * Starts a database server in a temporary folder, for the benchmark and the tests of
+ * `env.database`.
+ */
 
 import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -24,7 +27,9 @@ export function isInstalled(program: string): boolean {
   return process.platform === 'linux' && spawnSync('sh', ['-c', look]).status === 0;
 }
 
-/** Debian keeps mariadbd outside a user's PATH, and .ci/run installs mongod into the cache folder. */
+/**
+ * Debian keeps mariadbd outside a user's PATH, and .ci/run installs mongod into the cache folder.
+ */
 const serverFolders = [
   ...(process.env.PATH ?? '').split(':'),
   '/usr/sbin',

@@ -1,7 +1,7 @@
 /**
- * Benchmarks a search that does not fit in memory, beside TLC with the same memory as its heap. Both
- * use all cores. The model is bench/large/Odometer.tla, with 1,953,125 states for each value of its
- * last wheel. Counts that are not those of the model are an error.
+ * Benchmarks a search that does not fit in memory, beside TLC with the same memory as its heap.
+ * Both use all cores. The model is bench/large/Odometer.tla, with 1,953,125 states for each value
+ * of its last wheel. Counts that are not those of the model are an error.
  */
 import { join } from 'node:path';
 import { temporary, temporaryFolder } from '../../command/evidence.ts';

@@ -1,7 +1,8 @@
 /**
- * How the cost of a write grows with the stored data. Each store runs as `lockstep run` configures it, in this process, and each
- * write has a new key. The cost at n keys is the processor time of all nodes for the writes from n/2 to n, divided by their
- * number, so it includes timers, compaction and garbage collection.
+ * How the cost of a write grows with the stored data. Each store runs as `lockstep run` configures
+ * it, in this process, and each write has a new key. The cost at n keys is the processor time of
+ * all nodes for the writes from n/2 to n, divided by their number, so it includes timers,
+ * compaction and garbage collection.
  */
 import type { Model } from '../../../harness/conformance/model/model.ts';
 import type { World } from '../../../harness/simulation/world.ts';
@@ -64,7 +65,10 @@ export interface WriteCost {
   readonly writtenBytes: number;
 }
 
-/** The small store is filled five times and the median counts, since the first runs also pay for compilation. */
+/**
+ * The small store is filled five times and the median counts, since the first runs also pay for
+ * compilation.
+ */
 export async function measureGrowth(
   name: string,
   largeKeys: number,

@@ -1,6 +1,7 @@
 /**
- * All nodes of a protocol in this process, without faults: messages arrive in order and syncs succeed at once. Records are
- * encoded and compacted as the runtime does it. Sockets, real disks and the encoding of messages cost nothing here.
+ * All nodes of a protocol in this process, without faults: messages arrive in order and syncs
+ * succeed at once. Records are encoded and compacted as the runtime does it. Sockets, real disks
+ * and the encoding of messages cost nothing here.
  */
 import type { Effect, NodeId, Outcome, Program, Protocol, Step } from '../../../impl/protocol.ts';
 import { toBytes } from '../../../impl/runtime/cbor.ts';

@@ -1,7 +1,8 @@
 /**
- * A three-server Raft store with values of 1 MB, in real processes as `lockstep run raft` starts them. It is filled while one
- * follower is down, that follower catches up by a snapshot, and all processes are killed with SIGKILL. Then the follower's disk
- * alone must give back every value. Throws where a value is wrong, a node stops by itself, or a phase does not end.
+ * A three-server Raft store with values of 1 MB, in real processes as `lockstep run raft` starts
+ * them. It is filled while one follower is down, that follower catches up by a snapshot, and all
+ * processes are killed with SIGKILL. Then the follower's disk alone must give back every value.
+ * Throws where a value is wrong, a node stops by itself, or a phase does not end.
  */
 
 import { setTimeout as pause } from 'node:timers/promises';
@@ -21,7 +22,10 @@ export interface Phase {
 const servers = ['s1', 's2', 's3'];
 const valueBytes = 1_000_000;
 const waitMillisMax = 300_000;
-/** A leader's snapshot lags behind its state, so it has every key only if the keys are written more than once. */
+/**
+ * A leader's snapshot lags behind its state, so it has every key only if the keys are written more
+ * than once.
+ */
 const rounds = 3;
 
 function valueFor(key: number, round: number): string {
@@ -100,7 +104,10 @@ class LargeStore {
     await this.call({ type: 'get', key: 'first' });
   }
 
-  /** Only a leader answers, so each answer counts only if `server` still leads in the same term after it. */
+  /**
+   * Only a leader answers, so each answer counts only if `server` still leads in the same term
+   * after it.
+   */
   async readFrom(server: NodeId): Promise<void> {
     for (let key = 0; key < this.#keys; ) {
       const term = await this.#makeLeader(server);

@@ -85,7 +85,8 @@ function eventsUntil({ honest, spec, seed, eventsMax }: Ground, mutated: Model):
       if (events === before) return undefined;
     }
   } catch (error) {
-    // As in check-mutant.ts: some bugs do not even let the nodes start, or leave a state that the mapping cannot read.
+    // As in check-mutant.ts: some bugs do not even let the nodes start, or leave a state that the
+    // mapping cannot read.
     if (error instanceof ProgramError || error instanceof MappingError) return events;
     throw error;
   }

@@ -5,8 +5,8 @@ import { temporary } from '../../command/evidence.ts';
 import { writeOwned } from '../../command/owned-path.ts';
 
 /**
- * Its reader knows only the layout of reading.ts, and checks nothing. It prints its processor time in
- * microseconds.
+ * Its reader knows only the layout of reading.ts, and checks nothing. It prints its processor time
+ * in microseconds.
  */
 const source = `package main
 import ("bufio"; "fmt"; "os"; "strings"; "syscall"; "github.com/anishathalye/porcupine")

@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- quick [protocol...]`: how many named mutants of the code the quick check of `npm test` detects,
- * without their hints. The target is three quarters.
+ * `npm run bench -- quick [protocol...]`: how many named mutants of the code the quick check of
+ * `npm test` detects, without their hints. The target is three quarters.
  */
 
 import { quickCheck } from '../../../harness/conformance/checks/quick-check.ts';

@@ -1,4 +1,7 @@
-/** Benchmarks the whole command `lockstep judge` on a small and a large Jepsen history in EDN, including reading the file. */
+/**
+ * Benchmarks the whole command `lockstep judge` on a small and a large Jepsen history in EDN,
+ * including reading the file.
+ */
 
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,7 +16,10 @@ const lengths = [1_000, 1_000_000];
 const keys = 50;
 const processes = 10;
 
-/** Each batch has one concurrent operation per process, on different keys. Values repeat, so the check is a search. */
+/**
+ * Each batch has one concurrent operation per process, on different keys. Values repeat, so the
+ * check is a search.
+ */
 function* events(length: number): Generator<string> {
   const values: (number | 'nil')[] = Array(keys).fill('nil');
   let index = 0;

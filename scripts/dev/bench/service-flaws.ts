@@ -1,7 +1,8 @@
 /**
- * `npm run bench -- observe`: how soon a specification exposes flaws in ordinary async code, or with `without-spec` the client history.
- * The nine of fuzz/flaws.ts are planted in examples/replicated-service, and six in bench/services. Do not tune the search on those six.
- * With `from-corpus`, each search begins with the corpus that a search of the correct code has left.
+ * `npm run bench -- observe`: how soon a specification exposes flaws in ordinary async code, or
+ * with `without-spec` the client history. The nine of fuzz/flaws.ts are planted in
+ * examples/replicated-service, and six in bench/services. Do not tune the search on those six. With
+ * `from-corpus`, each search begins with the corpus that a search of the correct code has left.
  * With `with-states`, the tests of the example and of Raft name the states of service-states.ts.
  */
 
@@ -156,7 +157,10 @@ async function corpusOf(test: Test, seed: number): Promise<StoredRuns> {
 
 const ended = new Error('the search has ended');
 
-/** Without confirming or shrinking. `millisMax` would count elapsed time. A violation of another requirement is quoted. */
+/**
+ * Without confirming or shrinking. `millisMax` would count elapsed time. A violation of another
+ * requirement is quoted.
+ */
 async function search(test: Test, secondsMax: number): Promise<string> {
   const start = process.cpuUsage();
   const seconds = (): number => {

@@ -1,4 +1,6 @@
-/** The states for `npm run bench -- observe with-states`. They were written with the flaws in view. */
+/**
+ * The states for `npm run bench -- observe with-states`. They were written with the flaws in view.
+ */
 import type { Replica as RaftReplica } from '../../../bench/services/raft/replica.ts';
 import type { Cluster } from '../../../examples/replicated-service/cluster.ts';
 import type { Replica } from '../../../examples/replicated-service/replica.ts';

@@ -1,4 +1,7 @@
-/** `npm run bench -- soak [protocol...]`: the events that the soak simulates in a second of processor time. */
+/**
+ * `npm run bench -- soak [protocol...]`: the events that the soak simulates in a second of
+ * processor time.
+ */
 import { soakModel } from '../../../harness/conformance/checks/soak.ts';
 import { count, print } from '../../command/output.ts';
 import { locateModel } from '../../models/located-model.ts';

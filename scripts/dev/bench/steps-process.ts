@@ -1,6 +1,7 @@
 /**
- * One side of `npm run bench -- steps`: replays each protocol that the parent names, with the code of the checkout in the
- * working folder. Like a worker of `verify`, one process serves many protocols.
+ * One side of `npm run bench -- steps`: replays each protocol that the parent names, with the code
+ * of the checkout in the working folder. Like a worker of `verify`, one process serves many
+ * protocols.
  */
 import { pathToFileURL } from 'node:url';
 import type { ReplayResult } from '../../../harness/conformance/result/result.ts';

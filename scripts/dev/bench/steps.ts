@@ -1,6 +1,7 @@
 /**
- * `npm run bench -- steps [protocol...]`: the events that `replay` checks in a second of processor time, beside a released
- * version and beside the simulator alone. Both versions run at the same time, so other load slows them alike.
+ * `npm run bench -- steps [protocol...]`: the events that `replay` checks in a second of processor
+ * time, beside a released version and beside the simulator alone. Both versions run at the same
+ * time, so other load slows them alike.
  */
 
 import { type ChildProcess, execFileSync, fork } from 'node:child_process';
@@ -76,7 +77,10 @@ function changedFields(old: Measured, now: Measured): readonly string[] {
   return [...new Set(paths)];
 }
 
-/** The limit: the rate at which known events of the fixed scope are applied, without any choice or check. */
+/**
+ * The limit: the rate at which known events of the fixed scope are applied, without any choice or
+ * check.
+ */
 async function simulated(protocol: string): Promise<number> {
   const { replay } = await locateModel(protocol);
   const world = createWorld(replay.protocol, replay.options);

@@ -1,4 +1,7 @@
-/** How long a reader of the study site waits: for the front page, for the text of a page, and for the check of an edit. */
+/**
+ * How long a reader of the study site waits: for the front page, for the text of a page, and for
+ * the check of an edit.
+ */
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -29,7 +29,9 @@ export interface TlaRow extends Counts {
   readonly speedup: number;
   /** The time that more workers cannot shorten, as a share of the time with one worker. */
   readonly serialShare: number;
-  /** The speedup that Amdahl's law predicts for 8 cores, if the parallel work stays the same in sum. */
+  /**
+   * The speedup that Amdahl's law predicts for 8 cores, if the parallel work stays the same in sum.
+   */
   readonly predicted: number;
   /** Set if the counts differ between runs or from TLC's, or the engine did not finish. */
   readonly wrong: string | undefined;
@@ -40,7 +42,9 @@ export interface TlaModel {
   readonly config: string;
 }
 
-/** bench/tla/*.cfg, and the protocols' large configurations that `check --thorough` expects to pass. */
+/**
+ * bench/tla/*.cfg, and the protocols' large configurations that `check --thorough` expects to pass.
+ */
 export async function tlaModels(): Promise<readonly TlaModel[]> {
   const own = readdirSync(join(root, 'bench', 'tla')).filter((file) => file.endsWith('.cfg'));
   const configs = own.sort().map((file) => join(root, 'bench', 'tla', file));

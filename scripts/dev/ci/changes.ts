@@ -1,4 +1,7 @@
-/** Asks git what has changed in a checkout. It imports no harness, because Vitest's configuration loads it. */
+/**
+ * Asks git what has changed in a checkout. It imports no harness, because Vitest's configuration
+ * loads it.
+ */
 import { execFileSync } from 'node:child_process';
 
 /** Without a base, .ci/run counts the commits of this many hours before the last one. */
@@ -40,7 +43,10 @@ export function recentPoint(root: string): string {
   return older === '' ? git(root, 'hash-object', '-t', 'tree', '/dev/null') : older;
 }
 
-/** The files that differ from a commit, uncommitted and untracked ones included. Markdown is left out. */
+/**
+ * The files that differ from a commit, uncommitted and untracked ones included. Markdown is left
+ * out.
+ */
 export function changedFiles(root: string, commit: string): readonly string[] {
   return [
     git(root, 'diff', '-z', '--name-only', '--no-renames', commit),

@@ -4,10 +4,15 @@ import { withImports } from '../../../harness/conformance/mutants/imported-file.
 import { filesBelow, textOf } from '../../../harness/files.ts';
 import { isOwnFile } from './changes.ts';
 
-/** Unlike designs, which between them use settings, clocks, further mappings, disk faults and listeners. */
+/**
+ * Unlike designs, which between them use settings, clocks, further mappings, disk faults and
+ * listeners.
+ */
 const sample: readonly string[] = ['two-phase-commit', 'raft', 'dns-resolution', 'write-ahead-log'];
 
-/** The most changed protocols that join the sample. Each costs about as much again as its `verify`. */
+/**
+ * The most changed protocols that join the sample. Each costs about as much again as its `verify`.
+ */
 const sampledMax = 4;
 
 /** The files on which the verification of every protocol depends. */
@@ -36,7 +41,10 @@ export function chooseProtocols(
   return { verified, sampled: [...sample, ...mostChanged.slice(0, sampledMax)] };
 }
 
-/** Whether a file of its own has changed, or one that its model imports, or a shared module that it names. */
+/**
+ * Whether a file of its own has changed, or one that its model imports, or a shared module that it
+ * names.
+ */
 function isAffected(root: string, protocol: string, changed: readonly string[]): boolean {
   const imports = withImports([`models/${protocol}/model.ts`], (path) => textOf(join(root, path)));
   const modules = modulesOf(root, protocol);
@@ -45,7 +53,10 @@ function isAffected(root: string, protocol: string, changed: readonly string[]):
   );
 }
 
-/** The paths of the shared modules whose names occur in the protocol's modules, or in such a shared one. */
+/**
+ * The paths of the shared modules whose names occur in the protocol's modules, or in such a shared
+ * one.
+ */
 function modulesOf(root: string, protocol: string): ReadonlySet<string> {
   const shared = filesBelow(join(root, 'specs', 'lib'), '.tla');
   const reached = new Set(filesBelow(join(root, 'specs', protocol), '.tla'));

@@ -1,4 +1,7 @@
-/** Chooses the slow suites that .ci/run leaves to the full suite, because their subject is unchanged. */
+/**
+ * Chooses the slow suites that .ci/run leaves to the full suite, because their subject is
+ * unchanged.
+ */
 
 export interface Suite {
   /** The paths of its files begin with one of these. */

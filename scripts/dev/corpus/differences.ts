@@ -33,7 +33,8 @@ function traceDifference(tlc: readonly string[], engine: readonly string[]): str
   return plainDifference(tlc.length, engine.length);
 }
 
-// Where a bound depends on the state TLC does not look for actions inside it, and names the whole next-state relation.
+// Where a bound depends on the state TLC does not look for actions inside it, and names the whole
+// next-state relation.
 function comparable(state: string, other: string): string {
   const isWhole = [state, other].some((text) => text.startsWith('<Next>'));
   return isWhole ? state.replace(/^<\w+>/, '') : state;

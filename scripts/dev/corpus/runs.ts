@@ -1,6 +1,7 @@
 /**
- * The corpus of test/harness/tla/corpus: every .cfg there is a run. Its module is the longest prefix of its name that is a .tla
- * file beside it, unless its first line says otherwise: `\* spec: ../other/Module.tla`, or `\* options: --no-deadlock`.
+ * The corpus of test/harness/tla/corpus: every .cfg there is a run. Its module is the longest
+ * prefix of its name that is a .tla file beside it, unless its first line says otherwise:
+ * `\* spec: ../other/Module.tla`, or `\* options: --no-deadlock`.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
@@ -48,7 +49,9 @@ export interface Answer {
   readonly generated: number;
   readonly depth: number;
   readonly violated?: string;
-  /** One text for each state, without white space: the action, then the variables in TLC's order. */
+  /**
+   * One text for each state, without white space: the action, then the variables in TLC's order.
+   */
   readonly trace?: readonly string[];
   /** The output of Print and PrintT, without white space. */
   readonly printed?: string;

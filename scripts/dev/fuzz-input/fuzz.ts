@@ -1,6 +1,7 @@
 /**
- * `npm run fuzz:input`: mutated specifications, configurations and traces. The engine may reject or run them. It must
- * not crash, hang, run out of memory, run their code, or reject them without a location.
+ * `npm run fuzz:input`: mutated specifications, configurations and traces. The engine may reject or
+ * run them. It must not crash, hang, run out of memory, run their code, or reject them without a
+ * location.
  *
  *     npm run fuzz:input -- [--cases 10000] [--from 0] [--case 4711]
  */

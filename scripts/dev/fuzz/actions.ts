@@ -17,7 +17,10 @@ export interface StateVariable {
   readonly clip: (expression: string) => string;
 }
 
-/** An operator of the module that takes or is an action: how to write a call that assigns these variables. */
+/**
+ * An operator of the module that takes or is an action: how to write a call that assigns these
+ * variables.
+ */
 export interface ActionOperator {
   readonly name: string;
   readonly assigns: readonly string[];

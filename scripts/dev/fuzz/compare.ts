@@ -69,8 +69,9 @@ const known: readonly KnownDifference[] = [
     name: notComputed,
     applies: (tlc) => 'value' in tlc && /<expression line| \\(cup|cap)? /.test(tlc.value),
   },
-  // Between typed model values of two types, or one and any other value, TLC fails if it comes to compare the two: which
-  // elements of a set it compares depends on the order in which they are listed.
+  // Between typed model values of two types, or one and any other value, TLC fails if it comes to
+  // compare the two: which elements of a set it compares depends on the order in which they are
+  // listed.
   { name: 'typed model values', applies: whereTlcFails(/typed model value/) },
   { name: 'typed model values', applies: whereTlcGoesOn(/./, /typed model value/) },
   {

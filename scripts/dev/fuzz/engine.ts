@@ -69,7 +69,10 @@ export interface Run {
 
 const limits = { statesMax: 20_000, secondsMax: 20 };
 
-/** Like `run`, but with an exit code that TLC never has if several workers give another result than one. */
+/**
+ * Like `run`, but with an exit code that TLC never has if several workers give another result than
+ * one.
+ */
 export function runWithWorkers(files: Files): Run {
   const alone = run(files);
   if (load(files) instanceof DiagnosticError) return alone;

@@ -1,7 +1,7 @@
 /**
- * The engine against the official TLC: expressions are compared by value or by failing, modules by verdict, counts, depth
- * and trace. Modules also run with several workers. A case on which they differ is shrunk and printed. Not part of
- * the test suite: it needs a JDK and the jar.
+ * The engine against the official TLC: expressions are compared by value or by failing, modules by
+ * verdict, counts, depth and trace. Modules also run with several workers. A case on which they
+ * differ is shrunk and printed. Not part of the test suite: it needs a JDK and the jar.
  *
  *   npm run fuzz:tla -- --expressions 20000 --modules 1000 --seed 7 --jar tla2tools.jar
  *

@@ -1,4 +1,7 @@
-/** Small modules with a behaviour, and a configuration: variables with few values, so that a search ends soon. */
+/**
+ * Small modules with a behaviour, and a configuration: variables with few values, so that a search
+ * ends soon.
+ */
 import { type ActionOperator, Actions, type StateVariable } from './actions.ts';
 import { Choices, type Tape } from './choices.ts';
 import { Expressions } from './expressions.ts';

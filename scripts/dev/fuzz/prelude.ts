@@ -1,4 +1,7 @@
-/** What every batch of expressions and every module starts with: constants, operators of all shapes, instances. */
+/**
+ * What every batch of expressions and every module starts with: constants, operators of all shapes,
+ * instances.
+ */
 
 export const preludeConfig = [
   'CONSTANTS ma = ma mb = mb mc = mc ta = A_ta tb = B_tb',

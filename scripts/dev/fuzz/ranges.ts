@@ -12,7 +12,10 @@ export function namedSet(of: Type): string | undefined {
   return undefined;
 }
 
-/** A set that may be raised to a power or be the domain of a set of functions: at most three elements. */
+/**
+ * A set that may be raised to a power or be the domain of a set of functions: at most three
+ * elements.
+ */
 export function smallSet(g: Generator, of: Type, scope: Scope): string {
   const { choices } = g;
   const names = g.known(setOf(of), scope);
@@ -23,8 +26,9 @@ export function smallSet(g: Generator, of: Type, scope: Scope): string {
 }
 
 /**
- * A set that a bound variable ranges over. TLC enumerates unions of described sets with repetitions, which shows in
- * counts of states; where the parts of a union come from elsewhere the engine cannot tell (a known difference).
+ * A set that a bound variable ranges over. TLC enumerates unions of described sets with
+ * repetitions, which shows in counts of states; where the parts of a union come from elsewhere the
+ * engine cannot tell (a known difference).
  */
 export function domain(g: Generator, of: Type, scope: Scope): string {
   const { choices } = g;
@@ -58,7 +62,10 @@ interface Bounds {
   readonly inner: Scope;
 }
 
-/** `x \in S`, `x, y \in S`, `<<x, y>> \in S`, `x \in S, y \in T` or `x \in S, <<y, z>> \in T`, and the scope inside. */
+/**
+ * `x \in S`, `x, y \in S`, `<<x, y>> \in S`, `x \in S, y \in T` or `x \in S, <<y, z>> \in T`, and
+ * the scope inside.
+ */
 export function bounds(g: Generator, scope: Scope): Bounds {
   const { choices } = g;
   const x = choices.fresh('x');

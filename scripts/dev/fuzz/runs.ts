@@ -53,7 +53,10 @@ export function isEvaluation(exit: number): boolean {
   return exit === 14 || (exit >= 75 && exit <= 77) || exit === 255;
 }
 
-/** TLC gives an incomplete successor as one more state of the trace, which the engine cannot: it has no value there. */
+/**
+ * TLC gives an incomplete successor as one more state of the trace, which the engine cannot: it has
+ * no value there.
+ */
 function traceOf(tlc: Run): number {
   return /^2109 /m.test(tlc.text) ? tlc.traceLength - 1 : tlc.traceLength;
 }
@@ -81,7 +84,10 @@ function isOfNewFunction(tlc: Run, engine: Run): boolean {
   );
 }
 
-/** TLC does not see that a formula with SubBag is constant: it finds no initial state, where the engine refuses. */
+/**
+ * TLC does not see that a formula with SubBag is constant: it finds no initial state, where the
+ * engine refuses.
+ */
 function isStart(tlc: Run, engine: Run): boolean {
   return tlc.exit === 0 && tlc.distinct === 0 && engine.exit === 151;
 }

@@ -173,7 +173,10 @@ export class Tlc {
     });
   }
 
-  /** A new JVM. It runs a module with all the standard ones first, so that later runs find its tables warm. */
+  /**
+   * A new JVM. It runs a module with all the standard ones first, so that later runs find its
+   * tables warm.
+   */
   private async start(): Promise<void> {
     const options = [
       `-Djava.io.tmpdir=${this.folder}`,
@@ -227,7 +230,9 @@ function unescaped(text: string): string {
   return text.replaceAll(/\\(.)/g, (_, letter: string) => (letter === 'n' ? '\n' : letter));
 }
 
-/** Its names must not be those of generated modules: TLC orders strings by when it first met them. */
+/**
+ * Its names must not be those of generated modules: TLC orders strings by when it first met them.
+ */
 const warmUp: Files = {
   module: 'WarmUp',
   spec: String.raw`---- MODULE WarmUp ----

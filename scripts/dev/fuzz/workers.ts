@@ -1,4 +1,7 @@
-/** Checks a specification with one worker or with several, and describes the outcome so that the two can be compared. */
+/**
+ * Checks a specification with one worker or with several, and describes the outcome so that the two
+ * can be compared.
+ */
 import { type CheckOptions, check } from '../../../harness/tla/check.ts';
 import type { CheckOutcome } from '../../../harness/tla/outcomes.ts';
 import { describeOutcome } from '../../../harness/tla/report.ts';

@@ -1,6 +1,6 @@
 /**
- * Why Maelstrom may pass a node whose run did not pass here. Maelstrom is not run, so each remark names a check or a fault
- * that it lacks, and promises no verdict.
+ * Why Maelstrom may pass a node whose run did not pass here. Maelstrom is not run, so each remark
+ * names a check or a fault that it lacks, and promises no verdict.
  */
 import type { Verdict } from '../../../harness/conformance/api.ts';
 import type { History, Operation } from '../../../harness/consistency/api.ts';

@@ -49,7 +49,10 @@ export function maelstromSystem(
   };
 }
 
-/** Returns the function by which a client sends a request and gets its result. An error reply is thrown. */
+/**
+ * Returns the function by which a client sends a request and gets its result. An error reply is
+ * thrown.
+ */
 function asker(
   router: Router,
   client: string,
@@ -69,7 +72,10 @@ function asker(
   };
 }
 
-/** A file, or a program with arguments. Nodes run in their own folders, so the names of files become absolute. */
+/**
+ * A file, or a program with arguments. Nodes run in their own folders, so the names of files become
+ * absolute.
+ */
 function commandOf(bin: string): SystemCommand {
   const isFile = (word: string): boolean => {
     try {

@@ -1,4 +1,7 @@
-/** Maelstrom's workloads: which of ours generates the load for each, and how its requests and replies are spelt. */
+/**
+ * Maelstrom's workloads: which of ours generates the load for each, and how its requests and
+ * replies are spelt.
+ */
 import { unreadIn } from '../../../harness/consistency/api.ts';
 import type { SystemInput } from '../../../harness/system.ts';
 import { type CreateWorkload, counter, workloads } from '../system/workloads.ts';
@@ -34,7 +37,10 @@ const ofTransactions = (input: SystemInput): Exchange => ({
   field: 'txn',
 });
 
-/** A set or counter. `add` is the request that adds, `argument` its field, and `field` the result of a read. */
+/**
+ * A set or counter. `add` is the request that adds, `argument` its field, and `field` the result of
+ * a read.
+ */
 function convergent(
   create: CreateWorkload,
   [add, argument]: readonly [string, string],
@@ -50,7 +56,9 @@ function convergent(
   };
 }
 
-/** Only Maelstrom nodes get this request, so it is not among the inputs that users' systems handle. */
+/**
+ * Only Maelstrom nodes get this request, so it is not among the inputs that users' systems handle.
+ */
 const echo: CreateWorkload = () => {
   let count = 0;
   return {

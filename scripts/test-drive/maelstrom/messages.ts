@@ -1,4 +1,6 @@
-/** The messages of Maelstrom's protocol: one JSON object per line, with `src`, `dest` and `body`. */
+/**
+ * The messages of Maelstrom's protocol: one JSON object per line, with `src`, `dest` and `body`.
+ */
 import { parseExactJson, Unread } from '../../../harness/consistency/api.ts';
 
 export type Body = { readonly type: string } & Readonly<Record<string, unknown>>;
@@ -15,10 +17,16 @@ export const errorCodes = {
   preconditionFailed: 22,
 } as const;
 
-/** The codes that guarantee that a request had no effect. Timeouts (0), crashes (13) and custom codes do not. */
+/**
+ * The codes that guarantee that a request had no effect. Timeouts (0), crashes (13) and custom
+ * codes do not.
+ */
 export const definiteCodes: ReadonlySet<unknown> = new Set([1, 10, 11, 12, 14, 20, 21, 22, 30]);
 
-/** `undefined` if the line is not a message. Numbers that a double would round, such as 64-bit identifiers, stay exact. */
+/**
+ * `undefined` if the line is not a message. Numbers that a double would round, such as 64-bit
+ * identifiers, stay exact.
+ */
 export function parseMessage(line: string): Message | undefined {
   try {
     const { src, dest, body } = parseExactJson(line) as Message;

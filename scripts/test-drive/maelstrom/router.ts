@@ -1,4 +1,7 @@
-/** Routes Maelstrom messages between the standard input and output of nodes, the services, and Lockstep's clients. */
+/**
+ * Routes Maelstrom messages between the standard input and output of nodes, the services, and
+ * Lockstep's clients.
+ */
 import type { ChildProcess } from 'node:child_process';
 import type { Writable } from 'node:stream';
 import { CommandError } from '../../command/command-error.ts';
@@ -10,7 +13,10 @@ import { createServices } from './services.ts';
 /** Messages between nodes take up to this long, so they are reordered. */
 const latencyMillis = 5;
 const lineLengthMax = 64 * 2 ** 20;
-/** A node that does not read its input, such as a paused one, loses the messages beyond this backlog. */
+/**
+ * A node that does not read its input, such as a paused one, loses the messages beyond this
+ * backlog.
+ */
 const backlogMax = 64 * 2 ** 20;
 
 export class Router {
@@ -64,7 +70,9 @@ export class Router {
     return error;
   }
 
-  /** `node` wrote the line. Its `src` may differ: a node may forward a client's request unchanged. */
+  /**
+   * `node` wrote the line. Its `src` may differ: a node may forward a client's request unchanged.
+   */
   #route(node: string, line: string, network: Network): void {
     const message = parseMessage(line);
     if (message === undefined) {

@@ -1,6 +1,6 @@
 /**
- * Maelstrom's services, which nodes may use as storage. The weak stores really return stale values, because a node that
- * depends on fresh ones must fail.
+ * Maelstrom's services, which nodes may use as storage. The weak stores really return stale values,
+ * because a node that depends on fresh ones must fail.
  */
 import { sameContent } from '../../../harness/consistency/api.ts';
 import { type Body, errorCodes, exactJson } from './messages.ts';
@@ -50,8 +50,9 @@ function linearizableStore(): Service {
 const lagMax = 32;
 
 /**
- * Each node has a position in the one order of all writes, and it only moves forward. A request that changes nothing is
- * served at a random position between the node's and the present. A change moves the node to the present.
+ * Each node has a position in the one order of all writes, and it only moves forward. A request
+ * that changes nothing is served at a random position between the node's and the present. A change
+ * moves the node to the present.
  */
 function sequentialStore(random: () => number): Service {
   const versions = new Map<string, Version[]>();
@@ -80,7 +81,10 @@ function sequentialStore(random: () => number): Service {
 
 const replicaCount = 5;
 
-/** A random replica serves each request. Before that, two random replicas may exchange the key; the later write wins. */
+/**
+ * A random replica serves each request. Before that, two random replicas may exchange the key; the
+ * later write wins.
+ */
 function lastWriteWinsStore(random: () => number): Service {
   const keys = new Map<string, (Version | undefined)[]>();
   const anyReplica = (): number => Math.floor(random() * replicaCount);

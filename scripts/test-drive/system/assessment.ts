@@ -1,4 +1,7 @@
-/** What a run shows beyond the check of its history: lost writes, gaps in the evidence, errors and downtime. */
+/**
+ * What a run shows beyond the check of its history: lost writes, gaps in the evidence, errors and
+ * downtime.
+ */
 import type { Verdict } from '../../../harness/conformance/api.ts';
 import { count, plural } from '../../command/output.ts';
 import { type Write, writesOf } from './ledger.ts';
@@ -66,7 +69,10 @@ export interface ErrorCount {
   readonly count: number;
 }
 
-/** The most frequent first. Errors that differ only in numbers, other than a leading code, are of one kind. */
+/**
+ * The most frequent first. Errors that differ only in numbers, other than a leading code, are of
+ * one kind.
+ */
 export function errorCounts({ history, refusals }: SystemRun): readonly ErrorCount[] {
   const counts = new Map<string, ErrorCount>();
   const add = (outcome: ErrorCount['outcome'], error: string): void => {
@@ -79,7 +85,10 @@ export function errorCounts({ history, refusals }: SystemRun): readonly ErrorCou
   return [...counts.values()].sort((a, b) => b.count - a.count);
 }
 
-/** The seconds of load in which no client got an answer. Gaps that the pace of the clients explains do not count. */
+/**
+ * The seconds of load in which no client got an answer. Gaps that the pace of the clients explains
+ * do not count.
+ */
 export function secondsWithoutAnswers(
   { history, loadEnd }: SystemRun,
   { clients, rate }: Plan,

@@ -1,4 +1,7 @@
-/** One client of a system. It connects on demand, records every request, and reconnects when its connection is suspect. */
+/**
+ * One client of a system. It connects on demand, records every request, and reconnects when its
+ * connection is suspect.
+ */
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
   errorText,
@@ -15,15 +18,24 @@ export interface ClientOptions {
   readonly deployment: Deployment;
   readonly recorder: Recorder;
   readonly timeoutMillis: number;
-  /** Receives the errors of connection attempts. No request was sent, so they are not in the history. */
+  /**
+   * Receives the errors of connection attempts. No request was sent, so they are not in the
+   * history.
+   */
   readonly onRefused: (error: string) => void;
   readonly isFinal?: boolean;
 }
 
 const connectMillisMin = 2_000;
-/** The pause before a client reconnects. It limits the number of unknown outcomes, which make checking expensive. */
+/**
+ * The pause before a client reconnects. It limits the number of unknown outcomes, which make
+ * checking expensive.
+ */
 const backoffMillis = 100;
-/** After this many definite errors in a row, the connection may be closed or lead to a former primary. */
+/**
+ * After this many definite errors in a row, the connection may be closed or lead to a former
+ * primary.
+ */
 const failuresMax = 5;
 
 export function isRead(input: SystemInput): boolean {

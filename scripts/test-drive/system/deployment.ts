@@ -1,4 +1,7 @@
-/** A running system: its processes and network, its start-up, and the faults that can be injected into it. */
+/**
+ * A running system: its processes and network, its start-up, and the faults that can be injected
+ * into it.
+ */
 import type { ChildProcess } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errorText, withTimeout } from '../../../harness/consistency/api.ts';
@@ -10,7 +13,10 @@ import { NodeProcesses } from './processes.ts';
 
 /** A system that may route its nodes' messages itself, over their standard input and output. */
 export interface DrivenSystem extends System {
-  /** Whether the error says that the key does not exist. A final read takes that for an answer, and so notices lost data. */
+  /**
+   * Whether the error says that the key does not exist. A final read takes that for an answer, and
+   * so notices lost data.
+   */
   isAbsent?(error: { readonly code?: unknown }): boolean;
   readonly router?: {
     /** Called after every start of a node. `fail` ends the test drive with an error. */

@@ -1,4 +1,7 @@
-/** `lockstep test-drive --system` and `--bin`: runs an external system under load and faults, and reports the verdict. */
+/**
+ * `lockstep test-drive --system` and `--bin`: runs an external system under load and faults, and
+ * reports the verdict.
+ */
 
 import { join } from 'node:path';
 import { worst } from '../../../harness/conformance/api.ts';
@@ -78,7 +81,10 @@ async function runWithProgress(plan: NamedPlan, json: boolean | undefined): Prom
   }
 }
 
-/** Writes the history and checks the file, so that `judge` gives the same result. `undefined` if there is nothing to check. */
+/**
+ * Writes the history and checks the file, so that `judge` gives the same result. `undefined` if
+ * there is nothing to check.
+ */
 async function checkOf(
   file: string,
   run: SystemRun,

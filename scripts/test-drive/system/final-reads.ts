@@ -1,6 +1,7 @@
 /**
- * The final reads: after all faults have healed, every entry node is asked for every key that was ever written. They use
- * new connections, because an old one may still lead to a former primary that has the lost writes.
+ * The final reads: after all faults have healed, every entry node is asked for every key that was
+ * ever written. They use new connections, because an old one may still lead to a former primary
+ * that has the lost writes.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { checkConvergence, type Operation, sameContent } from '../../../harness/consistency/api.ts';
@@ -107,7 +108,8 @@ class Readers {
 
   /** Dequeues at each node until it has nothing left. Returns each node's last reply. */
   async drain(input: SystemInput): Promise<readonly Operation[]> {
-    // A faulty queue may never be empty. No correct one has more elements than the history has operations.
+    // A faulty queue may never be empty. No correct one has more elements than the history has
+    // operations.
     let left = this.#options.recorder.history().length;
     const replies: Operation[] = [];
     for (const client of this.#clients) {

@@ -1,6 +1,7 @@
 /**
- * Compares final reads with the writes that were acknowledged. A level without real-time order, such as serializable,
- * allows a read of any old state, so its checker accepts a system that has lost data. This comparison does not.
+ * Compares final reads with the writes that were acknowledged. A level without real-time order,
+ * such as serializable, allows a read of any old state, so its checker accepts a system that has
+ * lost data. This comparison does not.
  */
 import type { History, Operation } from '../../../harness/consistency/api.ts';
 import type { SystemInput } from '../../../harness/system.ts';
@@ -14,9 +15,15 @@ export interface Write {
 }
 
 export interface Audit {
-  /** Acknowledged writes that no order explains: an element that is missing, or a write to a register that is empty. */
+  /**
+   * Acknowledged writes that no order explains: an element that is missing, or a write to a
+   * register that is empty.
+   */
   readonly lost: readonly Write[];
-  /** Acknowledged writes to a register that now holds a value which was written entirely before them. */
+  /**
+   * Acknowledged writes to a register that now holds a value which was written entirely before
+   * them.
+   */
   readonly overtaken: readonly Write[];
 }
 
@@ -25,7 +32,10 @@ export function keyOf(input: SystemInput): string {
   return input.type === 'txn' ? String(input.accesses[0]![1]) : 'key' in input ? input.key : '';
 }
 
-/** The writes of an operation that took effect or may have. A grant, an identifier and an echo count as one. */
+/**
+ * The writes of an operation that took effect or may have. A grant, an identifier and an echo count
+ * as one.
+ */
 export function writesOf(operation: Operation): Write[] {
   const { outcome, output } = operation;
   const input = operation.input as SystemInput;
@@ -53,7 +63,10 @@ export class Ledger {
     return (this.#writes.get(key) ?? []).filter(({ operation }) => operation.outcome === 'ok');
   }
 
-  /** Covers registers and lists. For other objects, the checker of every level notices a loss itself. */
+  /**
+   * Covers registers and lists. For other objects, the checker of every level notices a loss
+   * itself.
+   */
   audit({ input, output }: Operation): Audit {
     const request = input as SystemInput;
     if (request.type !== 'get' && request.type !== 'txn') return { lost: [], overtaken: [] };

@@ -1,6 +1,7 @@
 /**
- * Ports and partitions on 127.0.0.1. Nodes reach each other through relays. Members of a cluster advertise one address to
- * all peers, so a relay belongs to the destination, and finds the calling node in /proc.
+ * Ports and partitions on 127.0.0.1. Nodes reach each other through relays. Members of a cluster
+ * advertise one address to all peers, so a relay belongs to the destination, and finds the calling
+ * node in /proc.
  */
 import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
@@ -13,7 +14,10 @@ const host = '127.0.0.1';
 interface Link {
   readonly to: string;
   readonly sockets: readonly [near: Socket, far: Socket];
-  /** The calling node, or null for a caller that is not a node. It is looked up during the first partition. */
+  /**
+   * The calling node, or null for a caller that is not a node. It is looked up during the first
+   * partition.
+   */
   from?: string | null;
 }
 
@@ -63,7 +67,10 @@ export class Network {
     return (from === this.#isolated) !== (to === this.#isolated);
   }
 
-  /** Separates the node from all others, or with `undefined` heals the partition. Clients still reach every node. */
+  /**
+   * Separates the node from all others, or with `undefined` heals the partition. Clients still
+   * reach every node.
+   */
   isolate(node: string | undefined): void {
     this.#isolated = node;
     for (const link of this.#links) this.#regulate(link);
@@ -111,7 +118,10 @@ export class Network {
   }
 }
 
-/** Below the ephemeral range, so that no outgoing connection takes a node's port while the node is down. */
+/**
+ * Below the ephemeral range, so that no outgoing connection takes a node's port while the node is
+ * down.
+ */
 const [portMin, portCount] = [20_000, 10_000];
 
 async function listen(server: Server): Promise<number> {

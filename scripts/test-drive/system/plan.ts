@@ -1,4 +1,7 @@
-/** Turns the options of `test-drive --system` and `--bin` into a plan. Every mistake is refused before a process starts. */
+/**
+ * Turns the options of `test-drive --system` and `--bin` into a plan. Every mistake is refused
+ * before a process starts.
+ */
 import { basename, join } from 'node:path';
 import {
   elleLevel,

@@ -1,4 +1,7 @@
-/** Finds a process's descendants and sockets in /proc. Without /proc, a process has no known descendants or sockets. */
+/**
+ * Finds a process's descendants and sockets in /proc. Without /proc, a process has no known
+ * descendants or sockets.
+ */
 import { readdirSync, readlinkSync } from 'node:fs';
 import { readSource } from '../../../harness/files.ts';
 
@@ -18,7 +21,9 @@ export function canInspectProcesses(): boolean {
   return textOf('/proc/net/tcp') !== '';
 }
 
-/** The process and its descendants. Its process group is not enough: PostgreSQL's children leave it. */
+/**
+ * The process and its descendants. Its process group is not enough: PostgreSQL's children leave it.
+ */
 export function treeOf(pid: number): number[] {
   const children = namesIn(`/proc/${pid}/task`).flatMap(
     (task) => textOf(`/proc/${pid}/task/${task}/children`).match(/\d+/g) ?? [],
@@ -36,7 +41,10 @@ export function signalAll(pids: readonly number[], signal: NodeJS.Signals): void
   for (const pid of pids) orElse(() => process.kill(pid, signal), true);
 }
 
-/** Stops the process, its group and its descendants, including any that are forked meanwhile. Returns the tree. */
+/**
+ * Stops the process, its group and its descendants, including any that are forked meanwhile.
+ * Returns the tree.
+ */
 export function freeze(pid: number): readonly number[] {
   const stopped = new Set<number>();
   signalAll([-pid], 'SIGSTOP');

@@ -1,4 +1,7 @@
-/** Starts, signals and ends the processes of a system's nodes. None outlives Lockstep, even if Lockstep is killed. */
+/**
+ * Starts, signals and ends the processes of a system's nodes. None outlives Lockstep, even if
+ * Lockstep is killed.
+ */
 
 import { type ChildProcess, execFileSync, type StdioOptions, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -23,12 +26,15 @@ export interface ProcessOptions {
   readonly onExit: (why: string) => void;
 }
 
-/** How long nodes get to shut down after SIGINT. PostgreSQL leaves shared memory behind after SIGKILL. */
+/**
+ * How long nodes get to shut down after SIGINT. PostgreSQL leaves shared memory behind after
+ * SIGKILL.
+ */
 const shutdownMillis = 3_000;
 
 /**
- * Each line of the watchdog's input lists the processes to end. The input ends when Lockstep does, however that happens.
- * The argument is the folder of the nodes.
+ * Each line of the watchdog's input lists the processes to end. The input ends when Lockstep does,
+ * however that happens. The argument is the folder of the nodes.
  */
 const watchdogScript = `
 while read -r line; do ids=$line; done
@@ -43,7 +49,10 @@ export class NodeProcesses {
   readonly #user: { readonly uid?: number; readonly gid?: number };
   readonly #watchdog: ChildProcess;
   readonly #nodes = new Map<string, ChildProcess>();
-  /** Every running child, including those of `run`, with the descendants that it had when it was paused. */
+  /**
+   * Every running child, including those of `run`, with the descendants that it had when it was
+   * paused.
+   */
   readonly #children = new Map<ChildProcess, readonly number[]>();
   #isClosed = false;
 

@@ -1,4 +1,7 @@
-/** One run against an external system: start-up, load under faults, load without faults, and the final reads. */
+/**
+ * One run against an external system: start-up, load under faults, load without faults, and the
+ * final reads.
+ */
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
   type AnnotatedOperation,
@@ -180,7 +183,10 @@ interface Scene {
   readonly load: Load;
 }
 
-/** Injects the kinds of fault in turn, so that a short run has each. Resolves after the last one has healed. */
+/**
+ * Injects the kinds of fault in turn, so that a short run has each. Resolves after the last one has
+ * healed.
+ */
 async function injectFaults(
   plan: Plan,
   { deployment, schedule, recorder, load }: Scene,

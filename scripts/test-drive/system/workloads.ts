@@ -1,6 +1,7 @@
 /**
- * The workloads for external systems. fast-check draws the requests from a seed. Every value is written once, so that a
- * read identifies its write, and keys retire after some writes, so that the check of each stays cheap.
+ * The workloads for external systems. fast-check draws the requests from a seed. Every value is
+ * written once, so that a read identifies its write, and keys retire after some writes, so that the
+ * check of each stays cheap.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
@@ -12,7 +13,10 @@ export interface Workload {
   readonly object?: string;
   /** Sends one client's next request, or a short sequence of them. */
   step(client: Pick<Client, 'name' | 'call'>): Promise<unknown>;
-  /** The requests that read everything that was ever written. A `dequeue` is repeated until the queue is empty. */
+  /**
+   * The requests that read everything that was ever written. A `dequeue` is repeated until the
+   * queue is empty.
+   */
   finalReads(): readonly SystemInput[];
 }
 
@@ -61,7 +65,10 @@ class KeyPool {
     return [this.toRead(slot), ++this.#slots[slot]!.writes];
   }
 
-  /** Includes retired keys: a key may retire while a server is down, and nothing else would show what it lost. */
+  /**
+   * Includes retired keys: a key may retire while a server is down, and nothing else would show
+   * what it lost.
+   */
   all(): readonly number[] {
     return Array.from({ length: this.#count }, (_, key) => key);
   }
@@ -110,7 +117,9 @@ const registers =
     };
   };
 
-/** Reads become rarer as the set grows, so that the history's size stays proportional to its length. */
+/**
+ * Reads become rarer as the set grows, so that the history's size stays proportional to its length.
+ */
 const set: CreateWorkload = (seed) => {
   const next = drawn(fc.nat(2 ** 30), seed);
   let size = 0;
@@ -152,7 +161,10 @@ const queue: CreateWorkload = (seed) => {
   };
 };
 
-/** Milliseconds for which a lock is held. A few holders stall, as in a long garbage collection, and outlast a short lease. */
+/**
+ * Milliseconds for which a lock is held. A few holders stall, as in a long garbage collection, and
+ * outlast a short lease.
+ */
 const holdMillis = fc.nat(29).map((choice) => (choice === 0 ? 400 : 2));
 
 const lock: CreateWorkload = (seed) => {

@@ -1,4 +1,7 @@
-/** `lockstep check` on what projects keep beside a specification: logs, CONFIG sections and Toolbox models. */
+/**
+ * `lockstep check` on what projects keep beside a specification: logs, CONFIG sections and Toolbox
+ * models.
+ */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';

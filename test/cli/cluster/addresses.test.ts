@@ -1,4 +1,7 @@
-/** A cluster on several machines: what its file of addresses may say, and two halves that find each other. */
+/**
+ * A cluster on several machines: what its file of addresses may say, and two halves that find each
+ * other.
+ */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';

@@ -1,4 +1,7 @@
-/** Which folders a run continues, deletes and refuses, and which nodes may come back with an empty disk. */
+/**
+ * Which folders a run continues, deletes and refuses, and which nodes may come back with an empty
+ * disk.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

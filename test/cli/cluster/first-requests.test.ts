@@ -1,4 +1,7 @@
-/** What a cluster offers from its start: all operations of `lockstep call`, and the listener's examples. */
+/**
+ * What a cluster offers from its start: all operations of `lockstep call`, and the listener's
+ * examples.
+ */
 import { Resolver } from 'node:dns/promises';
 import { expect, test, vi } from 'vitest';
 import { askControl } from '../../../scripts/cluster/control.ts';

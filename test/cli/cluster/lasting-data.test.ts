@@ -1,4 +1,7 @@
-/** Where `lockstep run` keeps lasting data, and what it does when the operator has changed that folder. */
+/**
+ * Where `lockstep run` keeps lasting data, and what it does when the operator has changed that
+ * folder.
+ */
 import { execSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -27,7 +30,10 @@ function enterNewFolder(): void {
   onTestFinished(() => process.chdir(before));
 }
 
-/** Runs the cluster for one call, and returns what it has printed. The call is repeated if it times out. */
+/**
+ * Runs the cluster for one call, and returns what it has printed. The call is repeated if it times
+ * out.
+ */
 async function runFor(options: Options, words: string, answer = '"ok"'): Promise<string> {
   const cluster = await start(options);
   const file = clusterToCall('raft', options.data) as ClusterFile;

@@ -1,4 +1,7 @@
-/** What the network of a test drive does to messages: never more than the model says that its protocol stands. */
+/**
+ * What the network of a test drive does to messages: never more than the model says that its
+ * protocol stands.
+ */
 import { expect, test } from 'vitest';
 import { type Fault, usualFaults } from '../../../harness/simulation/fault.ts';
 import type { LinkAssumption } from '../../../harness/simulation/world.ts';

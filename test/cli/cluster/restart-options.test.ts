@@ -1,4 +1,7 @@
-/** `lockstep run` on a folder with data: another tick is refused where it matters, backups are restored, and lost servers are replaced by new ones. */
+/**
+ * `lockstep run` on a folder with data: another tick is refused where it matters, backups are
+ * restored, and lost servers are replaced by new ones.
+ */
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';

@@ -1,4 +1,7 @@
-/** `lockstep run` and `lockstep call` as they are typed: a cluster answers, survives a kill, ends, and is found again. */
+/**
+ * `lockstep run` and `lockstep call` as they are typed: a cluster answers, survives a kill, ends,
+ * and is found again.
+ */
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -118,7 +121,8 @@ test.runIf(isWhole)(
     for (const value of ['one', 'two']) {
       const client = start(...part, 'c1');
       await client.until(/lockstep call raft/);
-      // With a new disk the client would repeat a request number, and get the answer to its earlier put.
+      // With a new disk the client would repeat a request number, and get the answer to its earlier
+      // put.
       expect(await call('put', 'x', value)).toBe('null\n');
       expect(await call('get', 'x')).toBe(`${value}\n`);
       expect(await call()).toContain('s1: is on another machine');

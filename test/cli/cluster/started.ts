@@ -50,7 +50,10 @@ export function startRun(home: string, words: readonly string[]): Started {
   };
 }
 
-/** The same command with all nodes in this process, which takes a fraction of the time. Resolves when they are up. */
+/**
+ * The same command with all nodes in this process, which takes a fraction of the time. Resolves
+ * when they are up.
+ */
 export async function runHere(word: string, options: RunCommandOptions): Promise<RunningHere> {
   let text = '';
   const output = vi.spyOn(process.stdout, 'write').mockImplementation((piece) => {

@@ -1,4 +1,6 @@
-/** What a node reports of its state is whole while the state is small, and small when it is large. */
+/**
+ * What a node reports of its state is whole while the state is small, and small when it is large.
+ */
 import { deserialize, serialize } from 'node:v8';
 import { expect, test } from 'vitest';
 import { sortedMap } from '../../../impl/lib/collections/sorted-map.ts';

@@ -1,4 +1,7 @@
-/** `judge` reads histories as they are stored: several files, folders, pipes, Porcupine's operations, and very large files. */
+/**
+ * `judge` reads histories as they are stored: several files, folders, pipes, Porcupine's
+ * operations, and very large files.
+ */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

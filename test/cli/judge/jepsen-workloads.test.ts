@@ -1,4 +1,7 @@
-/** `judge` on what Jepsen's users have: banks and counters, Elle's names, failed writes, and files with gaps. */
+/**
+ * `judge` on what Jepsen's users have: banks and counters, Elle's names, failed writes, and files
+ * with gaps.
+ */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';

@@ -1,4 +1,7 @@
-/** Where the first value or the rule of an object decides the verdict, `judge` says so and names the option. */
+/**
+ * Where the first value or the rule of an object decides the verdict, `judge` says so and names the
+ * option.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,7 @@
-/** What `replay` and `validate` say about files of another revision. test/released.test.ts opens the files of all protocols. */
+/**
+ * What `replay` and `validate` say about files of another revision. test/released.test.ts opens the
+ * files of all protocols.
+ */
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

@@ -1,4 +1,7 @@
-/** The examples give the verdicts that docs/systems.md lists, on real servers. A test is skipped if its server is missing. */
+/**
+ * The examples give the verdicts that docs/systems.md lists, on real servers. A test is skipped if
+ * its server is missing.
+ */
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { isInstalled } from '../../../scripts/dev/bench/databases.ts';
@@ -10,7 +13,10 @@ const { drive } = driver();
 
 const has = (program: string): boolean => isWhole && isInstalled(program);
 
-/** A run that should show a violation is repeated until it does. Any other is repeated only while it is vacuous. */
+/**
+ * A run that should show a violation is repeated until it does. Any other is repeated only while it
+ * is vacuous.
+ */
 async function expectVerdict(
   verdict: string,
   name: string,

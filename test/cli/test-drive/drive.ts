@@ -23,7 +23,9 @@ export const fixture = (name: string): string => join(root, 'test/cli/test-drive
 
 interface Options {
   readonly seconds?: number;
-  /** A slow machine may get too little done. The run is repeated, twice as long, until this holds. */
+  /**
+   * A slow machine may get too little done. The run is repeated, twice as long, until this holds.
+   */
   readonly isEnough?: (result: Driven) => boolean;
 }
 
@@ -51,7 +53,10 @@ export function processesIn(folder: string): readonly string[] {
   });
 }
 
-/** Runs `work` with the nodes' temporary folders in a new folder, and returns what is left of them: files and processes. */
+/**
+ * Runs `work` with the nodes' temporary folders in a new folder, and returns what is left of them:
+ * files and processes.
+ */
 export async function leftoversOf(
   work: (temporary: string) => Promise<unknown>,
 ): Promise<readonly string[]> {

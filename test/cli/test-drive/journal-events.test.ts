@@ -1,4 +1,7 @@
-/** What the nodes of a run write into their journals is the run again: most are written from runs of the simulator here. */
+/**
+ * What the nodes of a run write into their journals is the run again: most are written from runs of
+ * the simulator here.
+ */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -83,7 +86,10 @@ test.each(['two-phase-commit', 'saga', 'idempotency-keys'])('%s', async (name) =
   expect(Math.min(crashes.idle, crashes.cut)).toBeGreaterThan(0);
 });
 
-/** The same run, except that the last half of what a node had queued before its crash was never sent. */
+/**
+ * The same run, except that the last half of what a node had queued before its crash was never
+ * sent.
+ */
 function withUnsent(first: World, events: readonly Event[]): readonly Applied[] {
   const steps: Applied[] = [];
   let world = first;

@@ -1,4 +1,7 @@
-/** `test-drive --system` never says `ok` for a system that lost data, refuses mistakes early, and leaves nothing behind. */
+/**
+ * `test-drive --system` never says `ok` for a system that lost data, refuses mistakes early, and
+ * leaves nothing behind.
+ */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,7 @@
-/** The bundled specifications open in the official tools, with the paths of their READMEs and of the editor settings. */
+/**
+ * The bundled specifications open in the official tools, with the paths of their READMEs and of the
+ * editor settings.
+ */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -38,7 +41,10 @@ function modulesIn(folder: string): string[] {
   return files.filter((file) => !extended.includes(file));
 }
 
-/** A line for ParseModules.java. Folders without modules are left out, so that equal searches are made once. */
+/**
+ * A line for ParseModules.java. Folders without modules are left out, so that equal searches are
+ * made once.
+ */
 function request(file: string, workingFolder: string, paths: readonly string[]): string {
   const folders = ['.', ...paths]
     .map((path) => resolve(workingFolder, path))

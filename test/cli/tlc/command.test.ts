@@ -1,4 +1,7 @@
-/** `lockstep tlc` with the real TLC: the paths of the tools, and verdicts that TLC's "No error" does not justify. */
+/**
+ * `lockstep tlc` with the real TLC: the paths of the tools, and verdicts that TLC's "No error" does
+ * not justify.
+ */
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';

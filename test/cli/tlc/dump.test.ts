@@ -18,7 +18,9 @@ Next == Come \\/ Pay
 ====
 `;
 
-/** States are named in the order in which they appear; TLC's fingerprints are others in each run. */
+/**
+ * States are named in the order in which they appear; TLC's fingerprints are others in each run.
+ */
 function renamed(text: string): readonly string[] {
   const names = new Map<string, string>();
   const name = (id: string): string => {

@@ -1,6 +1,7 @@
 /**
- * What TLC 1.7.4 said, with `-tool`, about the small specifications in recorded/specs, and the exit code it left with.
- * Recorded once; run.test.ts runs them again where there is a Java, and sees that TLC still says so.
+ * What TLC 1.7.4 said, with `-tool`, about the small specifications in recorded/specs, and the exit
+ * code it left with. Recorded once; run.test.ts runs them again where there is a Java, and sees
+ * that TLC still says so.
  */
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';

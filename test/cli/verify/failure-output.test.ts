@@ -1,4 +1,6 @@
-/** A failure on the command line: one screen, reported once, and available before shrinking ends. */
+/**
+ * A failure on the command line: one screen, reported once, and available before shrinking ends.
+ */
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -35,7 +37,8 @@ test('--details adds the rest of the report, and --no-shrink skips the blame', a
 
 test('Ctrl-C prints the best failure so far, with a command that repeats it', async () => {
   await own.create('slow', ['slow.ts', bug[1], bug[2]]);
-  // Each repetition of the bug is slow, so that shrinking is still going on when the signal arrives.
+  // Each repetition of the bug is slow, so that shrinking is still going on when the signal
+  // arrives.
   const wait = 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 200)';
   own.change('slow/slow.ts', bug[2], `(id <= total && ${wait}, ${bug[2]})`);
   const child = spawn(process.execPath, [join(root, 'bin/lockstep.js'), 'replay', 'slow'], {

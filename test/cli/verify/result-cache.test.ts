@@ -1,4 +1,6 @@
-/** A result is given again only while all that it depends on is the same: each kind of edit once. */
+/**
+ * A result is given again only while all that it depends on is the same: each kind of edit once.
+ */
 import { createHash } from 'node:crypto';
 import fs, {
   appendFileSync,

@@ -1,6 +1,6 @@
 /**
- * A test protocol with hidden state: a dealer draws a card, shows it on request, and draws again. The card is not
- * visible until it is shown, so a mapping can leave it to be inferred.
+ * A test protocol with hidden state: a dealer draws a card, shows it on request, and draws again.
+ * The card is not visible until it is shown, so a mapping can leave it to be inferred.
  */
 
 import { defineModel } from '../../../harness/conformance/model/define-model.ts';

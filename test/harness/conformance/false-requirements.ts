@@ -1,4 +1,7 @@
-/** The tally with one false requirement of each kind, and the project with the configurations that they need. */
+/**
+ * The tally with one false requirement of each kind, and the project with the configurations that
+ * they need.
+ */
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -82,7 +85,10 @@ export function tallyWith({
   });
 }
 
-/** Its clients count replies, and write a record at the third. The specification sees nothing of that. */
+/**
+ * Its clients count replies, and write a record at the third. The specification sees nothing of
+ * that.
+ */
 const countsCopies = tally(clients, {
   client: (honest) => ({
     receive(client: Client & { copies?: number }, message, now) {

@@ -1,7 +1,8 @@
 /**
- * The checker against the definition in specs/lib/Linearizability.tla, evaluated by the engine on small histories of every
- * object of specs/lib/objects. The object is that module too: what it does with the operations of the histories is written
- * down as a table, which the definition reads. So neither side of the comparison is the TypeScript of the other.
+ * The checker against the definition in specs/lib/Linearizability.tla, evaluated by the engine on
+ * small histories of every object of specs/lib/objects. The object is that module too: what it does
+ * with the operations of the histories is written down as a table, which the definition reads. So
+ * neither side of the comparison is the TypeScript of the other.
  */
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -23,7 +24,10 @@ import { library } from '../../../scripts/repository.ts';
 import { cases } from '../../effort.ts';
 import { type ObjectCase, objectCases } from './object-cases.ts';
 
-/** The number of histories for each object, by length. Four operations take ten times as long as three. */
+/**
+ * The number of histories for each object, by length. Four operations take ten times as long as
+ * three.
+ */
 const wanted = new Map([
   [2, cases(20, 10)],
   [3, cases(50, 25)],
@@ -68,7 +72,10 @@ function numbering() {
   };
 }
 
-/** An object as `After(state, input)`, for the operations of some histories; states, inputs and outputs are numbers. */
+/**
+ * An object as `After(state, input)`, for the operations of some histories; states, inputs and
+ * outputs are numbers.
+ */
 function asTable(object: AnyObject, histories: readonly History[]) {
   const [stateOf, inputOf, outputOf] = [numbering(), numbering(), numbering()];
   const rows = new Map<number, Map<number, string>>();

@@ -1,4 +1,7 @@
-/** Every object, its module in specs/lib/objects, and operations that distinguish it from the others. */
+/**
+ * Every object, its module in specs/lib/objects, and operations that distinguish it from the
+ * others.
+ */
 import type { AnyObject } from '../../../harness/consistency/linearizability/steps.ts';
 import { bank } from '../../../harness/consistency/objects/bank.ts';
 import { casRegister } from '../../../harness/consistency/objects/cas-register.ts';
@@ -37,7 +40,10 @@ const cas = (key: object) =>
   }));
 const x = { key: 'x' };
 
-/** Lists the grants that the module's `StepMax` allows; the object itself allows any gap and lists one. */
+/**
+ * Lists the grants that the module's `StepMax` allows; the object itself allows any gap and lists
+ * one.
+ */
 function fencingLockWithGaps(): AnyObject {
   const object: AnyObject = fencingLock();
   return {

@@ -1,4 +1,7 @@
-/** Each way to state a requirement, made false, under each way to run. Every cell fails, or says that it did not check. */
+/**
+ * Each way to state a requirement, made false, under each way to run. Every cell fails, or says
+ * that it did not check.
+ */
 import { rmSync } from 'node:fs';
 import { afterAll, describe, expect, test } from 'vitest';
 import { quickCheck } from '../../../harness/conformance/checks/quick-check.ts';
@@ -205,7 +208,10 @@ test('every command that verifies a protocol has a row, or gives no verdict on i
   expect(commands.filter((name) => !rows.includes(name)).sort()).toEqual(without.sort());
 });
 
-/** The fields that state no requirement of their own: they describe, bound or group, or add to another field's row. */
+/**
+ * The fields that state no requirement of their own: they describe, bound or group, or add to
+ * another field's row.
+ */
 type OtherField =
   | ('name' | 'files' | 'topic' | 'book' | 'sources' | 'revisions' | 'recorded' | 'lesson' | 'run')
   | ('replay' | 'refine' | 'refineAlso' | 'soak' | 'mapping' | 'mappings' | 'checks')

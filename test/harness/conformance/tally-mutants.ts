@@ -1,4 +1,6 @@
-/** The tally's model with its mutants. The mutation tests reload this module with patched sources. */
+/**
+ * The tally's model with its mutants. The mutation tests reload this module with patched sources.
+ */
 import { patch } from '../../../harness/conformance/model/mutant.ts';
 import { tallyModel } from './tally-model.ts';
 

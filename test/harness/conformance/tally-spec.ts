@@ -1,4 +1,7 @@
-/** The tally in TLA+, as text, so that a test can plant a bug in it; loaded by the engine from memory. */
+/**
+ * The tally in TLA+, as text, so that a test can plant a bug in it; loaded by the engine from
+ * memory.
+ */
 import { grammarFiles } from '../../../harness/files.ts';
 import { loadSpec } from '../../../harness/tla/engine.ts';
 import { memoryResolver } from '../../../harness/tla/resolver.ts';
@@ -67,7 +70,10 @@ export interface SpecOptions {
   readonly config?: string;
 }
 
-/** With the constants of the model's replay (three calls a client, two crashes), or of its refine (one and one). */
+/**
+ * With the constants of the model's replay (three calls a client, two crashes), or of its refine
+ * (one and one).
+ */
 export function tallySpec(size: 'replay' | 'refine', options: SpecOptions = {}) {
   const { find, replace = '' } = options;
   if (find !== undefined && tallyText.split(find).length !== 2)

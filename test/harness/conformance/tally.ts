@@ -1,6 +1,7 @@
 /**
- * A protocol for tests: clients add one to a tally that a server keeps. Requests may be lost or come twice, so clients
- * repeat them and the server remembers the last one of each; its log survives crashes, everything else does not.
+ * A protocol for tests: clients add one to a tally that a server keeps. Requests may be lost or
+ * come twice, so clients repeat them and the server remembers the last one of each; its log
+ * survives crashes, everything else does not.
  */
 import type { Effect, Envelope, NodeId, Program, Protocol, Step } from '../../../impl/protocol.ts';
 

@@ -1,4 +1,7 @@
-/** What `verify --details` lists as not checked, and how each kind of check takes an item off the list. */
+/**
+ * What `verify --details` lists as not checked, and how each kind of check takes an item off the
+ * list.
+ */
 import { describe, expect, it } from 'vitest';
 import { defineSettings } from '../../../harness/conformance/model/define-model.ts';
 import type { Model } from '../../../harness/conformance/model/model.ts';

@@ -5,7 +5,8 @@ import { kv } from '../../../harness/consistency/objects/kv.ts';
 import { queue } from '../../../harness/consistency/objects/queue.ts';
 import { get, ok, put, read } from './operations.ts';
 
-// Twelve concurrent enqueues, then a dequeue of a value that was never there: all orders must be tried.
+// Twelve concurrent enqueues, then a dequeue of a value that was never there: all orders must be
+// tried.
 const hard: History = [
   ...Array.from({ length: 12 }, (_, i) =>
     ok(`p${i}`, [i, 50 + i], { type: 'enqueue', value: i }, null),

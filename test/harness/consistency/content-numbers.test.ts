@@ -5,7 +5,10 @@ import { ContentNumbers } from '../../../harness/consistency/content-numbers.ts'
 import { contentKey } from '../../../harness/consistency/plain.ts';
 import { cases } from '../../effort.ts';
 
-/** Few names and values, so that the same data come up often, and arrays that look like the fields of a record. */
+/**
+ * Few names and values, so that the same data come up often, and arrays that look like the fields
+ * of a record.
+ */
 const plain = fc.letrec((tie) => ({
   value: fc.oneof(
     { maxDepth: 3 },

@@ -1,6 +1,6 @@
 /**
- * Definitions in specs/lib, evaluated on histories: by the engine, which says what they say, and by TLC, which is asked
- * whether that is so. Histories and verdicts are TLA+ expressions.
+ * Definitions in specs/lib, evaluated on histories: by the engine, which says what they say, and by
+ * TLC, which is asked whether that is so. Histories and verdicts are TLA+ expressions.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

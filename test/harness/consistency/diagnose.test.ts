@@ -1,4 +1,7 @@
-/** The mistakes that objects name after a violation: each on an example, and never on a history that is linearizable. */
+/**
+ * The mistakes that objects name after a violation: each on an example, and never on a history that
+ * is linearizable.
+ */
 import { describe, expect, it } from 'vitest';
 import type { History } from '../../../harness/consistency/history.ts';
 import { explainViolation } from '../../../harness/consistency/linearizability/explain.ts';

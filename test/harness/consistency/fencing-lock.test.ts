@@ -1,4 +1,7 @@
-/** The fencing lock accepts what correct locks on Redis, etcd and ZooKeeper answer, and still rejects broken ones. */
+/**
+ * The fencing lock accepts what correct locks on Redis, etcd and ZooKeeper answer, and still
+ * rejects broken ones.
+ */
 import { expect, it } from 'vitest';
 import { checkLinearizable } from '../../../harness/consistency/linearizability/linearizability.ts';
 import { fencingLock } from '../../../harness/consistency/objects/fencing-lock.ts';

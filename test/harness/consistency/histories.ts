@@ -1,7 +1,7 @@
 /**
- * Generated histories. Clients call one operation after another, with waits and durations of a few ticks so that ties
- * happen. Outputs come from a real run with a hidden order (then the history is linearizable), possibly with some outputs
- * replaced (then it may not be), or are drawn at random.
+ * Generated histories. Clients call one operation after another, with waits and durations of a few
+ * ticks so that ties happen. Outputs come from a real run with a hidden order (then the history is
+ * linearizable), possibly with some outputs replaced (then it may not be), or are drawn at random.
  */
 import fc from 'fast-check';
 import type {
@@ -88,7 +88,8 @@ function perform(object: AnyObject, plans: readonly Plan[]): History {
   let state = object.initial;
   const outputs = new Map<Plan, unknown>();
   for (const { plan } of [...timed].sort((a, b) => a.at - b.at)) {
-    // Of the unknown operations every other one takes effect; late ones only matter in the broken histories.
+    // Of the unknown operations every other one takes effect; late ones only matter in the broken
+    // histories.
     if (plan.outcome === 'fail' || (plan.outcome === 'info' && plan.answer % 2 === 0)) continue;
     const answers = object.apply(state, plan.input);
     const answer = answers[plan.answer % answers.length]!;

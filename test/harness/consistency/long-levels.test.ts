@@ -100,7 +100,10 @@ describe('hundreds of transactions under snapshot isolation', () => {
 });
 
 describe('no level is unknown below one that holds, or above one that is violated', () => {
-  /** Small limits leave some levels unknown. The clock advances by one millisecond whenever it is read. */
+  /**
+   * Small limits leave some levels unknown. The clock advances by one millisecond whenever it is
+   * read.
+   */
   function* limits() {
     for (let seed = 0; seed < cases(60, 20); seed++) {
       let now = 0;

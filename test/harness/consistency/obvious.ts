@@ -1,6 +1,7 @@
 /**
- * Linearizability read straight from its definition, for histories of a few operations: every order that respects real
- * time is tried, nothing is remembered, partitions are ignored. Shares no code with the checkers.
+ * Linearizability read straight from its definition, for histories of a few operations: every order
+ * that respects real time is tried, nothing is remembered, partitions are ignored. Shares no code
+ * with the checkers.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { History, Operation, SequentialObject } from '../../../harness/consistency/history.ts';
@@ -33,8 +34,9 @@ function subsets<T>(elements: readonly T[]): T[][] {
 }
 
 /**
- * The same for longer histories: breadth first over (operations placed, state), each pair once. At most 30 operations.
- * Those that are excused happened in their time and as they were seen, or not at all.
+ * The same for longer histories: breadth first over (operations placed, state), each pair once. At
+ * most 30 operations. Those that are excused happened in their time and as they were seen, or not
+ * at all.
  */
 export function linearizableBySets(
   history: History,

@@ -24,7 +24,10 @@ const yesNo = fc.boolean();
 const input = (fields: Record<string, fc.Arbitrary<unknown>>, ...types: string[]) =>
   fc.record({ type: fc.constantFrom(...types), ...fields });
 
-/** A register that may answer with any of its last two values: nondeterministic, with states that matter. */
+/**
+ * A register that may answer with any of its last two values: nondeterministic, with states that
+ * matter.
+ */
 const blurred: SequentialObject<readonly number[], { type: string; value?: number }, unknown> = {
   name: 'blurred-register',
   initial: [0],

@@ -49,7 +49,10 @@ describe('operations that end and begin in one tick of the clock', () => {
     );
   });
 
-  /** A fine clock made coarse: what was linearizable must not become a violation that is called certain. */
+  /**
+   * A fine clock made coarse: what was linearizable must not become a violation that is called
+   * certain.
+   */
   it('never make a violation of what was none', () => {
     let chosen = 0;
     fc.assert(

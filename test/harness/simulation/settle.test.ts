@@ -17,8 +17,8 @@ import { everything, pickList, randomRun } from './runs.ts';
 const call: Event = { type: 'call', node: 'c', operation: 0 };
 
 /**
- * No node may lose records, by disk loss or an old backup: a client that forgets its request number is ignored, and a
- * server that forgets its requests counts them twice.
+ * No node may lose records, by disk loss or an old backup: a client that forgets its request number
+ * is ignored, and a server that forgets its requests counts them twice.
  */
 const losingRecords: readonly Fault[] = ['disk loss', 'old backup'];
 const keepDisks = {

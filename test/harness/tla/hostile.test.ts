@@ -131,7 +131,8 @@ Inv == TRUE`;
     },
   );
 
-  // The errors are V8's own: growing a value so far in a specification takes seconds, and gigabytes.
+  // The errors are V8's own: growing a value so far in a specification takes seconds, and
+  // gigabytes.
   it.each([
     ['a string', () => 'x'.padEnd(2 ** 30)],
     ['an array', () => new Array(2 ** 32)],

@@ -1,6 +1,7 @@
 /**
- * Small specifications with the verdict, counts, depth and trace length of TLC 2.19: how initial and next states are
- * computed. Those of agree/recorded/specs.txt are written by hand, the others come from the fuzzer's generator.
+ * Small specifications with the verdict, counts, depth and trace length of TLC 2.19: how initial
+ * and next states are computed. Those of agree/recorded/specs.txt are written by hand, the others
+ * come from the fuzzer's generator.
  */
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -15,7 +16,10 @@ const records: Recorded[] = JSON.parse(readFileSync(file, 'utf8'));
 
 beforeAll(() => loadGrammar(grammarFiles));
 
-/** TLC has no counts where an initial state breaks an invariant, and of a failed evaluation only the exit code is kept. */
+/**
+ * TLC has no counts where an initial state breaks an invariant, and of a failed evaluation only the
+ * exit code is kept.
+ */
 function expected({ kind, distinct, generated, depth, name, traceLength }: Recorded): object {
   if (isError(kind)) return { kind };
   // TLC accepts a specification without an initial state, which the engine calls vacuous.
@@ -35,7 +39,10 @@ function title({ spec }: Recorded): string {
     .slice(0, 150);
 }
 
-/** TLC computes a function that a variable gets when it makes a number of the state: then all errors are 75. */
+/**
+ * TLC computes a function that a variable gets when it makes a number of the state: then all errors
+ * are 75.
+ */
 const isOfNewFunction = ({ spec }: Recorded): boolean =>
   spec.includes("|-> 1 \\div (i - 1)]\nInit == x = 1\nNext == x' = f\n");
 

@@ -1,4 +1,7 @@
-/** Searches that find no error and still prove nothing: without an initial state, or with random values. */
+/**
+ * Searches that find no error and still prove nothing: without an initial state, or with random
+ * values.
+ */
 import { expect, test } from 'vitest';
 import { checkInductive } from '../../../harness/tla/induction.ts';
 import { load, run } from './run.ts';

@@ -1,4 +1,6 @@
-/** Small specifications given as text, checked in memory: what the engine's tests are written with. */
+/**
+ * Small specifications given as text, checked in memory: what the engine's tests are written with.
+ */
 import { grammarFiles } from '../../../harness/files.ts';
 import { type CheckOptions, check } from '../../../harness/tla/check.ts';
 import { type Diagnostic, DiagnosticError } from '../../../harness/tla/diagnostic.ts';
@@ -10,7 +12,10 @@ import { loadGrammar } from '../../../harness/tla/syntax/grammar.ts';
 
 await loadGrammar(grammarFiles);
 
-/** The body of module `Test`, between its header and its footer. Other modules come in by their names. */
+/**
+ * The body of module `Test`, between its header and its footer. Other modules come in by their
+ * names.
+ */
 export function load(
   body: string,
   config: string,

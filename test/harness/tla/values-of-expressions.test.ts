@@ -1,6 +1,7 @@
 /**
- * Expressions with the values that TLC 2.19 gives them, or null where it fails: one claim for each group of
- * agree/recorded/expressions.txt, and generated ones. `npm run fuzz:record` asks TLC again.
+ * Expressions with the values that TLC 2.19 gives them, or null where it fails: one claim for each
+ * group of agree/recorded/expressions.txt, and generated ones. `npm run fuzz:record` asks TLC
+ * again.
  */
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';

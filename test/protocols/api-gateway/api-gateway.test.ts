@@ -1,4 +1,7 @@
-/** The pure functions of the gateway against plain definitions, and the strength of its client condition. */
+/**
+ * The pure functions of the gateway against plain definitions, and the strength of its client
+ * condition.
+ */
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';

@@ -4,7 +4,9 @@ import type { DiskRecord } from '../../../impl/broadcast/message.ts';
 import { causalBroadcast, settled } from '../../../models/broadcast/deliveries.ts';
 import { Stage } from './stage.ts';
 
-/** Alice broadcasts twice and Bob replies. The function then changes the records on Carol's disk. */
+/**
+ * Alice broadcasts twice and Bob replies. The function then changes the records on Carol's disk.
+ */
 function edited(edit: (records: readonly DiskRecord[]) => readonly DiskRecord[]): Stage {
   const stage = new Stage();
   stage.say('alice', 'one').settle().say('alice', 'two').settle().say('bob', 'answer').settle();

@@ -1,4 +1,7 @@
-/** Gossip in a large group: how fast a message spreads, what it costs, and that peers are chosen at random. */
+/**
+ * Gossip in a large group: how fast a message spreads, what it costs, and that peers are chosen at
+ * random.
+ */
 import { expect, test } from 'vitest';
 import { nodeNames } from '../../../harness/conformance/model/node-names.ts';
 import { broadcastGroup } from '../../../impl/broadcast/broadcast.ts';
@@ -9,7 +12,10 @@ import { Stage } from './stage.ts';
 const size = 64;
 const nodes = nodeNames('n', size);
 
-/** Spreads one message. In a round all messages in flight arrive; if the network is empty, all timers fire. */
+/**
+ * Spreads one message. In a round all messages in flight arrive; if the network is empty, all
+ * timers fire.
+ */
 function spread(fanout: number, seed: number) {
   const program = broadcastGroup({ nodes, window: 1, kind: 'reliable', fanout, seed }).program(
     'n1',

@@ -1,4 +1,6 @@
-/** Delivery to the application: backpressure, the size of a reply, and snapshots without an inbox. */
+/**
+ * Delivery to the application: backpressure, the size of a reply, and snapshots without an inbox.
+ */
 import { expect, test } from 'vitest';
 import { broadcastGroup } from '../../../impl/broadcast/broadcast.ts';
 import { repliesOf } from '../../../models/broadcast/mapping.ts';

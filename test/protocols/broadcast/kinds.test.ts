@@ -1,4 +1,7 @@
-/** Each kind and order of broadcast keeps its own promise, and breaks the next stronger one on a run that is kept here. */
+/**
+ * Each kind and order of broadcast keeps its own promise, and breaks the next stronger one on a run
+ * that is kept here.
+ */
 import { expect, test } from 'vitest';
 import { Stage } from './stage.ts';
 

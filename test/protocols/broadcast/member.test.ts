@@ -1,4 +1,7 @@
-/** Cases that the model does not generate: odd names, a lasting cut of one link, and the removal of live nodes. */
+/**
+ * Cases that the model does not generate: odd names, a lasting cut of one link, and the removal of
+ * live nodes.
+ */
 import { expect, test } from 'vitest';
 import { always } from '../../../models/broadcast/deliveries.ts';
 import { remove } from '../../../models/broadcast/workload.ts';

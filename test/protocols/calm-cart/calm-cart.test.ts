@@ -1,4 +1,6 @@
-/** The lattice laws of a cart, which of its queries are monotonic, and the options of the protocol. */
+/**
+ * The lattice laws of a cart, which of its queries are monotonic, and the options of the protocol.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { calmCart } from '../../../impl/calm-cart/calm-cart.ts';

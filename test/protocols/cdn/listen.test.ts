@@ -1,4 +1,7 @@
-/** Real HTTP clients against `lockstep run cdn --listen`, with an outside origin that counts its requests. */
+/**
+ * Real HTTP clients against `lockstep run cdn --listen`, with an outside origin that counts its
+ * requests.
+ */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';

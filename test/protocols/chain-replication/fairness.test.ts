@@ -1,6 +1,7 @@
 /**
- * The model waives the fairness of three actions, because a client sends its request to only a few servers. That is the whole
- * reason: each waiver is needed for such clients, and none for clients that ask every server.
+ * The model waives the fairness of three actions, because a client sends its request to only a few
+ * servers. That is the whole reason: each waiver is needed for such clients, and none for clients
+ * that ask every server.
  */
 import { expect, test } from 'vitest';
 import { replay, replayEvents } from '../../../harness/conformance/checks/replay.ts';

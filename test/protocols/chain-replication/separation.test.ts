@@ -1,6 +1,7 @@
 /**
- * The next stronger condition fails: reads that may be one version behind are not linearizable, and a generated history shows it.
- * That they are one version behind at the most, and strong reads linearizable, is checked by replay.
+ * The next stronger condition fails: reads that may be one version behind are not linearizable, and
+ * a generated history shows it. That they are one version behind at the most, and strong reads
+ * linearizable, is checked by replay.
  */
 
 import { describe, expect, test } from 'vitest';

@@ -1,4 +1,7 @@
-/** A process that is killed loses its unsent messages. The specification is checked against that too. */
+/**
+ * A process that is killed loses its unsent messages. The specification is checked against that
+ * too.
+ */
 
 import { mkdirSync } from 'node:fs';
 import { expect, test } from 'vitest';

@@ -1,4 +1,7 @@
-/** A differential test against the library cockatiel. Both reject the same calls, but they treat late results differently. */
+/**
+ * A differential test against the library cockatiel. Both reject the same calls, but they treat
+ * late results differently.
+ */
 import { fc, test } from '@fast-check/vitest';
 import { BrokenCircuitError, ConsecutiveBreaker, circuitBreaker, handleAll } from 'cockatiel';
 import { afterEach, beforeEach, expect, vi } from 'vitest';

@@ -1,4 +1,6 @@
-/** The callers' condition rejects wrong histories, and the next stronger condition does not hold. */
+/**
+ * The callers' condition rejects wrong histories, and the next stronger condition does not hold.
+ */
 import { expect, test } from 'vitest';
 import type { Condition, FinishedRun } from '../../../harness/conformance/model/condition.ts';
 import type { RecordedOperation } from '../../../harness/simulation/world.ts';

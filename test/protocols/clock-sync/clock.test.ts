@@ -1,4 +1,7 @@
-/** The pure parts of the clock against their definitions, its options, and the condition on clients' histories. */
+/**
+ * The pure parts of the clock against their definitions, its options, and the condition on clients'
+ * histories.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createWorld } from '../../../harness/simulation/start.ts';

@@ -1,4 +1,7 @@
-/** The snapshot file against its definition, the options, the cost of a burst, and the condition on clients' histories. */
+/**
+ * The snapshot file against its definition, the options, the cost of a burst, and the condition on
+ * clients' histories.
+ */
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';

@@ -59,7 +59,10 @@ interface Losses {
   readonly trip: number;
 }
 
-/** Tables 1 and 2 of RFC 9438. The share is that of the average in the peak: of a line, or of the curve. */
+/**
+ * Tables 1 and 2 of RFC 9438. The share is that of the average in the peak: of a line, or of the
+ * curve.
+ */
 test.each([
   { name: 'NewReno', controller: newReno, trip: 100, every: 10_000, average: 120, share: 0.75 },
   { name: 'NewReno', controller: newReno, trip: 100, every: 100_000, average: 379, share: 0.75 },

@@ -1,4 +1,7 @@
-/** Two to four senders share a link: each gets its part, and the link stays busy. The figures in the README come from these tests. */
+/**
+ * Two to four senders share a link: each gets its part, and the link stays busy. The figures in the
+ * README come from these tests.
+ */
 import { expect, test } from 'vitest';
 import { cubic } from '../../../impl/congestion-control/cubic.ts';
 import { newReno } from '../../../impl/congestion-control/new-reno.ts';

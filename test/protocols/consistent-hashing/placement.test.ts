@@ -1,4 +1,7 @@
-/** How the ring and its alternatives spread keys, and how many move when a node joins. The table in the README is counted here. */
+/**
+ * How the ring and its alternatives spread keys, and how many move when a node joins. The table in
+ * the README is counted here.
+ */
 import { readFileSync } from 'node:fs';
 import { fc, test } from '@fast-check/vitest';
 import { describe, expect, test as plain } from 'vitest';

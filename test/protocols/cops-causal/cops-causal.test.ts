@@ -1,4 +1,7 @@
-/** The options of COPS, the test for a consistent cut, and the strength of the condition that clients are checked by. */
+/**
+ * The options of COPS, the test for a consistent cut, and the strength of the condition that
+ * clients are checked by.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createWorld } from '../../../harness/simulation/start.ts';

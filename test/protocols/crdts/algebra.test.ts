@@ -1,4 +1,6 @@
-/** The laws of the six types, on states that replicas reach: joins, deltas, and the specification. */
+/**
+ * The laws of the six types, on states that replicas reach: joins, deltas, and the specification.
+ */
 import { test } from '@fast-check/vitest';
 import fc from 'fast-check';
 import { describe, expect } from 'vitest';

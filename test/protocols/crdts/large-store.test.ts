@@ -1,4 +1,7 @@
-/** With more entries than the models reach: deltas give what joins give, and records stay small and recover the same store. */
+/**
+ * With more entries than the models reach: deltas give what joins give, and records stay small and
+ * recover the same store.
+ */
 import { expect, test } from 'vitest';
 import { keyOf } from '../../../harness/simulation/key.ts';
 import { storeFrom, storeMessage } from '../../../impl/crdts/message.ts';
@@ -11,7 +14,10 @@ import { toBytes } from '../../../impl/runtime/cbor.ts';
 const schema = { labels: 'OrSet', text: 'Rga' } as const;
 const program = replicaProgram(schema, ['a', 'b']);
 
-/** Replica a adds 200 labels and letters and removes every other one. After each update both synchronize and collect garbage. */
+/**
+ * Replica a adds 200 labels and letters and removes every other one. After each update both
+ * synchronize and collect garbage.
+ */
 function run(): { readonly a: Replica; readonly b: Replica; readonly effectsOfA: ReplicaEffect[] } {
   const states = new Map(
     ['a', 'b'].map((name) => [name, program.start(name, [], new Map()).state]),

@@ -1,4 +1,7 @@
-/** Convergence for inputs that the models do not generate: odd names, objects as values, huge counts and wide lists. */
+/**
+ * Convergence for inputs that the models do not generate: odd names, objects as values, huge counts
+ * and wide lists.
+ */
 import { expect, test } from 'vitest';
 import { settle } from '../../../harness/simulation/settle.ts';
 import { crdts } from '../../../impl/crdts/crdts.ts';

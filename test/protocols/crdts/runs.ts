@@ -1,4 +1,7 @@
-/** Random runs of replicas with one object: what the algebra tests quantify over. Every store ever reached is kept. */
+/**
+ * Random runs of replicas with one object: what the algebra tests quantify over. Every store ever
+ * reached is kept.
+ */
 import fc from 'fast-check';
 import type { VisibleUpdate } from '../../../harness/consistency/replicated/replicated-types.ts';
 import { nextOf, sizeOf } from '../../../impl/crdts/causal-context.ts';
@@ -26,7 +29,10 @@ export const typeNames: readonly TypeName[] = [
   'Rga',
 ];
 
-/** A replica does an update, or joins what another one had at some time. Numbers are taken modulo what there is. */
+/**
+ * A replica does an update, or joins what another one had at some time. Numbers are taken modulo
+ * what there is.
+ */
 type Choice =
   | {
       readonly type: 'update';

@@ -1,6 +1,6 @@
 /**
- * Where strong eventual consistency ends. Two registers are causally convergent on every random history; the next
- * stronger condition, one order of all operations, fails on some of them.
+ * Where strong eventual consistency ends. Two registers are causally convergent on every random
+ * history; the next stronger condition, one order of all operations, fails on some of them.
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';

@@ -84,8 +84,9 @@ const edit = fc.record({ editor: fc.nat(2), place: fc.nat(40), deletes: fc.nat(3
 const rounds = fc.array(fc.array(edit, { maxLength: 12 }), { maxLength: 6 });
 
 /**
- * Concurrent insertions behind the same element are in no specified order, and the two differ there; so each round gives
- * every element to one editor, who alone may insert behind it, or behind what he inserted in this round.
+ * Concurrent insertions behind the same element are in no specified order, and the two differ
+ * there; so each round gives every element to one editor, who alone may insert behind it, or behind
+ * what he inserted in this round.
  */
 function withoutDead(
   of: typeof schema,

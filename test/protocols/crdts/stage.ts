@@ -1,4 +1,7 @@
-/** A stage for scenarios of replicas: a world to make moves in (models/crdts/moves.ts), and the trace of a run. */
+/**
+ * A stage for scenarios of replicas: a world to make moves in (models/crdts/moves.ts), and the
+ * trace of a run.
+ */
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { Protocol } from '../../../impl/protocol.ts';
 import { mapping } from '../../../models/crdts/mapping.ts';

@@ -1,4 +1,7 @@
-/** ACK ranges against a plain set, both controllers on a long transfer, the options, and the applications' condition. */
+/**
+ * ACK ranges against a plain set, both controllers on a long transfer, the options, and the
+ * applications' condition.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { applyAll } from '../../../harness/simulation/apply.ts';

@@ -1,4 +1,7 @@
-/** The parts of DNS load balancing that no history of correct code reaches, and the strength of its client condition. */
+/**
+ * The parts of DNS load balancing that no history of correct code reaches, and the strength of its
+ * client condition.
+ */
 import { expect, test } from 'vitest';
 import { createWorld, type RecordedOperation } from '../../../harness/model-api.ts';
 import { dnsLoadBalancing } from '../../../impl/dns-load-balancing/dns-load-balancing.ts';

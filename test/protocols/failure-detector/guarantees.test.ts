@@ -1,6 +1,6 @@
 /**
- * Each guarantee to clients is seen to fail in a group that breaks it. No detector can guarantee more: the next stronger condition
- * fails in a generated history.
+ * Each guarantee to clients is seen to fail in a group that breaks it. No detector can guarantee
+ * more: the next stronger condition fails in a generated history.
  */
 import { expect, test } from 'vitest';
 import type { Condition } from '../../../harness/conformance/model/condition.ts';

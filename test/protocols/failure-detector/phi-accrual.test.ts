@@ -1,4 +1,7 @@
-/** The phi accrual estimator against the definition of the normal distribution, and the options of the heartbeat detector. */
+/**
+ * The phi accrual estimator against the definition of the normal distribution, and the options of
+ * the heartbeat detector.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { heartbeatDetector } from '../../../impl/failure-detector/failure-detector.ts';

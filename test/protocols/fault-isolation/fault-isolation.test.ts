@@ -1,4 +1,7 @@
-/** The exact blast radius against enumeration and against a running cell, the search for a shard, and the options. */
+/**
+ * The exact blast radius against enumeration and against a running cell, the search for a shard,
+ * and the options.
+ */
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -29,7 +32,10 @@ function subsets<T>(items: readonly T[], size: number): readonly (readonly T[])[
 const overlap = <T>(one: readonly T[], other: readonly T[]): number =>
   one.filter((item) => other.includes(item)).length;
 
-/** Over all shards of a tenant and all shards of each poison tenant: how often the tenant loses 0, 1, 2, ... workers. */
+/**
+ * Over all shards of a tenant and all shards of each poison tenant: how often the tenant loses 0,
+ * 1, 2, ... workers.
+ */
 function lossCounts({ workers, shardSize }: Sharding, poisonTenants: number): readonly number[] {
   const shards = subsets([...Array(workers).keys()], shardSize);
   let outages: readonly (readonly number[])[] = [[]];

@@ -1,4 +1,7 @@
-/** Real HTTP clients against `lockstep run http-cache --listen`, with the bundled origin and with a real one. */
+/**
+ * Real HTTP clients against `lockstep run http-cache --listen`, with the bundled origin and with a
+ * real one.
+ */
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, describe, expect, test } from 'vitest';

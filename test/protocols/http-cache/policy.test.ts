@@ -1,4 +1,7 @@
-/** The header rules of the HTTP cache: checked by the examples of the RFCs, and against another implementation. */
+/**
+ * The header rules of the HTTP cache: checked by the examples of the RFCs, and against another
+ * implementation.
+ */
 
 import fc from 'fast-check';
 import CachePolicy from 'http-cache-semantics';
@@ -123,7 +126,10 @@ describe('a response may be served', () => {
   });
 });
 
-/** Its clock stands still: a slow machine may need more than a minute here, and what was fresh would be stale. */
+/**
+ * Its clock stands still: a slow machine may need more than a minute here, and what was fresh would
+ * be stale.
+ */
 class StillPolicy extends CachePolicy {
   now(): number {
     return 0;
@@ -131,9 +137,10 @@ class StillPolicy extends CachePolicy {
 }
 
 /**
- * Another implementation must give the same answers. Left out is what it reads otherwise: quotes and repeated directives,
- * lifetimes that are guessed, cookies, `Expires: 0`, which JavaScript takes for the year 2000, and `must-revalidate`, for which
- * it asks the origin even while a response is fresh.
+ * Another implementation must give the same answers. Left out is what it reads otherwise: quotes
+ * and repeated directives, lifetimes that are guessed, cookies, `Expires: 0`, which JavaScript
+ * takes for the year 2000, and `must-revalidate`, for which it asks the origin even while a
+ * response is fresh.
  */
 describe('http-cache-semantics agrees', () => {
   const seconds = fc.constantFrom('0', '60', '3600');

@@ -1,4 +1,7 @@
-/** The sequential object rejects lost updates and duplicated requests, and nothing else. Invalid options are refused. */
+/**
+ * The sequential object rejects lost updates and duplicated requests, and nothing else. Invalid
+ * options are refused.
+ */
 import { expect, test } from 'vitest';
 import type { Condition } from '../../../harness/conformance/model/condition.ts';
 import { toHistory } from '../../../harness/conformance/run/operations.ts';

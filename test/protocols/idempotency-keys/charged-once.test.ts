@@ -1,4 +1,7 @@
-/** The sequential object ignores receipts that no client has seen. That must save time, and change no verdict. */
+/**
+ * The sequential object ignores receipts that no client has seen. That must save time, and change
+ * no verdict.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Operation } from '../../../harness/consistency/history.ts';

@@ -20,7 +20,10 @@ const protocol = protocolFor(fixed, {
   fingerprint: (body) => createHash('sha256').update(body).digest('hex'),
 });
 
-/** One event after another, each with all that comes of it: what was answered, and what the database knows in the end. */
+/**
+ * One event after another, each with all that comes of it: what was answered, and what the database
+ * knows in the end.
+ */
 function outcomeOf(...events: readonly Event[]) {
   const end = events.reduce(
     (world, event) => settle(applyAll(world, [event]).world).world,

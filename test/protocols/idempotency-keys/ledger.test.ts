@@ -14,7 +14,9 @@ const keyed = (account: string, name: string) => ({
   fingerprint: '',
 });
 
-/** Accounts that are prefixes of each other, with the characters that delimit the parts of an id. */
+/**
+ * Accounts that are prefixes of each other, with the characters that delimit the parts of an id.
+ */
 const account = fc.string({ unit: fc.constantFrom('a', '"', ',', ' '), maxLength: 2 });
 
 test.prop([fc.array(account, { maxLength: 100, size: 'max' }), account])(

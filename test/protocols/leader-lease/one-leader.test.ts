@@ -1,6 +1,7 @@
 /**
- * One leader at a time: the check finds two leaders where clocks were steady, and reports nothing where a process paused. Without
- * that exception the condition is more than leases can guarantee, and a generated history shows it.
+ * One leader at a time: the check finds two leaders where clocks were steady, and reports nothing
+ * where a process paused. Without that exception the condition is more than leases can guarantee,
+ * and a generated history shows it.
  */
 import { expect, test } from 'vitest';
 import { arrive, loseAll, timer } from '../../../harness/conformance/model/moves.ts';

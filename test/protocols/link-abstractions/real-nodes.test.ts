@@ -1,4 +1,7 @@
-/** Links with real keys between real nodes, on sockets of this test: the first copy of each message is lost. */
+/**
+ * Links with real keys between real nodes, on sockets of this test: the first copy of each message
+ * is lost.
+ */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { linkAbstractions } from '../../../impl/link-abstractions/link-abstractions.ts';
 import type { Link } from '../../../impl/link-abstractions/perfect-link.ts';

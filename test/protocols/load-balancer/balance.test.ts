@@ -1,4 +1,7 @@
-/** How evenly balancers share the load, in figures: the ones in specs/load-balancer/README.md. Seeded, on a virtual clock. */
+/**
+ * How evenly balancers share the load, in figures: the ones in specs/load-balancer/README.md.
+ * Seeded, on a virtual clock.
+ */
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -60,7 +63,10 @@ function measure(count: number, limits: Partial<Limits> = {}, happens: Happens =
   };
 }
 
-/** With one choice, two, and ten out of ten: the longest queue of any backend, and the average of all. */
+/**
+ * With one choice, two, and ten out of ten: the longest queue of any backend, and the average of
+ * all.
+ */
 const queuesWith = (count: number) =>
   [1, 2, 10].map((choices) => {
     const { longest, average } = measure(count, { choices });

@@ -14,7 +14,9 @@ import { cluster, replayed } from '../../../models/local-cache/scopes.ts';
 
 type Turn = readonly [client: string, operation: Operation] | 'restart';
 
-/** Each call ends before the next one begins. `restart` is that of p1, which Alice and Carol use. */
+/**
+ * Each call ends before the next one begins. `restart` is that of p1, which Alice and Carol use.
+ */
 function play(turns: readonly Turn[]): World {
   return turns.reduce(
     (world, turn) => {

@@ -1,4 +1,7 @@
-/** The store against the package lru-cache, and the number of hash table accesses that an operation takes. */
+/**
+ * The store against the package lru-cache, and the number of hash table accesses that an operation
+ * takes.
+ */
 
 import fc from 'fast-check';
 import { LRUCache } from 'lru-cache';

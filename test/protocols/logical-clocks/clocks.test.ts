@@ -1,6 +1,6 @@
 /**
- * The three clocks against their specifications: of random runs, each value that the code computes must be one that
- * VectorClock.tla and HybridClock.tla allow, with their invariants.
+ * The three clocks against their specifications: of random runs, each value that the code computes
+ * must be one that VectorClock.tla and HybridClock.tla allow, with their invariants.
  */
 import { readFileSync } from 'node:fs';
 import { test } from '@fast-check/vitest';

@@ -1,4 +1,7 @@
-/** The options of the merge queue, merging and commit IDs, and the strength of the condition that clients are checked by. */
+/**
+ * The options of the merge queue, merging and commit IDs, and the strength of the condition that
+ * clients are checked by.
+ */
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';

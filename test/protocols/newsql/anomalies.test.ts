@@ -1,6 +1,6 @@
 /**
- * Without a rule of the protocol, a scenario that the code passes gives the clients a named anomaly. Only
- * their history is judged here, without the specification.
+ * Without a rule of the protocol, a scenario that the code passes gives the clients a named
+ * anomaly. Only their history is judged here, without the specification.
  */
 
 import { expect, test } from 'vitest';

@@ -1,4 +1,7 @@
-/** Older data folders keep their unacknowledged events, a change from push to pull loses none, and options are validated. */
+/**
+ * Older data folders keep their unacknowledged events, a change from push to pull loses none, and
+ * options are validated.
+ */
 
 import { expect, test } from 'vitest';
 import { outboxInbox, type Parties } from '../../../impl/outbox-inbox/outbox-inbox.ts';

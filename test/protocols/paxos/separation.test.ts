@@ -1,4 +1,7 @@
-/** The next stronger condition fails: a request without an answer may have been done, and a generated history shows it. */
+/**
+ * The next stronger condition fails: a request without an answer may have been done, and a
+ * generated history shows it.
+ */
 import { expect, test } from 'vitest';
 import { model } from '../../../models/paxos/model.ts';
 import { brokenByChance } from '../../generated-history.ts';

@@ -1,10 +1,16 @@
-/** The divergence point of two logs, against the plain definition: the length of their common prefix. */
+/**
+ * The divergence point of two logs, against the plain definition: the length of their common
+ * prefix.
+ */
 import { test } from '@fast-check/vitest';
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { divergencePoint, endsOf, firstLog, withLast } from '../../../impl/primary-backup/log.ts';
 
-/** Each epoch's primary starts from a prefix of an earlier primary's log. A replica has a prefix of one of them. */
+/**
+ * Each epoch's primary starts from a prefix of an earlier primary's log. A replica has a prefix of
+ * one of them.
+ */
 const epochs = fc.array(fc.tuple(fc.nat(), fc.nat(), fc.integer({ min: 1, max: 3 })), {
   maxLength: 6,
 });

@@ -1,4 +1,7 @@
-/** A primary that reaches the coordinator is replaced only if it is stalled, and a failover can help. */
+/**
+ * A primary that reaches the coordinator is replaced only if it is stalled, and a failover can
+ * help.
+ */
 import { expect, test } from 'vitest';
 import { timedRun } from '../../../harness/model-api.ts';
 import { primaryBackup } from '../../../impl/primary-backup/primary-backup.ts';

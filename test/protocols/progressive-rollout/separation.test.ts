@@ -1,6 +1,7 @@
 /**
- * The limit of the guarantee about flags. A flag's version always gives a user one variant. But a user who has seen a feature may
- * lose it again, because hosts learn a new percentage at different times. Also: hosts that were removed.
+ * The limit of the guarantee about flags. A flag's version always gives a user one variant. But a
+ * user who has seen a feature may lose it again, because hosts learn a new percentage at different
+ * times. Also: hosts that were removed.
  */
 import { expect, test } from 'vitest';
 

@@ -1,4 +1,6 @@
-/** The canary comparison against the textbook's z-test, and the distribution of users over buckets. */
+/**
+ * The canary comparison against the textbook's z-test, and the distribution of users over buckets.
+ */
 import { test } from '@fast-check/vitest';
 import fc from 'fast-check';
 import { expect } from 'vitest';
@@ -10,7 +12,10 @@ import {
 } from '../../../impl/progressive-rollout/canary.ts';
 import { bucketOf } from '../../../impl/progressive-rollout/flag.ts';
 
-/** The textbook's z-test. Undefined if the difference is so close to the margin that rounding decides. */
+/**
+ * The textbook's z-test. Undefined if the difference is so close to the margin that rounding
+ * decides.
+ */
 function textbookVerdict(
   canary: Counts,
   baseline: Counts,

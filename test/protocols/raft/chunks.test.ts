@@ -1,4 +1,7 @@
-/** The work of a snapshot transfer is linear in the snapshot, and a transfer ends whatever the terms of the two servers. */
+/**
+ * The work of a snapshot transfer is linear in the snapshot, and a transfer ends whatever the terms
+ * of the two servers.
+ */
 import { expect, test } from 'vitest';
 import { sortedMap } from '../../../impl/lib/collections/sorted-map.ts';
 import { react } from '../../../impl/raft/node/reaction.ts';

@@ -1,6 +1,7 @@
 /**
- * One server on a disk that loses, tears and reorders what was not synced, with values that span frames and a store in
- * snapshot files. Its log may have another geometry after each crash. It must always start, and have what it acknowledged.
+ * One server on a disk that loses, tears and reorders what was not synced, with values that span
+ * frames and a store in snapshot files. Its log may have another geometry after each crash. It must
+ * always start, and have what it acknowledged.
  */
 import { test } from '@fast-check/vitest';
 import fc from 'fast-check';
@@ -44,7 +45,10 @@ class Driver {
   disk: Disk = emptyDisk;
   program = programs[0] as (typeof programs)[number];
   node = this.program.start('s1', [], new Map()).state;
-  /** The store after each request that the server has put into its log, and how many of these it has acknowledged. */
+  /**
+   * The store after each request that the server has put into its log, and how many of these it has
+   * acknowledged.
+   */
   stores: ReadonlyMap<string, unknown>[] = [new Map()];
   acknowledged = 0;
   #numbers = [0];
@@ -84,7 +88,10 @@ class Driver {
     this.#take(this.program.start('s1', [], filesOf(this.disk)));
   }
 
-  /** After a start: the server leads, and has the store of an acknowledged request or of a later one. */
+  /**
+   * After a start: the server leads, and has the store of an acknowledged request or of a later
+   * one.
+   */
   lead(): void {
     if (this.node.server.role === 'Leader') return;
     for (let round = 0; round < 2; round++) {

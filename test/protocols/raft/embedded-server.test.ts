@@ -22,7 +22,9 @@ import { jsonSnapshot } from '../../../impl/raft/state-machine.ts';
 import { playedOrThrow } from '../../../models/lib/played-or-throw.ts';
 import { deliver, servers, transfer, win } from '../../../models/raft/moves.ts';
 
-/** Keeps a list of its events. The input `?` asks for a read index, and any other text is proposed. */
+/**
+ * Keeps a list of its events. The input `?` asks for a read index, and any other text is proposed.
+ */
 const host: Host<readonly string[], string, string, null, never> = {
   messageTypes: [],
   start: () => ({ state: [], effects: [] }),

@@ -1,4 +1,7 @@
-/** The bug of figure 8 violates the invariants that the paper names, although a crash has erased the commit index. */
+/**
+ * The bug of figure 8 violates the invariants that the paper names, although a crash has erased the
+ * commit index.
+ */
 
 import { expect, test } from 'vitest';
 import { bind } from '../../../harness/conformance/mapping/session.ts';

@@ -1,4 +1,6 @@
-/** Malformed operations, which version 0.1.0 let into the log, keep their meaning or change nothing. */
+/**
+ * Malformed operations, which version 0.1.0 let into the log, keep their meaning or change nothing.
+ */
 import { expect, test } from 'vitest';
 import type { Operation } from '../../../impl/raft/command.ts';
 import { applyOperation } from '../../../impl/raft/key-value.ts';

@@ -1,4 +1,7 @@
-/** The options, and the limits of size: whatever a client may send fits into the log and into a message. */
+/**
+ * The options, and the limits of size: whatever a client may send fits into the log and into a
+ * message.
+ */
 import { expect, test } from 'vitest';
 import {
   createWorld,

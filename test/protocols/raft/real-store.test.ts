@@ -1,4 +1,7 @@
-/** A Raft store on real files: limits of operations, damaged files, and folders of the first release. */
+/**
+ * A Raft store on real files: limits of operations, damaged files, and folders of the first
+ * release.
+ */
 import { readFileSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -85,7 +88,8 @@ describe('a server refuses to start, and works again with the file restored,', (
     const intact = readFileSync(path);
     damage(path);
     await expect(open(folder, options)).rejects.toThrow(`${path} is `);
-    // Without the runtime's checksums, as in a folder of an older version, the server's own checks find it.
+    // Without the runtime's checksums, as in a folder of an older version, the server's own checks
+    // find it.
     rmSync(join(folder, 's1/checksums'));
     truncateSync(join(folder, 'c1/peers'), 0);
     const second = await open(folder, options);

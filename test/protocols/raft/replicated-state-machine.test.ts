@@ -1,6 +1,7 @@
 /**
- * A second state machine on Raft: a bank, whose state is not the map that its snapshots are. It runs in the simulator with
- * crashes and lost, late and reordered messages, and a separately written sequential object checks linearizability.
+ * A second state machine on Raft: a bank, whose state is not the map that its snapshots are. It
+ * runs in the simulator with crashes and lost, late and reordered messages, and a separately
+ * written sequential object checks linearizability.
  */
 
 import fc from 'fast-check';

@@ -1,4 +1,7 @@
-/** The client-visible condition fails on wrong results, and the next stronger one fails on a generated history. */
+/**
+ * The client-visible condition fails on wrong results, and the next stronger one fails on a
+ * generated history.
+ */
 import { expect, test } from 'vitest';
 import { freeClients } from '../../../harness/conformance/model/clients.ts';
 import type { Condition } from '../../../harness/conformance/model/condition.ts';

@@ -1,4 +1,7 @@
-/** The condition of a shared limit detects one token too many, and the next stronger condition does not hold. */
+/**
+ * The condition of a shared limit detects one token too many, and the next stronger condition does
+ * not hold.
+ */
 import { expect, test } from 'vitest';
 import { timer } from '../../../harness/conformance/model/moves.ts';
 import type { Event } from '../../../harness/simulation/event.ts';

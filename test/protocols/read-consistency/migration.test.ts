@@ -1,4 +1,7 @@
-/** Records of version 0.1.0 become Raft's log, also where the replicas had committed different parts of it. */
+/**
+ * Records of version 0.1.0 become Raft's log, also where the replicas had committed different parts
+ * of it.
+ */
 import { expect, test } from 'vitest';
 import {
   crash,

@@ -1,4 +1,7 @@
-/** The limit of each level: some generated history keeps its guarantee, and breaks the next stronger one. */
+/**
+ * The limit of each level: some generated history keeps its guarantee, and breaks the next stronger
+ * one.
+ */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { apply } from '../../../harness/simulation/apply.ts';

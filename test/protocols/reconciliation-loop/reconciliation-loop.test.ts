@@ -1,4 +1,7 @@
-/** The loop at its limits, the decisions on arbitrary groups, the options, and the object that clients' histories are checked against. */
+/**
+ * The loop at its limits, the decisions on arbitrary groups, the options, and the object that
+ * clients' histories are checked against.
+ */
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';

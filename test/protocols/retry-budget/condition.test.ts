@@ -1,4 +1,6 @@
-/** The clients' condition rejects wrong histories, and the next stronger condition does not hold. */
+/**
+ * The clients' condition rejects wrong histories, and the next stronger condition does not hold.
+ */
 import { expect, test } from 'vitest';
 import type { Condition } from '../../../harness/conformance/model/condition.ts';
 import { timer, work } from '../../../harness/conformance/model/moves.ts';

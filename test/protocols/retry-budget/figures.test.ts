@@ -1,4 +1,7 @@
-/** The charts in specs/retry-budget/README.md are what the code does. The short suite measures only the first. */
+/**
+ * The charts in specs/retry-budget/README.md are what the code does. The short suite measures only
+ * the first.
+ */
 import { expect, test } from 'vitest';
 import { charts } from '../../../models/retry-budget/charts.ts';
 import { cases } from '../../effort.ts';

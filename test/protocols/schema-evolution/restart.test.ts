@@ -1,4 +1,7 @@
-/** A restart: its work, counted in insertions into built-in sets, and records from before inputs were validated. */
+/**
+ * A restart: its work, counted in insertions into built-in sets, and records from before inputs
+ * were validated.
+ */
 
 import { expect, test } from 'vitest';
 import { storeProgram } from '../../../impl/schema-evolution/store.ts';

@@ -1,4 +1,7 @@
-/** A stage for scenarios of isolation: a world to make moves in (models/snapshot-isolation/moves.ts), and the trace of a run. */
+/**
+ * A stage for scenarios of isolation: a world to make moves in
+ * (models/snapshot-isolation/moves.ts), and the trace of a run.
+ */
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { mapping } from '../../../models/snapshot-isolation/mapping.ts';
 import { model } from '../../../models/snapshot-isolation/model.ts';

@@ -8,7 +8,10 @@ import { byteStreams } from '../../../models/tcp/condition.ts';
 import { model } from '../../../models/tcp/model.ts';
 import { brokenByChance } from '../../generated-history.ts';
 
-/** `alice writes ab`, `bob reads a`, `bob reads b.`: the full stop is the end. A user stays in one connection until the next `opens`. */
+/**
+ * `alice writes ab`, `bob reads a`, `bob reads b.`: the full stop is the end. A user stays in one
+ * connection until the next `opens`.
+ */
 function verdictOf(...words: readonly string[]): string {
   const history = ['alice opens', 'bob opens', ...words].map((said, at): RecordedOperation => {
     const [process = '', does, bytes = ''] = said.split(' ');

@@ -1,4 +1,6 @@
-/** Options, ports, fairness, and the arithmetic of sequence numbers against integers of any size. */
+/**
+ * Options, ports, fairness, and the arithmetic of sequence numbers against integers of any size.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { distance, laterOf, plus } from '../../../impl/tcp/segment.ts';

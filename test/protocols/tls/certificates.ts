@@ -1,4 +1,7 @@
-/** Certificates for tests alone: their keys are no secret. They are good from 2020 to 2119, for `localhost`. */
+/**
+ * Certificates for tests alone: their keys are no secret. They are good from 2020 to 2119, for
+ * `localhost`.
+ */
 
 export const authority = `-----BEGIN CERTIFICATE-----
 MIIBLjCB4aADAgECAgEBMAUGAytlcDAeMRwwGgYDVQQDDBNBdXRob3JpdHkgZm9y

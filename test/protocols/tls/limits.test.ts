@@ -10,7 +10,9 @@ import { credentials, replayed, setting } from '../../../models/tls/scopes.ts';
 import { certificate, symbolic } from '../../../models/tls/symbolic.ts';
 import { connect, write } from '../../../models/tls/workload.ts';
 
-/** A certificate that is valid from this day until day 30. Its key says which one it is: `shop 10`. */
+/**
+ * A certificate that is valid from this day until day 30. Its key says which one it is: `shop 10`.
+ */
 function issued(name: string, from: number): Credential {
   const key = `${name} ${from}`;
   return { name, key, from, chain: [certificate(name, key, [from, 30])] };

@@ -58,7 +58,8 @@ function outcomes(
   }: { readonly own?: Credential; readonly today?: number } = {},
 ) {
   const protocol = tls({ ...setting, ...more }, crypto, new Map([['shop', [own]]]));
-  // One event after another: signatures of ECDSA are never the same twice, so nothing may be tried beforehand.
+  // One event after another: signatures of ECDSA are never the same twice, so nothing may be tried
+  // beforehand.
   let world = createWorld(protocol);
   const happen = (event: Event) => {
     const next = apply(world, event);

@@ -1,4 +1,7 @@
-/** The simple handshake of RFC 8448, section 3: its messages as they were sent, and the secrets that came of them. */
+/**
+ * The simple handshake of RFC 8448, section 3: its messages as they were sent, and the secrets that
+ * came of them.
+ */
 
 export const messages = {
   ClientHello:

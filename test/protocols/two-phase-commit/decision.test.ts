@@ -1,4 +1,7 @@
-/** The object that checks what clients of a transaction saw: it must refuse what two-phase commit rules out. */
+/**
+ * The object that checks what clients of a transaction saw: it must refuse what two-phase commit
+ * rules out.
+ */
 import { describe, expect, test } from 'vitest';
 import type { Operation } from '../../../harness/consistency/history.ts';
 import { checkLinearizable } from '../../../harness/consistency/linearizability/linearizability.ts';
@@ -6,7 +9,10 @@ import { decision } from '../../../models/two-phase-commit/workload.ts';
 
 type Seen = readonly [process: string, type: string, invoke: number, end: number, output?: string];
 
-/** Without an output: the outcome is unknown, and the process carries on under a new name (Jepsen's convention). */
+/**
+ * Without an output: the outcome is unknown, and the process carries on under a new name (Jepsen's
+ * convention).
+ */
 function verdictOf(...seen: readonly Seen[]): string {
   const history = seen.map(([process, type, invoke, end, output]): Operation => {
     const operation = { process, input: { type }, invoke } as const;

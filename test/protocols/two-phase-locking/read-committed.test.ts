@@ -1,6 +1,6 @@
 /**
- * The negative control: if a store releases its shared locks after each read, the history checker names the anomaly. A store that
- * keeps them has none.
+ * The negative control: if a store releases its shared locks after each read, the history checker
+ * names the anomaly. A store that keeps them has none.
  */
 
 import { describe, expect, test } from 'vitest';
@@ -18,7 +18,10 @@ import { rootModule, specFolder } from '../../../scripts/repository.ts';
 import { cases } from '../../effort.ts';
 import { Stage } from './stage.ts';
 
-/** Two transactions both read, and then both write. Each case has the checker's name for the anomaly. */
+/**
+ * Two transactions both read, and then both write. Each case has the checker's name for the
+ * anomaly.
+ */
 const famous: readonly (readonly [what: string, name: string, calls: readonly [Move, Move]])[] = [
   [
     'write skew',

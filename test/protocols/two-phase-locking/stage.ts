@@ -1,4 +1,6 @@
-/** A stage for the store with locks: a world to make moves in (models/lib/transactions/moves.ts). */
+/**
+ * A stage for the store with locks: a world to make moves in (models/lib/transactions/moves.ts).
+ */
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { Isolation, Store } from '../../../impl/two-phase-locking/store.ts';
 import { mapping } from '../../../models/two-phase-locking/mapping.ts';

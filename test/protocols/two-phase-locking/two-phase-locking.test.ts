@@ -1,4 +1,7 @@
-/** Keys and the names of sessions are untrusted input, and a client makes a limited number of attempts. */
+/**
+ * Keys and the names of sessions are untrusted input, and a client makes a limited number of
+ * attempts.
+ */
 
 import { expect, test } from 'vitest';
 import { twoPhaseLocking } from '../../../impl/two-phase-locking/two-phase-locking.ts';

@@ -1,4 +1,6 @@
-/** The wound-wait lock table, as a sharded store uses it, against a plain definition on single keys. */
+/**
+ * The wound-wait lock table, as a sharded store uses it, against a plain definition on single keys.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isIn } from '../../../impl/lib/transactions/keys.ts';

@@ -1,4 +1,7 @@
-/** Files that are missing or short: refused where no crash leaves them so, and accepted wherever one does. */
+/**
+ * Files that are missing or short: refused where no crash leaves them so, and accepted wherever one
+ * does.
+ */
 
 import { describe, expect, test } from 'vitest';
 import type { Bytes, FileName, World } from '../../../harness/model-api.ts';
@@ -13,7 +16,10 @@ import { Stage } from './stage.ts';
 const logged = [...ready, ...committing('a', 'r'), ...sync];
 const truncated = [...logged, ...flushed('r'), ...cut];
 
-/** A file, the length to which it is cut or undefined if it is removed, and the reason for which the store must refuse it. */
+/**
+ * A file, the length to which it is cut or undefined if it is removed, and the reason for which the
+ * store must refuse it.
+ */
 const damages: readonly (readonly [FileName, number | undefined, RegExp])[] = [
   ['control', undefined, /^the control file is missing, although log.1 has content$/],
   ['control', 3, /^the control file is corrupt$/],

@@ -18,7 +18,8 @@ test('invalid options are refused', () => {
       [{ pages: ['p', 'q'] }, 'too few frames'],
       [{ segmentFrames: 2 }, 'too few frames'],
       [{ numbersAtOnce: 1.5 }, 'numbers'],
-      // The log takes 18 bytes of a frame, the record's type and names take 23, and each of two values needs 2.
+      // The log takes 18 bytes of a frame, the record's type and names take 23, and each of two
+      // values needs 2.
       [{ blockBytes: 44 }, 'no value fits'],
     ],
     [{}, { blockBytes: 45 }],

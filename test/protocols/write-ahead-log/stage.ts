@@ -1,6 +1,6 @@
 /**
- * A stage for scenarios of the write-ahead log: a world to make moves in (models/write-ahead-log/moves.ts), and the trace of
- * a run.
+ * A stage for scenarios of the write-ahead log: a world to make moves in
+ * (models/write-ahead-log/moves.ts), and the trace of a run.
  */
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { Store } from '../../../impl/write-ahead-log/store.ts';

@@ -1,6 +1,7 @@
 /**
- * A deterministic run without faults that starts from given disks: messages and syncs complete in order before any timer fires,
- * and timers fire by virtual time. The same disks and the same calls therefore give the same answers on every machine.
+ * A deterministic run without faults that starts from given disks: messages and syncs complete in
+ * order before any timer fires, and timers fire by virtual time. The same disks and the same calls
+ * therefore give the same answers on every machine.
  */
 import type { Model } from '../../../harness/conformance/model/model.ts';
 import { emptyDisk } from '../../../harness/simulation/disk.ts';
@@ -29,7 +30,10 @@ export class CalmRun {
   readonly #wall: number;
   #now = 0;
 
-  /** A node that `disks` leaves out starts for the first time. `wall` is the wall clock at the start. */
+  /**
+   * A node that `disks` leaves out starts for the first time. `wall` is the wall clock at the
+   * start.
+   */
   constructor(model: Model, protocol: Protocol, disks: ReadonlyMap<NodeId, Stored>, wall = 0) {
     this.#wall = wall;
     this.#model = model;

@@ -1,4 +1,7 @@
-/** A recorded data folder as text: its files compressed, and what the release that wrote it answered after a restart. */
+/**
+ * A recorded data folder as text: its files compressed, and what the release that wrote it answered
+ * after a restart.
+ */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -18,7 +21,10 @@ export interface Fixture {
   readonly answers: readonly (readonly [NodeId, unknown, Outcome])[];
   /** Whether a cluster with empty disks answers these calls differently. */
   readonly answersShowData: boolean;
-  /** If they do not: the values that the disks put into the first states, as `restoredValues` lists them. */
+  /**
+   * If they do not: the values that the disks put into the first states, as `restoredValues` lists
+   * them.
+   */
   readonly restored: readonly string[];
   /** Base64 of the Brotli-compressed JSON of `[path, content as latin1][]`. */
   readonly files: string;
@@ -46,7 +52,10 @@ export function unpack({ files }: Fixture, folder: string): void {
   }
 }
 
-/** Opens each node's folder with `open`, and returns what its program is started with. The program takes no step. */
+/**
+ * Opens each node's folder with `open`, and returns what its program is started with. The program
+ * takes no step.
+ */
 export async function disksIn(
   folder: string,
   protocol: Protocol,
@@ -86,7 +95,10 @@ export function summaryOf(
   });
 }
 
-/** Each text, number and boolean in the nodes' first states, with its node. The shape of a state may change; its data may not. */
+/**
+ * Each text, number and boolean in the nodes' first states, with its node. The shape of a state may
+ * change; its data may not.
+ */
 export function restoredValues(
   protocol: Protocol,
   disks: ReadonlyMap<NodeId, Stored>,

@@ -1,6 +1,7 @@
 /**
- * Data folders that the releases wrote, one for each format and each protocol that accepted `--data`, open whole and give the
- * answers that the release gave. A protocol that changes its records must still read these: the fixtures are never recorded again.
+ * Data folders that the releases wrote, one for each format and each protocol that accepted
+ * `--data`, open whole and give the answers that the release gave. A protocol that changes its
+ * records must still read these: the fixtures are never recorded again.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';

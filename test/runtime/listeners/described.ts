@@ -26,7 +26,10 @@ export async function descriptionAt(url: string): Promise<Description> {
   return (await (await fetch(`${url}/openapi.json`)).json()) as Description;
 }
 
-/** The returned function takes a path. It fails the test for an operation, status, header or body that is not as described. */
+/**
+ * The returned function takes a path. It fails the test for an operation, status, header or body
+ * that is not as described.
+ */
 export async function describedFetch(
   url: string,
 ): Promise<(target: string, init?: RequestInit) => Promise<Response>> {

@@ -1,4 +1,6 @@
-/** The DNS listener with a small adapter of its own: malformed packets, size limits and TCP framing. */
+/**
+ * The DNS listener with a small adapter of its own: malformed packets, size limits and TCP framing.
+ */
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { connect } from 'node:net';

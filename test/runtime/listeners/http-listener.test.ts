@@ -1,4 +1,7 @@
-/** The HTTP listener with a small adapter of its own: routing, outcomes, malformed requests and limits. */
+/**
+ * The HTTP listener with a small adapter of its own: routing, outcomes, malformed requests and
+ * limits.
+ */
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { text as textOf } from 'node:stream/consumers';

@@ -1,4 +1,6 @@
-/** The OpenAPI description of every bundled HTTP adapter is valid, and true of the running cluster. */
+/**
+ * The OpenAPI description of every bundled HTTP adapter is valid, and true of the running cluster.
+ */
 import { Validator } from '@seriousme/openapi-schema-validator';
 import { expect, onTestFinished, test } from 'vitest';
 import { models } from '../../models/models.ts';

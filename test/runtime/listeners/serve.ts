@@ -1,4 +1,7 @@
-/** Runs a model's cluster and listener inside the test's process, on loopback, and runs real client programs against it. */
+/**
+ * Runs a model's cluster and listener inside the test's process, on loopback, and runs real client
+ * programs against it.
+ */
 import { execFile, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

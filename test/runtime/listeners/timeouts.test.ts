@@ -1,4 +1,7 @@
-/** The timeouts that the manual gives for the listeners' clients and caches, read from the timers that they set. */
+/**
+ * The timeouts that the manual gives for the listeners' clients and caches, read from the timers
+ * that they set.
+ */
 import { expect, test } from 'vitest';
 import { run } from '../../../harness/simulation/apply.ts';
 import { settle } from '../../../harness/simulation/settle.ts';

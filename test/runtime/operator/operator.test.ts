@@ -1,7 +1,7 @@
 /**
- * Whatever an operator does to the folders of a Raft cluster, no confirmed write is lost in silence,
- * and no untouched node stops. `CASES` and `SEED` choose further cases. `OLDER` names a checkout of
- * version 0.2.0, which is otherwise imitated.
+ * Whatever an operator does to the folders of a Raft cluster, no confirmed write is lost in
+ * silence, and no untouched node stops. `CASES` and `SEED` choose further cases. `OLDER` names a
+ * checkout of version 0.2.0, which is otherwise imitated.
  */
 import { mkdtempSync } from 'node:fs';
 import { join, resolve } from 'node:path';

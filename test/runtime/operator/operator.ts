@@ -56,7 +56,9 @@ export class Operator {
     this.older.clear();
   }
 
-  /** Starts the nodes that are down, except those that were stopped on purpose since the last call. */
+  /**
+   * Starts the nodes that are down, except those that were stopped on purpose since the last call.
+   */
   async start(): Promise<void> {
     const { older, present } = this.#versions;
     const nodes = allNodes.filter((node) => !this.#down.has(node));

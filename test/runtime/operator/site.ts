@@ -74,7 +74,9 @@ export class Site {
     }
   }
 
-  /** Undefined if there is no outcome in time. A cluster that has reported something gets little. */
+  /**
+   * Undefined if there is no outcome in time. A cluster that has reported something gets little.
+   */
   async call(operation: unknown): Promise<Outcome | undefined> {
     let outcome: Outcome | undefined;
     void this.#running

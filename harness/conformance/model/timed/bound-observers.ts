@@ -1,4 +1,7 @@
-/** The observers of `within` and `notBefore`. They share the bookkeeping of obligations, and differ in the verdict. */
+/**
+ * The observers of `within` and `notBefore`. They share the bookkeeping of obligations, and differ
+ * in the verdict.
+ */
 import type { NodeId } from '../../../../impl/protocol.ts';
 import { synchronous } from '../check-results.ts';
 import type { BoundRule, Keys, NotBeforeRule, WithinRule } from './bound-rule.ts';
@@ -231,7 +234,10 @@ export class WaitObserver<State> extends BoundObserver<State, NotBeforeRule<Stat
     return open === undefined || next.from + next.ticks >= open.from + open.ticks;
   }
 
-  /** A wait opens only when its key becomes pending. One that was cancelled must not start again later. */
+  /**
+   * A wait opens only when its key becomes pending. One that was cancelled must not start again
+   * later.
+   */
   protected reopens({ before, node }: TimedStep<State>, key: string): boolean {
     return before === undefined || !listOf(this.rule.pending?.(before, node)).includes(key);
   }

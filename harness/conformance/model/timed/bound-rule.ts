@@ -2,10 +2,16 @@
 import type { NodeId } from '../../../../impl/protocol.ts';
 import type { TimedStep } from './timed-property.ts';
 
-/** The keys of obligations: none (`false`, `undefined`), the node's only one (`true`), one key, or several. */
+/**
+ * The keys of obligations: none (`false`, `undefined`), the node's only one (`true`), one key, or
+ * several.
+ */
 export type Keys = boolean | undefined | string | number | Iterable<string | number>;
 
-/** What `within` and `notBefore` share. An obligation belongs to a node and a key, and opens by `pending` or `opens`. */
+/**
+ * What `within` and `notBefore` share. An obligation belongs to a node and a key, and opens by
+ * `pending` or `opens`.
+ */
 export interface BoundRule<State> {
   /** Selects the nodes, by their state or their name. Default: all. */
   readonly appliesTo?: (state: State, node: NodeId) => boolean;
@@ -20,11 +26,15 @@ export interface BoundRule<State> {
   /** Keys are shared, so one node's step can end an obligation that another node opened. */
   readonly acrossNodes?: boolean;
   /**
-   * The bound holds only while all nodes run and all messages arrive on time. A disturbance restarts the duration of
-   * `within`, and cancels the wait of `notBefore`. With a list, only these nodes and the links among them count.
+   * The bound holds only while all nodes run and all messages arrive on time. A disturbance
+   * restarts the duration of `within`, and cancels the wait of `notBefore`. With a list, only these
+   * nodes and the links among them count.
    */
   readonly needsNetwork?: boolean | readonly NodeId[];
-  /** The protocol measures this duration on the wall clock, so its jumps are tolerated. Default: `monotonic`. */
+  /**
+   * The protocol measures this duration on the wall clock, so its jumps are tolerated. Default:
+   * `monotonic`.
+   */
   readonly clock?: 'monotonic' | 'wall';
 }
 

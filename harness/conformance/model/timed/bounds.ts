@@ -1,4 +1,7 @@
-/** `within` and `notBefore`, which build the two common kinds of timed property. See docs/deeper-checks.md. */
+/**
+ * `within` and `notBefore`, which build the two common kinds of timed property. See
+ * docs/deeper-checks.md.
+ */
 import type { NodeId } from '../../../../impl/protocol.ts';
 import { notBeforeRule, withinRule } from '../validation/requirement-rules.ts';
 import { validated } from '../validation/validate.ts';
@@ -7,8 +10,8 @@ import type { NotBeforeRule, WithinRule } from './bound-rule.ts';
 import type { TimedProperty } from './timed-property.ts';
 
 /**
- * A timed property: something happens at most `ticks` after its obligation opened. A crash of the node cancels the
- * obligation. The harness extends the deadline for drift and pauses.
+ * A timed property: something happens at most `ticks` after its obligation opened. A crash of the
+ * node cancels the obligation. The harness extends the deadline for drift and pauses.
  *
  * @param name The property, as a statement. Reports print it.
  * @param rule What opens and closes an obligation, and its duration.
@@ -33,8 +36,8 @@ export function within<State>(name: string, rule: WithinRule<State>): TimedPrope
 }
 
 /**
- * A timed property: something happens no sooner than `ticks` after its wait opened. The harness shortens the wait for
- * drift.
+ * A timed property: something happens no sooner than `ticks` after its wait opened. The harness
+ * shortens the wait for drift.
  *
  * @param name The property, as a statement. Reports print it.
  * @param rule What opens a wait, what it forbids, and its duration.

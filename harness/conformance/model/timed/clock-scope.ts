@@ -5,7 +5,8 @@ import type { Fault } from '../../../simulation/fault.ts';
 import type { World, WorldOptions } from '../../../simulation/world.ts';
 
 /**
- * Lets random histories run on a clock. Each bound belongs to a fault, and has no effect unless the scope's `faults` list it.
+ * Lets random histories run on a clock. Each bound belongs to a fault, and has no effect unless the
+ * scope's `faults` list it.
  *
  * @example
  * const clock: ClockScope = { share: 0.3, delay: 2, drift: 0.05, pause: 40 };
@@ -15,7 +16,9 @@ export interface ClockScope {
   readonly share: number;
   /** The longest delay of a message that is not late, in ticks. Default: 2. */
   readonly delay?: number;
-  /** `clock drift`: the rate of a monotonic clock differs from 1 by at most this, from 0.001 to 0.9. */
+  /**
+   * `clock drift`: the rate of a monotonic clock differs from 1 by at most this, from 0.001 to 0.9.
+   */
   readonly drift?: number;
   /** `clock jump`: a wall clock differs from the true time by at most this many ticks. */
   readonly jump?: number;
@@ -47,8 +50,8 @@ export function clockProblem({ clock, faults, options }: ScopeWithClock): string
 }
 
 /**
- * Whether the list runs without a clock, although all histories of the scope have one. The protocol may be correct only on
- * a clock, so a failure of such a list proves nothing.
+ * Whether the list runs without a clock, although all histories of the scope have one. The protocol
+ * may be correct only on a clock, so a failure of such a list proves nothing.
  */
 export function lacksClock(clock: ClockScope | undefined, events: readonly Event[]): boolean {
   return clock?.share === 1 && events[0]?.type !== 'startClock';
@@ -64,7 +67,10 @@ export function extremeRates(drift: number): readonly [number, number] {
   return [(1000 - thousandths) / 1000, (1000 + thousandths) / 1000];
 }
 
-/** The enabled faults of clocks, in one list for each kind. `roll` gives the length of a shorter pause, as a share of the longest. */
+/**
+ * The enabled faults of clocks, in one list for each kind. `roll` gives the length of a shorter
+ * pause, as a share of the longest.
+ */
 export function clockFaults(
   world: World,
   { faults, clock }: ScopeWithClock,
@@ -87,7 +93,10 @@ export function clockFaults(
   });
 }
 
-/** False for a fault of a clock that exceeds the bounds. Generated and shrunk lists have none, but a stored one may. */
+/**
+ * False for a fault of a clock that exceeds the bounds. Generated and shrunk lists have none, but a
+ * stored one may.
+ */
 export function isWithinClockBounds(clock: ClockScope | undefined, event: Event): boolean {
   if (event.type === 'jump') return Math.abs(event.offset) <= (clock?.jump ?? 0);
   if (event.type === 'pause') return event.ticks <= (clock?.pause ?? 0);

@@ -3,7 +3,8 @@ import type { Effect, NodeId } from '../../../../impl/protocol.ts';
 import type { Event } from '../../../simulation/event.ts';
 
 /**
- * One step of one node, with its time. A crash, a restart, a drift, a jump and a pause are steps too.
+ * One step of one node, with its time. A crash, a restart, a drift, a jump and a pause are steps
+ * too.
  *
  * @example
  * const isTimeout = ({ event }: TimedStep): boolean => event.type === 'timer';
@@ -26,14 +27,18 @@ export interface TimedObserver {
   /** Time has advanced to `now`, and every earlier step has been reported. */
   advance(now: number): string | undefined;
   /**
-   * Up to `at`, a message was lost or late, a link was blocked, or a node was down or paused. It is called before the
-   * `step` or `advance` of the same moment. `nodes` has that node, or the two ends of the link.
+   * Up to `at`, a message was lost or late, a link was blocked, or a node was down or paused. It is
+   * called before the `step` or `advance` of the same moment. `nodes` has that node, or the two
+   * ends of the link.
    */
   disturbed?(at: number, nodes: readonly NodeId[]): void;
   counts?(): TimedCounts;
 }
 
-/** How many obligations a property opened, and how many of them were met or violated instead of cancelled or left open. */
+/**
+ * How many obligations a property opened, and how many of them were met or violated instead of
+ * cancelled or left open.
+ */
 export interface TimedCounts {
   readonly triggered: number;
   readonly decided: number;

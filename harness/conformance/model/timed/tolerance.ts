@@ -1,6 +1,7 @@
 /**
- * Converts a duration on the nodes' clocks to true time. The tolerance comes from the faults that the run has had so
- * far, so it is zero in a run without them, and never more than the scope's bounds imply.
+ * Converts a duration on the nodes' clocks to true time. The tolerance comes from the faults that
+ * the run has had so far, so it is zero in a run without them, and never more than the scope's
+ * bounds imply.
  */
 import type { NodeId } from '../../../../impl/protocol.ts';
 import type { TimedStep } from './timed-property.ts';
@@ -43,7 +44,10 @@ export class Tolerance {
     return true;
   }
 
-  /** The most true time that `ticks` can take on this node's clock, or on any clock if `node` is undefined. */
+  /**
+   * The most true time that `ticks` can take on this node's clock, or on any clock if `node` is
+   * undefined.
+   */
   longest(ticks: number, node: NodeId | undefined): number {
     const all = this.#of(node);
     const slowest = Math.min(1, ...all.map((faults) => faults.slowest));
@@ -68,7 +72,10 @@ export class Tolerance {
     return faults === undefined ? [] : [faults];
   }
 
-  /** A drifting clock is read in whole ticks, which costs up to one. A wall clock is off by the span of its jumps. */
+  /**
+   * A drifting clock is read in whole ticks, which costs up to one. A wall clock is off by the span
+   * of its jumps.
+   */
   #slack(all: readonly Faults[]): number {
     const rounding = all.filter(({ slowest, fastest }) => slowest !== fastest).length;
     if (!this.#countsJumps || all.length === 0) return rounding;

@@ -1,4 +1,6 @@
-/** The fields of a model's requirements: mappings, properties, objects, conditions and scenarios. */
+/**
+ * The fields of a model's requirements: mappings, properties, objects, conditions and scenarios.
+ */
 import type { SequentialObject } from '../../../consistency/history.ts';
 import { type Event, eventTypes } from '../../../simulation/event.ts';
 import type { Condition } from '../condition.ts';

@@ -1,4 +1,7 @@
-/** The rules from which the tables of a model's fields are built. Node runs TypeScript without checking types. */
+/**
+ * The rules from which the tables of a model's fields are built. Node runs TypeScript without
+ * checking types.
+ */
 import { nearest } from '../../../tla/semantics/scope.ts';
 
 export type Fields = Readonly<Record<string, unknown>>;
@@ -25,7 +28,10 @@ export interface Rule {
   readonly isRequired?: boolean;
   /** The fields of a section. */
   readonly table?: Table;
-  /** The rules of its items or alternatives, each with an example of its key. The test of all fields follows them. */
+  /**
+   * The rules of its items or alternatives, each with an example of its key. The test of all fields
+   * follows them.
+   */
   readonly parts?: readonly (readonly [key: string, rule: Rule])[];
 }
 
@@ -46,7 +52,10 @@ export function conforms(rule: Rule, value: unknown): boolean {
   return found.problems.length + found.unknown.length === 0;
 }
 
-/** A bundler may append a number to the name of a function, and an anonymous one is named after its field. */
+/**
+ * A bundler may append a number to the name of a function, and an anonymous one is named after its
+ * field.
+ */
 function hintFor(value: unknown, path: string): string {
   const name = typeof value === 'function' ? value.name.replace(/\d+$/, '') : '';
   return name === '' || path.endsWith(`.${name}`) ? '' : `; ${name} is a function: write ${name}()`;
@@ -160,7 +169,10 @@ export function objectWith<Section>(table: Partial<Table<Section>>): Rule {
   };
 }
 
-/** An object of the user's own, in which a further field is refused if it is a misspelling of one that is absent. */
+/**
+ * An object of the user's own, in which a further field is refused if it is a misspelling of one
+ * that is absent.
+ */
 export function openSection<Section>(table: Table<Section>): Rule {
   const known = objectWith<Section>(table);
   const rules: Table = table;
@@ -199,7 +211,10 @@ function handlerMeantBy(name: string, known: readonly string[]): string | undefi
   return meantBy(name.replace(/^(on|handle)(?=[A-Z])/, ''), known);
 }
 
-/** An object with these fields. `problemOf` checks how they go together, and continues `has a <path> that`. */
+/**
+ * An object with these fields. `problemOf` checks how they go together, and continues
+ * `has a <path> that`.
+ */
 export function section<Section>(
   table: Table<Section>,
   problemOf?: (fields: Fields) => string | undefined,

@@ -1,4 +1,6 @@
-/** The fields of a model's `soak`. soak/plan.ts checks the values that depend on a run's setting. */
+/**
+ * The fields of a model's `soak`. soak/plan.ts checks the values that depend on a run's setting.
+ */
 import { type GrowthRule, growthSizes } from '../growth-scope.ts';
 import {
   type Growth,

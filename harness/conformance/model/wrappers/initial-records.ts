@@ -1,7 +1,10 @@
 /** For exhaustive scopes that start with data, and so need no client to write it. */
 import type { NodeId, Protocol } from '../../../../impl/protocol.ts';
 
-/** The protocol in which these nodes start as if their disks already had these records. Their disks are not compacted. */
+/**
+ * The protocol in which these nodes start as if their disks already had these records. Their disks
+ * are not compacted.
+ */
 export function withInitialRecords(
   protocol: Protocol,
   initial: ReadonlyMap<NodeId, readonly unknown[]>,

@@ -1,6 +1,7 @@
 /**
- * Timers as inputs, for exhaustive scopes of protocols that read the clock. Without a simulated clock, a timer that fires advances
- * only its own node's time. With these wrappers no timer is set, so all clocks advance together, by `elapse` events alone.
+ * Timers as inputs, for exhaustive scopes of protocols that read the clock. Without a simulated
+ * clock, a timer that fires advances only its own node's time. With these wrappers no timer is set,
+ * so all clocks advance together, by `elapse` events alone.
  */
 import type { Effect, NodeId, Protocol } from '../../../../impl/protocol.ts';
 import type { Event } from '../../../simulation/event.ts';

@@ -1,11 +1,17 @@
-/** Wrappers that change the effects of a program: to leave out messages or timers in a scope, or to change the length of a tick. */
+/**
+ * Wrappers that change the effects of a program: to leave out messages or timers in a scope, or to
+ * change the length of a tick.
+ */
 import type { Effect, NodeId, Protocol, Step, Time } from '../../../../impl/protocol.ts';
 import { timerKind } from '../common-properties.ts';
 
 type AnyProgram = ReturnType<Protocol['program']>;
 type AnyStep = Step<unknown> | undefined;
 
-/** `state` is the state after the step. The fields of `now` may be read only if the protocol has `readsClock`. */
+/**
+ * `state` is the state after the step. The fields of `now` may be read only if the protocol has
+ * `readsClock`.
+ */
 type OfEffect<Result> = (effect: Effect, state: never, now: Time) => Result;
 
 function rewritten(program: AnyProgram, rewrite: OfEffect<readonly Effect[]>): AnyProgram {

@@ -1,7 +1,8 @@
 /**
- * Automatic mutation testing. Mutation operators generate small changes, which are sampled within a budget and run
- * against the checks. A survivor is either a gap in the checks or an equivalent mutant, which the model may list with
- * a reason. The same seed gives the same sample and results, because every limit but `seconds` is a count.
+ * Automatic mutation testing. Mutation operators generate small changes, which are sampled within a
+ * budget and run against the checks. A survivor is either a gap in the checks or an equivalent
+ * mutant, which the model may list with a reason. The same seed gives the same sample and results,
+ * because every limit but `seconds` is a count.
  */
 import type { Protocol } from '../../../../impl/protocol.ts';
 import { InvalidModelError } from '../../../invalid-model.ts';
@@ -40,7 +41,10 @@ import {
 import { typeErrors } from './type-check.ts';
 import { cachedOf, withVerdict } from './verdict.ts';
 
-/** Stores the result of each mutant, so that a later run with the same inputs need not check it again. */
+/**
+ * Stores the result of each mutant, so that a later run with the same inputs need not check it
+ * again.
+ */
 export interface MutantCheckpoint {
   get(key: string): AutomaticMutant | undefined;
   add(mutant: AutomaticMutant): void;
@@ -57,13 +61,18 @@ export interface AutomaticOptions {
   readonly spec?: SpecSide;
   /** Default: both. */
   readonly side?: 'code' | 'spec' | undefined;
-  /** How thoroughly each mutant is checked. `sample` is the quick check of `verify`. Default: `full`. */
+  /**
+   * How thoroughly each mutant is checked. `sample` is the quick check of `verify`. Default:
+   * `full`.
+   */
   readonly effort?: 'sample' | 'full';
   readonly seed?: number | undefined;
   /** Limits on the number of mutants and on the time. Default: none. */
   readonly budget?: number | undefined;
   readonly seconds?: number | undefined;
-  /** Stop after this many mutants that compile. The others are no evidence, and cost almost nothing. */
+  /**
+   * Stop after this many mutants that compile. The others are no evidence, and cost almost nothing.
+   */
   readonly living?: number | undefined;
   /** Only those whose key contains this text. */
   readonly only?: string | undefined;
@@ -79,7 +88,10 @@ export interface AutomaticOptions {
 
 const defaultSeed = 1;
 
-/** Limits by effort: worlds of the baseline, worlds that only the mutant reaches, and recorded and new histories. */
+/**
+ * Limits by effort: worlds of the baseline, worlds that only the mutant reaches, and recorded and
+ * new histories.
+ */
 const bounds = {
   sample: {
     worlds: 150,
@@ -99,7 +111,10 @@ const bounds = {
   },
 } as const;
 
-/** A score of no mutants would pass. `living` is set by `verify`, whose model may have `equivalents` for the specification only. */
+/**
+ * A score of no mutants would pass. `living` is set by `verify`, whose model may have `equivalents`
+ * for the specification only.
+ */
 function requireCode(
   { name, mutationScore }: Model,
   { files, side, living }: AutomaticOptions,
@@ -225,7 +240,9 @@ interface Context {
   readonly control: () => Promise<Loaded>;
   readonly controlMeter: StepMeter;
   readonly inOwnScenarios: OwnScenarios;
-  /** The limit on loop iterations in one step. It rises if the unmutated code needs that many too. */
+  /**
+   * The limit on loop iterations in one step. It rises if the unmutated code needs that many too.
+   */
   stepsMax: number;
 }
 
@@ -316,7 +333,8 @@ async function statusOf(
     );
     if ('own' in outcome) return outcome.own;
     if (meter.exceeded()) {
-      // The limit may have struck in a step that was only previewed, so the control gets the whole check.
+      // The limit may have struck in a step that was only previewed, so the control gets the whole
+      // check.
       checker(control).check(control);
       const needed = context.controlMeter.takePeak();
       if (2 * needed <= context.stepsMax) return { status: 'timed out' };
@@ -348,7 +366,8 @@ function statusInSoak(
       install(installed);
       return soak.cluster(setting);
     };
-    // `stress.build` gives the unmutated code, which need not understand the records of a harmless mutant.
+    // `stress.build` gives the unmutated code, which need not understand the records of a harmless
+    // mutant.
     const { stress: _, ...ordinary } = soak;
     return { ...model, soak: { ...ordinary, cluster } };
   };

@@ -1,7 +1,7 @@
 /**
- * The graph of worlds that the unmutated code reaches in the refine scope. Each step has its handler call, its target
- * and the spec edges that it covers. A mutant's graph differs only where its handlers do, so explore.ts computes only
- * that difference.
+ * The graph of worlds that the unmutated code reaches in the refine scope. Each step has its
+ * handler call, its target and the spec edges that it covers. A mutant's graph differs only where
+ * its handlers do, so explore.ts computes only that difference.
  */
 import { applyDetailed } from '../../../simulation/apply.ts';
 import type { Event } from '../../../simulation/event.ts';

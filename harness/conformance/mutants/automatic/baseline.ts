@@ -1,6 +1,7 @@
 /**
- * The baseline that all mutants of a protocol are compared with: the unmutated model, its two specifications and their
- * caches. A mutant replaces only the programs. Mapping, workload and sequential object stay the same.
+ * The baseline that all mutants of a protocol are compared with: the unmutated model, its two
+ * specifications and their caches. A mutant replaces only the programs. Mapping, workload and
+ * sequential object stay the same.
  */
 import type { Protocol } from '../../../../impl/protocol.ts';
 import type { Spec } from '../../../tla/spec.ts';
@@ -36,7 +37,8 @@ export interface Protocols {
 
 export function baselineOf(unmutated: Model, specs: Baseline['specs']): Baseline {
   let installed: Protocols | undefined;
-  // A model may look up a protocol's options by its identity, so a drawn protocol takes the mutant's fields in place.
+  // A model may look up a protocol's options by its identity, so a drawn protocol takes the
+  // mutant's fields in place.
   const originals = new Map<Protocol, Protocol>();
   const adopt = (own: Protocol, other: Protocol | undefined): Protocol => {
     if (other === undefined) return own;
@@ -48,7 +50,8 @@ export function baselineOf(unmutated: Model, specs: Baseline['specs']): Baseline
     refine: createSessionCache(),
     replay: createSessionCache(),
   };
-  // Mappings and workloads may compare their protocol by identity, so only its `program` is replaced.
+  // Mappings and workloads may compare their protocol by identity, so only its `program` is
+  // replaced.
   const own = [model.refine.protocol, model.replay.protocol].map((protocol) => protocol.program);
   const install = (protocols?: Protocols): void => {
     installed = protocols;

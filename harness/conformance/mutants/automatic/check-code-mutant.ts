@@ -1,7 +1,7 @@
 /**
- * Checks one automatic mutant of the code, cheapest method first: find the recorded calls whose results differ; check
- * refinement on that difference only; replay the histories that reach those calls; then try new histories. A kill
- * counts only if the unmutated code passes the same check.
+ * Checks one automatic mutant of the code, cheapest method first: find the recorded calls whose
+ * results differ; check refinement on that difference only; replay the histories that reach those
+ * calls; then try new histories. A kill counts only if the unmutated code passes the same check.
  */
 import type { Event } from '../../../simulation/event.ts';
 import { refine, refineEvents, refineMapping } from '../../checks/refine.ts';
@@ -35,17 +35,26 @@ export type MutantOutcome =
   | { readonly status: 'survived' | 'alike' | 'durations' | 'faulty'; readonly why: string };
 
 export interface CodeMutantOptions extends NewHistoriesOptions {
-  /** The limit on explored worlds that the baseline does not reach. It is a count, so that results are reproducible. */
+  /**
+   * The limit on explored worlds that the baseline does not reach. It is a count, so that results
+   * are reproducible.
+   */
   readonly newWorlds: number;
   /** Set if each mutant has passed the scenarios in an earlier check. */
   readonly skipsScenarios?: boolean;
-  /** Called if the events of a mutant's run also fail with the model's own programs. That is a finding about the protocol. */
+  /**
+   * Called if the events of a mutant's run also fail with the model's own programs. That is a
+   * finding about the protocol.
+   */
   readonly onFailure?: (failure: Failure) => void;
 }
 
 export interface CodeMutantChecker {
   check(protocols: MutantProtocols): MutantOutcome;
-  /** `other` is a check of the caller. It runs before the scenarios and the new histories, and a result of it is final. */
+  /**
+   * `other` is a check of the caller. It runs before the scenarios and the new histories, and a
+   * result of it is final.
+   */
   check<T>(protocols: MutantProtocols, other: () => T | undefined): MutantOutcome | T;
 }
 
@@ -137,7 +146,8 @@ export function createCodeMutantChecker(
   };
 
   /**
-   * A full refinement check, for a mutant whose initial world differs and so shares nothing with the baseline graph.
+   * A full refinement check, for a mutant whose initial world differs and so shares nothing with
+   * the baseline graph.
    */
   const byWorlds = (mutated: Model): MutantOutcome | undefined => {
     const failure = refineFailure(mutated);
@@ -185,7 +195,8 @@ export function createCodeMutantChecker(
   const byDurations = (protocols: MutantProtocols): MutantOutcome => {
     const why =
       'it changes only the duration of a timer or its position in a step, and any timer may fire at any time';
-    // Only timed properties observe the duration of a timer, but the mutant may differ more in a variation.
+    // Only timed properties observe the duration of a timer, but the mutant may differ more in a
+    // variation.
     const mayShow = varies(model) || (model.timed ?? []).length > 0;
     const found = mayShow
       ? byHistories(model, protocols, { ignoresTimerPositions: true })
@@ -198,7 +209,8 @@ export function createCodeMutantChecker(
     const mutated = infection.kind === 'nodes' ? withProtocols(model, protocols) : model;
     const install = () => baseline.install(protocols);
     install();
-    // Confirming a failure switches back to the unmutated code, so the mutant is installed again after each attempt.
+    // Confirming a failure switches back to the unmutated code, so the mutant is installed again
+    // after each attempt.
     const isInfected = infection.kind !== 'none' && infection.kind !== 'durations';
     const found = isInfected ? byInfection(mutated, infection) : undefined;
     if (found?.status === 'killed') return found;
@@ -233,7 +245,8 @@ export function createCodeMutantChecker(
       try {
         return check(protocols, other);
       } catch (error) {
-        // Some mutants fail at startup, or produce a state that makes the mapping or the workload throw.
+        // Some mutants fail at startup, or produce a state that makes the mapping or the workload
+        // throw.
         if (!(error instanceof Error)) throw error;
         requireWorkingControl();
         return { status: 'killed', killedBy: `exception ${error.name}` };

@@ -1,8 +1,9 @@
 /**
- * Checks one mutant of the specification. First, refine looks for a step of the code that the mutant forbids, or a step
- * of the mutant that the code does not take. Then each configuration, smallest first, must give its expected verdict,
- * violated property and counts. Last, each deliberately broken configuration must still violate its intended property.
- * A configuration that does not use the mutated definition is skipped.
+ * Checks one mutant of the specification. First, refine looks for a step of the code that the
+ * mutant forbids, or a step of the mutant that the code does not take. Then each configuration,
+ * smallest first, must give its expected verdict, violated property and counts. Last, each
+ * deliberately broken configuration must still violate its intended property. A configuration that
+ * does not use the mutated definition is skipped.
  */
 import { EvaluationError } from '../../../tla/diagnostic.ts';
 import type { Spec } from '../../../tla/spec.ts';
@@ -127,7 +128,10 @@ interface Wanted {
   readonly uncounted?: boolean;
 }
 
-/** Passing configurations by size, then reachability checks, then the configurations of named mutants. */
+/**
+ * Passing configurations by size, then reachability checks, then the configurations of named
+ * mutants.
+ */
 function configsFor({ configs, mutants }: Model, statesMax: number): readonly Wanted[] {
   const size = ({ expect }: Wanted): number =>
     'distinct' in expect ? expect.distinct : Number.POSITIVE_INFINITY;

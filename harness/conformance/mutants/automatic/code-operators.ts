@@ -1,7 +1,8 @@
 /**
- * Mutation operators for TypeScript. Each operator looks at one syntax node and proposes replacements. Types, imports
- * and code that only throws are skipped, because rejecting an invalid configuration is not behaviour of the protocol.
- * Whether a mutant compiles is checked later (type-check.ts).
+ * Mutation operators for TypeScript. Each operator looks at one syntax node and proposes
+ * replacements. Types, imports and code that only throws are skipped, because rejecting an invalid
+ * configuration is not behaviour of the protocol. Whether a mutant compiles is checked later
+ * (type-check.ts).
  */
 import type { ts } from 'ts-morph';
 import { type Compiler, syntaxOf } from '../patch.ts';
@@ -67,7 +68,9 @@ function onlyThrows(statement: ts.Statement, compiler: Compiler): boolean {
   );
 }
 
-/** The name of a function, method, class or top-level constant, which locates a mutant in its key. */
+/**
+ * The name of a function, method, class or top-level constant, which locates a mutant in its key.
+ */
 function ownerName(node: ts.Node, compiler: Compiler): string | undefined {
   const isOwner =
     compiler.isFunctionDeclaration(node) ||

@@ -1,7 +1,7 @@
 /**
- * A small edit of a source text, and its key. The key consists of the function, the old text, the new text, and a
- * counter for repeats. It has no line number, so a list of equivalent mutants stays valid when other parts of the file
- * change.
+ * A small edit of a source text, and its key. The key consists of the function, the old text, the
+ * new text, and a counter for repeats. It has no line number, so a list of equivalent mutants stays
+ * valid when other parts of the file change.
  */
 
 export interface Edit {
@@ -29,7 +29,10 @@ export function applyEdit(text: string, { start, end, replacement }: Edit): stri
   return text.slice(0, start) + replacement + text.slice(end);
 }
 
-/** Gives each edit its key, in source order. Drops edits that change nothing or duplicate another edit's result. */
+/**
+ * Gives each edit its key, in source order. Drops edits that change nothing or duplicate another
+ * edit's result.
+ */
 export function named(text: string, edits: readonly Edit[]): readonly NamedEdit[] {
   const sorted = [...edits].sort((a, b) => a.start - b.start || a.end - b.end);
   const results = new Set<string>([text]);
@@ -39,7 +42,8 @@ export function named(text: string, edits: readonly Edit[]): readonly NamedEdit[
   for (const edit of sorted) {
     const original = text.slice(edit.start, edit.end);
     const base = `${shortName(edit.file)} ${describe(edit, original)}`;
-    // Count before dropping duplicates, so that a key does not depend on what other operators produce.
+    // Count before dropping duplicates, so that a key does not depend on what other operators
+    // produce.
     const count = (counts.get(base) ?? 0) + 1;
     counts.set(base, count);
     const result = applyEdit(text, edit);

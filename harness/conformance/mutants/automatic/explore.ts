@@ -1,7 +1,8 @@
 /**
- * Differential refinement check of a mutant. The baseline graph is traversed by ID, and code runs only where the
- * mutant's result differs, and in worlds that only the mutant reaches. The search ends at the first forbidden step, or
- * at an edge of the spec that the baseline covers and the mutant does not.
+ * Differential refinement check of a mutant. The baseline graph is traversed by ID, and code runs
+ * only where the mutant's result differs, and in worlds that only the mutant reaches. The search
+ * ends at the first forbidden step, or at an edge of the spec that the baseline covers and the
+ * mutant does not.
  */
 import { applyDetailed } from '../../../simulation/apply.ts';
 import { crashPointsOf } from '../../../simulation/enabled.ts';
@@ -50,7 +51,10 @@ class Explorer {
   readonly #session: Session;
   readonly #options: ExploreOptions;
   readonly #seen: Uint8Array;
-  /** World IDs. Those of the baseline come first, followed by those of worlds that only the mutant reaches. */
+  /**
+   * World IDs. Those of the baseline come first, followed by those of worlds that only the mutant
+   * reaches.
+   */
   readonly #queue: number[] = [];
   readonly #cameFrom = new Map<number, number>();
   readonly #cameBy = new Map<number, Event>();
@@ -177,7 +181,10 @@ class Explorer {
     this.#wrong = events;
   }
 
-  /** The first action with an edge that the mutant does not cover: in a baseline state, or else in a new state. */
+  /**
+   * The first action with an edge that the mutant does not cover: in a baseline state, or else in a
+   * new state.
+   */
   #missing(): string | undefined {
     const graph = this.#graph;
     const { waived } = this.#options;

@@ -1,6 +1,6 @@
 /**
- * The distinct handler calls of a run, with the results of the unmutated code. Handlers are pure, so a mutant that
- * gives the same result for every call of a run produces the same run.
+ * The distinct handler calls of a run, with the results of the unmutated code. Handlers are pure,
+ * so a mutant that gives the same result for every call of a run produces the same run.
  */
 import type { Effect, Protocol } from '../../../../impl/protocol.ts';
 import { trial } from '../../../simulation/apply.ts';
@@ -25,7 +25,9 @@ export type Difference = 'same' | 'durations' | 'other';
 
 export interface HandlerCalls {
   readonly all: readonly HandlerCall[];
-  /** The ID of the handler call that this event makes, assigned on first use; -1 if no handler runs. */
+  /**
+   * The ID of the handler call that this event makes, assigned on first use; -1 if no handler runs.
+   */
   numberOf(before: World, event: Event): number;
 }
 
@@ -139,8 +141,9 @@ function answerOf(world: World, event: Event): Answer {
 }
 
 /**
- * The observable effects in order, and the timers that are set at the end. The simulator ignores the durations of
- * timers. Their position among the effects is unobservable too, because a crash in between clears them.
+ * The observable effects in order, and the timers that are set at the end. The simulator ignores
+ * the durations of timers. Their position among the effects is unobservable too, because a crash in
+ * between clears them.
  */
 function timeless(effects: readonly Effect[]): readonly [readonly Effect[], unknown] {
   const timers = new Map<string, string>();

@@ -1,4 +1,7 @@
-/** Loads a copy of the model with one edit of the code, or with none, and counts the loop iterations of its programs. */
+/**
+ * Loads a copy of the model with one edit of the code, or with none, and counts the loop iterations
+ * of its programs.
+ */
 
 import type { Protocol } from '../../../../impl/protocol.ts';
 import { defineModel } from '../../model/define-model.ts';

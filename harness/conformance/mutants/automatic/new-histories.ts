@@ -1,7 +1,8 @@
 /**
- * The last replay check of an automatic mutant: histories that are generated from the mutant's own behaviour. Each starts
- * from the coverage that it had with the unmutated code, so the histories are independent of each other. Those in which
- * the mutant answers every call alike are skipped, and so are the scenarios, which the caller has played.
+ * The last replay check of an automatic mutant: histories that are generated from the mutant's own
+ * behaviour. Each starts from the coverage that it had with the unmutated code, so the histories
+ * are independent of each other. Those in which the mutant answers every call alike are skipped,
+ * and so are the scenarios, which the caller has played.
  */
 
 import { type ReplayOptions, replay } from '../../checks/replay.ts';
@@ -17,19 +18,23 @@ import { createTranscript, type MatchOptions, type Transcript } from './transcri
 export interface NewHistoriesOptions {
   readonly seed?: number | undefined;
   /**
-   * The number of new histories in the fixed scope, up to that of a thorough run, so that the score counts no kill that
-   * needs more histories than `verify` ever runs. Varied histories follow in the model's proportion.
+   * The number of new histories in the fixed scope, up to that of a thorough run, so that the score
+   * counts no kill that needs more histories than `verify` ever runs. Varied histories follow in
+   * the model's proportion.
    */
   readonly histories: number;
   /**
-   * The unmutated code, loaded as a mutant is. It confirms each kill, so that a check which fails for any reloaded code
-   * kills nothing. Default: the model's own programs.
+   * The unmutated code, loaded as a mutant is. It confirms each kill, so that a check which fails
+   * for any reloaded code kills nothing. Default: the model's own programs.
    */
   readonly control?: Protocols | undefined;
 }
 
 export interface NewHistories {
-  /** A failure, or the description of something that happens with the unmutated code and never with the mutant. */
+  /**
+   * A failure, or the description of something that happens with the unmutated code and never with
+   * the mutant.
+   */
   check(mutated: Model, protocols: Protocols, options?: MatchOptions): Failure | string | undefined;
   /** The result of the unmutated code, computed once. */
   unmutated(): ReplayResult;
@@ -103,7 +108,8 @@ export function createNewHistories(
       // With so few histories, the unmutated code also misses some rare actions.
       const alike = missedIn(unmutated());
       if (missedIn(result).every((text) => alike.includes(text))) return undefined;
-      // A harmless mutant may only have changed these few histories, so the model's own number decides.
+      // A harmless mutant may only have changed these few histories, so the model's own number
+      // decides.
       const all = replayOf(mutated, { histories: model.replay.histories });
       return all.failure ?? missedIn(all).find((text) => !alike.includes(text));
     },

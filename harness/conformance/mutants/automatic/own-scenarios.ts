@@ -1,6 +1,7 @@
 /**
- * Plays the scenarios of the copy of the model that was loaded with a mutant. The other checks replace only the programs.
- * Here a scenario or property that calls the implementation itself, such as its validation of options, sees the mutant too.
+ * Plays the scenarios of the copy of the model that was loaded with a mutant. The other checks
+ * replace only the programs. Here a scenario or property that calls the implementation itself, such
+ * as its validation of options, sees the mutant too.
  */
 import type { Spec } from '../../../tla/spec.ts';
 import { createSessionCache } from '../../mapping/session.ts';
@@ -23,7 +24,8 @@ export function createOwnScenarios(spec: Spec): OwnScenarios {
   const killerIn = ({ model, meter }: Copy): string | undefined => {
     try {
       const { session, checks } = stageOf(model, spec, cache);
-      // Scenarios without events call the code directly. They are the cheapest, and find what the recorded calls cannot.
+      // Scenarios without events call the code directly. They are the cheapest, and find what the
+      // recorded calls cannot.
       const scenarios = model.scenarios?.toSorted((a, b) => a.events.length - b.events.length);
       // Loop iterations are counted for each scenario here, and not for each handler call.
       const found = failingScenario(session, checks, scenarios, meter.reset)?.found;

@@ -1,7 +1,7 @@
 /**
- * Records every handler call of the unmutated code: in all worlds of the refine scope, in some histories, and in the
- * scenarios. A mutant that gives the same results survives those runs without executing them. Any other mutant is
- * driven to the calls where it differs.
+ * Records every handler call of the unmutated code: in all worlds of the refine scope, in some
+ * histories, and in the scenarios. A mutant that gives the same results survives those runs without
+ * executing them. Any other mutant is driven to the calls where it differs.
  */
 import type { Protocol } from '../../../../impl/protocol.ts';
 import type { Event } from '../../../simulation/event.ts';
@@ -62,8 +62,8 @@ export function recordCalls(
 /** How a mutant's results differ on the recorded calls (infection, in mutation testing). */
 export interface Infection {
   /**
-   * `nodes`: it has different nodes. `boots`: its initial world differs. `durations`: only its timers differ, in ways
-   * that are not observable.
+   * `nodes`: it has different nodes. `boots`: its initial world differs. `durations`: only its
+   * timers differ, in ways that are not observable.
    */
   readonly kind: 'none' | 'durations' | 'answers' | 'boots' | 'nodes';
   /** The calls of the baseline graph whose results differ. */

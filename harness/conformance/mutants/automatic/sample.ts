@@ -2,8 +2,8 @@
 import { hash } from './edit.ts';
 
 /**
- * Sorts mutants by a seeded hash of their keys. A mutant's rank does not depend on the others, so an edit elsewhere in
- * the code leaves the sample as it was.
+ * Sorts mutants by a seeded hash of their keys. A mutant's rank does not depend on the others, so
+ * an edit elsewhere in the code leaves the sample as it was.
  */
 export function inSampleOrder<T extends { readonly key: string }>(
   mutants: readonly T[],

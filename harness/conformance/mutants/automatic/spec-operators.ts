@@ -1,7 +1,8 @@
 /**
- * Mutation operators for TLA+: a dropped conjunct, a weaker guard, the other quantifier, a missing or extra prime, an
- * off-by-one bound. They work on the syntax tree and produce text edits. Mutants that obviously cannot run, such as one
- * that leaves a variable without a next value, are not generated.
+ * Mutation operators for TLA+: a dropped conjunct, a weaker guard, the other quantifier, a missing
+ * or extra prime, an off-by-one bound. They work on the syntax tree and produce text edits. Mutants
+ * that obviously cannot run, such as one that leaves a variable without a next value, are not
+ * generated.
  */
 import type { Expression, Module, Span } from '../../../tla/syntax/ast.ts';
 import { parse } from '../../../tla/syntax/parse.ts';
@@ -156,7 +157,9 @@ function changesOf(node: Expression, context: Context): readonly Change[] {
   }
 }
 
-/** `x' = e`, `x' \in S` and UNCHANGED: without them a variable has no next value, and nothing runs. */
+/**
+ * `x' = e`, `x' \in S` and UNCHANGED: without them a variable has no next value, and nothing runs.
+ */
 function isAssignment(item: Expression, context: Context): boolean {
   if (item.kind !== 'apply') return false;
   if (item.name === 'UNCHANGED') return true;

@@ -1,6 +1,7 @@
 /**
- * Detects mutants that loop forever. Every loop of the mutated code is instrumented with a counter, which throws at a
- * limit. Counting iterations, not seconds, makes the same mutants time out on every machine.
+ * Detects mutants that loop forever. Every loop of the mutated code is instrumented with a counter,
+ * which throws at a limit. Counting iterations, not seconds, makes the same mutants time out on
+ * every machine.
  */
 import type { ts } from 'ts-morph';
 import type { NodeId, Protocol } from '../../../../impl/protocol.ts';
@@ -18,7 +19,8 @@ export interface StepMeter {
   readonly step: () => void;
   readonly reset: () => void;
   /**
-   * Runs with a higher limit, as for a soak, where a node may start from thousands of records. `least` raises it further.
+   * Runs with a higher limit, as for a soak, where a node may start from thousands of records.
+   * `least` raises it further.
    */
   readonly withLongSteps: <T>(run: () => T, least?: number) => T;
   /** Whether the limit was ever reached. */
@@ -27,7 +29,10 @@ export interface StepMeter {
   readonly takePeak: () => number;
 }
 
-/** The first limit for one handler call. Most code needs a few dozen iterations, but a checksum needs one for each byte. */
+/**
+ * The first limit for one handler call. Most code needs a few dozen iterations, but a checksum
+ * needs one for each byte.
+ */
 export const usualStepsMax = 10_000;
 const longStepsMax = 20_000_000;
 /** Where the unmutated code needs many iterations, a mutant may take so many times as many. */

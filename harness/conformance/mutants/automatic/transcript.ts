@@ -1,8 +1,9 @@
 /**
- * Everything that a check asks of the unmutated code, in segments such as one for each history. A check is deterministic and
- * sees the code only through its protocols. So a mutant that gives the same answers in a segment has the same result there,
- * and that segment need not run for it. The answers are computed again for each comparison, because the states of some
- * hundred histories can take gigabytes.
+ * Everything that a check asks of the unmutated code, in segments such as one for each history. A
+ * check is deterministic and sees the code only through its protocols. So a mutant that gives the
+ * same answers in a segment has the same result there, and that segment need not run for it. The
+ * answers are computed again for each comparison, because the states of some hundred histories can
+ * take gigabytes.
  */
 import type { Effect, NodeId, Protocol, Step } from '../../../../impl/protocol.ts';
 import { keyOf } from '../../../simulation/key.ts';
@@ -14,7 +15,10 @@ export interface Transcript {
   readonly recording: Protocols;
   /** Begins the next segment. The first, number 0, needs no call. */
   nextSegment(): void;
-  /** Returns a test of whether these protocols give every answer of a segment. It fails if the segment was not kept. */
+  /**
+   * Returns a test of whether these protocols give every answer of a segment. It fails if the
+   * segment was not kept.
+   */
   matcher(protocols: Protocols, options?: MatchOptions): (segment: number) => boolean;
 }
 
@@ -38,7 +42,10 @@ interface Call {
   readonly args: readonly unknown[];
 }
 
-/** Stands for an argument that an earlier call of the segment returned. The outputs of a segment are numbered in order. */
+/**
+ * Stands for an argument that an earlier call of the segment returned. The outputs of a segment are
+ * numbered in order.
+ */
 class Output {
   readonly index: number;
 
@@ -47,7 +54,10 @@ class Output {
   }
 }
 
-/** The parts of a result that later calls may get as arguments: the state and the messages of a step. */
+/**
+ * The parts of a result that later calls may get as arguments: the state and the messages of a
+ * step.
+ */
 function outputsOf(result: unknown): readonly object[] {
   const { state, effects } = (result ?? {}) as Partial<Step<unknown>>;
   const sent = Array.isArray(effects) ? effects.map((effect) => effect?.message) : [];
@@ -196,7 +206,10 @@ function sameButForTimerPositions(a: unknown, b: unknown): boolean {
   return sameInOrder(a, b) || sameInOrder(withTimersLast(a), withTimersLast(b));
 }
 
-/** The effects on one timer keep their order. A step that halts is unchanged, because its later effects are not executed. */
+/**
+ * The effects on one timer keep their order. A step that halts is unchanged, because its later
+ * effects are not executed.
+ */
 function withTimersLast(result: unknown): unknown {
   const effects = (result as { readonly effects?: readonly Effect[] } | undefined)?.effects;
   if (!Array.isArray(effects) || effects.some(({ kind }) => kind === 'halt')) return result;
@@ -213,7 +226,10 @@ function looksAlike(a: object, b: object): boolean {
   return sameInOrder(outline(a), outline(b));
 }
 
-/** Unlike in `sameData`, the order of keys counts: a later step may iterate over them, and is replayed with the recorded state. */
+/**
+ * Unlike in `sameData`, the order of keys counts: a later step may iterate over them, and is
+ * replayed with the recorded state.
+ */
 function sameInOrder(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true;
   if (typeof a !== 'object' || a === null || a.constructor !== b?.constructor) return false;

@@ -1,8 +1,8 @@
 /**
- * Finds the mutants that do not type-check. All are checked in one program, each as a separate file beside its
- * original, so that the library types are loaded once. Importing files are not checked: signatures are explicit, so a
- * changed body does not affect them. Types of packages and of Node are not available, so errors that the original file
- * also has are ignored.
+ * Finds the mutants that do not type-check. All are checked in one program, each as a separate file
+ * beside its original, so that the library types are loaded once. Importing files are not checked:
+ * signatures are explicit, so a changed body does not affect them. Types of packages and of Node
+ * are not available, so errors that the original file also has are ignored.
  */
 import type { Project, ts } from 'ts-morph';
 
@@ -19,7 +19,10 @@ export interface TypeCheckInput {
   readonly only?: RegExp;
 }
 
-/** A cache of the project, so that the library types are loaded once. It has no source files between calls. */
+/**
+ * A cache of the project, so that the library types are loaded once. It has no source files between
+ * calls.
+ */
 let cachedProject: Promise<Project> | undefined;
 
 async function emptyProject(): Promise<Project> {

@@ -1,4 +1,7 @@
-/** Decides whether the unmutated code's failure on a mutant's events is a finding about the protocol. */
+/**
+ * Decides whether the unmutated code's failure on a mutant's events is a finding about the
+ * protocol.
+ */
 import type { Spec } from '../../../tla/spec.ts';
 import { replayEvents } from '../../checks/replay.ts';
 import type { Model } from '../../model/model.ts';
@@ -6,9 +9,10 @@ import type { Failure } from '../../result/result.ts';
 import { inVariation, variationOf } from '../../run/variation.ts';
 
 /**
- * A mutant that makes no progress may retry hundreds of times while its run settles. The constants of the specification,
- * such as the highest ballot, cover only `eventsMax` events and the unmutated code's own settling. So a step that
- * exceeds a bound of the next-state relation after that many events is no finding. Any other failure counts at any length.
+ * A mutant that makes no progress may retry hundreds of times while its run settles. The constants
+ * of the specification, such as the highest ballot, cover only `eventsMax` events and the unmutated
+ * code's own settling. So a step that exceeds a bound of the next-state relation after that many
+ * events is no finding. Any other failure counts at any length.
  */
 export function unmutatedFailure(
   model: Model,

@@ -1,6 +1,7 @@
 /**
- * The definitions that a configuration may evaluate. A mutant of any other definition cannot change its result. Names are
- * followed without regard to scope, so the set may be too large, but never too small.
+ * The definitions that a configuration may evaluate. A mutant of any other definition cannot change
+ * its result. Names are followed without regard to scope, so the set may be too large, but never
+ * too small.
  */
 import { parseConfig } from '../../../tla/config/config.ts';
 import { loadModules } from '../../../tla/semantics/load.ts';

@@ -7,9 +7,9 @@ import { interleaved } from '../share.ts';
 import { scoreOf } from './score.ts';
 
 /**
- * The minimum mutation scores. A sample has only a handful of mutants and uses the quick check, which kills 97 % of
- * what the full check kills in two-phase commit, and nearly all in chain replication. So a sample tolerates one
- * survivor, but not two.
+ * The minimum mutation scores. A sample has only a handful of mutants and uses the quick check,
+ * which kills 97 % of what the full check kills in two-phase commit, and nearly all in chain
+ * replication. So a sample tolerates one survivor, but not two.
  */
 const scoresMin = { sample: 0.75, full: 0.95 } as const;
 
@@ -40,7 +40,10 @@ function verdictOf({ mutants, onlyReported }: Findings, scoreMin: number): Verdi
   return onlyReported === true || noticed >= of * scoreMin ? 'ok' : 'vacuous';
 }
 
-/** Combines the shares of a run with full effort. The score is that of all mutants, and `seconds` is the sum. */
+/**
+ * Combines the shares of a run with full effort. The score is that of all mutants, and `seconds` is
+ * the sum.
+ */
 export function combineAutomatic(shares: readonly AutomaticResult[]): AutomaticResult {
   const { seed, generated, onlyReported } = shares[0] as AutomaticResult;
   const findings = {

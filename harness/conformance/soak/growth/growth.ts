@@ -27,7 +27,9 @@ import {
 } from './sizes.ts';
 import { type Measurement, Trial } from './trial.ts';
 
-/** The default exponents. A step may loop over all nodes. A cost that is left out is not compared. */
+/**
+ * The default exponents. A step may loop over all nodes. A cost that is left out is not compared.
+ */
 const defaults: Readonly<Record<GrowthSize, GrowthRule>> = {
   clients: { ticks: 0, steps: 0, bytes: 0, reads: 1, state: 1, recovery: 1 },
   servers: { ticks: 0, steps: 1, bytes: 1, reads: 1, state: 2, recovery: 1 },
@@ -116,7 +118,9 @@ export class GrowthCheck {
     return { ...measured, costs: { ...measured.costs, recovery } };
   }
 
-  /** Compares the states after a quarter of a phase of each survived fault, and after two phases. */
+  /**
+   * Compares the states after a quarter of a phase of each survived fault, and after two phases.
+   */
   #duringFaults(rule: GrowthRule): void {
     const faults = lastingFaultsOf(this.#plan.model.soak).filter(({ isSurvived }) => isSurvived);
     if (faults.length === 0) throw new NoSuchSize('the soak survives no fault');

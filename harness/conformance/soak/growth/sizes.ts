@@ -16,7 +16,9 @@ export class NoSuchSize extends Error {}
 /** On so fast a network, a limit of one operation for each tick shows with few clients. */
 const fastNetwork = { delayTicks: [0.05, 0.1], syncTicks: [0.05, 0.1], thinkTicks: 0 } as const;
 
-/** A large operation then ends before the timers that it has set fire, so their work accumulates. */
+/**
+ * A large operation then ends before the timers that it has set fire, so their work accumulates.
+ */
 const instantNetwork = { delayTicks: 0.01, syncTicks: 0.01, thinkTicks: 20 } as const;
 
 function withSoak(plan: Plan, changes: Partial<SoakScope>): Plan {

@@ -1,4 +1,7 @@
-/** One run of a growth check. It checks no property: it counts events, bytes and reads on the simulated clock. */
+/**
+ * One run of a growth check. It checks no property: it counts events, bytes and reads on the
+ * simulated clock.
+ */
 import type { Program, Step } from '../../../../impl/protocol.ts';
 import type { GrowthCost } from '../../model/growth-scope.ts';
 import { frequentMessages } from '../explain.ts';
@@ -108,7 +111,9 @@ export class Trial {
     session.advanceUntil(() => isDone() || session.driver.events > limit, ticks);
   }
 
-  /** During a measurement, the handlers get a proxy of the state, which counts reads of its fields. */
+  /**
+   * During a measurement, the handlers get a proxy of the state, which counts reads of its fields.
+   */
   #counting(program: Program<unknown>): Program<unknown> {
     const get = (state: object, field: string | symbol): unknown => {
       if (this.#reads !== undefined) this.#reads += 1;

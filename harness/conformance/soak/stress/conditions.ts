@@ -1,6 +1,6 @@
 /**
- * The stress conditions. A model's bounds were derived without them, so they have one requirement of their own beside
- * safety: the effect of a condition ends soon after the condition.
+ * The stress conditions. A model's bounds were derived without them, so they have one requirement
+ * of their own beside safety: the effect of a condition ends soon after the condition.
  */
 
 import type { NodeId, Protocol } from '../../../../impl/protocol.ts';
@@ -23,7 +23,10 @@ import { builderOf } from './stress-plan.ts';
 const clockErrorTicks = 360_000;
 const hotCalls = 4;
 
-/** Puts a session that has started through the condition of its run. Returns false if there was nothing to apply it to. */
+/**
+ * Puts a session that has started through the condition of its run. Returns false if there was
+ * nothing to apply it to.
+ */
 export function applyStress(session: Session, condition: StressRun): boolean {
   const { seed, run, ticks } = session.plan;
   requireService(session, 'after the start');
@@ -152,7 +155,10 @@ function limitErrors(session: Session, { errors, ended }: Phase, name: string): 
   }));
 }
 
-/** Returns false if no option can change. One run raises all numbers, and the others lower the sizes. */
+/**
+ * Returns false if no option can change. One run raises all numbers, and the others lower the
+ * sizes.
+ */
 export function restartWithOtherOptions(session: Session): boolean {
   const { plan, meter } = session;
   const prefersLess = plan.stress !== 'long delay';
@@ -168,7 +174,10 @@ export function restartWithOtherOptions(session: Session): boolean {
   return true;
 }
 
-/** Resumes the load, and restarts one server after another with its first options, so that peers differ in them. */
+/**
+ * Resumes the load, and restarts one server after another with its first options, so that peers
+ * differ in them.
+ */
 export function restoreOptions(session: Session): void {
   const { plan, meter, load } = session;
   meter.begin('recovery');

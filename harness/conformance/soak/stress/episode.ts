@@ -1,4 +1,7 @@
-/** What the stress conditions share: a fault with its recovery, and the requirements that replace the model's bounds. */
+/**
+ * What the stress conditions share: a fault with its recovery, and the requirements that replace
+ * the model's bounds.
+ */
 import type { NodeId } from '../../../../impl/protocol.ts';
 import { failureOf } from '../../model/check-results.ts';
 import type { SoakCheck } from '../../model/soak-scope.ts';
@@ -23,7 +26,10 @@ export function isolate({ driver, plan }: Session, node: NodeId): void {
   driver.network.partition(plan.protocol.nodes, [node]);
 }
 
-/** One fault and the recovery from it, which may take longer after a longer fault because timeouts back off. */
+/**
+ * One fault and the recovery from it, which may take longer after a longer fault because timeouts
+ * back off.
+ */
 export function episode(
   session: Session,
   name: string,
@@ -42,7 +48,10 @@ export function episode(
   requireService(session, `after ${name}`, 2 * (session.now - phase.from));
 }
 
-/** Waits for successes of calls from the current phase: of each waiting client, if the model bounds starvation. */
+/**
+ * Waits for successes of calls from the current phase: of each waiting client, if the model bounds
+ * starvation.
+ */
 export function requireService(session: Session, when: string, extraTicks = 0): void {
   const { plan, meter } = session;
   const { recoveredAt, served } = meter.phase;

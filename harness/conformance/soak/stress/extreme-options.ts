@@ -1,7 +1,7 @@
 /**
- * The condition `extreme options`: a number at zero, below zero or out of order is refused by name, or the protocol
- * works. Only a value that is accepted costs a run, of a few calls. NaN must be refused: it fails every comparison, so it
- * switches a limit off without a sign in so short a run.
+ * The condition `extreme options`: a number at zero, below zero or out of order is refused by name,
+ * or the protocol works. Only a value that is accepted costs a run, of a few calls. NaN must be
+ * refused: it fails every comparison, so it switches a limit off without a sign in so short a run.
  */
 import { ProgramError } from '../../../simulation/program-error.ts';
 import { checkObject } from '../history-check.ts';
@@ -24,7 +24,9 @@ interface NumericOption {
 const successesMin = 4;
 /** More events at one moment are a busy loop. */
 const simultaneousEventsMax = 5000;
-/** An option that is larger than another by more than this factor is taken to be unrelated to it. */
+/**
+ * An option that is larger than another by more than this factor is taken to be unrelated to it.
+ */
 const relatedFactor = 32;
 
 /** Returns false if the protocol shows no number. */
@@ -61,7 +63,10 @@ function numbersOf(
   );
 }
 
-/** A value above each larger option of the same unit, the largest first. The longest timer stands for the constants. */
+/**
+ * A value above each larger option of the same unit, the largest first. The longest timer stands
+ * for the constants.
+ */
 function valuesAbove(
   option: NumericOption,
   all: readonly NumericOption[],
@@ -76,7 +81,10 @@ function valuesAbove(
     .sort((a, b) => b - a);
 }
 
-/** Of the values `above`, the first that is accepted has the most options out of order, and is the only one that runs. */
+/**
+ * Of the values `above`, the first that is accepted has the most options out of order, and is the
+ * only one that runs.
+ */
 function firstProblem(
   session: Session,
   option: NumericOption,
@@ -119,7 +127,10 @@ function build(plan: Plan, options: Options): Plan | string {
   }
 }
 
-/** Why the cluster does not work, if it does not. It may be slower by the factor by which the option has grown. */
+/**
+ * Why the cluster does not work, if it does not. It may be slower by the factor by which the option
+ * has grown.
+ */
 function trial(parent: Session, plan: Plan, factor: number): string | undefined {
   let [moment, events] = [0, 0];
   const session: Session = new Session(plan, {

@@ -1,6 +1,7 @@
 /**
- * The conditions `repeated input` and `late input`. They copy what the model's operator has given, and invent no input.
- * Both run in the phase `transient faults`, in which operators are most active.
+ * The conditions `repeated input` and `late input`. They copy what the model's operator has given,
+ * and invent no input. Both run in the phase `transient faults`, in which operators are most
+ * active.
  */
 import type { NodeId } from '../../../../impl/protocol.ts';
 import { keyOf } from '../../../simulation/key.ts';

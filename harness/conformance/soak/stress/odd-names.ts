@@ -1,17 +1,23 @@
 /**
- * Runs a cluster whose nodes have spaces and separators in their names. The names are translated at each handler, so the
- * model's load and checks see the usual ones.
+ * Runs a cluster whose nodes have spaces and separators in their names. The names are translated at
+ * each handler, so the model's load and checks see the usual ones.
  */
 import type { Effect, Program, Protocol, Step } from '../../../../impl/protocol.ts';
 import { callModel } from '../../mapping/dictionary.ts';
 import { type Builder, isRecord, optionsOf } from './options.ts';
 
-/** With a common prefix the names keep their order, and a name that is cut at a separator is no name. */
+/**
+ * With a common prefix the names keep their order, and a name that is cut at a separator is no
+ * name.
+ */
 const prefix = 'a b:c/d,e.f|';
 
 type Translate = <T>(value: T) => T;
 
-/** Translates the strings in plain data. `originals` gets the source of each object that has changed. */
+/**
+ * Translates the strings in plain data. `originals` gets the source of each object that has
+ * changed.
+ */
 function translator(text: (old: string) => string, originals?: WeakMap<object, object>): Translate {
   const known = new WeakMap<object, unknown>();
   const copy = (value: object): object => {
@@ -33,7 +39,10 @@ function translator(text: (old: string) => string, originals?: WeakMap<object, o
   return translate;
 }
 
-/** Renames the strings that are a name. The fields of records keep theirs, since an option may be named as its node. */
+/**
+ * Renames the strings that are a name. The fields of records keep theirs, since an option may be
+ * named as its node.
+ */
 function renamed<T>(value: T, names: readonly string[]): T {
   const rename = <Inner>(inner: Inner): Inner => renamed(inner, names);
   if (typeof value === 'string') return (names.includes(value) ? prefix + value : value) as T;

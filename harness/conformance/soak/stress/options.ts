@@ -1,4 +1,7 @@
-/** Derives further options from those of a cluster: the defaults, and other values for the changeable ones. */
+/**
+ * Derives further options from those of a cluster: the defaults, and other values for the
+ * changeable ones.
+ */
 import type { Protocol } from '../../../../impl/protocol.ts';
 import { changedOptions } from '../../run/other-options.ts';
 
@@ -52,7 +55,9 @@ function tryBuild({ build }: Builder, options: Options): Protocol | undefined {
   }
 }
 
-/** The options with the default of each number and flag for which the protocol's `options` show one. */
+/**
+ * The options with the default of each number and flag for which the protocol's `options` show one.
+ */
 export function defaultOptions(protocol: Protocol, builder: Builder): Options {
   let options = optionsOf(protocol);
   const names = scalarsOf(options).flatMap(([name]) => (builder.isKept(name) ? [] : [name]));
@@ -66,8 +71,9 @@ export function defaultOptions(protocol: Protocol, builder: Builder): Options {
 }
 
 /**
- * The cluster with every changeable flag inverted, and every number halved or doubled, as far as the protocol accepts
- * that. Durations only grow, because a timeout below the round trip stops any protocol.
+ * The cluster with every changeable flag inverted, and every number halved or doubled, as far as
+ * the protocol accepts that. Durations only grow, because a timeout below the round trip stops any
+ * protocol.
  */
 export function withOtherOptions(
   protocol: Protocol,

@@ -1,6 +1,7 @@
 /**
- * The conditions in which nodes differ in speed. Distances differ mostly because some links become faster, since a latency
- * above the timeouts stops any protocol. Fast links cost many events, so each wait ends as soon as its requirement is met.
+ * The conditions in which nodes differ in speed. Distances differ mostly because some links become
+ * faster, since a latency above the timeouts stops any protocol. Fast links cost many events, so
+ * each wait ends as soon as its requirement is met.
  */
 import type { Envelope, NodeId } from '../../../../impl/protocol.ts';
 import type { Random } from '../../run/random.ts';
@@ -72,7 +73,10 @@ export function catchUpUnderLoad(session: Session, random: Random): void {
     for (const down of dispensable(session)) catchUpWithout(session, down, random);
 }
 
-/** Each client repeats one call, so that the load does not repair what was missed by writing it again. */
+/**
+ * Each client repeats one call, so that the load does not repair what was missed by writing it
+ * again.
+ */
 function catchUpWithout(session: Session, down: NodeId, random: Random): void {
   const { driver, plan, load } = session;
   const node = random.pick(plan.servers.filter((other) => other !== down));

@@ -1,4 +1,7 @@
-/** Decides which stress conditions apply to a model, and turns the plan of an ordinary run into that of a stress run. */
+/**
+ * Decides which stress conditions apply to a model, and turns the plan of an ordinary run into that
+ * of a stress run.
+ */
 import { inheritSetup } from '../../model/setup.ts';
 import {
   extendedRuns,
@@ -69,14 +72,19 @@ function stressPlan(ordinary: Plan, stress: StressRun): Plan {
   return { ...plan, transient: [] };
 }
 
-/** These checks describe the nodes with the names and options of the setting. What the clients observe is still checked. */
+/**
+ * These checks describe the nodes with the names and options of the setting. What the clients
+ * observe is still checked.
+ */
 export function withoutChecks(plan: Plan): Plan {
   const none = { invariants: [], stepProperties: [], timed: [], checks: [] };
   const settleTicks = resolved(plan.model.soak.settleTicks, plan.setting) ?? plan.ticks;
   return { ...plan, model: { ...plan.model, soak: { ...plan.model.soak, ...none, settleTicks } } };
 }
 
-/** The plan for a cluster with other options. A field of the setting follows the option of its name. */
+/**
+ * The plan for a cluster with other options. A field of the setting follows the option of its name.
+ */
 export function planWith(plan: Plan, options: Options): Plan {
   const follow = ([name, value]: [string, unknown]) =>
     [name, typeof options[name] === typeof value ? options[name] : value] as const;

@@ -1,6 +1,7 @@
 /**
- * CASPaxos (Rystsov, 2018), a protocol without a leader or a log, as a subject for the benchmark of the fuzzer. For each
- * request a proposer reads the value from a majority of acceptors, changes it, and writes it back.
+ * CASPaxos (Rystsov, 2018), a protocol without a leader or a log, as a subject for the benchmark of
+ * the fuzzer. For each request a proposer reads the value from a majority of acceptors, changes it,
+ * and writes it back.
  */
 import {
   call,

@@ -1,6 +1,6 @@
 /**
- * The design flaws that the benchmark of the fuzzer plants. Each harms a client, and none shows in a short run. Two are
- * published bugs of Viewstamped Replication; the others are model-labelled.
+ * The design flaws that the benchmark of the fuzzer plants. Each harms a client, and none shows in
+ * a short run. Two are published bugs of Viewstamped Replication; the others are model-labelled.
  */
 import { type CodePatch, patch } from '../../../../harness/conformance/model/mutant.ts';
 

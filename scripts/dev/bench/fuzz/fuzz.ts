@@ -1,7 +1,8 @@
 /**
- * `npm run bench -- fuzz [flaw, protocol or model file...]`: how many planted bugs the fuzzer finds by what clients see, and how
- * soon. The default is the flaws of flaws.ts; a bundled protocol stands for its named mutants that harm a client. Times
- * are the processor time of one search, without shrinking.
+ * `npm run bench -- fuzz [flaw, protocol or model file...]`: how many planted bugs the fuzzer finds
+ * by what clients see, and how soon. The default is the flaws of flaws.ts; a bundled protocol
+ * stands for its named mutants that harm a client. Times are the processor time of one search,
+ * without shrinking.
  */
 import { basename, dirname, join } from 'node:path';
 import { Fuzzer } from '../../../../harness/conformance/fuzz/fuzzer.ts';
@@ -19,7 +20,9 @@ import { correctModels, type Flaw, flaws } from './flaws.ts';
 
 export interface FuzzBenchOptions {
   readonly seeds: readonly number[];
-  /** A search ends at the first of these limits. With events alone, the figures are deterministic. */
+  /**
+   * A search ends at the first of these limits. With events alone, the figures are deterministic.
+   */
   readonly seconds: number;
   readonly events: number;
   /** False measures the random histories of replay alone. */

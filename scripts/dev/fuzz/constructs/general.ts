@@ -146,7 +146,9 @@ function call(g: Generator, type: Type, scope: Scope): string {
   return `${name}(${from.map((of) => g.make(of, scope)).join(', ')})`;
 }
 
-/** TLC 2.19 sorts the arguments of a function that it prints, and leaves its values where they were. */
+/**
+ * TLC 2.19 sorts the arguments of a function that it prints, and leaves its values where they were.
+ */
 function isKeptByPrint({ kind }: Type): boolean {
   return ['int', 'bool', 'string', 'model'].includes(kind);
 }

@@ -1,4 +1,7 @@
-/** Generates PlusCal algorithms in both syntaxes. They are only translated, so their expressions have no types. */
+/**
+ * Generates PlusCal algorithms in both syntaxes. They are only translated, so their expressions
+ * have no types.
+ */
 import { Choices, type Tape } from '../choices.ts';
 
 export function algorithmOf(tape: Tape): string {
@@ -95,7 +98,8 @@ class Generator {
     }
     const form = choices.oneOf(forms);
     const text = beside(...form.split(/(_)/).map((part) => (part === '_' ? item() : part)));
-    // pcal.trans omits necessary parentheses after the first line, and in the declarations of a single process.
+    // pcal.trans omits necessary parentheses after the first line, and in the declarations of a
+    // single process.
     const isAtRisk = / (=|\/\\) /.test(form) && (this.isInDeclaration || text.includes('\n'));
     return depth < 2 || isAtRisk ? beside('(', text, ')') : text;
   }
@@ -197,7 +201,8 @@ class Generator {
     ]);
     const binding = (): string =>
       beside(choices.fresh('w'), choices.oneOf([' = ', ' \\in ']), value());
-    // In unreachable code, a label that pcal.trans fails to add is no error, and only shifts the later numbers.
+    // In unreachable code, a label that pcal.trans fails to add is no error, and only shifts the
+    // later numbers.
     const mayBeTrue = kind !== 'while' || !this.addsLabels;
     const heads =
       kind === 'either'

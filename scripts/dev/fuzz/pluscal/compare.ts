@@ -1,4 +1,7 @@
-/** Compares our translation of an algorithm with that of `pcal.trans`: the text but for white space, and its parse. */
+/**
+ * Compares our translation of an algorithm with that of `pcal.trans`: the text but for white space,
+ * and its parse.
+ */
 import { DiagnosticError } from '../../../../harness/tla/diagnostic.ts';
 import { findAlgorithm } from '../../../../harness/tla/pluscal/algorithm.ts';
 import { operandsOf } from '../../../../harness/tla/pluscal/normal-form.ts';

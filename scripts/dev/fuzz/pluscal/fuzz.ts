@@ -1,5 +1,6 @@
 /**
- * Our PlusCal translator against `pcal.trans`, on random algorithms. The shortest cases on which they differ are printed.
+ * Our PlusCal translator against `pcal.trans`, on random algorithms. The shortest cases on which
+ * they differ are printed.
  *
  *   npm run fuzz:pluscal -- --cases 2000 --seed 7 --jar tla2tools.jar
  *

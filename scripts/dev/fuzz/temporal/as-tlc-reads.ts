@@ -12,7 +12,10 @@ const isFalse: Formula = {
   body: { kind: 'now', predicate: { kind: 'x', is: 9 } },
 };
 
-/** Where a formula stands: outside all [] and <>, below one that a negation has gone through, or below another. */
+/**
+ * Where a formula stands: outside all [] and <>, below one that a negation has gone through, or
+ * below another.
+ */
 type Place = 'outside' | 'moved' | 'left';
 
 export function asTlcReads(system: System): System {

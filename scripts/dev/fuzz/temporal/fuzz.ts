@@ -1,6 +1,7 @@
 /**
- * Temporal properties of random small systems, checked by the engine and by the official TLC: the verdicts must be the
- * same. A case on which they differ is shrunk and printed. Not part of the test suite: it needs a JDK and the jar.
+ * Temporal properties of random small systems, checked by the engine and by the official TLC: the
+ * verdicts must be the same. A case on which they differ is shrunk and printed. Not part of the
+ * test suite: it needs a JDK and the jar.
  *
  *   npm run fuzz:temporal -- --cases 5000 --seed 7 --jar tla2tools.jar
  *

@@ -109,7 +109,10 @@ const subscripts: readonly Subscript[] = ['vars', 'x', 'y'];
 /** The module's own names for the subscripts. */
 export const names: Readonly<Record<Subscript, string>> = { vars: 'both', x: 'u', y: 'w' };
 
-/** The modules that the system needs before its own variables, and the definition of `S` behind them. */
+/**
+ * The modules that the system needs before its own variables, and the definition of `S` behind
+ * them.
+ */
 export function seenText(seen: Seen): { readonly modules: string; readonly instance: string } {
   const pairs = seen.steps.map(([from, to]): Pair => [from >> 1, from & 1, to >> 1, to & 1]);
   const step = (writings[seen.writing] as (typeof writings)[number])(pairs);

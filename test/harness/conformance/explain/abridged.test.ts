@@ -15,7 +15,9 @@ const ballast = Array.from({ length: 6 }, (_, index) => ({ name: `ballast${index
 type State = { self: string; ballast: typeof ballast; round: number };
 type Message = { type: 'All'; source: string; dest: string; state: State };
 
-/** An input starts a round, which stores and broadcasts the whole state. `a` then ticks for ever. */
+/**
+ * An input starts a round, which stores and broadcasts the whole state. `a` then ticks for ever.
+ */
 const tick = { kind: 'setTimer', timer: 'tick', ticks: 1 } as const;
 const program: Program<State, Message, State, never, unknown> = {
   start: (self) => ({ state: { self, ballast, round: 0 }, effects: [] }),

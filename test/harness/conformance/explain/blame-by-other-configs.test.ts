@@ -1,4 +1,7 @@
-/** Replay and refine use one configuration. If it gives no evidence, the other configurations decide the blame. */
+/**
+ * Replay and refine use one configuration. If it gives no evidence, the other configurations decide
+ * the blame.
+ */
 import { expect, it } from 'vitest';
 import { refine } from '../../../../harness/conformance/checks/refine.ts';
 import type { CheckResult } from '../../../../harness/conformance/result/result.ts';

@@ -1,4 +1,6 @@
-/** The brief report: what it says first, which steps it shows, and the limits of the work behind it. */
+/**
+ * The brief report: what it says first, which steps it shows, and the limits of the work behind it.
+ */
 import { describe, expect, it } from 'vitest';
 import { replay, replayEvents } from '../../../../harness/conformance/checks/replay.ts';
 import { sameData } from '../../../../harness/conformance/model/compared.ts';

@@ -1,4 +1,6 @@
-/** A forbidden step gets its report even if the configuration allows more steps than can be listed. */
+/**
+ * A forbidden step gets its report even if the configuration allows more steps than can be listed.
+ */
 import { expect, test } from 'vitest';
 import { replay } from '../../../../harness/conformance/checks/replay.ts';
 import { defineMapping } from '../../../../harness/conformance/model/mapping.ts';
@@ -6,7 +8,10 @@ import { loadSpec } from '../../../../harness/tla/engine.ts';
 import { memoryResolver } from '../../../../harness/tla/resolver.ts';
 import { input, modelOf, retransmitter, type Sender } from '../timed/fixtures.ts';
 
-/** The report for a mapping that calls `Send` a stuttering step. One input counts as `sends` of them. */
+/**
+ * The report for a mapping that calls `Send` a stuttering step. One input counts as `sends` of
+ * them.
+ */
 function reportWith(values: string, sends = 1) {
   const text = `---- MODULE Wide ----
 EXTENDS Naturals

@@ -1,4 +1,7 @@
-/** The guided search stays within the scope. The oracle is the simulator's own list of enabled events. */
+/**
+ * The guided search stays within the scope. The oracle is the simulator's own list of enabled
+ * events.
+ */
 import { expect, test } from 'vitest';
 import { model as replication } from '../../../../examples/viewstamped-replication/model.ts';
 import { Explorer } from '../../../../harness/conformance/fuzz/explorer.ts';

@@ -26,7 +26,10 @@ type Replay = Model['replay'];
 
 const spec = await loadFor({ specs: '' }, noConfig);
 
-/** An input gives a node a job of `length` timeouts. With `stalls`, a second input cancels its timer. */
+/**
+ * An input gives a node a job of `length` timeouts. With `stalls`, a second input cancels its
+ * timer.
+ */
 function jobs(length: number, stalls = false, nodes = ['a', 'b']): Protocol {
   const step = (left: number) => ({
     state: { left },

@@ -1,4 +1,7 @@
-/** Every run that the search keeps is checked against the specification, with the verdict of checking it whole. */
+/**
+ * Every run that the search keeps is checked against the specification, with the verdict of
+ * checking it whole.
+ */
 import fc from 'fast-check';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { Corpus } from '../../../../harness/conformance/fuzz/corpus.ts';

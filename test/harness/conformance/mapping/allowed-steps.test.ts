@@ -1,4 +1,7 @@
-/** A step counts only if it is a step of Next, or stutters: in every command that compares code with a specification. */
+/**
+ * A step counts only if it is a step of Next, or stutters: in every command that compares code with
+ * a specification.
+ */
 import { fc, test } from '@fast-check/vitest';
 import { describe, expect, it } from 'vitest';
 import { drive } from '../../../../harness/conformance/checks/drive.ts';

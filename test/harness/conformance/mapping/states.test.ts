@@ -1,4 +1,7 @@
-/** Converts plain data to states repeatedly: a cached conversion must not be reused for different data. */
+/**
+ * Converts plain data to states repeatedly: a cached conversion must not be reused for different
+ * data.
+ */
 import { expect, test } from 'vitest';
 import { tallySpec } from '../tally-spec.ts';
 

@@ -1,4 +1,7 @@
-/** A condition checks a finished run as a whole. Its failures are shrunk and reported like any other. */
+/**
+ * A condition checks a finished run as a whole. Its failures are shrunk and reported like any
+ * other.
+ */
 import { describe, expect, it } from 'vitest';
 import { replay } from '../../../../harness/conformance/checks/replay.ts';
 import type { Condition } from '../../../../harness/conformance/model/condition.ts';

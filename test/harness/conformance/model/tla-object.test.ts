@@ -1,6 +1,6 @@
 /**
- * Each object in TypeScript and in TLA+ must give the same results for all operations, in all states near the initial
- * one.
+ * Each object in TypeScript and in TLA+ must give the same results for all operations, in all
+ * states near the initial one.
  */
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -23,7 +23,10 @@ const load = async (module: string) => {
   return tlaObject(await loadSpecFile(`${path}.tla`, `${path}.cfg`));
 };
 
-/** Walks through both at once. Each answer of one has to be an answer of the other, and the states go in pairs. */
+/**
+ * Walks through both at once. Each answer of one has to be an answer of the other, and the states
+ * go in pairs.
+ */
 function walk(ours: AnyObject, theirs: AnyObject, { inputs, depth = 4 }: ObjectCase): number {
   const pairOf = new Map([[ours.key(ours.initial), theirs.key(theirs.initial)]]);
   let level = [[ours.initial, theirs.initial] as const];

@@ -83,7 +83,8 @@ describe('the branches that histories take', () => {
   });
 
   it('do not include one that ran only during the choice of an event', async () => {
-    // Lookahead calls the handlers of both clients, but a history of one event has at most one call.
+    // Lookahead calls the handlers of both clients, but a history of one event has at most one
+    // call.
     const planted = (path: string) =>
       onDisk(path)
         ?.replace('eventsMax: 40', 'eventsMax: 1')

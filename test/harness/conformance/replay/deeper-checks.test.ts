@@ -1,4 +1,7 @@
-/** Node properties, further mappings, settings and the generic checks: each passes on the tally, and fails on a bug. */
+/**
+ * Node properties, further mappings, settings and the generic checks: each passes on the tally, and
+ * fails on a bug.
+ */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { refine } from '../../../../harness/conformance/checks/refine.ts';

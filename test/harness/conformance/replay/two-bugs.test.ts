@@ -6,8 +6,9 @@ import { clients, tallyModel } from '../tally-model.ts';
 import { tallySpec } from '../tally-spec.ts';
 
 it('shrinking ends on the failure it began with, where the code has two bugs', () => {
-  // Both show when the server handles a request of c2: the one if c1 came first and the request comes again, the other
-  // if c1 did not come first. So leaving out what c1 did turns the first failure into the second.
+  // Both show when the server handles a request of c2: the one if c1 came first and the request
+  // comes again, the other if c1 did not come first. So leaving out what c1 did turns the first
+  // failure into the second.
   const protocol = tally(clients, {
     server: (honest) => ({
       receive(state, message) {

@@ -1,4 +1,7 @@
-/** The general checks of messages, on a node that asks its peers in turn until it has enough answers. */
+/**
+ * The general checks of messages, on a node that asks its peers in turn until it has enough
+ * answers.
+ */
 import { expect, test } from 'vitest';
 import { replay } from '../../../../harness/conformance/checks/replay.ts';
 import { noConfig } from '../../../../harness/conformance/model/no-specification.ts';

@@ -1,4 +1,7 @@
-/** The fault "restart with other options" finds an option that is declared changeable, but decides what records mean. */
+/**
+ * The fault "restart with other options" finds an option that is declared changeable, but decides
+ * what records mean.
+ */
 import { expect, test } from 'vitest';
 import { replay, replayEvents } from '../../../../harness/conformance/checks/replay.ts';
 import { defineSettings } from '../../../../harness/conformance/model/define-model.ts';
@@ -14,7 +17,10 @@ import { tallySpec } from '../tally-spec.ts';
 
 type Options = { readonly format: number; readonly batch: number };
 
-/** The server skips records of another format, so it is correct with any one format. `batch` has no effect. */
+/**
+ * The server skips records of another format, so it is correct with any one format. `batch` has no
+ * effect.
+ */
 function formatted({ format }: Options): Protocol {
   const stamped = (effect: Effect): Effect =>
     effect.kind === 'persist'

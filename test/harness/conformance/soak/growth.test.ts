@@ -1,4 +1,6 @@
-/** The growth check finds a flaw for each size in a small store, and names the size and the cost. */
+/**
+ * The growth check finds a flaw for each size in a small store, and names the size and the cost.
+ */
 import { expect, test } from 'vitest';
 import { soakModel } from '../../../../harness/conformance/checks/soak.ts';
 import type { GrowthSize } from '../../../../harness/conformance/model/growth-scope.ts';

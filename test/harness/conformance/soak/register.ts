@@ -1,4 +1,7 @@
-/** A fixture for the soak: a register on one server with two mirrors, with faults that can be switched on. */
+/**
+ * A fixture for the soak: a register on one server with two mirrors, with faults that can be
+ * switched on.
+ */
 
 import type { SoakScope } from '../../../../harness/conformance/model/soak-scope.ts';
 import type { SoakedModel } from '../../../../harness/conformance/soak/plan.ts';

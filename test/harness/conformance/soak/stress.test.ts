@@ -1,4 +1,7 @@
-/** Each stress condition finds a flaw of its kind in a small store, which passes the ordinary runs with that flaw. */
+/**
+ * Each stress condition finds a flaw of its kind in a small store, which passes the ordinary runs
+ * with that flaw.
+ */
 import { expect, test } from 'vitest';
 import { soakModel } from '../../../../harness/conformance/checks/soak.ts';
 import { defineSoak } from '../../../../harness/conformance/model/soak-scope.ts';
@@ -34,7 +37,9 @@ interface Server {
   readonly keys: readonly number[];
 }
 
-/** A command for one incarnation, which takes two ticks. The server cannot serve during two of them. */
+/**
+ * A command for one incarnation, which takes two ticks. The server cannot serve during two of them.
+ */
 type Pause = Pick<Server, 'starts'> & { readonly type: 'pause' };
 
 function serverProgram(flaw: Flaw, size: number) {

@@ -59,7 +59,10 @@ export interface Sender {
   readonly unacknowledged: readonly number[];
 }
 
-/** Node `a` retransmits to `b` after `ticks`. With `pushesBack`, every new message restarts the timer. */
+/**
+ * Node `a` retransmits to `b` after `ticks`. With `pushesBack`, every new message restarts the
+ * timer.
+ */
 export function retransmitter({ ticks = 10, pushesBack = false } = {}): Protocol {
   const timer = setTimer('retransmit', ticks);
   const data = (number: number): Effect<Numbered> => message('Data', 'a', 'b', number);
@@ -92,7 +95,10 @@ export interface LeaseNode {
 
 export const leaseTicks = 20;
 
-/** The holder counts a lease from its request, on `clock`. The grantor takes it back after `grantorTicks`. */
+/**
+ * The holder counts a lease from its request, on `clock`. The grantor takes it back after
+ * `grantorTicks`.
+ */
 export function lease(grantorTicks: number, clock: keyof Time = 'monotonic'): Protocol {
   const first: LeaseNode = { request: 0, askedAt: 0, expires: 0, uses: 0, isGranted: false };
   const program: Program<LeaseNode, Numbered> = {

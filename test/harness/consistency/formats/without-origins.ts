@@ -1,4 +1,7 @@
-/** A parsed history without the line and time of its operations, for tests that compare content. whereabouts.test.ts covers those. */
+/**
+ * A parsed history without the line and time of its operations, for tests that compare content.
+ * whereabouts.test.ts covers those.
+ */
 import type { Parsed } from '../../../../harness/consistency/formats/format-problem.ts';
 import type { History, Origin } from '../../../../harness/consistency/history.ts';
 import type { TransactionalHistory } from '../../../../harness/consistency/transactions/transactions.ts';

@@ -25,7 +25,10 @@ function readBack(text: string, name: string, format: FormatName): History {
   return parsed.value;
 }
 
-/** What a verdict can depend on: the operations by invocation, and which returned before which was invoked. */
+/**
+ * What a verdict can depend on: the operations by invocation, and which returned before which was
+ * invoked.
+ */
 function substance(history: History) {
   const sorted = byInvocation(history).map((index) => history[index]!);
   return sorted.map(({ process, input, outcome, output, return: returned }) => ({

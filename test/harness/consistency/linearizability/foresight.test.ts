@@ -14,8 +14,9 @@ const put = (value: string) => ({ type: 'put', key: 'x', value }) as const;
 const { growth, ...withoutForesight } = kv;
 
 /**
- * Two clients that write one short text after another, and two reads that stay open over several of the writes: the
- * histories in which a read is lost for now, and what resets the text is not yet invoked, or is open, or is not known.
+ * Two clients that write one short text after another, and two reads that stay open over several of
+ * the writes: the histories in which a read is lost for now, and what resets the text is not yet
+ * invoked, or is open, or is not known.
  */
 const longReads: fc.Arbitrary<History> = fc
   .record({

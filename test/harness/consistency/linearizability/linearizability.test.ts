@@ -10,7 +10,10 @@ import { isLinearization, linearizableBySets, obviouslyLinearizable } from '../o
 import { info, ok, read, write } from '../operations.ts';
 import { shapes } from '../shapes.ts';
 
-/** `RUNS=100000 npx vitest run test/harness/consistency/linearizability/linearizability.test.ts` for the long run; over all objects together. */
+/**
+ * `RUNS=100000 npx vitest run test/harness/consistency/linearizability/linearizability.test.ts` for
+ * the long run; over all objects together.
+ */
 const numRuns = Math.ceil(Number(process.env.RUNS ?? cases(5000, 1250)) / shapes.length);
 
 type Judge = (history: History, object: AnyObject) => boolean;

@@ -1,4 +1,7 @@
-/** The search from read to read finds orders despite timeouts, and every order that it returns is a linearization. */
+/**
+ * The search from read to read finds orders despite timeouts, and every order that it returns is a
+ * linearization.
+ */
 import { describe, expect, test } from 'vitest';
 import { Budget } from '../../../../harness/consistency/budget.ts';
 import type { History } from '../../../../harness/consistency/history.ts';
@@ -31,7 +34,8 @@ describe.each(['bank', 'counter'] as const)('a %s', (name) => {
   const object = ledgers[name];
 
   test('with timeouts is linearizable within a small budget', () => {
-    // The search is a heuristic. For a counter it gives up on the seeds 1, 4 and 6 within small budgets.
+    // The search is a heuristic. For a counter it gives up on the seeds 1, 4 and 6 within small
+    // budgets.
     for (const seed of [2, 3]) {
       const history = ledgerHistory(name, { length: 1000, seed, timeouts: 0.04 });
       const found = checkLinearizable(history, object, { stepsMax: 3_000_000 });

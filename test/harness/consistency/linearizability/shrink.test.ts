@@ -107,7 +107,8 @@ describe('shrinkViolation', () => {
 
 describe('shrinkViolation of a register with distinct writes', () => {
   it('excuses a write of a value that is still read, and does not forget it', () => {
-    // Excused, the write of 1 happened if it was read; forgotten, the read of 1 alone would be absurd.
+    // Excused, the write of 1 happened if it was read; forgotten, the read of 1 alone would be
+    // absurd.
     const history = [
       ok('a', [0, 1], write(2), null),
       ok('a', [2, 3], write(1), null),

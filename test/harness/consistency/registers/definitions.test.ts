@@ -1,4 +1,7 @@
-/** The levels of registers against their definitions in specs/lib: Causality, Staleness, Convergence. */
+/**
+ * The levels of registers against their definitions in specs/lib: Causality, Staleness,
+ * Convergence.
+ */
 import { describe, expect, it } from 'vitest';
 import { kv } from '../../../../harness/consistency/objects/kv.ts';
 import { causalConsistency } from '../../../../harness/consistency/registers/causal.ts';
@@ -25,8 +28,8 @@ const levels: readonly RegisterLevel[] = [
 ];
 
 /**
- * Seeds of histories in which something differs that chance seldom brings: what they satisfy was found out by permutations
- * (obvious.ts), and is looked at again here.
+ * Seeds of histories in which something differs that chance seldom brings: what they satisfy was
+ * found out by permutations (obvious.ts), and is looked at again here.
  */
 const found: Readonly<Record<string, readonly number[]>> = {
   'causal-consistency causal-convergence causal-memory sequential': [0, 4, 5, 8],
@@ -42,7 +45,10 @@ const chosen = Object.entries(found).map(
 const any = (seeds: readonly number[]) =>
   seeds.map((seed) => ({ seed, history: anyRegisters(seed) }));
 
-/** The definition tries all relations between operations of different sessions, which takes its time for five. */
+/**
+ * The definition tries all relations between operations of different sessions, which takes its time
+ * for five.
+ */
 const isShort = ({ history }: { readonly history: TransactionalHistory }) =>
   history.transactions.length < 5;
 
@@ -61,7 +67,10 @@ const one = (
     accesses: [{ type, key, value } as Access],
   }) satisfies Transaction;
 
-/** A session goes back to what it knows to be replaced: by the writer's session, and by what it read itself. */
+/**
+ * A session goes back to what it knows to be replaced: by the writer's session, and by what it read
+ * itself.
+ */
 const byHand = [
   [
     one('a', 1, 'write', 1),
@@ -80,7 +89,10 @@ const byHand = [
   return { seed: -1 - at, history };
 });
 
-/** Session b applies a's write of x after its own, as its reads of z and y show, and still reads its own value. */
+/**
+ * Session b applies a's write of x after its own, as its reads of z and y show, and still reads its
+ * own value.
+ */
 const convergentButNotPram: TransactionalHistory = {
   model: 'rw-register',
   transactions: [

@@ -1,4 +1,7 @@
-/** The levels of registers as their definitions say, by trying every order. Only for a handful of operations. */
+/**
+ * The levels of registers as their definitions say, by trying every order. Only for a handful of
+ * operations.
+ */
 import type { TransactionalHistory } from '../../../../harness/consistency/transactions/transactions.ts';
 import { obviousLevels } from '../transactions/obvious.ts';
 import { happenings, inSession, type Line, permutations } from '../transactions/obvious-lines.ts';
@@ -29,7 +32,10 @@ function writes(one: One, reader: One): boolean {
   return a.type !== 'read' && a.key === b.key && a.value === b.value;
 }
 
-/** Pairs of the causal order; `undefined` if it goes in a circle, or something was read that nobody wrote. */
+/**
+ * Pairs of the causal order; `undefined` if it goes in a circle, or something was read that nobody
+ * wrote.
+ */
 function causalOrder(all: readonly One[]): ((a: One, b: One) => boolean) | undefined {
   const thin = all.some(
     (one) => isRead(one) && access(one).value !== null && !all.some((other) => writes(other, one)),
@@ -74,7 +80,10 @@ function causalMemory(all: readonly One[]): boolean {
   return before !== undefined && eachHasView(all, before);
 }
 
-/** Every process has a line of all writes and its own reads that keeps the order and explains those reads. */
+/**
+ * Every process has a line of all writes and its own reads that keeps the order and explains those
+ * reads.
+ */
 function eachHasView(all: readonly One[], before: (a: One, b: One) => boolean): boolean {
   const processes = new Set(all.map(({ process }) => process));
   return [...processes].every((process) => {
@@ -86,7 +95,10 @@ function eachHasView(all: readonly One[], before: (a: One, b: One) => boolean): 
   });
 }
 
-/** The least k for which every read is of one of the k + 1 last versions, in some order that keeps real time. */
+/**
+ * The least k for which every read is of one of the k + 1 last versions, in some order that keeps
+ * real time.
+ */
 export function obviousStaleness(history: TransactionalHistory): number | undefined {
   const counts = [...happenings(history.transactions)].flatMap((all) => {
     const told = all.filter((one) => isWrite(one) || isRead(one));

@@ -1,4 +1,7 @@
-/** Small histories of registers at random: sessions that see more or less of what was written, and sometimes nonsense. */
+/**
+ * Small histories of registers at random: sessions that see more or less of what was written, and
+ * sometimes nonsense.
+ */
 import type { History, Operation } from '../../../../harness/consistency/history.ts';
 import type {
   Access,
@@ -63,7 +66,10 @@ const layouts = [
   [1, 2, 2],
 ] as const;
 
-/** Four or five operations whose reads are of anything that was written, in sessions of these lengths. */
+/**
+ * Four or five operations whose reads are of anything that was written, in sessions of these
+ * lengths.
+ */
 export function anyRegisters(seed: number): TransactionalHistory {
   const random = randomFrom(seed);
   const layout = layouts[random(layouts.length)]!;

@@ -4,7 +4,10 @@ import type { Operation } from '../../../../harness/consistency/history.ts';
 import type { KvInput, KvOutput } from '../../../../harness/consistency/objects/kv.ts';
 import { findIrregular } from '../../../../harness/consistency/registers/regular.ts';
 
-/** `put new`, `delete` or `get`, from the one moment to the other, and what was returned; Infinity: nobody heard the end. */
+/**
+ * `put new`, `delete` or `get`, from the one moment to the other, and what was returned; Infinity:
+ * nobody heard the end.
+ */
 type Seen = readonly [what: string, invoke: number, end: number, output?: KvOutput, key?: string];
 
 function verdictOf(...seen: readonly Seen[]): string {

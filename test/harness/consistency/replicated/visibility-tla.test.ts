@@ -1,4 +1,7 @@
-/** Strong eventual consistency as visibility.ts judges it against its definition in specs/lib/Convergence.tla. */
+/**
+ * Strong eventual consistency as visibility.ts judges it against its definition in
+ * specs/lib/Convergence.tla.
+ */
 import { describe, expect, it } from 'vitest';
 import type { History, Operation } from '../../../../harness/consistency/history.ts';
 import {
@@ -18,7 +21,10 @@ const tlc = await availableTlc();
 
 type Input = { readonly type: 'add' | 'remove'; readonly elem: string };
 
-/** A few replicas that update a set and read it, mostly as they should: see what they saw, and what came with it. */
+/**
+ * A few replicas that update a set and read it, mostly as they should: see what they saw, and what
+ * came with it.
+ */
 function sights(seed: number): Sight[] {
   const random = randomFrom(seed);
   const [count, sessions, honest] = [2 + random(6), 1 + random(3), 3 + random(24)];

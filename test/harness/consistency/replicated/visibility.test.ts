@@ -1,4 +1,7 @@
-/** Each demand of visibility.ts, violated once and kept once; and the types that histories are judged by. */
+/**
+ * Each demand of visibility.ts, violated once and kept once; and the types that histories are
+ * judged by.
+ */
 import { describe, expect, test } from 'vitest';
 import type { History, Operation } from '../../../../harness/consistency/history.ts';
 import {

@@ -1,7 +1,8 @@
 /**
- * A history of transactions as one of operations on a single object, the whole store: strictly serializable is the one what
- * linearizable is the other (Herlihy and Wing 1990, section 3.3). The checker of linearizability knows nothing of versions
- * and cycles, so it is a judge of another kind, for histories that are too long for trying all orders.
+ * A history of transactions as one of operations on a single object, the whole store: strictly
+ * serializable is the one what linearizable is the other (Herlihy and Wing 1990, section 3.3). The
+ * checker of linearizability knows nothing of versions and cycles, so it is a judge of another
+ * kind, for histories that are too long for trying all orders.
  */
 import type { History, Operation } from '../../../../harness/consistency/history.ts';
 import type { AnyObject } from '../../../../harness/consistency/linearizability/steps.ts';

@@ -58,7 +58,10 @@ const handed: readonly Transaction[][] = [
   [one('a', 1, write('x', 1)), one('a', 3, read('x', null))],
 ];
 
-/** Those that Isolation.tla speaks of: registers, nothing of unknown outcome; what aborted is left out there. */
+/**
+ * Those that Isolation.tla speaks of: registers, nothing of unknown outcome; what aborted is left
+ * out there.
+ */
 function* histories() {
   for (const [at, transactions] of handed.entries())
     yield { seed: `by hand ${at}`, history: { model: 'rw-register' as const, transactions } };

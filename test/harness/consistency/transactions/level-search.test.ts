@@ -1,7 +1,7 @@
 /**
- * Orders of versions that only trying finds: the histories are such that no order of two writers is forced by itself. All
- * transactions are concurrent, and of processes of their own, so strictly serializable and serializable are the same
- * question, asked with saturation and without it.
+ * Orders of versions that only trying finds: the histories are such that no order of two writers is
+ * forced by itself. All transactions are concurrent, and of processes of their own, so strictly
+ * serializable and serializable are the same question, asked with saturation and without it.
  */
 import { describe, expect, it } from 'vitest';
 import { checkLinearizable } from '../../../../harness/consistency/linearizability/linearizability.ts';
@@ -39,7 +39,10 @@ function concurrent(...all: readonly (readonly Access[])[]): TransactionalHistor
 const writers = (...keys: readonly string[]) =>
   keys.flatMap((key) => [[write(key, 1)], [write(key, 2)]]);
 
-/** Somebody reads the first versions of both keys and somebody the second ones: both keys have the same order. */
+/**
+ * Somebody reads the first versions of both keys and somebody the second ones: both keys have the
+ * same order.
+ */
 const same = (a: string, b: string) => [
   [read(a, 1), read(b, 1)],
   [read(a, 2), read(b, 2)],
@@ -93,7 +96,8 @@ describe('orders of versions that have to be tried', () => {
   });
 
   it.each([false, true])('what is tried first can be wrong, which shows later (%s)', (turned) => {
-    // If x = 1 is overwritten by x = 2, then y = 1 by y = 2, and at the same time the other way round. So x = 2 comes first.
+    // If x = 1 is overwritten by x = 2, then y = 1 by y = 2, and at the same time the other way
+    // round. So x = 2 comes first.
     const two = [[write('x', 1)], [write('x', 2), write('m', 1)]];
     const history = concurrent(
       ...(turned ? two.reverse() : two),

@@ -1,4 +1,7 @@
-/** What the definitions of all levels speak of: orders of transactions, their reads and writes, and who is before whom. */
+/**
+ * What the definitions of all levels speak of: orders of transactions, their reads and writes, and
+ * who is before whom.
+ */
 import type {
   Access,
   Transaction,
@@ -40,7 +43,10 @@ export const writesOf = (one: Pick<Transaction, 'accesses'>, key: unknown) =>
   );
 export const writesKey = (one: Transaction, key: unknown) => writesOf(one, key).length > 0;
 
-/** What the key holds after its writers at the front of the line; `undefined` is the initial version. */
+/**
+ * What the key holds after its writers at the front of the line; `undefined` is the initial
+ * version.
+ */
 export function version(
   line: Line,
   writer: Transaction | undefined,

@@ -1,4 +1,7 @@
-/** The session guarantees as their definitions say (harness/consistency/transactions/session-guarantees.ts), by trying everything. */
+/**
+ * The session guarantees as their definitions say
+ * (harness/consistency/transactions/session-guarantees.ts), by trying everything.
+ */
 import type { Transaction } from '../../../../harness/consistency/transactions/transactions.ts';
 import {
   inSession,

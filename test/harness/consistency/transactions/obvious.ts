@@ -1,6 +1,7 @@
 /**
- * The levels of transactions as their definitions say, by trying everything: which transactions of unknown outcome happened,
- * every order of arbitration, every visibility. Only for a handful of transactions, and only to be compared with.
+ * The levels of transactions as their definitions say, by trying everything: which transactions of
+ * unknown outcome happened, every order of arbitration, every visibility. Only for a handful of
+ * transactions, and only to be compared with.
  */
 import type { LevelName } from '../../../../harness/consistency/levels.ts';
 import type {
@@ -59,7 +60,10 @@ const conflicts = (a: Transaction, b: Transaction) =>
 const inRealTime = (a: Transaction, b: Transaction) => a.return < b.invoke;
 type Relation = (a: Transaction, b: Transaction) => boolean;
 
-/** What visibility has to hold: an order (of sessions, of real time), and of two writers of a key the earlier one. */
+/**
+ * What visibility has to hold: an order (of sessions, of real time), and of two writers of a key
+ * the earlier one.
+ */
 interface Required {
   readonly order: Relation;
   readonly conflicts: boolean;
@@ -121,8 +125,8 @@ function total(line: Line, model: string, required: Required): boolean {
 }
 
 /**
- * No G0 (Adya 1999, PL-1). Nothing is asked of reads but that somebody wrote what was read; lists tell the order of writes as far
- * as all of them agree.
+ * No G0 (Adya 1999, PL-1). Nothing is asked of reads but that somebody wrote what was read; lists
+ * tell the order of writes as far as all of them agree.
  */
 function readUncommitted(line: Line, { transactions, model }: TransactionalHistory): boolean {
   const committed = transactions.filter(({ outcome }) => outcome !== 'fail');

@@ -1,7 +1,8 @@
 /**
- * Small transactional histories at random, from a seed. Reads come from an execution: a hidden order, and for each
- * transaction a set of those before it that it sees; how much it sees is drawn per history, so that all levels are met from
- * both sides. Some reads are then replaced, some writers abort, some are never heard of again.
+ * Small transactional histories at random, from a seed. Reads come from an execution: a hidden
+ * order, and for each transaction a set of those before it that it sees; how much it sees is drawn
+ * per history, so that all levels are met from both sides. Some reads are then replaced, some
+ * writers abort, some are never heard of again.
  */
 import type {
   Access,

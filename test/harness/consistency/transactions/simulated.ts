@@ -1,6 +1,7 @@
 /**
- * Long histories of a simulated multi-version store with lagging replicas. The order of commits is hidden, and differs from
- * the order of invocations and of returns. Which levels hold follows from how the store is configured.
+ * Long histories of a simulated multi-version store with lagging replicas. The order of commits is
+ * hidden, and differs from the order of invocations and of returns. Which levels hold follows from
+ * how the store is configured.
  */
 import type {
   Access,
@@ -15,9 +16,15 @@ export interface Store {
   readonly keys: number;
   /** With 1 the history is one of single reads and writes. */
   readonly accessesMax: number;
-  /** `serializable` aborts a writer whose reads were overwritten; `snapshot` one whose writes conflict. */
+  /**
+   * `serializable` aborts a writer whose reads were overwritten; `snapshot` one whose writes
+   * conflict.
+   */
   readonly isolation: 'serializable' | 'snapshot';
-  /** Whether replicas are cut off at times. Their clients then read old snapshots, but always their own writes. */
+  /**
+   * Whether replicas are cut off at times. Their clients then read old snapshots, but always their
+   * own writes.
+   */
   readonly lags: boolean;
 }
 

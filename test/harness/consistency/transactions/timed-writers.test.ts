@@ -10,7 +10,8 @@ function reach(next: ReadonlyMap<number, readonly number[]>, a: number, b: numbe
   return (next.get(a) ?? []).some((one) => one === b || reach(next, one, b));
 }
 
-// Histories of four transactions, on which every level is compared with its definition, are too short to show an error here.
+// Histories of four transactions, on which every level is compared with its definition, are too
+// short to show an error here.
 it('writers in the order of time are those of which one had returned before the other began, or came before it in its session', () => {
   const seen = { ordered: 0, open: 0 };
   for (let seed = 1; seed <= 300; seed++) {

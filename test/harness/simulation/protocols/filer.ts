@@ -1,6 +1,6 @@
 /**
- * A number stored durably in a file: write a second file, sync it, rename it over the first, and sync the directory
- * before replying. The node halts after a failed sync.
+ * A number stored durably in a file: write a second file, sync it, rename it over the first, and
+ * sync the directory before replying. The node halts after a failed sync.
  */
 import type { Bytes, Program, Protocol } from '../../../../impl/protocol.ts';
 

@@ -1,4 +1,6 @@
-/** A stateless client that accepts every call. Only the world knows whether an operation is open. */
+/**
+ * A stateless client that accepts every call. Only the world knows whether an operation is open.
+ */
 import type { Program, Protocol } from '../../../../impl/protocol.ts';
 
 const program: Program<null> = {

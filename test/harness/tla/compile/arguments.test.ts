@@ -1,4 +1,7 @@
-/** Arguments that are evaluated early, and constructors that are outlined, keep the meaning of lazy evaluation. */
+/**
+ * Arguments that are evaluated early, and constructors that are outlined, keep the meaning of lazy
+ * evaluation.
+ */
 import { describe, expect, it } from 'vitest';
 import { counts, run } from '../run.ts';
 

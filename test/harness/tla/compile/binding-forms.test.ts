@@ -1,8 +1,14 @@
-/** A metamorphic test: naming a subexpression does not change an action, in whichever state the name is read. */
+/**
+ * A metamorphic test: naming a subexpression does not change an action, in whichever state the name
+ * is read.
+ */
 import { expect, test } from 'vitest';
 import { pairOf, stepsOf } from './binding-forms.ts';
 
-/** The seeds whose bound form has a level error. SANY reports the same, except for INIT: see the engine's README. */
+/**
+ * The seeds whose bound form has a level error. SANY reports the same, except for INIT: see the
+ * engine's README.
+ */
 const refused = new Map([
   [0, 'primed twice'],
   [28, 'INIT Init should be a state-level formula'],

@@ -1,6 +1,7 @@
 /**
- * Generates a random action twice: plain, and with subexpressions moved into LET definitions, arguments and instance
- * substitutions. All of these mean substitution, so both texts have the same steps.
+ * Generates a random action twice: plain, and with subexpressions moved into LET definitions,
+ * arguments and instance substitutions. All of these mean substitution, so both texts have the same
+ * steps.
  */
 import fc from 'fast-check';
 import { grammarFiles } from '../../../../harness/files.ts';
@@ -103,7 +104,10 @@ function plainFormula(choices: Choices, isInitial: boolean): Term {
   return action(String.raw`$ /\ $ /\ $`, any('x'), any('y'), formula(2, false));
 }
 
-/** Definitions, the expression that uses them, and the name that BODY has for PART. `#` makes names unique. */
+/**
+ * Definitions, the expression that uses them, and the name that BODY has for PART. `#` makes names
+ * unique.
+ */
 type Form = readonly [definitions: string, use: string, name: string];
 
 const recursion = (name: string, next: string, parameter: string, body: string): string =>
@@ -163,7 +167,8 @@ export function pairOf(seed: number): { plain: Files; bound: Files } {
   const isInitial = choices.rarely(6);
   let plain = plainFormula(choices, isInitial);
   while (subterms(plain).length > 60) plain = plainFormula(choices, isInitial);
-  // As in TLC, an instance with its own primed variables has no composition, primed ENABLED or further instance.
+  // As in TLC, an instance with its own primed variables has no composition, primed ENABLED or
+  // further instance.
   const looksAhead = (at: Term): boolean =>
     at.text.includes('cdot') || (/^\$'$|UNCHANGED/.test(at.text) && print(at).includes('ENABLED'));
   const isInner = !isInitial && !subterms(plain).some(looksAhead) && choices.rarely(4);
@@ -226,7 +231,9 @@ const outer = String.raw`I == INSTANCE Inner WITH x <- 2 - x
 Init == ${anyState}  Next == x' \in 0..2 /\ y' \in 0..2 /\ I!Next  Moves == I!Moves`;
 const config = { text: 'INIT Init NEXT Next INVARIANT Moves', file: 'Test.cfg' };
 
-/** The steps from each state: as generated, as tested, and as ENABLED in an invariant finds them. */
+/**
+ * The steps from each state: as generated, as tested, and as ENABLED in an invariant finds them.
+ */
 export function stepsOf(files: Files): string[] {
   const resolver = memoryResolver(files);
   const text = Object.values(files).join('\n');

@@ -1,4 +1,7 @@
-/** A LET definition or an argument has the value of the states in which it is used. The answers follow from substituting it. */
+/**
+ * A LET definition or an argument has the value of the states in which it is used. The answers
+ * follow from substituting it.
+ */
 import { expect, test } from 'vitest';
 import { run } from '../run.ts';
 

@@ -1,4 +1,7 @@
-/** Answers that are kept against answers that are computed each time: with `coverage` nothing is kept. */
+/**
+ * Answers that are kept against answers that are computed each time: with `coverage` nothing is
+ * kept.
+ */
 import { describe, expect, it } from 'vitest';
 import { check } from '../../../../harness/tla/check.ts';
 import { internedCount } from '../../../../harness/tla/values/intern.ts';

@@ -1,4 +1,7 @@
-/** What one operator of a cycle depends on, all of them do. TLC finds the same violation in each case. */
+/**
+ * What one operator of a cycle depends on, all of them do. TLC finds the same violation in each
+ * case.
+ */
 import { expect, test } from 'vitest';
 import { run } from '../run.ts';
 

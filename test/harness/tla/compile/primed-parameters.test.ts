@@ -1,4 +1,7 @@
-/** Operators that prime what they are given, reached by a name only: of a LET or a parameter. The answers are TLC's. */
+/**
+ * Operators that prime what they are given, reached by a name only: of a LET or a parameter. The
+ * answers are TLC's.
+ */
 import { describe, expect, it } from 'vitest';
 import { counts, run } from '../run.ts';
 

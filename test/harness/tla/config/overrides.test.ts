@@ -1,4 +1,7 @@
-/** Which definitions a line of the configuration replaces, in every way in which a module comes in. The answers are TLC's. */
+/**
+ * Which definitions a line of the configuration replaces, in every way in which a module comes in.
+ * The answers are TLC's.
+ */
 import { describe, expect, it } from 'vitest';
 import { refusal, run } from '../run.ts';
 

@@ -1,4 +1,7 @@
-/** `A \cdot B`, which TLC 1.7.4 refuses: the answers are those of an action that says what both steps do. */
+/**
+ * `A \cdot B`, which TLC 1.7.4 refuses: the answers are those of an action that says what both
+ * steps do.
+ */
 import { describe, expect, it } from 'vitest';
 import { counts, run } from '../run.ts';
 

@@ -1,4 +1,7 @@
-/** Which false formulas of a configuration are refused as constant. The exit codes are those of TLC 1.7.4. */
+/**
+ * Which false formulas of a configuration are refused as constant. The exit codes are those of TLC
+ * 1.7.4.
+ */
 import { expect, test } from 'vitest';
 import { grammarFiles } from '../../../../harness/files.ts';
 import { check } from '../../../../harness/tla/check.ts';

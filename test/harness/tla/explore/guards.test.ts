@@ -1,4 +1,7 @@
-/** Guards with disjuncts: TLC follows each and counts a successor, also behind a function or an operator. The counts are TLC's. */
+/**
+ * Guards with disjuncts: TLC follows each and counts a successor, also behind a function or an
+ * operator. The counts are TLC's.
+ */
 import { describe, expect, it } from 'vitest';
 import { run } from '../run.ts';
 

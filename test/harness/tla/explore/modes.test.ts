@@ -204,8 +204,8 @@ describe('modes', () => {
     },
   );
 
-  // Asked once in a small search, and then for the graph if the search did not note it, for the product with an automaton,
-  // and for the search for components.
+  // Asked once in a small search, and then for the graph if the search did not note it, for the
+  // product with an automaton, and for the search for components.
   it.each([
     ['depthFirst', 0, 'with 0 steps from 0 states in the graph'],
     ['breadthFirst', 1, 'with 0 steps from 0 nodes in the product with the automaton of a formula'],

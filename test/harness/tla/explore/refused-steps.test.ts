@@ -1,4 +1,7 @@
-/** Why the specification has no step of an action here, where some of its arguments are known and others are not. */
+/**
+ * Why the specification has no step of an action here, where some of its arguments are known and
+ * others are not.
+ */
 import { beforeAll, expect, test } from 'vitest';
 import { grammarFiles } from '../../../../harness/files.ts';
 import { loadSpec } from '../../../../harness/tla/engine.ts';

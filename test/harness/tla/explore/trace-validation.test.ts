@@ -1,9 +1,15 @@
-/** The idioms with which projects check a log against a specification: each accepts a good log and rejects a bad one. */
+/**
+ * The idioms with which projects check a log against a specification: each accepts a good log and
+ * rejects a bad one.
+ */
 import { describe, expect, it } from 'vitest';
 import type { CheckOptions } from '../../../../harness/tla/check.ts';
 import { load, type Run, run } from '../run.ts';
 
-/** A tank whose logged level changes by one. `pump` is not logged, and each step may switch it if `Switches`. */
+/**
+ * A tank whose logged level changes by one. `pump` is not logged, and each step may switch it if
+ * `Switches`.
+ */
 const tank = (log: string): string => String.raw`EXTENDS Integers, Sequences, TLC
 CONSTANT Switches
 VARIABLES level, pump, at

@@ -1,4 +1,6 @@
-/** What is shown of a search on merged states is a behaviour of the specification, or is not shown. */
+/**
+ * What is shown of a search on merged states is a behaviour of the specification, or is not shown.
+ */
 import { describe, expect, it } from 'vitest';
 import { check } from '../../../../harness/tla/check.ts';
 import type { Specification } from '../../../../harness/tla/specification.ts';

@@ -22,7 +22,9 @@ const modules = [
   'ReplacedMiddle',
 ];
 
-/** What `PrintT` says and what is found, for a specification of ours in the folder beside this file. */
+/**
+ * What `PrintT` says and what is found, for a specification of ours in the folder beside this file.
+ */
 function answer(name: string): { printed: string; counts: string; verdict: string } {
   const files = Object.fromEntries(
     [...modules, name].map((module) => [`${module}.tla`, text(`${module}.tla`)]),

@@ -1,6 +1,7 @@
 /**
- * One formula for each built-in operator that the definitions-*.ts tables do not cover, and the list of refused operators.
- * Each formula must be TRUE. Expected values follow the CommunityModules, their Java overrides where there are any.
+ * One formula for each built-in operator that the definitions-*.ts tables do not cover, and the
+ * list of refused operators. Each formula must be TRUE. Expected values follow the
+ * CommunityModules, their Java overrides where there are any.
  */
 type Cases = Readonly<Record<string, Readonly<Record<string, string>>>>;
 

@@ -107,7 +107,8 @@ it.each([
   expect(assume('SequencesExt', formula).report).toBe('');
 });
 
-// Statistics near the critical values of the chi-square table: 9.210 (2 degrees, 1%), 7.815 (3, 5%), 124.342 (100, 5%).
+// Statistics near the critical values of the chi-square table: 9.210 (2 degrees, 1%), 7.815 (3,
+// 5%), 124.342 (100, 5%).
 it.each([
   ['<<1, 1, 1>>', '<<121, 79, 100>>', '<<122, 78, 100>>', '0.01'],
   ['<<2, 2, 2, 2>>', '<<119, 81, 100, 100>>', '<<120, 80, 100, 100>>', '0.05'],

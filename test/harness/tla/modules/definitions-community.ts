@@ -1,4 +1,7 @@
-/** What the operators of the community's modules are by their TLA+ definitions: see definitions-standard.ts for the form. */
+/**
+ * What the operators of the community's modules are by their TLA+ definitions: see
+ * definitions-standard.ts for the form.
+ */
 import type { Definitions } from './definitions-standard.ts';
 
 const under = (check: string): Readonly<Record<string, string>> => {

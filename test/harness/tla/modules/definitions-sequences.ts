@@ -1,4 +1,7 @@
-/** What the operators of SequencesExt are by their TLA+ definitions: see definitions-standard.ts for the form. */
+/**
+ * What the operators of SequencesExt are by their TLA+ definitions: see definitions-standard.ts for
+ * the form.
+ */
 import type { Definitions } from './definitions-standard.ts';
 
 export const sequenceDefinitions: Definitions = {

@@ -1,9 +1,10 @@
 /**
- * What the operators of the standard modules are by their TLA+ definitions. An entry says of what kinds the arguments `a`,
- * `b`, `c`, `d` are, and after the colon what is true of them and of the result `r`. Kinds: `i` an integer, `n` a natural
- * number, `p` a positive one, `v` TRUE or FALSE, `S` a set of integers, `T` one that is not empty, `s` a sequence of
- * integers, `q` one that is not empty, `f` a function from integers to integers, `b` a bag; in quotes an operator that is
- * the argument. Sub, Cat, Total and others are in definitions.test.ts.
+ * What the operators of the standard modules are by their TLA+ definitions. An entry says of what
+ * kinds the arguments `a`, `b`, `c`, `d` are, and after the colon what is true of them and of the
+ * result `r`. Kinds: `i` an integer, `n` a natural number, `p` a positive one, `v` TRUE or FALSE,
+ * `S` a set of integers, `T` one that is not empty, `s` a sequence of integers, `q` one that is not
+ * empty, `f` a function from integers to integers, `b` a bag; in quotes an operator that is the
+ * argument. Sub, Cat, Total and others are in definitions.test.ts.
  */
 export type Definitions = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
@@ -91,6 +92,9 @@ export const withoutDefinition: Readonly<Record<string, string>> = {
   'VectorClocks!CausalOrder':
     'its definition chooses any causal order; graphs.test.ts has what it must be',
 };
-/** Modules that are implemented in Java, or that use files or the run. built-ins.test.ts has a case for each operator. */
+/**
+ * Modules that are implemented in Java, or that use files or the run. built-ins.test.ts has a case
+ * for each operator.
+ */
 export const modulesWithout =
   'TLCExt Json IOUtils CSV Statistics SVG GraphViz ShiViz Toolbox'.split(' ');

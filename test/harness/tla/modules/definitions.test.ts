@@ -1,6 +1,6 @@
 /**
- * Each native operator agrees with its definition in TLA+ on random arguments, both computed by the engine; and each one
- * has an entry in one of the tables, or a reason there why it has none.
+ * Each native operator agrees with its definition in TLA+ on random arguments, both computed by the
+ * engine; and each one has an entry in one of the tables, or a reason there why it has none.
  */
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';

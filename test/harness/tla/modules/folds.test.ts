@@ -1,6 +1,7 @@
 /**
- * In which order the community's folds go, with what TLC 2.19 gives where it has the community's jar: there they are
- * written in Java, and begin with the first element, which their definitions in TLA+ take last.
+ * In which order the community's folds go, with what TLC 2.19 gives where it has the community's
+ * jar: there they are written in Java, and begin with the first element, which their definitions in
+ * TLA+ take last.
  */
 import { describe, expect, it } from 'vitest';
 import { run } from '../run.ts';

@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { nativeModules } from '../../../../harness/tla/modules/standard.ts';
 
-/** Names of every module's operators with their arities, as the tools' release 1.7.4 and the community's modules of
- * July 2026 define them. */
+/**
+ * Names of every module's operators with their arities, as the tools' release 1.7.4 and the
+ * community's modules of July 2026 define them.
+ */
 const names: Readonly<Record<string, string>> = {
   Naturals: 'Nat/0 +/2 -/2 */2 ^/2 </2 >/2 <=/2 >=/2 %/2 \\div/2 ../2',
   Integers: 'Int/0 -./1',
@@ -50,7 +52,8 @@ const extended: Readonly<Record<string, readonly string[]>> = {
   Integers: ['Naturals'],
   Reals: ['Integers'],
   Bags: ['TLC'],
-  // As the community's modules are today; what came in with these gives way to any other thing of the name.
+  // As the community's modules are today; what came in with these gives way to any other thing of
+  // the name.
   FiniteSetsExt: ['Integers', 'FiniteSets', 'Folds', 'Functions'],
   Functions: ['Integers', 'Folds'],
   Graphs: ['Naturals', 'Sequences', 'FiniteSets', 'SequencesExt', 'Relation'],

@@ -1,6 +1,7 @@
 /**
- * Expressions with what TLC 2.19 (tla2tools 1.7.4) says of them, kept in tlc-answers.json: the engine must say the same.
- * UPDATE=1 asks TLC again, if the jar is in the cache; that takes a second for each expression.
+ * Expressions with what TLC 2.19 (tla2tools 1.7.4) says of them, kept in tlc-answers.json: the
+ * engine must say the same. UPDATE=1 asks TLC again, if the jar is in the cache; that takes a
+ * second for each expression.
  */
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -70,7 +71,8 @@ function askTlc(expression: string): Answer {
 function askEngine(expression: string): string {
   const printed: string[] = [];
   setHost({ ...silentHost(), print: (text) => printed.push(text) });
-  // The variable's name is none that an expression uses: names are ordered by where they come first.
+  // The variable's name is none that an expression uses: names are ordered by where they come
+  // first.
   const init = `Init == PrintT(${expression}) /\\ theVariable = 0`;
   const next = "Next == theVariable' = theVariable";
   const text = `---- MODULE F ----\nEXTENDS ${modules}\nVARIABLE theVariable\n${init}\n${next}\n====\n`;
@@ -83,7 +85,9 @@ function askEngine(expression: string): string {
   return printed.join('\n');
 }
 
-/** TLC makes a difference between `<<>>` and other empty functions, which are all the same to us. */
+/**
+ * TLC makes a difference between `<<>>` and other empty functions, which are all the same to us.
+ */
 function normal(text: string): string {
   return text.replaceAll('<< >>', '<<>>');
 }

@@ -10,7 +10,10 @@ const body = `EXTENDS Naturals VARIABLES x, y
 Init == x = 0 /\\ y = 0
 Next == (x' = (x + 1) % 30 /\\ y' = y) \\/ (y' = (y + 1) % 30 /\\ x' = x)`;
 
-/** Searches with one worker that `behave` plays. Each reading of the clock takes 50 ms, so the worker starts early. */
+/**
+ * Searches with one worker that `behave` plays. Each reading of the clock takes 50 ms, so the
+ * worker starts early.
+ */
 function searchWith(behave: (lane: Lane) => void, message?: string) {
   const threads: Threads = {
     workers: 2,

@@ -1,4 +1,7 @@
-/** Where a module is found. TLC 1.7.4 wants a file for each; later versions look behind the first module of a file too. */
+/**
+ * Where a module is found. TLC 1.7.4 wants a file for each; later versions look behind the first
+ * module of a file too.
+ */
 import { describe, expect, it } from 'vitest';
 import { refusal, run } from '../run.ts';
 

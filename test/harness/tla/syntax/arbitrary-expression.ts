@@ -1,4 +1,6 @@
-/** Expressions of every kind, for fast-check. Small, but nested without regard to what makes sense. */
+/**
+ * Expressions of every kind, for fast-check. Small, but nested without regard to what makes sense.
+ */
 import fc from 'fast-check';
 import type {
   Bound,

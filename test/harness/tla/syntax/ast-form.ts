@@ -1,4 +1,7 @@
-/** An AST as nested arrays with every place in them, the form that sany-form.ts gives to SANY's tree. */
+/**
+ * An AST as nested arrays with every place in them, the form that sany-form.ts gives to SANY's
+ * tree.
+ */
 import type {
   Bound,
   Declaration,

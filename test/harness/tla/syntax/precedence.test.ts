@@ -9,7 +9,9 @@ import { summary } from './summary.ts';
 
 beforeAll(() => loadGrammar(grammarFiles));
 
-/** Which operator comes first, as the recorded table has it, by how the operands `x` are bracketed. */
+/**
+ * Which operator comes first, as the recorded table has it, by how the operands `x` are bracketed.
+ */
 const letters: Readonly<Record<string, string>> = {
   '((x.x).x)': 'l',
   '(x.(x.x))': 'r',
@@ -81,7 +83,10 @@ const pairs: Readonly<Record<string, readonly Row[]>> = {
   'two postfix operators': rows(recorded.postfixPostfix, postfix, (a, b) => `x${a}${b}`),
 };
 
-/** All of them in one module, a definition a line: thousands of modules would take thousands of times as long. */
+/**
+ * All of them in one module, a definition a line: thousands of modules would take thousands of
+ * times as long.
+ */
 function moduleOf(texts: readonly string[]) {
   const lines = texts.map((text, i) => `A${i} == ${text}`);
   return parse(['---- MODULE Test ----', ...lines, '===='].join('\n'), 'Test.tla');

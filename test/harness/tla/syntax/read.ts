@@ -24,7 +24,10 @@ export function expressionOf(text: string): Expression {
   return unit.body;
 }
 
-/** What is wrong with a module of this body, as `code line:column message`; the body begins in line 2. */
+/**
+ * What is wrong with a module of this body, as `code line:column message`; the body begins in
+ * line 2.
+ */
 export function mistakesOf(body: string): string[] {
   return shown(parse(`---- MODULE Test ----\n${body}\n====\n`, 'Test.tla').diagnostics);
 }

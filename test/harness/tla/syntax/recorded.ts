@@ -1,4 +1,7 @@
-/** Recorded constructs: texts with what they are read as, `=> …` or `=> refused`, blocks apart by an empty line. */
+/**
+ * Recorded constructs: texts with what they are read as, `=> …` or `=> refused`, blocks apart by an
+ * empty line.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 

@@ -1,6 +1,7 @@
 /**
- * SANY's tree as nested arrays with every place in them, the form that ast-form.ts gives to an AST. What SANY's parser does
- * not say (the kinds of steps of a subexpression name) is spelled as in the text.
+ * SANY's tree as nested arrays with every place in them, the form that ast-form.ts gives to an AST.
+ * What SANY's parser does not say (the kinds of steps of a subexpression name) is spelled as in the
+ * text.
  */
 import { allOperators } from '../../../../harness/tla/syntax/operators.ts';
 import type { Form } from './ast-form.ts';

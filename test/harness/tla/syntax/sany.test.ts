@@ -15,11 +15,15 @@ import { formOfSany } from './sany-form.ts';
 
 beforeAll(() => loadGrammar(grammarFiles));
 
-/** Where we know better, or the grammar cannot follow; each is refused or read, but never read as something else. */
+/**
+ * Where we know better, or the grammar cannot follow; each is refused or read, but never read as
+ * something else.
+ */
 const differences: ReadonlySet<string> = new Set([
   // SANY gives this expression a place that ends before its arguments.
   'A == [A]_F(x)',
-  // The grammar has no LOCAL in LET, does not end a junction list at a [] on its line, and knows no definition of @.
+  // The grammar has no LOCAL in LET, does not end a junction list at a [] on its line, and knows no
+  // definition of @.
   'A == LET LOCAL x == 1 IN x',
   'A == CASE /\\ a -> /\\ b [] /\\ c -> /\\ d',
   '@ == 1',
@@ -49,7 +53,8 @@ function constructCases() {
     .map(({ text }) => ({ name: text, text: inModule(text) }));
 }
 
-// SANY has trouble with backquotes in strings, and with definitions in the bounds of functions in LET.
+// SANY has trouble with backquotes in strings, and with definitions in the bounds of functions in
+// LET.
 function unparsedCases() {
   return fc
     .sample(expression, { numRuns: 500, seed: 4711 })

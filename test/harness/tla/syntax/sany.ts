@@ -1,4 +1,7 @@
-/** Runs SANY's parser, where CI is set, and there is a Java and a tla2tools.jar. Tests that need it skip themselves elsewhere. */
+/**
+ * Runs SANY's parser, where CI is set, and there is a Java and a tla2tools.jar. Tests that need it
+ * skip themselves elsewhere.
+ */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';

@@ -1,4 +1,7 @@
-/** An AST without its places, as one line: `(/\ (= x 0) (forAll …))`. What two trees that mean the same have in common. */
+/**
+ * An AST without its places, as one line: `(/\ (= x 0) (forAll …))`. What two trees that mean the
+ * same have in common.
+ */
 import type {
   Bound,
   Declaration,

@@ -1,6 +1,7 @@
 /**
- * Properties that are TRUE and that TLC 2.19 finds counterexamples to, as `npm run fuzz:temporal` found and shrank them: on the
- * formulas as TLC reads them the engine finds one too. And what TLC reads rightly stays as it is.
+ * Properties that are TRUE and that TLC 2.19 finds counterexamples to, as `npm run fuzz:temporal`
+ * found and shrank them: on the formulas as TLC reads them the engine finds one too. And what TLC
+ * reads rightly stays as it is.
  */
 import { expect, it } from 'vitest';
 import { grammarFiles } from '../../../../harness/files.ts';

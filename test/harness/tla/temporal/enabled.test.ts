@@ -1,4 +1,7 @@
-/** Fairness and ENABLED of an instance whose variables are expressions, constants or other names here, as TLC judges them. */
+/**
+ * Fairness and ENABLED of an instance whose variables are expressions, constants or other names
+ * here, as TLC judges them.
+ */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { isWhole } from '../../../effort.ts';

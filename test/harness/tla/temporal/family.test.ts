@@ -1,4 +1,7 @@
-/** Small specifications and properties of every operator and kind of fairness, with the answers that TLC gave. */
+/**
+ * Small specifications and properties of every operator and kind of fairness, with the answers that
+ * TLC gave.
+ */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { grammarFiles } from '../../../../harness/files.ts';

@@ -1,4 +1,7 @@
-/** A module that sees a tank through two variables, the ways to instantiate it, and what it says of each of its actions. */
+/**
+ * A module that sees a tank through two variables, the ways to instantiate it, and what it says of
+ * each of its actions.
+ */
 
 /** The tank is filled to 3, then its valve opens. */
 export const tank = String.raw`EXTENDS Naturals

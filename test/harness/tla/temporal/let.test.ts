@@ -1,4 +1,7 @@
-/** What a LET defines, used or not, with a prime or a temporal operator in it, changes no answer. TLC's exit codes. */
+/**
+ * What a LET defines, used or not, with a prime or a temporal operator in it, changes no answer.
+ * TLC's exit codes.
+ */
 import { describe, expect, it } from 'vitest';
 import { counts, run } from '../run.ts';
 

@@ -1,4 +1,7 @@
-/** Operators that are given temporal formulas, or make them: most of it TLC refuses, and TLA+ allows. */
+/**
+ * Operators that are given temporal formulas, or make them: most of it TLC refuses, and TLA+
+ * allows.
+ */
 import { describe, expect, it } from 'vitest';
 import { DiagnosticError } from '../../../../harness/tla/diagnostic.ts';
 import { isWhole } from '../../../effort.ts';

@@ -1,6 +1,7 @@
 /**
- * Random transition systems, assumptions and properties: the engine says of each what the reference says, and its lassos
- * are counterexamples by the reference's definitions. `npm run fuzz:temporal` asks TLC about the same kind of cases.
+ * Random transition systems, assumptions and properties: the engine says of each what the reference
+ * says, and its lassos are counterexamples by the reference's definitions. `npm run fuzz:temporal`
+ * asks TLC about the same kind of cases.
  */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
@@ -24,10 +25,14 @@ function outcomeOf(system: System, options: CheckOptions = {}): CheckOutcome {
   return check(spec, options);
 }
 
-/** Is the counterexample a behaviour of the system that satisfies what is assumed, and not the property? */
+/**
+ * Is the counterexample a behaviour of the system that satisfies what is assumed, and not the
+ * property?
+ */
 function isCounterexample(system: System, { trace, loop }: CheckOutcome): boolean {
   const states = trace.map(({ state: [x, y] }) => 2 * Number(x) + Number(y));
-  // What is false in a state or on a step ends there; from there on nothing need happen, if nothing has to.
+  // What is false in a state or on a step ends there; from there on nothing need happen, if nothing
+  // has to.
   if (loop === undefined) return true;
   const after = (i: number): number => states[i + 1] ?? (states[loop] as number);
   return (

@@ -1,9 +1,11 @@
 /**
- * Temporal logic on the systems of scripts/dev/fuzz/temporal by its definitions, on JavaScript data, with nothing of the
- * engine: the truth of a formula on a word that goes round, and whether a system has a behaviour that satisfies one.
- * Everything is made of atoms, not, and, <>. For the second, a position is a step together with the guessed truth of each
- * <>F; a guess is right if <>F = F \/ next <>F everywhere, and if what is promised comes again and again (Lichtenstein
- * and Pnueli, Checking that finite state concurrent programs satisfy their linear specification, POPL 1985).
+ * Temporal logic on the systems of scripts/dev/fuzz/temporal by its definitions, on JavaScript
+ * data, with nothing of the engine: the truth of a formula on a word that goes round, and whether a
+ * system has a behaviour that satisfies one. Everything is made of atoms, not, and, <>. For the
+ * second, a position is a step together with the guessed truth of each <>F; a guess is right if <>F
+ * = F \/ next <>F everywhere, and if what is promised comes again and again (Lichtenstein and
+ * Pnueli, Checking that finite state concurrent programs satisfy their linear specification, POPL
+ * 1985).
  */
 import {
   type Seen,
@@ -199,7 +201,10 @@ export function stepsOf({ actions }: System, from: number): number[] {
   return [...new Set([from, ...targets])];
 }
 
-/** The truth of a formula at each position of a word whose last state is followed by the one at `loop`. */
+/**
+ * The truth of a formula at each position of a word whose last state is followed by the one at
+ * `loop`.
+ */
 export function truths(core: Core, word: readonly number[], loop: number): boolean[] {
   const after = (i: number): number => word[i + 1] ?? (word[loop] as number);
   switch (core.kind) {
@@ -258,7 +263,8 @@ export function isSatisfiable(system: System, wanted: Core): boolean {
   const kept = positions.map((at) =>
     promises.reduce((bits, { body }, i) => bits | (value(body, at) ? 1 << i : 0), 0),
   );
-  // The guess is F \/ next <>F at each position: so the next guess is known but for what is kept here.
+  // The guess is F \/ next <>F at each position: so the next guess is known but for what is kept
+  // here.
   const successors = positions.map((at, p) => {
     const now = kept[p] as number;
     if ((now & ~at.guess) !== 0) return [];

@@ -1,6 +1,6 @@
 /**
- * Random values for properties, each as a naive structure (nested arrays with a kind) and as the engine's value. Values
- * that are drawn together are of one type, so that TLC could compare them.
+ * Random values for properties, each as a naive structure (nested arrays with a kind) and as the
+ * engine's value. Values that are drawn together are of one type, so that TLC could compare them.
  */
 import fc from 'fast-check';
 import {

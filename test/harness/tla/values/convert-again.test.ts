@@ -5,7 +5,9 @@ import { type Converted, convertedAfter } from '../../../../harness/tla/values/c
 
 const messages = Array.from({ length: 24 }, (_, i) => ({ term: i % 7, source: `n${i % 2}` }));
 
-/** How many elements go from the front, and which come at the end. Some of the messages are equal. */
+/**
+ * How many elements go from the front, and which come at the end. Some of the messages are equal.
+ */
 const change = fc.tuple(
   fc.constantFrom(0, 0, 0, 1),
   fc.array(fc.constantFrom(...messages), { maxLength: 12 }),

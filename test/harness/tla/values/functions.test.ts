@@ -27,7 +27,9 @@ import { elementsOf, functionSet, member } from '../../../../harness/tla/values/
 import type { FunctionValue, Value } from '../../../../harness/tla/values/value.ts';
 import { build, keyOf, type Naive, twoLists } from './arbitrary.ts';
 
-/** A function from the first list to the second, as pairs by the argument's key; later pairs win. */
+/**
+ * A function from the first list to the second, as pairs by the argument's key; later pairs win.
+ */
 function pairsOf(xs: readonly Naive[], ys: readonly Naive[]): Map<string, readonly [Naive, Naive]> {
   return new Map(
     ys.length === 0 ? [] : xs.map((x, i) => [keyOf(x), [x, ys[i % ys.length] as Naive]]),

@@ -1,4 +1,6 @@
-/** Sets that are only run through have no limit of size. Each is larger than what is kept as a list. */
+/**
+ * Sets that are only run through have no limit of size. Each is larger than what is kept as a list.
+ */
 import { describe, expect, it } from 'vitest';
 import { isWhole } from '../../../effort.ts';
 import { counts, run } from '../run.ts';

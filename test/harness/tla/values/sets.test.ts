@@ -97,7 +97,10 @@ describe('set algebra agrees with lists of keys', () => {
 
 describe('a described set', () => {
   const small = fc.uniqueArray(fc.integer({ min: -2, max: 5 }), { maxLength: 4 });
-  /** Membership, size and order agree with the enumerated form, and enumeration is sorted and free of repetitions. */
+  /**
+   * Membership, size and order agree with the enumerated form, and enumeration is sorted and free
+   * of repetitions.
+   */
   function expectSound(S: LazySet, strangers: readonly Value[]): void {
     const items = [...S.elements()].map(intern);
     expect(items.length).toBe(S.size());

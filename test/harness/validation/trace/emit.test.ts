@@ -1,4 +1,7 @@
-/** On an emitted trace module, our engine and TLC (if installed) must give the verdict of `validate`. */
+/**
+ * On an emitted trace module, our engine and TLC (if installed) must give the verdict of
+ * `validate`.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,7 @@
-/** Our client accepts the certificate chains that node:tls accepts. The `openssl` command issues them. */
+/**
+ * Our client accepts the certificate chains that node:tls accepts. The `openssl` command issues
+ * them.
+ */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,7 @@
-/** Encoded messages decode to themselves. Other input is decoded, or refused with the alert that RFC 8446 names. */
+/**
+ * Encoded messages decode to themselves. Other input is decoded, or refused with the alert that RFC
+ * 8446 names.
+ */
 import { test as anyTest } from '@fast-check/vitest';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';

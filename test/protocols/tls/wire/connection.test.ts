@@ -1,4 +1,7 @@
-/** Both ends in memory, with the same keys in each run: so a handshake can be recorded, and heard again with something wrong in it. */
+/**
+ * Both ends in memory, with the same keys in each run: so a handshake can be recorded, and heard
+ * again with something wrong in it.
+ */
 import { createHash, X509Certificate } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { credentialOf, suiteWith } from '../../../../impl/runtime/tls-stream.ts';
@@ -155,7 +158,8 @@ test('a requested key update is performed', () => {
   const lengths = ['one', 'two', 'three'].map((word) => {
     one.connection.write(word);
     expect(other.connection.hear(one.said())).toBe(word);
-    // Nothing is said before there is something to write: who asks and does not listen would fill our memory.
+    // Nothing is said before there is something to write: who asks and does not listen would fill
+    // our memory.
     expect(other.said()).toBe('');
     other.connection.write(word);
     const answer = other.said();

@@ -1,4 +1,7 @@
-/** Our client and a server of node:tls, our server and a client of node:tls: they talk, and each refuses what it should. */
+/**
+ * Our client and a server of node:tls, our server and a client of node:tls: they talk, and each
+ * refuses what it should.
+ */
 import { once } from 'node:events';
 import { createServer as createHttpServer } from 'node:http';
 import { get } from 'node:https';

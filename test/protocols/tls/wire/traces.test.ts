@@ -1,4 +1,7 @@
-/** The messages of RFC 8448 are read, and written as they were. What another implementation has put into them is kept. */
+/**
+ * The messages of RFC 8448 are read, and written as they were. What another implementation has put
+ * into them is kept.
+ */
 import { describe, expect, test } from 'vitest';
 import { tlsCrypto } from '../../../../impl/runtime/tls-crypto.ts';
 import { binderKey } from '../../../../impl/tls/key-schedule.ts';

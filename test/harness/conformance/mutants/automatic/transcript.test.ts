@@ -1,4 +1,7 @@
-/** A history is skipped for a mutant only if nothing that it asks of the mutant can tell it from the unmutated code. */
+/**
+ * A history is skipped for a mutant only if nothing that it asks of the mutant can tell it from the
+ * unmutated code.
+ */
 import { expect, test } from 'vitest';
 import { defineSettings } from '../../../../../harness/conformance/model/define-model.ts';
 import {

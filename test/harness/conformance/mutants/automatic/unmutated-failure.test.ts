@@ -7,7 +7,10 @@ import { type SpecOptions, tallySpec } from '../../tally-spec.ts';
 
 const model = tallyModel();
 
-/** What is reported for a run that this specification rejects, with an `eventsMax` of its length and of 1. */
+/**
+ * What is reported for a run that this specification rejects, with an `eventsMax` of its length and
+ * of 1.
+ */
 function reported(options: SpecOptions) {
   const spec = tallySpec('replay', options);
   const failure = replay(model, spec).failure as Failure;

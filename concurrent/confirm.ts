@@ -27,7 +27,8 @@ import {
  * How often a failure is repeated after some other run, to detect state that survives, and the
  * limit on the steps of that.
  */
-const [leakRounds, leakStepsMax] = [12, 10_000];
+const leakRounds = 12;
+const leakStepsMax = 10_000;
 
 export interface Confirmation {
   readonly test: Test;

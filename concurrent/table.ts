@@ -6,7 +6,8 @@ import { printable } from '../harness/printable.ts';
 import type { Row } from './run/recording.ts';
 
 /** A longer table shows only its first and last rows. */
-const [headRows, tailRows] = [60, 15];
+const headRows = 60;
+const tailRows = 15;
 const widthMax = 72;
 
 /**

@@ -2,7 +2,8 @@
 
 /** Line and column, both from 1; a column is a UTF-16 unit. */
 export function placeIn(text: string, offset: number): { line: number; column: number } {
-  let [line, start] = [1, 0];
+  let line = 1;
+  let start = 0;
   for (let at = text.indexOf('\n'); at !== -1 && at < offset; at = text.indexOf('\n', start)) {
     line++;
     start = at + 1;

@@ -90,7 +90,8 @@ const session: Race = {
         let isOut = false;
         return {
           async visit() {
-            const [wasOut, user] = [isOut, await get('visit')];
+            const wasOut = isOut;
+            const user = await get('visit');
             env.assert(!wasOut || user === null, 'the user is logged in after the logout');
           },
           async logout() {

@@ -79,7 +79,8 @@ const liferaft: Race = {
     const { default: Raft } = await load('@markwylde/liferaft');
     const { default: Log } = await load('@markwylde/liferaft/log.js');
     const { default: adapter } = await load('memdown');
-    const [Server, names] = [overTcp(Raft), ['s1', 's2', 's3']];
+    const Server = overTcp(Raft);
+    const names = ['s1', 's2', 's3'];
     const options = { Log, adapter, heartbeat: 100, 'election min': 250, 'election max': 500 };
     return {
       async create(env) {

@@ -51,7 +51,8 @@ const redlock: Race = {
 
 /** Issues tokens until the user logs out. */
 function authServer(): (path: string) => Response {
-  let [issued, isRevoked] = [0, false];
+  let issued = 0;
+  let isRevoked = false;
   return (path) => {
     isRevoked ||= path === '/logout';
     if (path === '/logout') return new Response(null, { status: 204 });
@@ -124,7 +125,8 @@ const cacheable: Race = {
         let isDeleted = false;
         return {
           async get() {
-            const [wasDeleted, value] = [isDeleted, await cache.get('x')];
+            const wasDeleted = isDeleted;
+            const value = await cache.get('x');
             env.assert(!wasDeleted || value === undefined, 'a deleted entry is read');
           },
           async delete() {

@@ -75,7 +75,8 @@ function interceptZlib({ isUnderTest }: Context): (() => void)[] {
       return original();
     }),
     around(prototype, 'write', (original, handle: ZlibHandle, args) => {
-      const [callback, { onerror }] = [callbacks.get(handle), handle];
+      const callback = callbacks.get(handle);
+      const { onerror } = handle;
       if (callback === undefined || !isUnderTest()) return original();
       let finish = (): unknown => callback.call(handle);
       handle.onerror = (...error) => {

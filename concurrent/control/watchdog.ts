@@ -16,7 +16,8 @@ const { pid } = realProcess;
 const reportKey = 'lockstep.concurrent.endlessTurn';
 
 /** The cells of the shared memory. A limit of 0 means that no run is in progress. */
-const [turnCell, limitCell] = [0, 1];
+const turnCell = 0;
+const limitCell = 1;
 
 const program = `
 const { workerData: cells } = require('node:worker_threads');

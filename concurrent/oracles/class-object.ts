@@ -24,7 +24,8 @@ export const refused = Object.freeze({ refused: true });
  * The limits on the times that are tried for one call, and on the sequences that look for a
  * refusal.
  */
-const [timesMax, sequencesMax] = [32, 80];
+const timesMax = 32;
+const sequencesMax = 80;
 
 interface Timed {
   readonly input: Input;

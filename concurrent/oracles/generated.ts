@@ -28,7 +28,8 @@ const randomWord = /[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}|[\da-f]{20,}/gi;
  * A time may be rounded to seconds. A comparison also allows for jitter that is too small to be
  * learnt.
  */
-const [roundingMillis, jitterMillis] = [1000, 10_000];
+const roundingMillis = 1000;
+const jitterMillis = 10_000;
 
 const patternOf = (value: unknown): string =>
   String(value).replace(randomWord, '*').replace(time, '*');

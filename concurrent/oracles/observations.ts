@@ -277,7 +277,9 @@ export class ObservationChecker {
    * the report looks for them.
    */
   #adviceOnObserve(run: Recording, places: readonly Place[]): string | undefined {
-    const [spec, header, seconds] = [this.#spec, this.#header, this.#seconds];
+    const spec = this.#spec;
+    const header = this.#header;
+    const seconds = this.#seconds;
     const passes = (changes: readonly Change[]): boolean => {
       const { events } = eventsOf({ spec, header, places }, changes);
       return isAccepted(validate(spec, this.#traceOf(events), { seconds }));

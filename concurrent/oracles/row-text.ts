@@ -1,7 +1,9 @@
 /** Shortens a row for a report, so that the columns in which it differs are not cut off. */
 import { excerpt } from '../services/world.ts';
 
-const [wholeLengthMax, lengthMax, valueLengthMax] = [200, 400, 120];
+const wholeLengthMax = 200;
+const lengthMax = 400;
+const valueLengthMax = 120;
 
 /** The table of a line of `Generated`, and its columns as JSON. */
 function partsOf(line: string): readonly [string, ReadonlyMap<string, string>] {

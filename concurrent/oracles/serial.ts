@@ -28,12 +28,14 @@ type SerialFinding = Finding & { readonly surplus?: Surplus };
 type Observed = Pick<Recording, 'history' | 'tables' | 'finding' | 'lastMillis'>;
 
 /** The orders that are tried for one run, and the serial runs that are remembered. */
-const [ordersMax, rememberedMax] = [500, 5000];
+const ordersMax = 500;
+const rememberedMax = 5000;
 /**
  * Before a violation, this many orders are repeated, each this often, to find generated values and
  * chance.
  */
-const [probedMax, repeats] = [6, 3];
+const probedMax = 6;
+const repeats = 3;
 /**
  * If only times differ, the closest order is repeated this often, because jitter may be small a few
  * times in a row.

@@ -40,7 +40,8 @@ export async function openObject(file: string): Promise<AnyObject> {
 const acceptedMax = 10_000;
 
 /** The time for the validation of one run is `millisMax`, within these bounds. */
-const [secondsMin, defaultSeconds] = [2, 60];
+const secondsMin = 2;
+const defaultSeconds = 60;
 
 type TraceChecker = (recording: Recording) => Finding | undefined;
 

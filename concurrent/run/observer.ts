@@ -77,7 +77,9 @@ class Observer {
   /** `callId`: the call on whose behalf the code has run since the last look. */
   record(callId: number | undefined): void {
     const { recording } = this.#parts;
-    const [before, stack, origin] = [this.#last, this.#stack, this.#origin];
+    const before = this.#last;
+    const stack = this.#stack;
+    const origin = this.#origin;
     const values = this.#read(true);
     [this.#last, this.#stack, this.#origin] = [values, [], undefined];
     if (values === undefined) return;

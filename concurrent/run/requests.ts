@@ -196,7 +196,8 @@ export class Requests {
     options: WrapOptions,
   ): Promise<unknown> {
     const owner = this.#owner(name);
-    const [id, where] = [this.nextId(owner), this.#where()];
+    const id = this.nextId(owner);
+    const where = this.#where();
     // The target is not part of the caller's host, and survives its crash.
     const context = this.#parts.control.enter(
       { call: owner.call, column: owner.column },

@@ -36,7 +36,8 @@ export class Continuations {
   choose(): Arrival | undefined {
     const all = [...this.#predicates.values()];
     if (all.length === 0) return undefined;
-    const [one, other] = [among(this.#random, all), among(this.#random, all)];
+    const one = among(this.#random, all);
+    const other = among(this.#random, all);
     return among(this.#random, (one.count <= other.count ? one : other).arrivals);
   }
 }

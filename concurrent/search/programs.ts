@@ -98,7 +98,8 @@ export function redrawnCalls(test: Test, { clients }: Recipe): Program['clients'
   let id = 0;
   const redrawn = ([type, origins]: DrawnCall): Call => {
     const args = Object.entries(test.calls![type]!).map(([name, generator]) => {
-      const [seed, at] = [origins[name]![0], origins[name]![1] % batchSize];
+      const seed = origins[name]![0];
+      const at = origins[name]![1] % batchSize;
       return [name, { value: batchesOf(generator)(seed)[at], origin: [seed, at] }];
     });
     return { id: ++id, type, args: Object.fromEntries(args) };

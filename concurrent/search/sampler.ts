@@ -27,14 +27,17 @@ const lengthMargin = 1.2;
  * Unguided runs find the races inside a process, and inject every fault. They get the first runs,
  * and this share of the steps.
  */
-const [unguidedRuns, unguidedShare] = [5, 0.1];
+const unguidedRuns = 5;
+const unguidedShare = 0.1;
 /** Their share while some fault has never been injected. */
 const owedShare = 0.5;
 /**
  * After the first runs, one in so many unguided ones is varied, and one in so many of all is a
  * continuation.
  */
-const [plainRuns, runsPerVariation, runsPerContinuation] = [8, 4, 3];
+const plainRuns = 8;
+const runsPerVariation = 4;
+const runsPerContinuation = 3;
 
 /** The new phases of a guided continuation. */
 const furtherPhases = 10;
@@ -192,7 +195,8 @@ export class Sampler {
 
   /** Undefined if the test no longer has such runs. */
   #restored(stored: Recipe): Sample | undefined {
-    const [test, { seed, schedule }] = [this.#test, stored];
+    const test = this.#test;
+    const { seed, schedule } = stored;
     const fitting = fitted(stored, test);
     if (fitting === undefined) return undefined;
     const clients = redrawnCalls(test, fitting);

@@ -56,7 +56,9 @@ function compare(a: Trial, b: Trial): number {
 }
 
 export async function shrink(test: Test, first: Trial, attempt: Attempt): Promise<Trial> {
-  let [best, runs, steps] = [first, 0, 0];
+  let best = first;
+  let runs = 0;
+  let steps = 0;
   const deadline = first.recording.hasDatabase ? performance.now() + databaseMillisMax : Infinity;
   search: for (;;) {
     for (const { program, chooser, isSimpler } of candidates(test, best)) {

@@ -33,7 +33,8 @@ const appendFlags = new Map<unknown, number>([
 const descriptions = getSystemErrorMap();
 const sectorBytes = 512;
 /** The limit on what one run copies from the real disk. Each name counts as a block. */
-const [copiedBytesMax, blockBytes] = [64 << 20, 4096];
+const copiedBytesMax = 64 << 20;
+const blockBytes = 4096;
 /** Files are copied at once while they fit in this much. */
 const eagerBytesMax = 4 << 20;
 
@@ -172,7 +173,8 @@ export class Disk {
       .slice(0, /^(rename|link)$/.test(name) ? 2 : 1)
       .filter((arg) => typeof arg === 'string');
     if (code !== undefined) {
-      const [errno, [path, dest]] = [errnoOf(code), paths];
+      const errno = errnoOf(code);
+      const [path, dest] = paths;
       const message = `${code}: ${descriptions.get(errno)![1]}, ${name} ${paths.map((one) => `'${one}'`).join(' -> ')}`;
       throw Object.assign(
         new Error(message.trim()),

@@ -56,7 +56,8 @@ function lookUp({ world, network }: Simulation, name: string, args: readonly unk
       ? '127.0.0.1'
       : network.named(host)?.address;
   if (!name.endsWith('.lookup') || address === undefined) throw world.refuse(`${name} of ${host}`);
-  const [found, { all }] = [{ address, family: net.isIP(address) }, Object(args[1])];
+  const found = { address, family: net.isIP(address) };
+  const { all } = Object(args[1]);
   if (name.includes('promises')) return Promise.resolve(all ? [found] : found);
   return setImmediate(
     args.at(-1) as AnyFunction,

@@ -36,7 +36,8 @@ function kindOf(volume: Volume, path: string): 'folder' | 'file' | undefined {
 }
 
 function renameError(volume: Volume, from: string, to: string): string | undefined {
-  const [source, target] = [kindOf(volume, from), kindOf(volume, to)];
+  const source = kindOf(volume, from);
+  const target = kindOf(volume, to);
   if (source === undefined) return 'ENOENT';
   if (to.startsWith(from + sep)) return 'EINVAL';
   if (from.startsWith(to + sep)) return 'ENOTEMPTY';
@@ -77,7 +78,8 @@ export function fileError(
     return 'EEXIST';
   if (!/^(rename|link|unlink|rmdir|mkdir|open)$/.test(name) || Object(second).recursive)
     return undefined;
-  const [path, other] = [String(first), String(second)];
+  const path = String(first);
+  const other = String(second);
   const unreachable = folderError(volume, path);
   if (unreachable !== undefined) return unreachable;
   if (name === 'rename') return folderError(volume, other) ?? renameError(volume, path, other);

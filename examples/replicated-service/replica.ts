@@ -16,7 +16,9 @@ import {
 import { type Message, replicaPort, Transport } from './transport.ts';
 
 const file = 'replica.json';
-const [heartbeatMillis, timeoutMillis, staggerMillis] = [40, 120, 20];
+const heartbeatMillis = 40;
+const timeoutMillis = 120;
+const staggerMillis = 20;
 
 export class Replica {
   status: 'normal' | 'changing' | 'transferring' | 'recovering' = 'normal';

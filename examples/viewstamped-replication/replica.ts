@@ -106,7 +106,8 @@ export function execute(replica: Replica, commit: number): Next {
   const due = replica.log.slice(replica.commit, commit);
   if (due.length === 0) return { state: replica, effects: [] };
   const { self, view } = replica;
-  const [store, executed] = [new Map(replica.store), new Map(replica.executed)];
+  const store = new Map(replica.store);
+  const executed = new Map(replica.executed);
   const replies = due.map(({ client, number, operation }) => {
     const value = store.get(operation.key);
     if (operation.type === 'append') store.set(operation.key, (value ?? '') + operation.value);

@@ -57,7 +57,8 @@ export class PairTable {
     this.#places *= 2;
     for (let at = 0; at < old.length; at += 3) {
       if (old[at] === 0) continue;
-      const [a, b] = [old[at]! - 1, old[at + 1]!];
+      const a = old[at]! - 1;
+      const b = old[at + 1]!;
       this.#put(this.#find(a, b), a, b, old[at + 2]!);
     }
   }

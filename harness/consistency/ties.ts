@@ -21,7 +21,8 @@ export function untied(history: History): Untied {
   const ties = tiesOf(history);
   if (ties.length === 0) return { history };
   const ticks = new Map<number, { links: number; readonly process: string }>();
-  const [starts, ends] = [new Map<number, number>(), new Map<number, number>()];
+  const starts = new Map<number, number>();
+  const ends = new Map<number, number>();
   let isChosen = false;
   for (const { before, after, at } of ties) {
     if (before === undefined) continue;

@@ -244,7 +244,8 @@ function lessAtRisk({ before, after, node }: Applied): boolean {
 
 /** Whether the crash kept some, but not all, of the unsynced data. */
 function toreSomething({ before, after, node }: Applied): boolean {
-  const [was, is] = [diskOf(before.nodes.get(node)), diskOf(after.nodes.get(node))];
+  const was = diskOf(before.nodes.get(node));
+  const is = diskOf(after.nodes.get(node));
   const files = keyOf(filesOf(is));
   const nothing = keyOf(filesOf({ ...was, pending: [] }));
   return files !== nothing && files !== keyOf(filesOf(was));

@@ -109,7 +109,8 @@ function boundedRange(expr: Expr, conjuncts: readonly Expr[]): Expr[] {
   if (expr.kind !== 'builtin' || expr.name !== '\\in') return [];
   const { span } = expr;
   const [variable, set] = expr.args as readonly [Expr, Expr];
-  const [index, name] = [indexOf(variable), nativeName(unfolded(set))];
+  const index = indexOf(variable);
+  const name = nativeName(unfolded(set));
   if (index === undefined || (name !== 'Nat' && name !== 'Int')) return [];
   const lows: Expr[] = name === 'Nat' ? [{ kind: 'value', value: 0, span }] : [];
   const highs: Expr[] = [];

@@ -119,7 +119,8 @@ export function receiveAppended(
 
 /** @spec ExtentStream!Acknowledge */
 function acknowledge(frontEnd: FrontEnd, context: Context): FrontEndStep {
-  const [stream, upload] = [frontEnd.stream as Stream, frontEnd.upload as Upload];
+  const stream = frontEnd.stream as Stream;
+  const upload = frontEnd.upload as Upload;
   const written = [...upload.written, blockInFlight(frontEnd).block];
   return advance(
     {

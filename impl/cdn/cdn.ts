@@ -35,7 +35,8 @@ export function cdn({ site = [], ...options }: CdnOptions): Protocol<CdnProgram>
   if (site.some(({ date }) => Number.isNaN(date)))
     throw new RangeError('the date of a page must be a number');
   const { origin, shield, pops, clients } = settings;
-  const [edge, client] = [edgeProgram(settings), clientProgram(settings)];
+  const edge = edgeProgram(settings);
+  const client = clientProgram(settings);
   const programs = new Programs<CdnProgram>([
     [origin, originProgram(site, Number.POSITIVE_INFINITY)],
     [shield, shieldProgram(settings)],

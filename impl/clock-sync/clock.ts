@@ -71,7 +71,8 @@ export function receiveReply(
   { reply, monotonic }: { readonly reply: TimeReply; readonly monotonic: number },
 ): Clock | undefined {
   if (reply.epoch !== clock.epoch) return undefined;
-  const [known, sample] = [clock.samples.get(reply.source), sampleOf(reply, monotonic)];
+  const known = clock.samples.get(reply.source);
+  const sample = sampleOf(reply, monotonic);
   if (known !== undefined && !replaces(settings, [known, sample], monotonic)) return undefined;
   const sampled = { ...clock, samples: withEntry(clock.samples, reply.source, sample) };
   const interval = intervalAt(settings, sampled, monotonic);

@@ -33,7 +33,8 @@ export function congestionControl(
   setting: Setting,
 ): Protocol<ClientProgram | GatewayProgram | ServerProgram> {
   checkSetting(setting);
-  const [gateway, server] = ['gateway', 'server'];
+  const gateway = 'gateway';
+  const server = 'server';
   const programs = new Programs<ClientProgram | GatewayProgram | ServerProgram>([
     ...[...setting.clients].map(
       ([name, controller]) => [name, clientProgram(controller, { ...setting, gateway })] as const,

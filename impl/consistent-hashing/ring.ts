@@ -47,7 +47,8 @@ export function ownersOnRing(
 
 /** A binary search for the first virtual node at or after the point. */
 function firstPlace(ring: readonly Place[], point: number): number {
-  let [low, high] = [0, ring.length];
+  let low = 0;
+  let high = ring.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if ((ring[middle] as Place).at < point) low = middle + 1;

@@ -29,7 +29,8 @@ export function dnsResolution(options: Options): Protocol<DnsProgram> {
   const { resolver, stubs } = setting;
   const servers = serversOf(setting);
   const primaries = servers.filter((server) => primaryOf(setting, server) === server);
-  const [ofPrimary, ofStub] = [authorityProgram(setting), stubProgram(setting)];
+  const ofPrimary = authorityProgram(setting);
+  const ofStub = stubProgram(setting);
   const ofResolver = withFallbackClock(resolverProgram(setting), countedSeconds);
   const ofSecondary = withFallbackClock(secondaryProgram(setting), timersOnly);
   const protocol: Protocol<DnsProgram> = {

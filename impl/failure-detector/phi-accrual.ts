@@ -30,7 +30,8 @@ export function phiOf({ mean, deviation }: Distribution, silence: number): numbe
 
 /** The shortest silence, in whole ticks and at least 1, at which phi reaches the threshold. */
 export function silenceAt(distribution: Distribution, threshold: number): number {
-  let [below, reached] = [0, 1];
+  let below = 0;
+  let reached = 1;
   while (phiOf(distribution, reached) < threshold) [below, reached] = [reached, 2 * reached];
   while (reached - below > 1) {
     const middle = Math.floor((below + reached) / 2);

@@ -25,7 +25,8 @@ export function combinations(total: number, chosen: number): bigint {
 }
 
 function fraction(numerator: bigint, denominator: bigint): Fraction {
-  let [divisor, rest] = [denominator, numerator];
+  let divisor = denominator;
+  let rest = numerator;
   while (rest > 0n) [divisor, rest] = [rest, divisor % rest];
   return { numerator: numerator / divisor, denominator: denominator / divisor };
 }

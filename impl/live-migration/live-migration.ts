@@ -53,7 +53,8 @@ export function liveMigration(options: LiveMigrationOptions): Protocol<Migration
     compare,
     first: firstPhase(first),
   };
-  const [store, instance] = [storeProgram(setting), instanceProgram(setting)];
+  const store = storeProgram(setting);
+  const instance = instanceProgram(setting);
   const coordinator = migratorProgram(setting);
   const protocol: Protocol<MigrationProgram> = {
     name: 'live-migration',

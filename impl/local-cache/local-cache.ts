@@ -20,7 +20,8 @@ export function localCache(options: Layout & Partial<Tuning>): Protocol<LocalCac
   const settings = { ...defaultTuning, ...options };
   checkSettings(settings);
   const { database, processes, clients } = settings;
-  const [ofProcess, ofClient] = [processProgram(settings), clientProgram(settings)];
+  const ofProcess = processProgram(settings);
+  const ofClient = clientProgram(settings);
   const programs = new Programs<LocalCacheProgram>([
     [database, databaseProgram],
     ...processes.map((node) => [node, ofProcess] as const),

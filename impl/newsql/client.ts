@@ -98,7 +98,8 @@ const resultOf = ({ open, replies }: Client) =>
 /** What the client waits for in its phase. */
 function requestsOf(settings: Settings, client: Client): readonly Request[] {
   const { priority, timestamp, replies } = client;
-  const [tx, operation] = [txOf(client.self, client.number), client.open as Operation];
+  const tx = txOf(client.self, client.number);
+  const operation = client.open as Operation;
   const plan = planOf(settings, client);
   const shards = [...plan.keys()];
   if (client.phase === 'aborting')
@@ -107,10 +108,8 @@ function requestsOf(settings: Settings, client: Client): readonly Request[] {
     const all = resultOf(client).writes;
     return [...plan].map(([shard, reads]) => {
       const writes = all.filter(([key]) => shardOfKey(settings.shards, key) === shard);
-      const [grant, work] = [
-        replies.get(shard)?.grant ?? null,
-        { priority, shards, reads, writes },
-      ];
+      const grant = replies.get(shard)?.grant ?? null;
+      const work = { priority, shards, reads, writes };
       return { shard, body: { type: 'Prepare', tx, grant, work } };
     });
   }

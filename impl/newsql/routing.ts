@@ -22,7 +22,8 @@ export function rangesIn(
   shard: number,
   ranges: readonly Range[],
 ): readonly Range[] {
-  const [start, end] = [(shards[shard] as Shard).from, shards[shard + 1]?.from];
+  const start = (shards[shard] as Shard).from;
+  const end = shards[shard + 1]?.from;
   return ranges
     .map(({ from, to }) => ({
       from: [from, start].sort()[1] as Key,

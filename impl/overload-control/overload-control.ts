@@ -22,7 +22,8 @@ export function overloadControl(setting: Setting): Protocol<OverloadProgram> {
     ...clients.map((client) => [client, clientProgram(setting)] as const),
     [door, withFallbackClock(shedderProgram(setting), { ticks: () => 0 })],
     ...stages.map(({ name, workTicks }, index) => {
-      const [previous, next] = [stages[index - 1]?.name ?? door, stages[index + 1]?.name];
+      const previous = stages[index - 1]?.name ?? door;
+      const next = stages[index + 1]?.name;
       const program = stageProgram({ ...limits, previous, next, workTicks });
       return [name, program] as const;
     }),

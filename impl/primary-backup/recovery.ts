@@ -96,7 +96,8 @@ export function sendState(
   if (replica.serving === null || epoch !== replica.epoch) return undefined;
   const serving = transferTo(replica.serving, dest);
   if (serving === undefined) return undefined;
-  const [source, suffix] = [replica.self, suffixOf(replica.log, 0)];
+  const source = replica.self;
+  const suffix = suffixOf(replica.log, 0);
   return {
     state: { ...replica, serving },
     effects: [send({ type: 'State', source, dest, epoch, recoveryId, ...suffix })],

@@ -44,7 +44,8 @@ interface Transfer {
   readonly left: number;
 }
 
-const [timeoutBeatsMin, timeoutBeatsMax] = [3, 24];
+const timeoutBeatsMin = 3;
+const timeoutBeatsMax = 24;
 
 /**
  * Records a large message to a backup. Returns undefined while an earlier one may be in flight. The

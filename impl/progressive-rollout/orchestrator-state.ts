@@ -77,7 +77,8 @@ export function baselineOf({ setting, plan }: Orchestrator): readonly NodeId[] {
  * nothing to the baseline.
  */
 export function canaryVerdict(state: Orchestrator): Verdict {
-  const [{ canary }, hosts] = [state.plan, baselineOf(state)];
+  const { canary } = state.plan;
+  const hosts = baselineOf(state);
   if (canary === undefined || hosts.length === 0) return 'pass';
   const countsOf = (some: readonly NodeId[]) =>
     pooled(some.flatMap((host) => state.samples.get(host) ?? []));

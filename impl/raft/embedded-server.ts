@@ -287,7 +287,8 @@ function raftStep(
   const effects = withTimers(options, before, taken).filter(
     (effect) => effect.kind !== 'send' || effect.message.dest !== self,
   );
-  const [was, is] = [leadingTerm(before), leadingTerm(taken.node)];
+  const was = leadingTerm(before);
+  const is = leadingTerm(taken.node);
   const events: AnyEvent[] = [];
   if (was !== null && was !== is) events.push({ type: 'stoppedLeading', term: was });
   let previous = before.stable;

@@ -42,7 +42,8 @@ export function keyValueMachine(valueBytesMax: number): KeyValueMachine {
 
 function operationShape(valueBytesMax: number): Shape<Operation> {
   const key = text(Math.min(nameBytesMax, valueBytesMax));
-  const [string, number] = [text(valueBytesMax), integer()];
+  const string = text(valueBytesMax);
+  const number = integer();
   const value: Shape<Value> = nullable({
     check: (given, path) => (typeof given === 'number' ? number : string).check(given, path),
   });

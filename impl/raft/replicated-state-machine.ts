@@ -45,7 +45,8 @@ export function replicatedStateMachine<State, Operation, Output>(
       ? `is larger than the ${bytesMax} bytes that fit into the log`
       : undefined,
   );
-  const [checkShape, checkLoggable] = [validator(stateMachine.operations), validator(loggable)];
+  const checkShape = validator(stateMachine.operations);
+  const checkLoggable = validator(loggable);
   return {
     name: stateMachine.name,
     nodes: [...servers, ...clients],

@@ -159,7 +159,8 @@ export class Folder {
   }
 
   #rename(from: FileName, to: FileName): void {
-    const [moved, replaced] = [this.#open.get(from), this.#open.get(to)];
+    const moved = this.#open.get(from);
+    const replaced = this.#open.get(to);
     // Windows does not replace a file that is open.
     if (replaced !== undefined && from !== to) {
       this.#open.delete(to);

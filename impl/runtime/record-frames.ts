@@ -51,7 +51,8 @@ export function damageIn(bytes: Buffer, { contents, end }: IntactFrames): string
   if (tailBytes < prefixBytes) return undefined;
   const later = laterRecord(bytes, end, next);
   if (later !== undefined) return `record ${next} is damaged, and record ${later} behind it is not`;
-  const [length, number] = [bytes.readUInt32BE(end), bytes.readUInt32BE(end + headBytes)];
+  const length = bytes.readUInt32BE(end);
+  const number = bytes.readUInt32BE(end + headBytes);
   if (next === 1 && (length > contentBytesMax || number > 1))
     return 'the file is not in the format of records';
   // A crash writes or loses whole sectors, so a header within one sector has the true length.

@@ -30,7 +30,8 @@ export function inspect(
 
 /** Object identifiers in DER: RSA and ECDSA with SHA-256, SHA-384 or SHA-512, Ed25519 and Ed448. */
 const strongSignature = /^(2a864886f70d01010[bcd]|2a8648ce3d04030[234]|2b657[01])$/;
-const [rsaPss, sha2] = ['2a864886f70d01010a', /^60864801650304020[123]$/];
+const rsaPss = '2a864886f70d01010a';
+const sha2 = /^60864801650304020[123]$/;
 
 function hasStrongSignature({ raw }: X509Certificate): boolean {
   const algorithm = hexOf(contentAt(raw, 0, 1, 0));
@@ -38,7 +39,8 @@ function hasStrongSignature({ raw }: X509Certificate): boolean {
   return strongSignature.test(algorithm);
 }
 
-const [integerTag, extensionsTag] = [0x02, 0xa3];
+const integerTag = 0x02;
+const extensionsTag = 0xa3;
 const serverAuth = '2b06010505070301';
 
 /**

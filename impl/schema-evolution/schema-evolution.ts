@@ -28,7 +28,8 @@ export function schemaEvolution(options: Options): Protocol<SchemaProgram> {
   const numbersAtOnce = blockOf(options.numbersAtOnce);
   for (const { ticks } of retry) checkDurations({ 'the ticks of retry': ticks });
   const setting = { store, runner, servers, numbersAtOnce, retry };
-  const [ofRunner, ofServer] = [runnerProgram(setting), serverProgram(setting)];
+  const ofRunner = runnerProgram(setting);
+  const ofServer = serverProgram(setting);
   const protocol: Protocol<SchemaProgram> = {
     name: 'schema-evolution',
     nodes: [store, runner].concat(servers),

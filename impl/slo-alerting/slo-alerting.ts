@@ -23,7 +23,8 @@ export function sloAlerting(setting: Setting): Protocol<SloAlertingProgram> {
   if (!(error > 0 && error < 1)) throw new RangeError('error must be between 0 and 1');
   checkDurations({ pushTicks, beatTicks });
   for (const objective of services.values()) if (objective) checkObjective(objective);
-  const [ofCollector, ofHost] = [collectorProgram(setting), hostProgram(setting)];
+  const ofCollector = collectorProgram(setting);
+  const ofHost = hostProgram(setting);
   const ofEngineer = engineerProgram(setting);
   const protocol: Protocol<SloAlertingProgram> = {
     name: 'slo-alerting',

@@ -28,7 +28,8 @@ const longMemberLength = 128;
 /** Without optional whitespace, which is only spaces and tabs. */
 function trimmed(text: string): string {
   const isBlank = (at: number): boolean => text[at] === ' ' || text[at] === '\t';
-  let [start, end] = [0, text.length];
+  let start = 0;
+  let end = text.length;
   while (isBlank(start)) start++;
   while (isBlank(end - 1)) end--;
   return text.slice(start, end);

@@ -141,7 +141,8 @@ function judgeStep(moment: Moment): true | string | undefined {
     const wasRevoked = grant?.family.revokedAt !== undefined;
     run.calls.set(callOf(request), { operation, at: Math.floor(step.at), wasRevoked });
   }
-  const [forwards, [response]] = [sent(step, 'Forward'), sent(step, 'Response')];
+  const forwards = sent(step, 'Forward');
+  const [response] = sent(step, 'Response');
   const reply = received(step, 'View') ?? received(step, 'Introspected');
   const id = response
     ? `${response.number} ${response.dest}`

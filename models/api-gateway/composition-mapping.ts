@@ -116,11 +116,9 @@ export const compositionMapping = spec.mapping({
 function done(context: MappingContext): Actions {
   const { node, event, before, after } = context;
   const message = event.type === 'deliver' ? (event.message as Message) : undefined;
-  const [[forward], [part], [response]] = [
-    sent(context, 'Forward'),
-    sent(context, 'Part'),
-    sent(context, 'Response'),
-  ];
+  const [forward] = sent(context, 'Forward');
+  const [part] = sent(context, 'Part');
+  const [response] = sent(context, 'Response');
   if (message?.type === 'Forward')
     return part ? [['Serve', forwardOf(message), part.part.version]] : [];
   if (!settingsIn(before).gateways.includes(node)) return [];

@@ -71,7 +71,8 @@ function callRows(world: World, label: string): readonly Row[] {
 
 export const lesson: Lesson = {
   picture(world) {
-    const [{ gateways }, sessions] = [settingsIn(world), sessionsIn(world)];
+    const { gateways } = settingsIn(world);
+    const sessions = sessionsIn(world);
     return [
       {
         kind: 'table',

@@ -58,12 +58,11 @@ function authCall(request: HttpRequest, operation: Operation): Handled {
 
 function token(request: HttpRequest): Handled {
   const form = new URLSearchParams(request.text);
-  const [user, password, kind] = [
-    form.get('username'),
-    form.get('password'),
-    form.get('format') ?? 'signed',
-  ];
-  const [grant, refreshToken] = [form.get('grant_type'), form.get('refresh_token')];
+  const user = form.get('username');
+  const password = form.get('password');
+  const kind = form.get('format') ?? 'signed';
+  const grant = form.get('grant_type');
+  const refreshToken = form.get('refresh_token');
   if (grant === 'refresh_token')
     return refreshToken === null
       ? oauthError('invalid_request', 'refresh_token is missing')

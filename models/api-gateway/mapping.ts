@@ -84,7 +84,8 @@ const verdictsOf = cached((_: KnownView) => new Map<string, Map<Tokens, readonly
 function acceptedBy(world: World, gateway: string): ReadonlySet<unknown> {
   const view = stateOf<Gateway>(world, gateway)?.view;
   if (!view) return new Set();
-  const [settings, now] = [settingsIn(world), timeOf(world, gateway)];
+  const settings = settingsIn(world);
+  const now = timeOf(world, gateway);
   const moment = `${now.wall} ${now.monotonic}`;
   const accepts = (token: string): boolean => {
     const verdict = verifyToken(settings, view, { token, ...now });

@@ -35,7 +35,8 @@ interface Family {
  * issued it has returned.
  */
 function firstViolation(history: readonly RecordedOperation[]) {
-  const [access, refresh] = [new Map<string, Family>(), new Map<string, Family>()];
+  const access = new Map<string, Family>();
+  const refresh = new Map<string, Family>();
   const used = new Set<string>();
   const done = history.filter(({ outcome }) => outcome?.type === 'ok');
   for (const entry of done.sort((one, other) => (one.return ?? 0) - (other.return ?? 0))) {

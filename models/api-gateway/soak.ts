@@ -41,7 +41,8 @@ function load(view: SoakClientView<Drawn, Memory>): Operation {
     memory.recent.splice(0, memory.recent.push(result) - 4);
   } else if ((last?.operation as Operation | undefined)?.type === 'refresh')
     memory.current.delete(client);
-  const [tokens, user] = [memory.current.get(client), random.pick(setting.users)];
+  const tokens = memory.current.get(client);
+  const user = random.pick(setting.users);
   if (tokens === undefined) return login(user, random.chance(0.6) ? 'signed' : 'opaque');
   const safe = lines.filter((line) => !line.startsWith('POST'));
   const to = target(calls % postsOneIn === 0 ? 'POST /orders' : random.pick(safe), `v${sequence}`);

@@ -125,7 +125,8 @@ function operationsIn(world: World): readonly Operation[] {
   const all = tokensOf(history);
   const logins = [login(user, 'signed'), login(user, 'opaque')];
   if (all.length === 0) return logins;
-  const [now, to] = [world.clock?.now ?? 0, target(pick(lines), `v${turn}`)];
+  const now = world.clock?.now ?? 0;
+  const to = target(pick(lines), `v${turn}`);
   const recent = [all.at(-1) as Tokens, pick(all.slice(-3))];
   const calls = [
     ...recent.map(({ accessToken }) => bearer(accessToken, to)),

@@ -67,7 +67,8 @@ function actionsOf(
   command: Command | undefined,
   { before, after }: MappingContext,
 ): readonly Action[] {
-  const [old, now] = [abstraction(before), abstraction(after)];
+  const old = abstraction(before);
+  const now = abstraction(after);
   if (command?.type === 'commit' || command?.type === 'delete') {
     const key = indexedKeys(after).indexOf(command.key);
     if (sameData(old.blob[key], now.blob[key])) return [];

@@ -303,7 +303,8 @@ function replacesOnlyDeadNodes({ deadScans }: Cluster): TimedProperty {
       return (step) => {
         if (!isCustodian(step.node)) return undefined;
         const { round, missed = new Map<string, number>() } = detectors.get(step.node) ?? {};
-        const [report, surveys] = [received(step, 'Report'), sent(step, 'Survey')];
+        const report = received(step, 'Report');
+        const surveys = sent(step, 'Survey');
         if (report !== undefined && report.round === round) missed.delete(report.source);
         const isDead = (node: string): boolean => (missed.get(node) ?? 0) >= deadScans;
         const moves = surveys.flatMap(({ extents }) => extents.flatMap(({ move }) => move ?? []));

@@ -21,7 +21,8 @@ type Setting = Pick<
 >;
 
 const keys = ['a', 'a/b', 'b'];
-const [managers, extentNodes] = [nodeNames('m', 3), nodeNames('e', 4)];
+const managers = nodeNames('m', 3);
+const extentNodes = nodeNames('e', 4);
 const storageTicksMax = 12;
 
 const clusterFor = (setting: Setting): Cluster => ({
@@ -33,13 +34,15 @@ const clusterFor = (setting: Setting): Cluster => ({
 });
 
 /** Raft's longest election timeout, and the retry interval of its client. */
-const [electionTicks, retryTicks] = [40, 60];
+const electionTicks = 40;
+const retryTicks = 60;
 
 /**
  * A command takes four messages and two syncs of up to two steps, and an append two messages and
  * two syncs.
  */
-const [commandTicks, appendTicks] = [8, 4];
+const commandTicks = 8;
+const appendTicks = 4;
 
 /** A pause, and a put of two blocks that needs a new extent. */
 const operationTicks = 6 + 2 * commandTicks + 2 * appendTicks;

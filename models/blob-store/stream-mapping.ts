@@ -108,7 +108,9 @@ const withoutLowestBits = (bytes: string): string =>
  */
 function durable(world: World, node: string, id: number, { blocks, isCollected }: Announced) {
   const { records = [], disk } = world.nodes.get(node) ?? {};
-  let [length, isFenced, isAdopted] = [0, false, false];
+  let length = 0;
+  let isFenced = false;
+  let isAdopted = false;
   for (const record of isCollected ? [] : (records as readonly ReplicaRecord[])) {
     if (record.extent !== id) continue;
     if (record.type === 'block') length += 1;

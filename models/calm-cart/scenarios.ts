@@ -31,7 +31,8 @@ function results({ world }: FinishedRun): string {
   return lines.join('; ');
 }
 
-const [atFirst, atSecond] = [work('alice', 'r1'), work('alice', 'r2')];
+const atFirst = work('alice', 'r1');
+const atSecond = work('alice', 'r2');
 const retry = timer('alice', 'retry');
 
 /** The second replica has both additions, but the removal of the book is still on its way there. */

@@ -115,7 +115,8 @@ export const lesson: Lesson = {
         : undefined,
   operationText: ({ method, uri }: Request) => `${method} ${short(uri)}`,
   contradicts(later, earlier) {
-    const [read, purge] = [withOutput<Request, Response>(later), earlier.operation as Request];
+    const read = withOutput<Request, Response>(later);
+    const purge = earlier.operation as Request;
     return (
       purge.method === 'PURGE' && purge.uri === read.uri && versionOf(read.output.body) === 'first'
     );

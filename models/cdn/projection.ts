@@ -58,7 +58,8 @@ export function ledgerOf(world: World): Ledger {
   const known = ledgers.get(everSent);
   if (known !== undefined) return known;
   const requests: Ledger['requests'][number][] = [];
-  const [byTag, byId] = [new Map<string, number>(), new Map<string, number>()];
+  const byTag = new Map<string, number>();
+  const byId = new Map<string, number>();
   for (const message of payloadsIn(everSent)) {
     if (message.type !== 'Request') continue;
     const { source, dest: edge, id, request } = message;

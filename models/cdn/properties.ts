@@ -167,7 +167,8 @@ function isSmoothed(step: TimedStep<Server>, neighbour: NodeId, sample: number):
   const [was, is] = [step.before, step.after].map((one) =>
     one?.overlay.router.costs.get(neighbour),
   );
-  const [old, error] = [Math.abs((was ?? sample) - sample), Math.abs((is ?? Infinity) - sample)];
+  const old = Math.abs((was ?? sample) - sample);
+  const error = Math.abs((is ?? Infinity) - sample);
   return step.after === undefined || (old < 8 ? error <= old + 1 : error > 1 && error < old);
 }
 

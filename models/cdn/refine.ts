@@ -91,7 +91,8 @@ function hierarchy(config: string, bounds: Bounds): RefineScopeDefinition {
     const events = (clients[made] ?? []).flatMap((client) =>
       variants.map((variant) => call(client, getRequest(uri, variant))),
     );
-    const [newest, purges] = [writesOf(world).length, purgesOf(world).length];
+    const newest = writesOf(world).length;
+    const purges = purgesOf(world).length;
     if (hasPurge && newest === 0)
       events.push(operate(origin, 'operator', putRequest(uri, 'new', 'lasting')));
     if (hasPurge && purges === 0)

@@ -92,7 +92,8 @@ export const routingMapping = spec.mapping({
 function measured(context: MappingContext): readonly Action[] {
   if (!isServer(context)) return [];
   const { node, before } = context;
-  const [old, now] = [routerOf(before, node).costs, routerOf(uninterrupted(context), node).costs];
+  const old = routerOf(before, node).costs;
+  const now = routerOf(uninterrupted(context), node).costs;
   const changes = serversOf(setupOf<Setup>(before).settings)
     .filter((neighbour) => old.get(neighbour) !== now.get(neighbour))
     .map((m): Action => (now.has(m) ? ['Measure', node, m, now.get(m)] : ['LinkDown', node, m]));

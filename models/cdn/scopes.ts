@@ -16,7 +16,8 @@ import { ticks, type Written } from '../../impl/http-cache/message.ts';
 import { timerParts } from '../../impl/lib/timer-name.ts';
 import { firstPage, type Kind } from './pages.ts';
 
-export const [origin, shield] = ['origin', 'shield'];
+export const origin = 'origin';
+export const shield = 'shield';
 
 export interface Setup {
   readonly settings: CdnSettings;

@@ -28,7 +28,8 @@ interface Setting {
 type View = SoakView<Setting, { isReadOnly: boolean }>;
 
 const uris = ['/a', '/a/b', '/ab'];
-const [slowTicks, thinkTicks] = [6, 24];
+const slowTicks = 6;
+const thinkTicks = 24;
 
 const edgesOf = ({ setting }: View): readonly NodeId[] => setting.cdn.pops.flat();
 const isBetween = ({ source, dest }: { source: NodeId; dest: NodeId }, edge: NodeId): boolean =>

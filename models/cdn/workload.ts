@@ -27,7 +27,8 @@ function requestsFor(world: World, client: NodeId): readonly Request[] {
   const [first = '', ...others] = uris;
   const { length } = world.history;
   const other = others[length % others.length] as string;
-  const [text, language] = [`${client}${length}`, languageOf(client)];
+  const text = `${client}${length}`;
+  const language = languageOf(client);
   const last = lastOperation(world.history, client)?.operation as Request | undefined;
   const read = getRequest(first, language);
   if (last?.method === 'PUT' || last?.method === 'DELETE') return [bareRequest('PURGE', last.uri)];

@@ -50,7 +50,8 @@ export const stepProperties: readonly StepProperty[] = [
     'an added server counts as joining until its own incarnation has caught up',
     ({ before }) => isMaster(before),
     (step) => {
-      const [{ config, joining }, report] = [step.before, received(step, 'CaughtUp')];
+      const { config, joining } = step.before;
+      const report = received(step, 'CaughtUp');
       const isConfirmed = (server: string): boolean =>
         (config.chain.includes(server) && !joining.includes(server)) ||
         (report?.source === server && report.incarnation === config.incarnation[server]);

@@ -33,7 +33,8 @@ function operator(view: SoakView): readonly Event[] {
   const chain = chainOf(view);
   // A server that is up is reported late: its previous incarnation has failed.
   const reports = chain.flatMap((server) => {
-    const [up, { config }] = [state<Server>(server), state('master') as Master];
+    const up = state<Server>(server);
+    const { config } = state('master') as Master;
     const incarnation = up ? up.incarnation - 1 : config.incarnation[server];
     return incarnation ? [input('master', { type: 'Failed', server, incarnation })] : [];
   });
@@ -56,14 +57,16 @@ const caughtUp = (view: SoakView): readonly Server[] =>
 export const soak = defineSoak<Setting>({
   draw: (fc) => fc.record({ chainLength: fc.constantFrom(3, 4), keys: fc.constantFrom(2, 5) }),
   cluster(setting) {
-    const [servers, { chainLength }] = [serversOf(setting), setting];
+    const servers = serversOf(setting);
+    const { chainLength } = setting;
     const founders = servers.slice(0, chainLength);
     return chainReplication({ servers, founders, clients, chainLength, attemptsMax });
   },
   servers: serversOf,
   options: (setting) => ({ link: links(serversOf(setting)) }),
   load({ setting, random, sequence }) {
-    const [key, value] = [`k${random.below(setting.keys)}`, `v${sequence}`];
+    const key = `k${random.below(setting.keys)}`;
+    const value = `v${sequence}`;
     return random.pick([
       { type: 'get', key },
       { type: 'read', key, bound: random.below(2) },

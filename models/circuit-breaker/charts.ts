@@ -12,7 +12,9 @@ import { clusterOf, link } from './scopes.ts';
 const { sent } = messageReaders<Message>();
 const shards = ['orders', 'users', 'carts', 'stock'];
 const clients = Array.from({ length: 24 }, (_, index) => `client${index}`);
-const [slowFrom, slowUntil, end] = [500, 2000, 3000];
+const slowFrom = 500;
+const slowUntil = 2000;
+const end = 3000;
 
 type Values = Readonly<Record<string, number>>;
 

@@ -35,7 +35,8 @@ const stepProperties = [
     'each call is in flight or answered, and an answer passes the reply on',
     ({ node }) => node === 'breaker',
     (step) => {
-      const [answers, result] = [sent(step, 'Answer'), received(step, 'Result')];
+      const answers = sent(step, 'Answer');
+      const result = received(step, 'Result');
       const calls = step.before.calls.size + (received(step, 'Ask') ? 1 : 0);
       return (
         calls === step.after.calls.size + answers.length &&

@@ -14,7 +14,8 @@ const containsTrueTime = observing(
   () => (step) => {
     const outcome = outcomeIn(step);
     if (outcome?.type !== 'ok') return undefined;
-    const [{ earliest, latest }, now] = [outcome.output as Output, Math.floor(step.at)];
+    const { earliest, latest } = outcome.output as Output;
+    const now = Math.floor(step.at);
     return (earliest <= now && now <= latest) || `it is [${earliest}, ${latest}] at ${now}`;
   },
 );

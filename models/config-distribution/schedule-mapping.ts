@@ -25,7 +25,8 @@ const initialState = cached((protocol: World['protocol']) => {
 });
 
 function timersOf(world: World): Record<'uptime' | 'wait', ReadonlyMap<number, number>> {
-  const [uptime, wait] = [new Map<number, number>(), new Map<number, number>()];
+  const uptime = new Map<number, number>();
+  const wait = new Map<number, number>();
   for (const [number, name] of nodesOf(world).entries()) {
     const { up, clock, timers = new Map() } = world.nodes.get(name) ?? {};
     const { monotonic } = timeOf(world, name);

@@ -30,7 +30,9 @@ export const read = (proxy: string, ...keys: readonly string[]): Event =>
 /** The changes that may follow `config`. Each has values of its own, which `number` tells apart. */
 export function changesAfter(config: Config, cluster: Cluster, number: number): Change[][] {
   const keyAt = (offset: number) => cluster.keys[(number + offset) % 3] as string;
-  const [key, second, third] = [keyAt(0), keyAt(1), keyAt(2)];
+  const key = keyAt(0);
+  const second = keyAt(1);
+  const third = keyAt(2);
   const only = (value: string): Change[] => [
     [second, null],
     [key, value],

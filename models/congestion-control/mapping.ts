@@ -81,7 +81,8 @@ export const mapping = spec.mapping({
   actions: {
     call: ({ before, after, node }) => {
       if (node !== watched) return stutter;
-      const [from, to] = [clientOf(before, watched).flow, clientOf(after, watched).flow];
+      const from = clientOf(before, watched).flow;
+      const to = clientOf(after, watched).flow;
       return [['Write', to.written - from.written], ...sendsFrom(from.sent, to)];
     },
     timer: ({ before, after, node, event }) => {
@@ -89,7 +90,8 @@ export const mapping = spec.mapping({
       if (node === 'server') return orStutter(['Discard']);
       if (node !== watched) return stutter;
       if (event.timer === 'idle') return orStutter(['IdleRestart']);
-      const [from, to] = [clientOf(before, watched).flow, clientOf(after, watched).flow];
+      const from = clientOf(before, watched).flow;
+      const to = clientOf(after, watched).flow;
       return [['Rto'], ...sendsFrom(from.acked + 1, to)];
     },
     deliver: arrived,
@@ -173,13 +175,15 @@ function overtaken<T>(
 }
 
 function queued(before: World, after: World): Action {
-  const [from, to] = [channelsIn(before).queue, channelsIn(after).queue];
+  const from = channelsIn(before).queue;
+  const to = channelsIn(after).queue;
   if (to.length === from.length) return ['DropTail'];
   return [to.at(-1)?.marked ? 'Mark' : 'Enqueue'];
 }
 
 function reaction(before: World, after: World): readonly Action[] {
-  const [from, to] = [clientOf(before, watched).flow, clientOf(after, watched).flow];
+  const from = clientOf(before, watched).flow;
+  const to = clientOf(after, watched).flow;
   const sends = sendsFrom(Math.max(from.sent, to.acked), to);
   if (to.acked > from.acked) return [[to.recover > from.recover ? 'EcnMark' : 'Ack'], ...sends];
   const isLoss = to.phase === 'recovery' && from.phase !== 'recovery';

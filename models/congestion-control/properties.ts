@@ -54,7 +54,8 @@ function queueRules(
   step: NodeStep<Gateway>,
   { queueMax, markThreshold, dropPolicy }: Setting,
 ): boolean {
-  const [from, to] = [step.before.queue, step.after.queue];
+  const from = step.before.queue;
+  const to = step.after.queue;
   const packet = received(step, 'Packet');
   if (packet === undefined) return sameData(to, from.slice(1));
   if (from.length < queueMax)

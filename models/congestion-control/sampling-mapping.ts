@@ -35,7 +35,8 @@ const flowOf = ({ nodes }: World): Flow | undefined =>
   (nodes.get(watched)?.state as Client | undefined)?.flow;
 
 function steps(context: MappingContext): Actions {
-  const [was, is] = [flowOf(context.before), flowOf(context.after)];
+  const was = flowOf(context.before);
+  const is = flowOf(context.after);
   if (context.node !== watched || was === undefined || is === undefined) return [];
   const packets = sent(context, 'Packet').map(({ number }) => number);
   const isAcked = is.acked > was.acked;

@@ -23,7 +23,8 @@ const isReacting = ({ phase }: Flow) => phase === 'reduced' || phase === 'recove
 
 /** The name of the specification's property that this change of a flow violates. */
 function violatedProperty(from: Flow, to: Flow): string | undefined {
-  const [before, after] = [from.window, to.window];
+  const before = from.window;
+  const after = to.window;
   const isSending = to.sent > Math.max(from.sent, to.acked);
   if (after.cwnd < 1) return 'CwndAtLeastOneInv';
   if (isSending && inflight(to) > after.cwnd) return 'InflightLeCwndProp';
@@ -36,7 +37,8 @@ function violatedProperty(from: Flow, to: Flow): string | undefined {
 
 /** RFC 6298. The estimator itself is that of impl/lib. */
 function rtoRules(step: Step, { timeout, clockTicks, tickMillis }: Setting): true | string {
-  const [{ time }, { flow: to, now }] = [step.before.flow, step.after];
+  const { time } = step.before.flow;
+  const { flow: to, now } = step.after;
   if (isTimer(step, 'retry'))
     return to.time.timeout === Math.min(2 * time.timeout, timeout.most) || 'no backoff';
   if (time.measured === undefined || to.acked < time.measured.end)
@@ -74,7 +76,8 @@ function cubicRules({ before: { flow: from }, after: { flow: to, now } }: Step):
 
 /** The specification refuses a wrong reaction of alice. These rules also notice a missing one. */
 function reactionRules(step: Step, setting: Setting): true | string {
-  const [from, to] = [step.before.flow, step.after.flow];
+  const from = step.before.flow;
+  const to = step.after.flow;
   const admitted = Math.min(
     to.written,
     to.acked + setting.windowMax,

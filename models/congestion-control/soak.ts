@@ -21,7 +21,8 @@ interface Drawn {
 
 const packetsMax = 16;
 /** The minimum and maximum RTO, in ticks. */
-const [least, most] = [15, 60];
+const least = 15;
+const most = 60;
 
 function settingOf({ senders, queueMax, marks, initialWindow, dropPolicy }: Drawn): Setting {
   const clients = [

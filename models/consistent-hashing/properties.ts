@@ -47,7 +47,8 @@ export function owns({ setting, view, self }: Server, key: string): boolean {
  */
 function offered(step: NodeStep<Server>): readonly NamedEntry[] {
   const { view, copied } = step.before;
-  const [write, copy] = [received(step, 'Write'), received(step, 'Copy')];
+  const write = received(step, 'Write');
+  const copy = received(step, 'Copy');
   if (write !== undefined)
     return write.view.version < view.version ? [] : [[write.key, write.entry]];
   const isNext = copy?.view === view.version && copy.piece === (copied.get(copy.source) ?? 0);
@@ -116,7 +117,8 @@ function answersAfter(step: NodeStep<Client>): ReadonlyMap<string, Version> {
 }
 
 function readsFromQuorum(step: NodeStep<Client>): boolean {
-  const [has, { open }] = [answersAfter(step), step.after];
+  const has = answersAfter(step);
+  const { open } = step.after;
   const { version } = open?.wanted ?? absent;
   const isCovered = (seen: Version): boolean =>
     open?.operation.type === 'put' ? isAfter(version, seen) : !isAfter(seen, version);

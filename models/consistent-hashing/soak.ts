@@ -22,7 +22,9 @@ const servers = nodeNames('s', 6);
 const keys = ['Aa', 'BB', 'tua', 'age', '', ...nodeNames('k', 7)];
 
 /** The retransmission intervals of clients, servers and the service. */
-const [retryTicks, fetchTicks, tellTicks] = [5, 5, 10];
+const retryTicks = 5;
+const fetchTicks = 5;
+const tellTicks = 10;
 const roundTrip = 2;
 const operatorTicks = 15;
 /**

@@ -31,7 +31,8 @@ const refined = {
   worldsMax: 50_000,
 } as const;
 
-const [photo, comment] = [put('alice', 'photo', 'cat'), put('alice', 'comment', 'look')];
+const photo = put('alice', 'photo', 'cat');
+const comment = put('alice', 'comment', 'look');
 
 export const model = defineModel({
   name: 'cops-causal',

@@ -97,7 +97,8 @@ export const stepProperties: readonly StepProperty[] = [
     'a client accepts a value only for its open request and round',
     (step) => received(step, 'GetReply') !== undefined && step.before !== step.after,
     (step) => {
-      const [reply, { open, number }] = [received(step, 'GetReply'), step.before];
+      const reply = received(step, 'GetReply');
+      const { open, number } = step.before;
       return open?.type === 'read' && open.round === reply?.round && number === reply.number;
     },
   ),

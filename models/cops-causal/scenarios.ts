@@ -15,10 +15,8 @@ import { transactionsOf } from './condition.ts';
 import { get, getAll, put } from './workload.ts';
 
 const paper = 'Lloyd et al. 2011, section';
-const [eastShards, westShards] = [
-  ['east1', 'east2'],
-  ['west1', 'west2'],
-];
+const eastShards = ['east1', 'east2'];
+const westShards = ['west1', 'west2'];
 const east = work('alice', ...eastShards);
 const west = work('bob', 'carol', ...westShards);
 const shards = work(...eastShards, ...westShards);

@@ -36,7 +36,8 @@ export const shardsOf = ({ sites }: Layout): readonly string[] => Object.values(
 
 /** The constants of Cops.tla. Keys are numbered from 1, and shards from 0. */
 export function constantsOf(layout: Layout): Readonly<Record<string, unknown>> {
-  const [sites, shards] = [new Map(Object.entries(layout.sites)), shardsOf(layout)];
+  const sites = new Map(Object.entries(layout.sites));
+  const shards = shardsOf(layout);
   const owners = (site: string): readonly number[] =>
     layout.keys.map((key) => shards.indexOf(ownerOf({ sites }, site, key)));
   return {

@@ -54,7 +54,8 @@ function load({
   const dots = visibleDots(text);
   // A deleted element stays while it has descendants, so the tree is kept two levels deep.
   const parents = [root, ...dots.filter((dot) => text.get(dot)?.parent === root)];
-  const [amount, value] = [1 + random.below(3), `v${sequence}`];
+  const amount = 1 + random.below(3);
+  const value = `v${sequence}`;
   const edit =
     dots.length < textMax
       ? { type: 'insert', after: random.pick(parents), elem: value }

@@ -39,7 +39,8 @@ function channelsOf(history: readonly RecordedOperation[]): ReadonlyMap<string, 
 
 /** A call of unknown outcome is the last of its connection, because its node crashed. */
 function isPrefix({ given, got, unknown }: Channel): boolean {
-  const [written, read] = [given.join(''), got.join('')];
+  const written = given.join('');
+  const read = got.join('');
   return ['', ...unknown].some((last) => (written + last).startsWith(read));
 }
 

@@ -60,7 +60,8 @@ function connectionOf(world: World, node: string): number {
 export const migrationMapping = spec.mapping({
   strict: true,
   abstraction(world) {
-    const [client, server] = [endpointIn(world, 'client'), endpointIn(world, 'server')];
+    const client = endpointIn(world, 'client');
+    const server = endpointIn(world, 'server');
     return {
       address: (client ?? identityIn(world, 'client')).path,
       client: { connection: connectionOf(world, 'client'), next: client?.next ?? 1 },

@@ -29,7 +29,8 @@ const deliveryTicks = ({ streams }: Drawn): number =>
 const migrationTicks = ({ probeTicksMin }: Drawn): number => 2 * roundTripTicks + 2 * probeTicksMin;
 
 function lag({ state }: SoakView<Drawn>, node: string): number {
-  const [own, peer] = [state<Endpoint>(node), state<Endpoint>(peerOf(node))];
+  const own = state<Endpoint>(node);
+  const peer = state<Endpoint>(peerOf(node));
   return (own?.published ?? 0) - (peer?.latest.sequence ?? 0);
 }
 

@@ -80,7 +80,8 @@ const stepProperties: readonly StepProperty[] = [
     (step) => received(step, 'Question') !== undefined,
     (step) => {
       const { names, ttlSeconds } = settingsIn(step.world);
-      const [question, [answer]] = [received(step, 'Question'), sent(step, 'Answer')];
+      const question = received(step, 'Question');
+      const [answer] = sent(step, 'Answer');
       if (question === undefined || answer === undefined) return 'there is no answer';
       const { records } = answer;
       return (
@@ -110,7 +111,8 @@ const stepProperties: readonly StepProperty[] = [
     'a call succeeds only with a reply to its own request, and names the endpoint that accepted',
     (step) => outcomeIn(step)?.type === 'ok',
     (step) => {
-      const [accept, { number }] = [received(step, 'Accept'), step.before];
+      const accept = received(step, 'Accept');
+      const { number } = step.before;
       if (accept === undefined) return received(step, 'Answer')?.id === `${number}`;
       const { address } = (outcomeIn(step) as { readonly output: Connection }).output;
       return (

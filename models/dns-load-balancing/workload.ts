@@ -49,7 +49,8 @@ export function unconverged(
   { names, endpoints, plansKept }: Settings,
   state: <State>(node: string) => State | undefined,
 ): string | undefined {
-  const [zone, planner] = [state<Zone>('ns'), state<Planner>('planner')];
+  const zone = state<Zone>('ns');
+  const planner = state<Planner>('planner');
   if (zone === undefined || planner === undefined) return undefined;
   const serving = [...endpoints].filter(([node]) => state<Endpoint>(node)?.serving);
   const wanted = (serving.length > 0 ? serving : [...endpoints]).map(([, address]) => address);

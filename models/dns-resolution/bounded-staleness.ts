@@ -191,7 +191,8 @@ function hasTimedOut({ invoke, return: end }: RecordedOperation, steps: Context[
  */
 function hasSpentBudget(read: RecordedOperation, steps: Context['steps']): boolean {
   return steps.slice(read.invoke, read.return).some(({ before, after }) => {
-    const [was, is] = [resolverOf(before), resolverOf(after)];
+    const was = resolverOf(before);
+    const is = resolverOf(after);
     const ended = [...(was?.lookups ?? [])].flatMap(([key, one]) =>
       is?.lookups.has(key) === false ? one : [],
     );

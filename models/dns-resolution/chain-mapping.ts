@@ -52,7 +52,8 @@ function repliedTtls(context: MappingContext, stub: NodeId): readonly number[] |
 }
 
 function stubActions(context: MappingContext, stub: NodeId): Actions {
-  const [was, is] = [chainOf(context.before, stub), chainOf(context.after, stub)];
+  const was = chainOf(context.before, stub);
+  const is = chainOf(context.after, stub);
   const follow = (entries: readonly Entry[]): Actions =>
     entries
       .map((entry) => recordOf(context.after, entry))

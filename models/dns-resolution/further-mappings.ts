@@ -75,7 +75,8 @@ type LookupAction = ActionOf<typeof lookupSpec>;
 
 /** The step of the followed lookup itself. */
 function ownAction(context: MappingContext): LookupAction | undefined {
-  const [was, is] = [lookupIn(context.before), lookupIn(context.after)];
+  const was = lookupIn(context.before);
+  const is = lookupIn(context.after);
   if (was === is) return undefined;
   if (was === undefined) return ['Begin'];
   const response = was.query && received(context, 'Answer');

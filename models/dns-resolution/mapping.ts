@@ -140,7 +140,8 @@ function learned({ before, after }: MappingContext): readonly Action[] {
 }
 
 function evicted({ before, after }: MappingContext): readonly Action[] {
-  const [was, is] = [resolverOf(before), resolverOf(after)];
+  const was = resolverOf(before);
+  const is = resolverOf(after);
   if (is === undefined) return [];
   return [
     ...(answerIn(was) && !answerIn(is) ? [['Evict'] as const] : []),

@@ -4,7 +4,8 @@
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const file = (name: string): string => `impl/dns-resolution/${name}.ts`;
-const [resolver, response] = [file('resolver'), file('response')];
+const resolver = file('resolver');
+const response = file('response');
 const giveUpWith = (cache: string) =>
   patch(resolver, 'giveUp', 'finish(state,', `finish({ ...state, cache: ${cache} },`);
 const renewed = (question: string, until: string): string =>

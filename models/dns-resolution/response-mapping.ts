@@ -58,7 +58,8 @@ function accepted(context: MappingContext, response: MessageOf<'Answer'>): Actio
 function steps(context: MappingContext): readonly Action[] {
   const { before, after } = context;
   if (resolverOf(after) === undefined) return [];
-  const [was, is] = [queryIn(before), queryIn(after)];
+  const was = queryIn(before);
+  const is = queryIn(after);
   const response = received(context, 'Answer');
   const actions: Action[] = [];
   if (cachedIn(before) && !cachedIn(after)) actions.push(['Evict']);
@@ -70,7 +71,8 @@ function steps(context: MappingContext): readonly Action[] {
 export const responseMapping = spec.mapping({
   strict: true,
   abstraction(world) {
-    const [query, record] = [queryIn(world), cachedIn(world)];
+    const query = queryIn(world);
+    const record = cachedIn(world);
     return {
       query: new Set(query && [headerOf(query)]),
       cached: new Set(record && [dataOf(record)]),

@@ -46,7 +46,8 @@ const serversAsked = (run: FinishedRun): string =>
     .map(({ dest }) => dest)
     .join(' ');
 
-const [first, second] = [publish(address('old')), publish(address('new'))];
+const first = publish(address('old'));
+const second = publish(address('new'));
 const cached = calls(first, resolve('alice'));
 
 export const scenarios: readonly Scenario[] = [

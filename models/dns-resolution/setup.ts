@@ -60,7 +60,8 @@ export const resolverOf = (world: World) => stateOf<Resolver>(world, 'resolver')
 
 /** A `Tick` for each second that the resolver counts in this step, until everything has expired. */
 export function ticksIn(context: MappingContext): readonly (readonly ['Tick'])[] {
-  const [was, is] = [resolverOf(context.before), resolverOf(uninterrupted(context))];
+  const was = resolverOf(context.before);
+  const is = resolverOf(uninterrupted(context));
   if (was === undefined || is === undefined) return [];
   const { ttl, staleMax, timeout } = is.setting;
   return Array(Math.min(is.now - was.now, ttl + staleMax + timeout + 1)).fill(['Tick']);

@@ -83,7 +83,8 @@ function stubLookupsStarted(step: TimedStep): number {
  */
 function boundedQueries({ queriesMax }: Setting): TimedProperty {
   return observing('a lookup and its nested lookups send at most queriesMax queries', () => {
-    let [lookups, queries] = [0, 0];
+    let lookups = 0;
+    let queries = 0;
     return (step) => {
       if (step.node !== 'resolver' || step.after === undefined) return undefined;
       if (!(step.before as Resolver | undefined)?.lookups.size) [lookups, queries] = [0, 0];

@@ -45,7 +45,8 @@ function replyText(message: Message): string | undefined {
 function quorumsOf({ network, protocol }: World): Widget {
   const requests = new Map<string, { label: string; replies: Map<string, string> }>();
   for (const message of network.everSent as readonly Message[]) {
-    const [text, label] = [replyText(message), message.dest];
+    const text = replyText(message);
+    const label = message.dest;
     if (!text || !('number' in message) || !protocol.clients.includes(label)) continue;
     const id = `${label} ${message.number}`;
     requests.set(id, {

@@ -45,9 +45,12 @@ const spec = defineSignature({
 });
 type Action = ActionOf<typeof spec>;
 
-const [nothing, value, tombstone] = [0, 1, 2];
+const nothing = 0;
+const value = 1;
+const tombstone = 2;
 /** As `Operations` in MCAsyncMerkleSync.tla. A client's later operations are not compared. */
-const [operationsMax, keysMax] = [8, 24];
+const operationsMax = 8;
+const keysMax = 24;
 
 /** The variables of one replica. The key k is at `tree[k - 1]`. */
 interface View {
@@ -58,7 +61,8 @@ interface View {
 
 const none: ReadonlySet<never> = new Set();
 const emptyView: View = { tree: Array(keysMax).fill(nothing), common: none, deleted: none };
-const [views, constants] = [createCache(), createCache()];
+const views = createCache();
+const constants = createCache();
 
 export const merkleSync = spec.mapping({
   strict: true,
@@ -148,7 +152,8 @@ function actionsOf(context: MappingContext): readonly Action[] {
   function persisted(record: NodeRecord): readonly Action[] {
     count++;
     if ('replica' in record || !isInRange(owners, record)) return [];
-    const [old, floor] = [viewOf(after, replica), replica?.floor ?? {}];
+    const old = viewOf(after, replica);
+    const floor = replica?.floor ?? {};
     const isLast = count === after.nodes.get(name)?.records.length;
     replica = replicaAt(after, { name, owners, count: isLast ? undefined : count });
     const now = viewOf(after, replica);

@@ -55,7 +55,8 @@ export const rangeQuery = spec.mapping({
   abstraction(world) {
     const of = (names: readonly NodeId[], pick: (name: NodeId) => unknown) =>
       new Map(names.map((name) => [name, pick(name)]));
-    const [owners, { clients }] = [queriedOwners(world), world.protocol];
+    const owners = queriedOwners(world);
+    const { clients } = world.protocol;
     return {
       values: of(owners, (name) => itemsAt(world, name).variables.values),
       replaced: of(owners, (name) => itemsAt(world, name).variables.replaced),
@@ -114,7 +115,8 @@ const setsOf = ({ values, replaced }: ReturnType<typeof classify>) => ({
   replaced: new Set(replaced.map(abstractWrite)),
 });
 
-const [itemCache, pageCache] = [createCache(), createCache()];
+const itemCache = createCache();
+const pageCache = createCache();
 
 function itemsAt(world: World, name: NodeId) {
   const owners = queriedOwners(world);
@@ -170,7 +172,8 @@ function abstractPage(world: World, { from = '', to }: Query, message: MessageOf
 
 function stored({ before, after, node }: MappingContext): readonly Action[] {
   if (!queriedOwners(before).includes(node)) return [];
-  const [old, now] = [itemsAt(before, node), itemsAt(after, node)];
+  const old = itemsAt(before, node);
+  const now = itemsAt(after, node);
   const added = (field: 'values' | 'replaced') =>
     now[field].filter(({ dot }) => old[field].every((write) => write.dot !== dot));
   const keys = new Set([...old.keys, ...now.keys, ...added('replaced').map(({ key }) => key)]);

@@ -29,7 +29,8 @@ export const ringChart: Chart = {
     );
   },
   picture(values) {
-    const [setting, key] = [settingFor(values), `k${values.key}`];
+    const setting = settingFor(values);
+    const key = `k${values.key}`;
     const cellOf = (node: string): Cell => ({
       text: node,
       group: setting.replicas.indexOf(node) + 1,

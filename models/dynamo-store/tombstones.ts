@@ -72,8 +72,10 @@ function replacedIn(projection: Projection): ReadonlyMap<string, ReadonlySet<str
 
 function received({ node, event, before, after }: MappingContext): readonly Action[] {
   const message = (event as { readonly message: unknown }).message as Message;
-  const [earlier, projection] = [projectionOf(before), projectionOf(after)];
-  const [old, now] = [earlier.knownAt(node), projection.knownAt(node)];
+  const earlier = projectionOf(before);
+  const projection = projectionOf(after);
+  const old = earlier.knownAt(node);
+  const now = projection.knownAt(node);
   const writes = (vector: Known['context']) => new Set(projection.writes(vector));
   const store = ({ context, floor }: Known): Action => [
     'Store',

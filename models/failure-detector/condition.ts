@@ -39,7 +39,8 @@ function wrongInTime(steps: readonly Applied[]): Broken | undefined {
 /** Checks only the node that found out by itself. Others may have learned it by gossip. */
 function tooEarly(past: readonly Applied[], step: Applied, j: NodeId): Broken | undefined {
   const { node: i, before, after } = step;
-  const [old, now] = [memberIn(before, i, j), memberIn(after, i, j)];
+  const old = memberIn(before, i, j);
+  const now = memberIn(after, i, j);
   if (now?.status !== 'dead' || old?.status === 'dead') return undefined;
   const beats = beatsOf(i, past, (one) => {
     const member = memberIn(one.before, i, j);

@@ -27,7 +27,8 @@ const isObserver = (state: object): boolean => 'peers' in state;
 /** Phi at `z` standard deviations above the mean, by Simpson's rule. */
 export function referencePhi(z: number): number {
   if (z < 0) return Math.abs(Math.log10(1 - 10 ** -referencePhi(-z)));
-  const [steps, width] = [60, 20 / (z + 3)];
+  const steps = 60;
+  const width = 20 / (z + 3);
   let sum = 0;
   for (let step = 0; step <= steps; step++) {
     const x = (width * step) / steps;
@@ -64,7 +65,8 @@ export const heartbeatSteps = [
     (step) => {
       const { before, after, world, node } = step;
       const { source, incarnation, sequence } = received(step, 'Heartbeat') as Heartbeat;
-      const [old, peer] = [before.peers.get(source) as Peer, after.peers.get(source) as Peer];
+      const old = before.peers.get(source) as Peer;
+      const peer = after.peers.get(source) as Peer;
       if ((incarnation - old.incarnation || sequence - old.sequence) <= 0) return peer === old;
       const added = (peer.falsePositives - old.falsePositives) * after.setting.marginTicks;
       if (added > 0 ? peer.margin !== old.margin + added : peer.margin > old.margin)
@@ -86,7 +88,8 @@ export const heartbeatSteps = [
       const output = (outcome?.type === 'ok' ? outcome.output : []) as readonly Suspicion[];
       const now = timeOf(step.world, step.node).monotonic;
       return step.world.protocol.nodes.toSorted().every((node, index) => {
-        const [peer, line] = [peers.get(node), output[index]];
+        const peer = peers.get(node);
+        const line = output[index];
         const phi = peer === undefined ? 0 : phiAfter(setting, peer, now - peer.heardAt);
         return (
           line?.node === node &&

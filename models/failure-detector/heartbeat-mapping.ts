@@ -115,7 +115,8 @@ function observed(context: MappingContext): readonly Action[] {
   const { before, after, event, node } = context;
   if (node !== observer) return [];
   const changes = processes.flatMap((process): readonly Action[] => {
-    const [old, peer] = [peerOf(before, process), peerOf(after, process)];
+    const old = peerOf(before, process);
+    const peer = peerOf(after, process);
     if (peer === undefined || peer === old) return [];
     if (event.type !== 'deliver') return [['Suspect', process]];
     const { incarnation } = event.message as Heartbeat;

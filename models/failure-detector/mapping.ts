@@ -93,7 +93,8 @@ const accusationsIn = cached((messages: readonly unknown[]) => {
  */
 function changes(context: MappingContext): readonly Action[] {
   const { before, after, node, event } = context;
-  const [old, now] = [detectorOf(before, node), detectorOf(after, node)];
+  const old = detectorOf(before, node);
+  const now = detectorOf(after, node);
   if (now === undefined) return seenByOthers(context);
   // A node's claim about itself comes first, since it does not depend on its view.
   const members = [...now.members].sort(([one]) => (one === node ? -1 : 0));

@@ -30,7 +30,8 @@ export function settled(world: World): string | undefined {
     if (members.length > 1 && !isAnyDown && detectorOf(world, i)?.localHealth !== 0)
       return `${i} still has doubts`;
     for (const j of nodes) {
-      const [listed, is] = [detectorOf(world, i)?.members.get(j), own(j)];
+      const listed = detectorOf(world, i)?.members.get(j);
+      const is = own(j);
       if (is === undefined) {
         if (listed?.status !== 'alive' && listed?.status !== 'suspect') continue;
         return `${i} says that ${j} is ${listed.status}, and it is down: StrongCompletenessProp`;

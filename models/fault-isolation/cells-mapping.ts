@@ -90,7 +90,8 @@ function storeActions(
   index: number,
   [before, after]: readonly [State, State],
 ): readonly Action[] {
-  const [old, now] = [before.replica.get(cell)?.[index], after.replica.get(cell)?.[index]];
+  const old = before.replica.get(cell)?.[index];
+  const now = after.replica.get(cell)?.[index];
   const t = index + 1;
   if (old === undefined || now === undefined || sameData(old, now)) return [];
   if (now.epoch !== old.epoch) return [['BeginImport', t]];
@@ -108,10 +109,12 @@ function storeActions(
  * Names the actions by what has changed. The specification then decides whether they were allowed.
  */
 function rule({ node, before, after }: MappingContext): readonly Action[] {
-  const [old, now] = [abstraction(before), abstraction(after)];
+  const old = abstraction(before);
+  const now = abstraction(after);
   return now.route.flatMap((route, index): readonly Action[] => {
     if (isStore(node)) return storeActions(node, index, [old, now]);
-    const [t, move] = [index + 1, now.move[index]];
+    const t = index + 1;
+    const move = now.move[index];
     if (isRouter(node)) {
       const cached = now.cached.get(node)?.[index];
       if (!sameData(cached, old.cached.get(node)?.[index])) return [['Learn', node, t, cached]];

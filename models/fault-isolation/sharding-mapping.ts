@@ -64,7 +64,8 @@ const added = (
 ): readonly number[] => [...now].filter((item) => !old.has(item));
 
 function routingActions(old: State, now: State): readonly Action[] {
-  const [[worker], [spare]] = [added(now.pool, old.pool), added(old.pool, now.pool)];
+  const [worker] = added(now.pool, old.pool);
+  const [spare] = added(old.pool, now.pool);
   const actions: Action[] = worker === undefined ? [] : [['Replace', worker, spare ?? worker]];
   for (const [index, shard] of now.shard.entries()) {
     const t = index + 1;
@@ -81,7 +82,8 @@ export function shardingMapping(cell: string): Mapping {
   const abstraction = cached((world: World) => stateOf(world, cell));
   const isOwn = (node: string): boolean => isWorker(node) && cellOf(node) === cell;
   const rule = ({ node, event, effects, before, after }: MappingContext): readonly Action[] => {
-    const [old, now] = [abstraction(before), abstraction(after)];
+    const old = abstraction(before);
+    const now = abstraction(after);
     if (!isOwn(node)) return routingActions(old, now);
     if (event.type === 'restart') return [['Recover', numberOf(node)]];
     if (effects.some(({ kind }) => kind === 'halt')) return [['Kill', numberOf(node)]];

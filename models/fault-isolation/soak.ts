@@ -28,7 +28,8 @@ const homes = new Map([
 const clients = [...homes.keys()];
 const keys = ['x', 'y', 'z'];
 
-const [operatorTicks, phaseTicks] = [5, 200];
+const operatorTicks = 5;
+const phaseTicks = 200;
 /** The interval of the migrations, and of the replacements. */
 const changeTicks = 50;
 

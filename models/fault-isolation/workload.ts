@@ -47,10 +47,8 @@ export function calls(
 ): readonly Event[] {
   const turn = world.history.length;
   const { keys } = clusterOf(world);
-  const [tenant, key] = [
-    tenants[turn % 3 === 2 ? turn % tenants.length : 0],
-    keys[(turn >> 1) % keys.length] as string,
-  ];
+  const tenant = tenants[turn % 3 === 2 ? turn % tenants.length : 0];
+  const key = keys[(turn >> 1) % keys.length] as string;
   const clients = freeClients(world, callsMax);
   if (tenant === undefined || clients.length === 0) return [];
   const last = world.history

@@ -21,7 +21,8 @@ import { observing } from '../lib/observing.ts';
 import { cacheProperties, sent } from './cache-properties.ts';
 import { originProperties } from './origin-properties.ts';
 
-export const [secondTicks, defaultTimeoutTicks] = [90, 1000];
+export const secondTicks = 90;
+export const defaultTimeoutTicks = 1000;
 
 /** A browser outwaits the proxy, which may have a stale page after its second timeout. */
 export const browserTimeoutOf = (timeoutTicks: number): number => 2 * timeoutTicks + secondTicks;

@@ -58,7 +58,8 @@ function arrived(request: string, cache: Cache): Actions {
 
 function steps(context: MappingContext): Actions {
   const { event } = context;
-  const [was, is] = [cacheOf(context.before), cacheOf(context.after)];
+  const was = cacheOf(context.before);
+  const is = cacheOf(context.after);
   if (was === is || was === undefined || is === undefined) return [];
   const request = received(context, 'Request');
   if (request !== undefined)

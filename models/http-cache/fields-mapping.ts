@@ -34,7 +34,8 @@ const missing = (headers: readonly Header[], from: readonly Header[]): ReadonlyS
   new Set(headers.filter((one) => !from.some((other) => sameData(one, other))));
 
 function steps(context: MappingContext): readonly Action[] {
-  const [was, is] = [headersIn(context.before), headersIn(context.after)];
+  const was = headersIn(context.before);
+  const is = headersIn(context.after);
   const discard: Action = ['Discard', missing(was, is)];
   const message = received(context, 'Response');
   if (message === undefined || missing(is, was).size === 0) return [discard];

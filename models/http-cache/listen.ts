@@ -27,7 +27,8 @@ import { fieldOf } from '../../impl/lib/http-fields/fields.ts';
 import { withScaledTicks } from '../lib/clocks.ts';
 import { site, userNames } from './pages.ts';
 
-const [origin, proxy] = ['origin', 'proxy'];
+const origin = 'origin';
+const proxy = 'proxy';
 
 /** The nodes and sizes of a real cluster, with or without the listener. */
 export const cluster = {

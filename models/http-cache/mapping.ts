@@ -120,7 +120,8 @@ export const mapping = spec.mapping({
 
 /** The cache first counts the seconds since its last step. */
 function afterTicks(context: MappingContext, actions: readonly Action[]): readonly Action[] {
-  const [was, is] = [cacheOf(context.before), cacheOf(uninterrupted(context))];
+  const was = cacheOf(context.before);
+  const is = cacheOf(uninterrupted(context));
   return [...Array(was && is ? is.now - was.now : 0).fill(['TickCache']), ...actions];
 }
 

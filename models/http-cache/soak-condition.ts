@@ -15,7 +15,8 @@ export const ownPages: Condition = {
     const ownWrites = new Map<string, number>();
     for (const { process, operation, invoke, outcome } of history) {
       if (outcome?.type !== 'ok') continue;
-      const [request, response] = [operation as Request, outcome.output as Response];
+      const request = operation as Request;
+      const response = outcome.output as Response;
       if (request.uri.startsWith(generated)) continue;
       const key = `${process} ${request.uri}`;
       if (response.status === 204) ownWrites.set(key, invoke);

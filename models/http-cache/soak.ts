@@ -13,7 +13,8 @@ import { generated, generatedRequest } from './generated-requests.ts';
 import { siteWith } from './settings.ts';
 import { ownPages } from './soak-condition.ts';
 
-const [origin, proxy] = ['origin', 'proxy'];
+const origin = 'origin';
+const proxy = 'proxy';
 const clients = ['alice', 'bob', 'carol', 'dave'];
 const uris = ['a', 'a/b', 'ab'];
 

@@ -190,7 +190,10 @@ function answerOf(outcome: Outcome | undefined): string {
 }
 
 /** The values of `match` that HttpResources.tla and MCHttpConnection.tla define. */
-const [ifExists, ifAbsent, other, noVersion] = [-1, -2, -3, 1e6];
+const ifExists = -1;
+const ifAbsent = -2;
+const other = -3;
+const noVersion = 1e6;
 
 function matchOf({ ifMatch, ifNoneMatch, ifUnmodifiedSince }: Request): number {
   if (ifMatch === undefined) {

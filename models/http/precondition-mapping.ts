@@ -60,7 +60,8 @@ function finished(context: MappingContext): Actions {
     ({ connection, place, client }) => event.timer === `work ${connection} ${place} ${client}`,
   );
   if (work === undefined) return [];
-  const [before, after] = [serverIn(context.before) as Server, serverIn(context.after)];
+  const before = serverIn(context.before) as Server;
+  const after = serverIn(context.after);
   const response = after && responseTo({ event, effects, before, after }, work);
   const isWritten = effects.some(({ kind }) => kind === 'persist');
   const status = isWritten ? 200 : (response as Response | undefined)?.status;

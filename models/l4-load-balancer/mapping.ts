@@ -165,7 +165,8 @@ export const mapping = spec.mapping({
 function done({ event, node, effects, before, after }: MappingContext): Actions {
   const settings = settingsIn(before);
   if (node === 'controller') {
-    const [old, pool] = [durablePool(before), durablePool(after)];
+    const old = durablePool(before);
+    const pool = durablePool(after);
     return settings.backends
       .filter((backend) => statusOf(old, backend) !== statusOf(pool, backend))
       .map((backend) => ['ChangePool', numberOf(backend), statusOf(pool, backend)]);

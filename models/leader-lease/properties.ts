@@ -79,7 +79,8 @@ export const stepProperties = [
     (step) => received(step, 'Renewed') !== undefined,
     (step) => {
       const { lock = '', token } = received(step, 'Renewed') ?? {};
-      const [before, after] = [step.before.sessions.get(lock), step.after.sessions.get(lock)];
+      const before = step.before.sessions.get(lock);
+      const after = step.after.sessions.get(lock);
       return after === undefined || after.token === token || after.ackedBeat === before?.ackedBeat;
     },
   ),

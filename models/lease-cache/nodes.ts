@@ -3,7 +3,8 @@ import { type Protocol, withSetup } from 'lockstep/model';
 import { leaseCache } from '../../impl/lease-cache/lease-cache.ts';
 import type { Durations } from '../../impl/lease-cache/message.ts';
 
-export const [cache, database] = ['cache', 'database'];
+export const cache = 'cache';
+export const database = 'database';
 export const clients = ['alice', 'bob', 'carol', 'dave'];
 
 export const documented: Durations = { retryTicks: 10, leaseTicks: 40, daemonTicks: 20 };

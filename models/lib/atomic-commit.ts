@@ -81,7 +81,8 @@ export const allAgree: SoakCheck = {
     for (const node of view.protocol.clients) {
       const phases = phasesAt(view, node);
       for (const instance of new Set([...answers.keys(), ...phases.keys()])) {
-        const [phase, answer] = [phases.get(instance), answers.get(instance)];
+        const phase = phases.get(instance);
+        const answer = answers.get(instance);
         const isOpen = answer === 'waiting' && instance === view.memory.current;
         if (
           phase === 'prepared' ||

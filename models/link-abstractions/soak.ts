@@ -7,7 +7,8 @@ import { linkAbstractions } from '../../impl/link-abstractions/link-abstractions
 import type { Link } from '../../impl/link-abstractions/perfect-link.ts';
 import { symbolicKeys } from './attacker.ts';
 
-const [first, longest] = [5, 20];
+const first = 5;
+const longest = 20;
 const roundTrip = 2;
 /** Longer than a round trip, so that a window of one is free again. */
 const thinkTicks = [3, 6] as const;

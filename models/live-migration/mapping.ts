@@ -43,7 +43,8 @@ export const mapping = spec.mapping({
   strict: true,
   abstraction: (world) => {
     const plan = planOf(world);
-    const [x, y] = [storeOf(world, 'x'), storeOf(world, 'y')];
+    const x = storeOf(world, 'x');
+    const y = storeOf(world, 'y');
     const { name } = plan.at(-1) as Phase;
     const changes = stores.flatMap((store) => changesOf(world, store));
     changes.sort((one, other) => one.at - other.at);

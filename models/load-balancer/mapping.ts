@@ -75,7 +75,8 @@ export const mapping = spec.mapping({
     const ofEach = <T>(names: readonly string[], value: (name: string) => T) =>
       new Map(names.map((name) => [name, value(name)]));
     const done = doneIn(world);
-    const [balancers, backends] = [balancersIn(world), backendsIn(world)];
+    const balancers = balancersIn(world);
+    const backends = backendsIn(world);
     return {
       via: ofEach(requests, (r) => (operationOf(world, r)?.operation as Request)?.via ?? 'nobody'),
       phase: ofEach(requests, (r) => phaseOf(world, r)),
@@ -134,7 +135,8 @@ function seen({ node: l, before, after, effects }: MappingContext): readonly Act
       (effect) => effect.kind === 'setTimer' && effect.timer === `readmit ${b}`,
     );
     if (isEjected) return [['Eject', l, b]];
-    const [old, now] = [viewOf(before, l, b), viewOf(after, l, b)];
+    const old = viewOf(before, l, b);
+    const now = viewOf(after, l, b);
     if (old === now || after.nodes.get(l)?.up !== true) return [];
     if (old === 'ejected') return [['Readmit', l, b]];
     return [[now === 'failing' ? 'TakeOut' : 'TakeBack', l, b]];

@@ -57,7 +57,8 @@ const toFirst = (body: string): Moves => [
 const answered = arrive('Response', 'Reply');
 const deliver = work('alice', 'l1', 'b1', 'b2', 'b3');
 const servers = work('l1', 'l2', 'b1', 'b2', 'b3');
-const [done, failed] = ['alice: done', 'alice: no backend has done it'];
+const done = 'alice: done';
+const failed = 'alice: no backend has done it';
 
 export const scenarios: readonly Scenario[] = [
   scenario('a backend drains: it finishes its request, and is then removed')

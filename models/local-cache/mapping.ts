@@ -118,7 +118,8 @@ export const writesElsewhere = (world: World): readonly Write[] =>
 
 function abstraction(world: World) {
   const { requests, rows, idOf } = trafficOf(world);
-  const [process, records] = [processIn(world), recordsIn(world)];
+  const process = processIn(world);
+  const records = recordsIn(world);
   const table = new Map(records.flatMap(({ writes }) => writes));
   const batches = process?.batch ? [process.batch] : [];
   return {

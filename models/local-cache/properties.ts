@@ -47,7 +47,8 @@ function boundedStaleness({ ttlTicks, negativeTicks }: CacheSettings): TimedProp
       const operation = received(step, 'Request')?.operation;
       const result = sent(step, 'Reply')[0]?.result;
       if (operation?.type !== 'get' || result?.type !== 'ok') return undefined;
-      const [{ key }, { value }] = [operation, result.output];
+      const { key } = operation;
+      const { value } = result.output;
       // A write that has yet to reach the database is newer than its row.
       const { dirty, batch } = step.before as Process;
       const inFlight = batch?.number === lastBatch.get(step.node) ? undefined : batch?.writes;

@@ -54,7 +54,8 @@ function alone(settings: CacheSettings): Protocol {
         : program.input?.(state, given, now);
     return withoutEffects({ ...program, input: take }, isOutside);
   };
-  const [ofDatabase, ofProcess] = [open(database), open(watched)];
+  const ofDatabase = open(database);
+  const ofProcess = open(watched);
   return {
     ...plain,
     program: (node) => (node === database ? ofDatabase : ofProcess),

@@ -34,7 +34,8 @@ type Holders = ReadonlyMap<string, string>;
 
 function holdersAfter(before: Holders, step: Applied): Holders {
   const { node, after } = step;
-  const [given, left] = [lockGranted(step), lockLeft(step)];
+  const given = lockGranted(step);
+  const left = lockLeft(step);
   const isUp = after.nodes.get(node)?.up === true;
   const others = [...before].filter(([lock, holder]) => holder !== node || (isUp && lock !== left));
   return new Map(given === undefined || !isUp ? others : [...others, [given, node]]);

@@ -94,7 +94,8 @@ export function clockViolation({ world }: FinishedRun): Violation | undefined {
 }
 
 function violation(one: Node, other: Node, pasts: ReturnType<typeof pastsOf>): string | undefined {
-  const [first, second] = [one.event.stamp, other.event.stamp];
+  const first = one.event.stamp;
+  const second = other.event.stamp;
   const isKnown = pasts.get(other.name)?.has(one.name) === true;
   if (one === other && first.vector[one.place] !== one.number)
     return `${one.name} is number ${first.vector[one.place]} in its own vector`;

@@ -19,7 +19,8 @@ const spec = defineSignature({
 });
 type Action = ActionOf<typeof spec>;
 
-const [sender, receiver] = ['alice', 'bob'];
+const sender = 'alice';
+const receiver = 'bob';
 
 function linkIn(world: World) {
   const { sent, waiting } = linkTo(processIn(world, sender), receiver);
@@ -49,7 +50,8 @@ export const linkMapping = spec.mapping({
 });
 
 function actionsOf({ node, event, before, after, effects }: MappingContext): readonly Action[] {
-  const [old, now] = [linkIn(before), linkIn(after)];
+  const old = linkIn(before);
+  const now = linkIn(after);
   const times = (length: number, action: Action) => Array.from({ length }, () => action);
   const message = event.type === 'deliver' ? (event.message as Message) : undefined;
   if (node === receiver && message?.source === sender && message.type !== 'Received')

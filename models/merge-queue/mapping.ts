@@ -109,7 +109,8 @@ export const mapping = spec.mapping({
   strict: true,
   abstraction(world) {
     const node = world.nodes.get(queueNode) as NodeWorld;
-    const [key, records] = [node.state ?? node, world.nodes.get(repositoryNode)?.records];
+    const key = node.state ?? node;
+    const records = world.nodes.get(repositoryNode)?.records;
     const [main, known] = states.get(key) ?? [];
     const state = known !== undefined && main === records ? known : stateOf(world);
     states.set(key, [records, state]);

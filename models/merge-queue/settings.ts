@@ -71,7 +71,8 @@ export function clusterOf(setting: Setting): Protocol {
     clients,
     files,
   });
-  const [own, first] = [protocol.program(queueNode), backlogOf(setting)];
+  const own = protocol.program(queueNode);
+  const first = backlogOf(setting);
   const queue: typeof own = {
     ...own,
     start: (self, records, ...rest) => own.start(self, [...first, ...records], ...rest),

@@ -66,7 +66,8 @@ const foldFor = cached((cluster: Cluster) =>
 const scheduleIn = (world: World): Schedule => foldFor(clusterOf(world))(logOf(world));
 
 function written(context: MappingContext): MappedOf<typeof spec> {
-  const [before, after] = [scheduleIn(context.before), scheduleIn(context.after)];
+  const before = scheduleIn(context.before);
+  const after = scheduleIn(context.after);
   if (before === after) return [];
   if (after.served !== undefined) return ['TakeTurn', after.served];
   return tenants.flatMap((tenant): ActionOf<typeof spec>[] => {

@@ -99,7 +99,8 @@ export function viewOf(layout: Layout, records: Records): View {
     for (const [position, { command, prepared, at }] of log.entries()) {
       for (const [id] of log[position - 1]?.prepared ?? []) {
         if (prepared.some(([other]) => other === id)) continue;
-        const [tx, ts] = [txn(id), command.type === 'commit' ? command.timestamp : 0];
+        const tx = txn(id);
+        const ts = command.type === 'commit' ? command.timestamp : 0;
         facts.resolved.push({ tx, shard, ts });
         if (ts > 0 && coordinatorOf(tx) === shard)
           facts.committed.push({ tx, ts, at, seen: seenIn(used.get(id) ?? []) });

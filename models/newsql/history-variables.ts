@@ -104,7 +104,8 @@ export function observedClient(program: AnyProgram): AnyProgram {
     if (step === undefined) return undefined;
     // The client's own record reserves the transaction's number, and must come first.
     const isOwn = ({ kind }: Effect): boolean => kind === 'persist';
-    const [own, rest] = [step.effects.filter(isOwn), step.effects.filter((one) => !isOwn(one))];
+    const own = step.effects.filter(isOwn);
+    const rest = step.effects.filter((one) => !isOwn(one));
     return { ...step, effects: [...own, ...notes(step).map((note) => persist(note)), ...rest] };
   };
   return {

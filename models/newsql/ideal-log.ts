@@ -35,7 +35,8 @@ export const idealLog: Replicate = (machine, host) => {
   };
   const run = (first: Ideal, handler: Handler, now: Time): Step<Ideal> => {
     let server = first;
-    const [handlers, effects] = [[handler], [] as Effect[]];
+    const handlers = [handler];
+    const effects = [] as Effect[];
     for (const next of handlers) {
       const step = next(server.host, { ...server, leadingTerm: 0, leader: server.self, now });
       // With one server for each shard, the presumed leaders would only multiply the states.

@@ -105,7 +105,8 @@ export const mapping = spec.mapping({
 });
 
 function actionsOf({ before, after, node }: MappingContext): readonly Action[] {
-  const [first, last] = [abstracted(before).view, abstracted(after).view];
+  const first = abstracted(before).view;
+  const last = abstracted(after).view;
   const records = recordsOf(after, node);
   const views = [first];
   for (let count = recordsOf(before, node).length + 1; count < records.length; count++) {

@@ -145,7 +145,8 @@ export const readsWaitForSafeTime = stepProperty<Server>(
   ({ before, after }) =>
     isServer(after) && shardStateOf(after).prepared !== shardStateOf(before).prepared,
   ({ world, node, after }) => {
-    const [settings, shard] = [settingsOf(layoutOf(world).options), shardStateOf(after)];
+    const settings = settingsOf(layoutOf(world).options);
+    const shard = shardStateOf(after);
     const waits = (key: string, timestamp: number, closed: number): boolean => {
       const context = { settings, shard: 0, state: { ...shard, closed }, now: timeOf(world, node) };
       const reads = [{ from: key, to: `${key}\0` }];

@@ -145,7 +145,8 @@ export const localStepProperties: readonly StepProperty[] = [
     'a release frees the locks of a transaction that is not prepared',
     (step) => received(step, 'Release') !== undefined && leads(step.after),
     (step) => {
-      const [{ locks }, tx] = [step.after.host as Leader, received(step, 'Release')?.tx ?? ''];
+      const { locks } = step.after.host as Leader;
+      const tx = received(step, 'Release')?.tx ?? '';
       return locks.prepared.has(tx) || !locks.timestamps.has(tx);
     },
   ),

@@ -30,7 +30,8 @@ export function operations(
   { turn, value }: { readonly turn: number; readonly value: string },
 ): readonly Operation[] {
   const key = (offset: number): string => keys[(turn + offset) % keys.length] as string;
-  const [one, other] = [key(0), key(1 + (Math.floor(turn / keys.length) % (keys.length - 1)))];
+  const one = key(0);
+  const other = key(1 + (Math.floor(turn / keys.length) % (keys.length - 1)));
   const put = (to: string, mark = ''): Access => ({ type: kind, key: to, value: value + mark });
   return [
     { accesses: [put(one), put(other)] },

@@ -60,7 +60,8 @@ const upFrom = (world: World, s: NodeId): readonly Credits[] =>
 export const backpressureMapping = spec.mapping({
   strict: true,
   abstraction(world) {
-    const [pipeline, stages] = [pipelineOf(world), stagesIn(world)];
+    const pipeline = pipelineOf(world);
+    const stages = stagesIn(world);
     return {
       alive: new Set([...pipeline.keys()].filter((n) => isUp(world, pipeline[n]))),
       work: stages.map((s) => stageOf(world, s)?.jobs.length ?? 0),

@@ -7,7 +7,10 @@ import { shedsLate } from './late-shedder.ts';
 
 type Operations = TimedRun['operations'];
 
-const [workTicks, patienceTicks, warmTicks, until] = [4, 100, 200, 1000];
+const workTicks = 4;
+const patienceTicks = 100;
+const warmTicks = 200;
+const until = 1000;
 
 const sizes: Setting = {
   // At most one request arrives in a tick.

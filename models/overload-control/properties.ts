@@ -58,7 +58,8 @@ function followsLatency(
   { before, after }: NodeStep<Stage>,
   learning: LearningLimits,
 ): true | string {
-  const [{ limit, fast, stale }, next] = [before.concurrency, after.concurrency];
+  const { limit, fast, stale } = before.concurrency;
+  const next = after.concurrency;
   if (stale > 0)
     return (next.limit === limit && next.stale < stale) || 'a job from before a decrease counts';
   if ((before.jobs[0]?.age ?? 0) > learning.targetBeats)

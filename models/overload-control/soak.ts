@@ -3,7 +3,10 @@ import { defineSoak, type NodeId, nodeNames } from 'lockstep/model';
 import type { Request } from '../../impl/overload-control/message.ts';
 import { clusterOf, type Setup, stagesWith } from './scopes.ts';
 
-const [beatTicks, renewTicks, longWait, limitMax] = [5, 40, 4, 4];
+const beatTicks = 5;
+const renewTicks = 40;
+const longWait = 4;
+const limitMax = 4;
 /** The work at the slower stage. */
 const workTicks = 4;
 /**

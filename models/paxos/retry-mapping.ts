@@ -37,7 +37,8 @@ const clientIn = (world: World): Client | undefined =>
   isSingleDecree(world) ? undefined : (world.nodes.get(watched)?.state as Client | undefined);
 
 function step(context: MappingContext): SpecAction | typeof stutter {
-  const [was, is] = [clientIn(context.before), clientIn(context.after)];
+  const was = clientIn(context.before);
+  const is = clientIn(context.after);
   if (context.node !== watched || was === undefined || is === undefined) return stutter;
   if (was.attempt === undefined) return context.event.type === 'call' ? ['Call', watched] : stutter;
   const refusal = received(context, 'Refused');

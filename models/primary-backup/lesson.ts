@@ -48,7 +48,8 @@ function logs(world: World): Widget {
 }
 
 function membership(world: World): Widget {
-  const [{ assigned, inSync }, columns] = [membershipOf(world), replicasOf(world)];
+  const { assigned, inSync } = membershipOf(world);
+  const columns = replicasOf(world);
   const proposed = proposedIn(world, primariesOf(world).length);
   const rows = Object.entries({ assigned, 'in sync': inSync, proposed }).map(([label, set]) => ({
     label,

@@ -2,7 +2,9 @@
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const file = (name: string): string => `impl/primary-backup/${name}.ts`;
-const [coordinator, primary, replica] = [file('coordinator'), file('primary'), file('replica')];
+const coordinator = file('coordinator');
+const primary = file('primary');
+const replica = file('replica');
 const losesWrites = (why: string) =>
   brokenSpec(`MCPrimaryBackupBroken${why}.cfg`, 'NoAckedLossInv');
 

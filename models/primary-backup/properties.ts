@@ -53,7 +53,8 @@ export const diskProperties: readonly StepProperty[] = [
     ({ node, before, after }) =>
       isServer(node) && after.recoveryId === undefined && before.log !== after.log,
     ({ node, after, world }) => {
-      const [{ epoch, log }, { start, entries }] = [diskOf(world, node), after.log];
+      const { epoch, log } = diskOf(world, node);
+      const { start, entries } = after.log;
       const { values } = executed(log.slice(0, start.length));
       return (
         sameData([epoch, log[start.length - 1]?.epoch], [after.epoch, start.last]) &&
@@ -111,7 +112,8 @@ export const stepProperties: readonly StepProperty[] = [
       step.after.proposed !== null &&
       step.after.proposed !== step.before.proposed,
     ({ after: { setting, serving, membership, proposed } }) => {
-      const [{ assigned, inSync }, members] = [membership, proposed ?? []];
+      const { assigned, inSync } = membership;
+      const members = proposed ?? [];
       const isSilent = (server: string): boolean =>
         setting.minInSync !== undefined && serving.silentBeats.has(server);
       return (
@@ -130,7 +132,9 @@ export const stepProperties: readonly StepProperty[] = [
   ),
 ];
 
-export const [beatTicks, timeoutTicks, retryTicks] = [10, 35, 8];
+export const beatTicks = 10;
+export const timeoutTicks = 35;
+export const retryTicks = 8;
 
 /** A heartbeat of the current primary, or progress in a failover. */
 function restartsDetector(step: TimedStep<Coordinator>): boolean {

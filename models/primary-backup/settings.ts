@@ -61,10 +61,8 @@ export const settings = defineSettings({
     }),
   scope({ cluster, loss, keys, resendMax = 32, ...options }) {
     const servers = nodeNames('n', cluster.servers);
-    const [replicas, standbys] = [
-      servers.slice(0, cluster.replicas),
-      servers.slice(cluster.replicas),
-    ];
+    const replicas = servers.slice(0, cluster.replicas);
+    const standbys = servers.slice(cluster.replicas);
     const { mode, minInSync, lagMax = 1 } = { minInSync: undefined, lagMax: undefined, ...cluster };
     const clients = ['alice', 'bob', 'carol'];
     const calls = anything(undefined, keys);

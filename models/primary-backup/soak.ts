@@ -87,7 +87,8 @@ export const soak = defineSoak<Setting>({
   servers: serversOf,
   delayTicks: (message) => (isSnapshot(message as Message) ? snapshotTicks : [0.5, 1]),
   load({ random, sequence }) {
-    const [key, value] = [random.pick(keys), `v${sequence}`];
+    const key = random.pick(keys);
+    const value = `v${sequence}`;
     return random.pick([
       { type: 'get', key },
       { type: 'put', key, value },

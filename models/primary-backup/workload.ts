@@ -32,7 +32,8 @@ const requestsMax = 20;
 export function anything(callsMax = requestsMax, keys: readonly string[] = ['x', 'constructor']) {
   return (world: World): readonly Event[] => {
     const made = world.history.length;
-    const [[key, other], value] = [keys, `v${made + 1}`];
+    const [key, other] = keys;
+    const value = `v${made + 1}`;
     const calls = (made < callsMax ? freeClients(world) : []).flatMap((client) =>
       made >= callsMax - keys.length
         ? [get(client, keys[callsMax - made - 1])]
@@ -63,7 +64,8 @@ export function ownNames(world: World): readonly Event[] {
  */
 export function settled(world: World, run: FinishedRun): string | undefined {
   const stateOf = (node: string) => world.nodes.get(node)?.state as Replica | undefined;
-  const [primaries, { assigned, inSync }] = [primariesOf(world), membershipOf(world)];
+  const primaries = primariesOf(world);
+  const { assigned, inSync } = membershipOf(world);
   const isLastEpoch = primaries.length === epochMaxOf(world);
   const isAllUp = replicasOf(world).every(stateOf);
   // The scope allows no further failover.

@@ -28,14 +28,16 @@ const spec = defineSignature({
 });
 
 function canariesOf(world: World): ReadonlySet<string> {
-  const [plan, { waves }] = [planOf(world), fleetOf(world)];
+  const plan = planOf(world);
+  const { waves } = fleetOf(world);
   const isOpen = plan?.phase === 'judge' && plan.canary !== undefined && plan.wave < waves.length;
   return new Set(isOpen ? waves.slice(0, plan.wave).flat() : []);
 }
 
 function actionOf({ node, event, before, after }: MappingContext): MappedOf<typeof spec> {
   if (node !== 'orchestrator') return stutter;
-  const [old, next] = [canariesOf(before), canariesOf(after)];
+  const old = canariesOf(before);
+  const next = canariesOf(after);
   if (old.size === 0) return next.size > 0 ? ['Open', next] : stutter;
   if (next.size === 0) {
     if (planOf(after)?.phase !== 'back') return ['Pass'];

@@ -45,7 +45,8 @@ function isBeyond(world: World, { page: { host, version } }: Seen): boolean {
 
 /** The user lost the feature although the kill switch did not change. */
 function isTaken(one: Seen, other: Seen): boolean {
-  const [before, after] = [one.page.head, other.page.head];
+  const before = one.page.head;
+  const after = other.page.head;
   return (
     one.page.user === other.page.user &&
     one.page.flag === other.page.flag &&

@@ -2,11 +2,9 @@
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const file = (name: string): string => `impl/progressive-rollout/${name}.ts`;
-const [orchestrator, state, host] = [
-  file('orchestrator'),
-  file('orchestrator-state'),
-  file('host'),
-];
+const orchestrator = file('orchestrator');
+const state = file('orchestrator-state');
+const host = file('host');
 const workbook = 'The Site Reliability Workbook, chapter 16';
 
 export const mutants: readonly Mutant[] = [

@@ -126,7 +126,8 @@ const restarts = observing(
       if (!isHost(node)) return undefined;
       if (persists(step)) hasRecords.add(node);
       if (isTimer(step, 'install') && persists(step)) sinceUpgrade.set(node, 0);
-      const [count, [report]] = [sinceUpgrade.get(node), sent(step, 'Report')];
+      const count = sinceUpgrade.get(node);
+      const [report] = sent(step, 'Report');
       if (event.type === 'restart' && step.after !== undefined) {
         if (count !== undefined) sinceUpgrade.set(node, count + 1);
         return !hasRecords.has(node) || !serves(step.after as Host) || `${node} serves at once`;
@@ -147,7 +148,8 @@ const windows = observing(
       const [probe] = sent(step, 'ProbeBaseline');
       if (probe === undefined || step.after === undefined) return undefined;
       const { newest, good, wave, step: current } = (step.after as Orchestrator).plan;
-      const [old, next] = [last, { wave: `${newest.number} ${wave}`, window: probe.window }];
+      const old = last;
+      const next = { wave: `${newest.number} ${wave}`, window: probe.window };
       last = next;
       const isOwn = old.wave === next.wave ? old.window === next.window : old.window < next.window;
       return (

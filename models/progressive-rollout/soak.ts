@@ -35,7 +35,8 @@ type View = SoakView<Setting, Memory>;
 
 const builds = ['fine', 'crashes', 'v fails for dave', 'v fails at h2', 'fine', 'v fails at h1'];
 /** The time allowed for a restarted host to serve, and for a client to try the next host. */
-const [rejoinTicks, retryTicks] = [20, 15];
+const rejoinTicks = 20;
+const retryTicks = 15;
 const flags = ['cart', 'cart.2'];
 const canary = { pagesMin: 4, marginPercent: 10, z: 1 };
 const hostsOf = ({ hosts }: Setting): readonly NodeId[] => nodeNames('h', hosts);
@@ -54,7 +55,8 @@ function crashLoop(view: View, host: NodeId): readonly Event[] {
   const running = state<Host>(host);
   if (running?.memory.runs.version.build !== 'crashes' || running.work.size === 0) return [];
   if (view.faulty.includes(host)) return [];
-  const [plan, { number }] = [planOf(view), running.memory.runs.version];
+  const plan = planOf(view);
+  const { number } = running.memory.runs.version;
   if (plan?.wave === 1 && plan.phase === 'bake')
     memory.crashes.set(number, (memory.crashes.get(number) ?? 0) + 1);
   memory.restartAt.set(host, now + 3);

@@ -64,7 +64,8 @@ function actionsOf(context: MappingContext): readonly Action[] {
   if (isDown(before, node)) return [['Survive', node]];
   const was = before.nodes.get(node)?.state as Node;
   const is = (after.nodes.get(node)?.state ?? was) as Node;
-  const [counted, early] = [installing(was), installing(is)];
+  const counted = installing(was);
+  const early = installing(is);
   const { earlier, last } = durableChanges(context);
   return [
     ...earlier.slice(counted ? 1 : 0),

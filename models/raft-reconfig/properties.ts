@@ -63,9 +63,11 @@ const rollback = (options: NodeOptions) =>
     'a configuration is rolled back with its entry',
     ({ after }) => isServer(after) && configurations(after.server).uncommitted > 0,
     (step) => {
-      const [{ server }, message] = [step.after, received(step, 'AppendEntriesRequest')];
+      const { server } = step.after;
+      const message = received(step, 'AppendEntriesRequest');
       if (message === undefined) return true;
-      const [term, prevLogIndex] = [server.currentTerm + 1, server.commitIndex];
+      const term = server.currentTerm + 1;
+      const prevLogIndex = server.commitIndex;
       const position = { term, prevLogIndex, prevLogTerm: termAt(server, prevLogIndex) };
       const entries = [{ term, command: 'NoOp' as const }];
       return react(options, server, { ...message, ...position, entries }).every(({ state }) =>

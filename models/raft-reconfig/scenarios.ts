@@ -26,7 +26,9 @@ const change =
   (type: string) =>
   (server: NodeId, client = 'c1') =>
     call(client, { type, server });
-const [add, promote, remove] = [change('add'), change('promote'), change('remove')];
+const add = change('add');
+const promote = change('promote');
+const remove = change('remove');
 const voters = (...names: readonly NodeId[]) => call('c1', { type: 'voters', servers: names });
 const members = (client: NodeId) => call(client, { type: 'members' });
 const heartbeat = (leader: NodeId) => [timer(leader, 'heartbeat'), all];

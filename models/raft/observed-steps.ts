@@ -100,7 +100,8 @@ function explain(change: Change): readonly Observed[] {
   const unexplained = [...change.sent];
   const take = (fits: (sent: Message) => boolean): Message | undefined =>
     unexplained.some(fits) ? unexplained.splice(unexplained.findIndex(fits), 1)[0] : undefined;
-  const [led, leads] = [from.role === 'Leader', to.role === 'Leader'];
+  const led = from.role === 'Leader';
+  const leads = to.role === 'Leader';
   const campaigns = to.currentTerm > from.currentTerm && to.votedFor === to.self;
   const preVote = take(({ type }) => type === 'PreVoteRequest');
   const first = Math.max(from.applied, to.snapshot.index) + 1;

@@ -36,7 +36,8 @@ function moveIn({ nodes }: World): (Backlog & { readonly epoch: number }) | unde
 function steps(context: MappingContext): Actions {
   const { node, event, before, after } = context;
   if (node !== owner || !after.nodes.get(owner)?.up) return [];
-  const [was, is] = [moveIn(before), moveIn(after)];
+  const was = moveIn(before);
+  const is = moveIn(after);
   // A timer may only repeat the copy, or belong to another range.
   if (was !== undefined && event.type === 'timer') return [orStutter(['Fence'])];
   if (was !== undefined && received(context, 'Copied')?.epoch === was.epoch) {

@@ -115,7 +115,8 @@ function neededAfter(step: NodeStep<Server>, epoch: number): ReadonlyMap<string,
 function keepsBacklogs(step: NodeStep<Server>): boolean | string {
   const copied = received(step, 'Copied');
   for (const [epoch, backlog] of step.after.backlogs) {
-    const [needed, pending] = [neededAfter(step, epoch), pendingIn(backlog)];
+    const needed = neededAfter(step, epoch);
+    const pending = pendingIn(backlog);
     const acknowledged = new Map(copied?.epoch === epoch ? copied.versions : []);
     for (const [name, version] of needed)
       if (Math.max(pending.get(name) ?? 0, acknowledged.get(name) ?? 0) < version)

@@ -106,7 +106,8 @@ function actionsOf(context: MappingContext): readonly Action[] {
   const { node, event, effects, before, after } = context;
   if (after.protocol.clients.includes(node)) return 'crashAfter' in event ? [] : ofClient(context);
   if (event.type === 'deliver' && event.message.type === 'Request') {
-    const [old, next] = [liveIn(before), liveIn(after)];
+    const old = liveIn(before);
+    const next = liveIn(after);
     return [
       ...next.filter((key) => !old.includes(key)).map((key): Action => ['Put', key]),
       ...old.filter((key) => !next.includes(key)).map((key): Action => ['Delete', key]),
@@ -122,7 +123,8 @@ function actionsOf(context: MappingContext): readonly Action[] {
 }
 
 function ofClient({ node, event, before, after }: MappingContext): readonly Action[] {
-  const [old, next] = [scanOf(before, node), scanOf(after, node)];
+  const old = scanOf(before, node);
+  const next = scanOf(after, node);
   if (next === undefined) return old === undefined ? [] : [['EndScan', node]];
   if (old === undefined)
     return [['BeginScan', node, positionOf(after, next.from), positionOf(after, next.to)]];

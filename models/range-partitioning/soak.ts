@@ -20,12 +20,18 @@ interface Setting {
 const servers = nodeNames('s', 5);
 const clients = nodeNames('c', 5);
 const keys = nodeNames('k', 24);
-const [scanRows, rangesMax] = [3, 3];
-const [roundTrip, operatorTicks, lookAfter] = [2, 20, 20];
+const scanRows = 3;
+const rangesMax = 3;
+const roundTrip = 2;
+const operatorTicks = 20;
+const lookAfter = 20;
 /**
  * The time allowed for a client's retry, a repeated copy, a repeated map and the decision to fence.
  */
-const [retryTicks, copyTicks, tellTicks, fenceTicks] = [5, 5, 10, 50];
+const retryTicks = 5;
+const copyTicks = 5;
+const tellTicks = 10;
+const fenceTicks = 50;
 
 /** One pass over the largest range and the client table: one round trip for each batch. */
 const passTicks = ({ batch }: Setting): number =>

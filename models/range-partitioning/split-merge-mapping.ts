@@ -83,7 +83,9 @@ export function splitMergeMapping(keysOf: (world: World) => Keys, loaded: Keys =
   return spec.mapping({
     strict: true,
     abstraction: (world) => {
-      const [keys, maps, names] = [keysOf(world), mapsOf(world), serversOf(world)];
+      const keys = keysOf(world);
+      const maps = mapsOf(world);
+      const names = serversOf(world);
       const disks = names.map((name) => recordsOf<ServerRecord>(world, name));
       const numbers = (some: Keys): ReadonlySet<number> =>
         new Set(some.map((key) => numberOf(keys, key)));
@@ -124,7 +126,8 @@ function actionsOf(context: MappingContext, keys: Keys): readonly Action[] {
 }
 
 function decision({ event, before, after }: MappingContext, keys: Keys): Action {
-  const [old, next] = [mapsOf(before).at(-1) as ShardMap, mapsOf(after).at(-1) as ShardMap];
+  const old = mapsOf(before).at(-1) as ShardMap;
+  const next = mapsOf(after).at(-1) as ShardMap;
   const changed = old.ranges.find(({ epoch, to }) => rangeOf(next, epoch)?.to !== to);
   const first = numberOf(keys, changed?.from ?? '');
   if (event.type !== 'input') return [event.type === 'timer' ? 'GiveUp' : 'Commit', first];

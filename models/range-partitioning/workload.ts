@@ -58,7 +58,8 @@ export function anything(world: World): readonly Event[] {
   const givingUp = giveUpAfter(world, 40);
   if (history.length >= 40) return givingUp;
   const keys = keysOf(world);
-  const [key, value] = [pick(keys, time), nextValue(history.length)];
+  const key = pick(keys, time);
+  const value = nextValue(history.length);
   const either = pick([x, key], time >> 1);
   const end = pick([null, pick(keys, time >> 2), null], time);
   const calls = freeClients(world).flatMap((client) => [

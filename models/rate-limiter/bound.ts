@@ -36,7 +36,8 @@ function tooMany(steps: FinishedRun['steps'], limits: Limits): Broken {
   for (const [start, first] of steps.entries()) {
     const key = limits.limiters.includes(first.node) ? passedIn(first)?.key : undefined;
     if (key === undefined) continue;
-    let [passed, crashes] = [0, 0];
+    let passed = 0;
+    let crashes = 0;
     for (const { step, ticks } of timed(steps.slice(start))) {
       const taken = limits.limiters.includes(step.node) ? passedIn(step) : undefined;
       if (taken?.key === key) passed += taken.tokens;

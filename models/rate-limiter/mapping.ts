@@ -63,7 +63,8 @@ export const mapping = spec.mapping({
     call: ({ node, event, before, after }) => {
       if (!isShared(before, node)) return stutter;
       const { key, tokens } = event.operation as Take;
-      const [old, next] = [limiterIn(before, node), limiterIn(after, node)];
+      const old = limiterIn(before, node);
+      const next = limiterIn(after, node);
       // Tokens that are spent in a step with a crash are lost with the rest of the state.
       if (key !== watchedIn(before) || old === next || next === undefined) return stutter;
       return [old?.fallback === next.fallback ? 'Take' : 'TakeAlone', node, tokens];

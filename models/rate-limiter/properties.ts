@@ -38,7 +38,8 @@ function refusesOnlyInvalid(step: NodeStep): boolean | string {
 }
 
 function hasAllowance(step: NodeStep<Limiter>, { share, alone }: Setup): boolean {
-  const [{ spent, fallback }, { key, tokens }] = [step.before, takeIn(step)];
+  const { spent, fallback } = step.before;
+  const { key, tokens } = takeIn(step);
   return (
     (spent.get(key) ?? 0) + tokens <= share ||
     (fallback !== undefined && (fallback.get(key) ?? 0) + tokens <= alone)
@@ -54,7 +55,8 @@ function chargesEachKey(step: NodeStep<Store>, { rate }: Setup): boolean {
       const [was, is] = [step.before, step.after].map(({ buckets }) =>
         Math.max(0, (buckets.get(key) ?? 0) - step.after.now * rate.tokens),
       ) as [number, number];
-      const [tokens, left] = [granted.get(key) ?? 0, rate.burst - is / rate.ticks];
+      const tokens = granted.get(key) ?? 0;
+      const left = rate.burst - is / rate.ticks;
       return is - was === tokens * rate.ticks && left >= 0 && (tokens === spent || left < 1);
     })
   );

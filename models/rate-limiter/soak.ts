@@ -43,7 +43,8 @@ function withinLimit(drawn: Drawn): TimedProperty {
   const burst = drawn.kind === 'window' ? rate.tokens : drawn.burst;
   const capacity = burst + perTick + limiters.length * (share + 2 * alone);
   return observing('no interval has more tokens than the limit allows', () => {
-    let [level, last] = [0, 0];
+    let level = 0;
+    let last = 0;
     return ({ at, node, event, effects, after }) => {
       level = Math.max(0, level - (at - last) * leak);
       last = at;

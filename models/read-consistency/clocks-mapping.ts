@@ -99,7 +99,8 @@ function actionsOf(step: MappingContext): readonly Action[] {
 /** The rule for a crash handles everything that the crash ends. */
 function endings({ node, before, after }: MappingContext): readonly Action[] {
   if (replicaIn(after, node) === undefined) return [];
-  const [lease, bound] = [leaseAt(before, node), boundAt(before, node)];
+  const lease = leaseAt(before, node);
+  const bound = boundAt(before, node);
   const actions: Action[] = [];
   if (lease && lease.request !== leaseAt(after, node)?.request) actions.push(['DropLease', node]);
   if (bound && bound.request !== boundAt(after, node)?.request) actions.push(['DropBound', node]);
@@ -107,7 +108,8 @@ function endings({ node, before, after }: MappingContext): readonly Action[] {
 }
 
 function beginnings({ node, before, after }: MappingContext): readonly Action[] {
-  const [lease, bound] = [leaseAt(after, node), boundAt(after, node)];
+  const lease = leaseAt(after, node);
+  const bound = boundAt(after, node);
   const actions: Action[] = [];
   if (lease && lease.request !== leaseAt(before, node)?.request)
     actions.push(['AskLease', node, lease.request, lease.term]);
@@ -149,7 +151,8 @@ function promises(step: MappingContext): readonly Action[] {
 
 function reads(step: MappingContext): readonly Action[] {
   const { node, before, after } = step;
-  const [old, answer] = [replicaIn(before, node), received(step, 'Value')];
+  const old = replicaIn(before, node);
+  const answer = received(step, 'Value');
   const actions: Action[] = [];
   if (answer && boundAt(before, node) && answer.number === old?.host.bound?.number)
     actions.push(['ReceiveBound', node, answer.at]);
@@ -174,14 +177,16 @@ function promiseAt(world: World, node: NodeId): number {
 }
 
 function leaseAt(world: World, node: NodeId): typeof noLease | undefined {
-  const [replica, left] = [replicaIn(world, node), durationOf(world, node, 'lease')];
+  const replica = replicaIn(world, node);
+  const left = durationOf(world, node, 'lease');
   if (replica?.host.lease === undefined || left === 0) return undefined;
   const term = replica.raft.server.currentTerm;
   return { request: replica.host.lease.round % requests, term, left };
 }
 
 function boundAt(world: World, node: NodeId): typeof noBound | undefined {
-  const [bound, left] = [replicaIn(world, node)?.host.bound, durationOf(world, node, 'bound')];
+  const bound = replicaIn(world, node)?.host.bound;
+  const left = durationOf(world, node, 'bound');
   if (bound === undefined || left === 0) return undefined;
   return { request: bound.number % requests, revision: bound.revision ?? 0, left };
 }

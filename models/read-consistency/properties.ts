@@ -84,7 +84,8 @@ export const stepProperties = [
     'a late reply to an earlier request does not renew a bound',
     (step) => isReplica(step.before) && received(step, 'Value') !== undefined,
     (step) => {
-      const [before, after] = [step.before.host.bound, step.after.host.bound];
+      const before = step.before.host.bound;
+      const after = step.after.host.bound;
       return (
         received(step, 'Value')?.number === before?.number || after?.revision === before?.revision
       );

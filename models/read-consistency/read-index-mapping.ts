@@ -78,7 +78,8 @@ export const readIndexMapping = spec.mapping({
 function actionsOf(step: MappingContext): readonly Action[] {
   const { node, before, after } = step;
   if (after.protocol.clients.includes(node)) return [];
-  const [led, leads] = [termLed(before, node), termLed(after, node)];
+  const led = termLed(before, node);
+  const leads = termLed(after, node);
   const actions = leaderActions(step);
   if (led > 0 && leads !== led) actions.push(['StepDown', node]);
   for (const message of newMessages(step)) {

@@ -41,7 +41,8 @@ function staleAtMost(
           }
           const outcome = outcomeIn(given);
           if (outcome?.type !== 'ok') return undefined;
-          const [revision, least] = [(outcome.output as Output).at, required.get(node)];
+          const revision = (outcome.output as Output).at;
+          const least = required.get(node);
           if (revision > (seen.at(-1)?.revision ?? 0)) seen.push({ at, revision });
           if (least === undefined) return undefined;
           counts.decided += 1;
@@ -58,7 +59,8 @@ function staleAtMost(
 
 /** The replica votes, or asks for votes, other than in a leadership transfer. */
 function votes(step: TimedStep<Replica>): boolean {
-  const [before, after] = [step.before?.raft.server, step.after?.raft.server];
+  const before = step.before?.raft.server;
+  const after = step.after?.raft.server;
   const request = received(step, 'RequestVoteRequest');
   if (request === undefined) return sent(step, 'PreVoteRequest').length > 0;
   const hasVoted =

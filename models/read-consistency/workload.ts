@@ -57,7 +57,8 @@ export function readsAndWrites(names: readonly string[], callsMax: number) {
     if (client === undefined) return [];
     const at = replicas[time % replicas.length] as NodeId;
     const level = levels[(history.length + callsOf(world, client)) % levels.length] as Level;
-    const [key, value] = [names[time % names.length], `${client} ${callsOf(world, client) + 1}`];
+    const key = names[time % names.length];
+    const value = `${client} ${callsOf(world, client) + 1}`;
     return [
       put(client, value, key),
       put(client, value, names[0], at),

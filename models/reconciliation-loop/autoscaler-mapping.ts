@@ -42,7 +42,8 @@ const absent = -1;
 
 /** The revision at which each version began, and its replicas. */
 const versions = cached((revisions: readonly Objects[], world) => {
-  const [starts, history] = [[0], [absent]];
+  const starts = [0];
+  const history = [absent];
   for (const objects of revisions) {
     const { set } = groupOf(objects, scaledName(clusterOf(world)));
     const isAbsent = set === null || set.deleting;

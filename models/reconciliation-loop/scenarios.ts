@@ -36,7 +36,8 @@ const changesOf =
   ({ world }: FinishedRun): string =>
     revisionsOf(world)
       .flatMap((objects, index, all) => {
-        const [was, is] = [groupOf(all[index - 1] ?? noObjects, name), groupOf(objects, name)];
+        const was = groupOf(all[index - 1] ?? noObjects, name);
+        const is = groupOf(objects, name);
         if (is.set === null && was.set !== null) return 'gone';
         if (is.set?.generation !== was.set?.generation)
           return is.set?.deleting ? 'deleting' : `want ${is.set?.replicas}${is.set?.image}`;

@@ -93,7 +93,8 @@ export function workload(callsMax: number, real?: Cluster): (world: World) => re
   return (world) => {
     const cluster = real ?? clusterOf(world);
     const objects = stateOf<ApiServer>(world, api)?.objects ?? { revision: 0, groups: new Map() };
-    const [scaled, turn] = [scaledName(cluster), world.history.length + objects.revision];
+    const scaled = scaledName(cluster);
+    const turn = world.history.length + objects.revision;
     const calls = freeClients(world, callsMax).flatMap((client) => {
       const isUsual = objects.groups.size > 0 && turn % 3 !== 0;
       const name = (isUsual ? [...objects.groups.keys()][0] : cluster.names[(turn + 2) % 3]) ?? '';

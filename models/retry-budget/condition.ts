@@ -54,7 +54,8 @@ export const receiptOf = (output: Output): Receipt =>
   typeof output === 'number' ? { receipt: output } : output;
 
 function tooManyAttempts(world: World): readonly Wrong[] {
-  const [asked, made] = [world.history.length, attemptsMadeIn(world)];
+  const asked = world.history.length;
+  const made = attemptsMadeIn(world);
   return lastPolicy(setupOf<Setup>(world)).retryCost * (made - asked) > asked
     ? [['attempts stay within the budget', `${asked} calls had ${made} attempts`]]
     : [];

@@ -40,7 +40,8 @@ export const deadlinesMapping = spec.mapping({
   actions: {
     input({ event, before, after }) {
       const given = event.input as ChainInput;
-      const [old, { now, timers, request }] = [chainOf(before), chainOf(after)];
+      const old = chainOf(before);
+      const { now, timers, request } = chainOf(after);
       if (given.type === 'call') return ['Call', given.left];
       if (given.type === 'fire') {
         const due = timers.get(given.node)?.due;

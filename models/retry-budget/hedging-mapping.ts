@@ -39,7 +39,8 @@ function hasCrashed({ nodes }: World): boolean {
 
 const attemptsIn = cached((messages: readonly Message[]) => {
   const byNumber = new Map<number, { call: string; number: number; server: string }>();
-  const [running, replies] = [new Set<unknown>(), new Set<unknown>()];
+  const running = new Set<unknown>();
+  const replies = new Set<unknown>();
   for (const message of messages) {
     const { source, dest, number } = message;
     if (message.type === 'Request' && source === 'front') {

@@ -47,7 +47,8 @@ export const mapping = spec.mapping({
   abstraction: (world) => {
     const ofEach = <T>(names: readonly string[], value: (name: string) => T) =>
       new Map(names.map((name) => [name, value(name)]));
-    const [calls, servers] = [setupOf<Setup>(world).calls, setupOf<Setup>(world).servers];
+    const calls = setupOf<Setup>(world).calls;
+    const servers = setupOf<Setup>(world).servers;
     const done = servers.flatMap((s) => doneBy(world, s));
     return {
       to: ofEach(calls, (c) => (operationOf(world, c)?.operation as Call)?.to ?? 'nobody'),

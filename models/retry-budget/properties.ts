@@ -133,8 +133,10 @@ function queuesWhatItCan(
   step: NodeStep<Server>,
   { queueMax, workTicks }: Setting,
 ): boolean | string {
-  const [from, to] = [step.before.queue, step.after.queue];
-  const [request, cancel] = [received(step, 'Request'), received(step, 'Cancel')];
+  const from = step.before.queue;
+  const to = step.after.queue;
+  const request = received(step, 'Request');
+  const cancel = received(step, 'Cancel');
   const responses = sent(step, 'Response');
   const kept = from.filter(({ key }) => !cancel || key !== keyOf(cancel));
   if (cancel && responses.length === 0) return sameData(to, kept);
@@ -157,11 +159,10 @@ export function stepPropertiesOf(setup: Setting): readonly StepProperty[] {
       name,
       ({ node }) => policyAt(setup, node) !== undefined,
       (step) => {
-        const [key, policy] = [
-          keyIn(step.event, step.before),
-          policyAt(setup, step.node) as Policy,
-        ];
-        const [old, now] = [step.before.calls.get(key), step.after.calls.get(key)];
+        const key = keyIn(step.event, step.before);
+        const policy = policyAt(setup, step.node) as Policy;
+        const old = step.before.calls.get(key);
+        const now = step.after.calls.get(key);
         return holds({ step, setup, policy, key, old, now });
       },
     );

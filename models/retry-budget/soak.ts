@@ -9,7 +9,10 @@ import { clusterOf, frontsWith, policy, type Setup } from './scopes.ts';
 import { fail } from './workload.ts';
 
 const servers = ['s1', 's2'];
-const [workTicks, deadlineTicks, pauseTicks, budgetMax] = [5, 100, 20, 10];
+const workTicks = 5;
+const deadlineTicks = 100;
+const pauseTicks = 20;
+const budgetMax = 10;
 const fewClients = 3;
 /** Three hops there and back, and a queue with one call of each client. */
 const callTicks = 6 + fewClients * workTicks;

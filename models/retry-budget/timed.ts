@@ -50,7 +50,8 @@ function meetsDeadlines(setting: Setting): TimedProperty {
 /** With at least two possible values, 40 equal backoffs in a row do not occur by chance. */
 function backoffsDiffer(setting: Setting): TimedProperty {
   return observing('calls that fail together do not retry together', () => {
-    let [last, repeats] = [-1, 0];
+    let last = -1;
+    let repeats = 0;
     return (step) => {
       const { node, event, effects, after } = step;
       if (node !== 'front' || event.type !== 'timer' || lastPolicy(setting).pauseTicks < 2)

@@ -37,13 +37,12 @@ function versions(world: World): Widget {
 
 function data(world: World): Widget {
   const table = tableOf(world);
-  const [values, entries] = [new Map(rowsOf(table)), entriesOf(table).flat()];
+  const values = new Map(rowsOf(table));
+  const entries = entriesOf(table).flat();
   const keys = [...new Set([...values.keys(), ...entries.map(([key]) => key)])].sort();
   const rows = keys.map((label): { label: string; note?: string; cells: Cell[] } => {
-    const [value, indexed] = [
-      values.get(label),
-      entries.filter(([key]) => key === label).map(([, one]) => one),
-    ];
+    const value = values.get(label);
+    const indexed = entries.filter(([key]) => key === label).map(([, one]) => one);
     const isOrphan = indexed.some((one) => one !== value);
     const entry: Cell =
       indexed.length === 0

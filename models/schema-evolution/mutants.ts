@@ -2,7 +2,8 @@
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const file = (name: string): string => `impl/schema-evolution/${name}.ts`;
-const [change, store] = [file('change'), file('store')];
+const change = file('change');
+const store = file('store');
 const broken = (why: string, killedBy: string) =>
   brokenSpec(`MCOnlineSchemaChangeBroken${why}.cfg`, killedBy);
 const paper = 'Rae et al., Online, Asynchronous Schema Change in F1, 2013';

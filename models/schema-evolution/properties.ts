@@ -79,7 +79,8 @@ export const stepProperties: readonly StepProperty[] = [
     "a server learns the version from its request's reply, and no other reply completes a call",
     (step) => replyIn(step) !== undefined,
     (step) => {
-      const [{ before, after }, reply] = [step, replyIn(step)];
+      const { before, after } = step;
+      const reply = replyIn(step);
       if (before.open === undefined || reply?.number !== before.number)
         return outcomeIn(step) === undefined;
       return after.version >= reply.version;

@@ -41,7 +41,8 @@ export const soak = defineSoak<Setting, { wasDone: boolean }>({
   cluster: (setting) =>
     schemaEvolution({ store: 'store', runner: 'runner', servers: serversOf(setting) }),
   load({ setting, random }) {
-    const [key, value] = [keys[random.below(setting.keys)], random.pick(values)];
+    const key = keys[random.below(setting.keys)];
+    const value = random.pick(values);
     return random.pick([
       { type: 'put', key, value },
       { type: 'put', key, value: random.chance(0.5) ? null : value },

@@ -30,7 +30,8 @@ interface State {
   readonly scans: readonly (MessageOf<'Rows'> | null)[];
 }
 
-const [key, version] = ['x', 2];
+const key = 'x';
+const version = 2;
 const values: readonly Value[] = [null, 'a', 'b'];
 const noScans = values.map(() => null);
 

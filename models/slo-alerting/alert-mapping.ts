@@ -37,7 +37,8 @@ const alertOf = (world: World): Alert =>
 
 /** A page counts as received while a pager has it, and from its first acknowledgement on. */
 function pageOf(world: World): string {
-  const [{ page, incident }, service] = [alertOf(world), serviceOf(world)];
+  const { page, incident } = alertOf(world);
+  const service = serviceOf(world);
   if (page !== 'rings') return page;
   const isReceived =
     clusterOf(world).engineers.some(

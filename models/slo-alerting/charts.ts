@@ -6,7 +6,8 @@ import type { Chart } from 'lockstep/model';
 import { inactive, type Rule, tick } from '../../impl/slo-alerting/burn-rate.ts';
 import { bucketOf, type Histogram, merged, quantile } from '../../impl/slo-alerting/histogram.ts';
 
-const [oneIn, requests] = [1000, 5000];
+const oneIn = 1000;
+const requests = 5000;
 
 /**
  * Whether the alert fires in each minute, for a service with an SLO of 99.9 % and these burn rates.

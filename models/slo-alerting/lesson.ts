@@ -12,7 +12,8 @@ const requestsIn = (counts: Counts): number =>
 function pipeline(world: World): Widget {
   const { last, totals } = collectorOf(world);
   const rows = clusterOf(world).hosts.map((label) => {
-    const [host, added] = [hostOf(world, label), last.get(label)];
+    const host = hostOf(world, label);
+    const added = last.get(label);
     const cells: Cell[] = [
       { text: host ? `${requestsIn(host.open)}` : '', tone: 'pending' },
       {

@@ -2,7 +2,8 @@
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const file = (name: string): string => `impl/slo-alerting/${name}.ts`;
-const [burnRate, collector] = [file('burn-rate'), file('collector')];
+const burnRate = file('burn-rate');
+const collector = file('collector');
 const workbook = 'The Site Reliability Workbook, chapter 5';
 
 export const mutants: readonly Mutant[] = [

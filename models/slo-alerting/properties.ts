@@ -92,7 +92,8 @@ export function checks(cluster: Cluster): NodeChecks {
         ({ before, after }) =>
           services.every(([service, objective]) => {
             const { bad = 0, times = [] } = before.fresh.get(service) ?? {};
-            const [alert, requests] = [before.watches.get(service), sizeOf(times)];
+            const alert = before.watches.get(service);
+            const requests = sizeOf(times);
             const sample = { heard: before.heard, requests, bad };
             const expected = alert && objective ? tick(alert, sample, objective) : alert;
             return alert !== undefined && sameData(after.watches.get(service), expected);

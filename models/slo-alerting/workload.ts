@@ -57,7 +57,8 @@ export function load(world: World): readonly Event[] {
 }
 
 function callsBy(world: World, client: NodeId): readonly Event[] {
-  const [made, all] = [callsOf(world, client), world.history.length];
+  const made = callsOf(world, client);
+  const all = world.history.length;
   const names = clusterOf(world).services.map(([name]) => name);
   const [service = '', other = ''] = [names[0], names[1 + (all % (names.length - 1))]];
   if (!hostsIn(world).includes(client)) {

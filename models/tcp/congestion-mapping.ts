@@ -67,7 +67,8 @@ function hasZeroWindow(world: World): boolean {
 
 /** A reaction to the event, and then whatever the windows admit. */
 function stepped({ event, before, after }: MappingContext): readonly Action[] {
-  const [from, to] = [senderIn(before), senderIn(after)];
+  const from = senderIn(before);
+  const to = senderIn(after);
   if (connectionOf(before, 'alice') === connectionOf(after, 'alice')) return [];
   if (to === closed) return [['Drop']];
   if (from === closed) return [['Open', to.cwnd]];

@@ -24,7 +24,8 @@ export const invariants: readonly NodeInvariant[] = [
   ofConnections(
     'a sender fills its windows, and exceeds them by at most a probe',
     (one, setting) => {
-      const [flight, window] = [gap(one.acked, one.next), gap(one.acked, one.edge)];
+      const flight = gap(one.acked, one.next);
+      const window = gap(one.acked, one.edge);
       const pending = one.queue.length + (one.isFinPending ? 1 : 0);
       const { lost = 0, duplicates = 0, window: { cwnd = Infinity } = {} } = one.congestion ?? {};
       const admitted = (Math.floor(cwnd) + duplicates) * setting.segmentBytes;

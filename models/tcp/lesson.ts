@@ -107,10 +107,8 @@ export const lesson: Lesson = {
   picture,
   messageText,
   contradicts(later, earlier) {
-    const [read, write] = [
-      withOutput<Operation, Received | null>(later).output?.bytes ?? '',
-      earlier.operation as Operation,
-    ];
+    const read = withOutput<Operation, Received | null>(later).output?.bytes ?? '';
+    const write = earlier.operation as Operation;
     const sorted = (bytes: string): string => [...bytes].sort().join('');
     return write.type === 'write' && read !== write.bytes && sorted(read) === sorted(write.bytes);
   },

@@ -51,7 +51,8 @@ type Action = ActionOf<typeof spec>;
 
 /** The port that the mapping follows. */
 export const watched = 1;
-const [sender, receiver] = ['alice', 'bob'];
+const sender = 'alice';
+const receiver = 'bob';
 
 const end = 0;
 const letterBefore = 'a'.charCodeAt(0) - 1;
@@ -80,7 +81,8 @@ export const mapping = spec.mapping({
 });
 
 function abstractStream(world: World) {
-  const [source, dest] = [connectionOf(world, sender), connectionOf(world, receiver)];
+  const source = connectionOf(world, sender);
+  const dest = connectionOf(world, receiver);
   const first = isnOf(world);
   const itemsTo = (number: number) => Math.max(0, gap(first + 1, number));
   const sent = Math.max(
@@ -114,7 +116,8 @@ type Stream = ReturnType<typeof abstractStream>;
  * them.
  */
 function stepped({ event, node, before, after }: MappingContext): Mapped {
-  const [from, to] = [streamIn(before), streamIn(after)];
+  const from = streamIn(before);
+  const to = streamIn(after);
   const arrived = event.type === 'deliver' ? (event.message as Segment) : undefined;
   const isWatched = arrived?.port === watched;
   const written = to.written.slice(from.written.length);

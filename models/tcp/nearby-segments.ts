@@ -22,7 +22,8 @@ function variantOf(arrived: Segment, at: Connection, bufferBytes: number, seed: 
   const hasFin = at.hasEnded || [...at.outOfOrder.values()].includes('');
   const type = pick<Segment['type']>('Ack', 'Ack', 'Reset', hasFin ? 'Ack' : 'Data');
   const bytes = type === 'Data' ? pick('x', 'xy') : '';
-  const [first, edge] = [at.expected - bytes.length, at.unread + bufferBytes];
+  const first = at.expected - bytes.length;
+  const edge = at.unread + bufferBytes;
   const seq = pick(
     first - 1,
     first,

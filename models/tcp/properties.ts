@@ -50,7 +50,8 @@ function ofKept(
 function arrivalRules({ event, before, after, effects }: NodeStep<Host>): true | string {
   const arrived = arrivedIn(event) as Segment;
   const name = { peer: arrived.source, port: arrived.port };
-  const [from, to] = [find(before, name), find(after, name)];
+  const from = find(before, name);
+  const to = find(after, name);
   const verdict = verdictOn(arrived, from, before);
   const [answer] = sentIn(effects);
   if (verdict === 'accept') return !from || !to || acceptanceRules(arrived, from, to, before);
@@ -109,7 +110,8 @@ function segmentRules(
   { before, event, effects }: NodeStep<Host>,
 ): true | string {
   const { bufferBytes, segmentBytes, timeout } = before.context.setting;
-  const [arrived, sent] = [arrivedIn(event), sentIn(effects)];
+  const arrived = arrivedIn(event);
+  const sent = sentIn(effects);
   const room = bufferBytes - gap(to.unread, to.expected);
   const isAccepted = arrived !== undefined && verdictOn(arrived, from, before) === 'accept';
   // An ACK may be delayed by 0.5 s, which is half of the minimum RTO (RFC 9293, section 3.8.6.3).
@@ -173,7 +175,8 @@ function isDuplicateAck(from: Connection, { event, before }: NodeStep<Host>): bo
 function congestionRules(from: Connection, to: Connection, step: NodeStep<Host>): true | string {
   const { setting, now = 0 } = step.before.context;
   const { initialWindow = 10, segmentBytes } = setting;
-  const [was, is] = [from.congestion, to.congestion];
+  const was = from.congestion;
+  const is = to.congestion;
   if (is === undefined) return true;
   const { cwnd, ssthresh } = is.window;
   if (was === undefined)
@@ -182,7 +185,8 @@ function congestionRules(from: Connection, to: Connection, step: NodeStep<Host>)
       'the window is one segment only after a lost SYN':
         cwnd === (from.recover === undefined ? initialWindow : 1),
     });
-  const [flight, acked] = [gap(from.acked, from.next), gap(from.acked, to.acked)];
+  const flight = gap(from.acked, from.next);
+  const acked = gap(from.acked, to.acked);
   const isTimeout = isRto(step.event) && !isZeroWindow(from);
   const isFull = flight - was.lost >= was.window.cwnd * segmentBytes;
   const isSlowStart = was.phase !== 'recovery' && was.window.cwnd < was.window.ssthresh;
@@ -255,7 +259,8 @@ function callRules(step: NodeStep<Host>): true | string {
   const { event, before, after, effects } = step;
   const operation = event.type === 'call' ? (event.operation as Operation) : before.openCall;
   if (operation === undefined) return true;
-  const [from, to] = [find(before, operation), find(after, operation)];
+  const from = find(before, operation);
+  const to = find(after, operation);
   const outcome = outcomeIn(step)?.type;
   if (event.type === 'call' && isInvalid(operation, before))
     return outcome === 'fail' || 'an invalid call is accepted';

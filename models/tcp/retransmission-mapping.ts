@@ -61,7 +61,8 @@ function reaction(context: MappingContext, was: Connection, is: Connection): Act
 
 /** A reaction to the event, and then new data. */
 function stepped(context: MappingContext): Actions {
-  const [was, is] = [senderIn(context.before), senderIn(context.after)];
+  const was = senderIn(context.before);
+  const is = senderIn(context.after);
   if (was === is) return [];
   if (is === undefined) return [['Drop']];
   if (was === undefined) return [['SendSyn']];

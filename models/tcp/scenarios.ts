@@ -22,7 +22,8 @@ const rtoExpires = (node: string, peer: string, port = 1) =>
 const handshake = arrive('Syn alice', 'SynAck bob', 'Ack alice bob');
 const connected = [listen('bob', 'alice'), connect('alice', 'bob'), ...handshake];
 /** On port 2, which may be opened repeatedly. */
-const [aliceConnects, bobListens] = [connect('alice', 'bob', 2), listen('bob', 'alice', 2)];
+const aliceConnects = connect('alice', 'bob', 2);
+const bobListens = listen('bob', 'alice', 2);
 /** All segments in flight arrive, and their replies. No timer fires. */
 const exchange = work('alice', 'bob');
 

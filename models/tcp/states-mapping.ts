@@ -69,7 +69,8 @@ function stepped(context: MappingContext): Mapped {
   const name = host && nameIn(event, host);
   if (host === undefined || name === undefined || hostOf(after, node) === undefined) return [];
   const id = idOf({ ...name, host: node });
-  const [arrived, known] = [arrivedIn(event), find(host, name)];
+  const arrived = arrivedIn(event);
+  const known = find(host, name);
   if (arrived !== undefined)
     return known ? ['Arrive', id, classify(arrived, known, host.context.setting)] : [];
   if (event.type === 'timer') return event.timer.startsWith('wait') ? ['EndTimeWait', id] : [];

@@ -101,7 +101,8 @@ function workloadOf(
   offer: (world: World, pair: Pair, port: number) => readonly Call[],
 ) {
   return (world: World): readonly Event[] => {
-    const [free, idle] = [freeClients(world, calls), freeClients(world)];
+    const free = freeClients(world, calls);
+    const idle = freeClients(world);
     const offered = endpointsIn(world).flatMap(({ host: name, peer, port }) => {
       if (free.includes(name)) return offer(world, { name, peer }, port);
       const hasBytes = idle.includes(name) && connectionAt(world, name, { peer, port })?.buffer;

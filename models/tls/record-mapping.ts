@@ -64,7 +64,8 @@ const trafficOf = foldSent<Traffic, Message>({ finished: [], records: [] }, (all
   const records = message.records.flatMap((record): readonly Sent[] => {
     if (record.type !== 'sealed') return [];
     const { traffic, number, contents } = partsOfRecord(record.sealed);
-    const [secret, [content]] = [parseSecret(traffic), contents];
+    const secret = parseSecret(traffic);
+    const [content] = contents;
     const isFatal = content?.type === 'alert' && content.alert !== 'close_notify';
     return secret && !isFatal ? [{ text: record.sealed, ...secret, number, content }] : [];
   });

@@ -19,7 +19,10 @@ import { credential, setting } from './scopes.ts';
 import { partsOfRecord, symbolic } from './symbolic.ts';
 
 /** As in MCTlsRotationRefine.cfg. */
-const [life, early, outage, skew] = [12, 4, 3, 1];
+const life = 12;
+const early = 4;
+const outage = 3;
+const skew = 1;
 const today = 100;
 
 /** `down`: the days for which the authority stays down. */

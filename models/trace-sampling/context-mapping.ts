@@ -80,7 +80,8 @@ function contextOf({ traces, spans }: Names, job: Job) {
   const { traceId, parentId, flags, members } = carriedIn(job);
   const { number: trace = 0, tree = [] } = traces.get(traceId) ?? {};
   const collector = members[0]?.replace('lockstep=', '') ?? '';
-  const [span, parent] = [numberOf(job.work), spans.get(parentId) ?? 0];
+  const span = numberOf(job.work);
+  const parent = spans.get(parentId) ?? 0;
   return { trace, tree: new Set(tree), span, parent, sampled: flags % 2 === 1, collector };
 }
 

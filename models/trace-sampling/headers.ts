@@ -12,7 +12,8 @@ export interface Carried {
   readonly members: readonly string[];
 }
 
-const [digits, letters] = ['0123456789', 'abcdefghijklmnopqrstuvwxyz'];
+const digits = '0123456789';
+const letters = 'abcdefghijklmnopqrstuvwxyz';
 const isAllOf = (text: string, allowed: string): boolean =>
   [...text].every((one) => allowed.includes(one));
 const isHex = (text: string, length: number): boolean =>

@@ -43,7 +43,9 @@ type Input =
   | { readonly type: 'Begin' | 'Prepare' | 'Commit' | 'Abort' | 'Expire'; readonly tx: Tx }
   | { readonly type: 'Acquire'; readonly tx: Tx; readonly mode: Lock['mode'] };
 
-const [node, key, txs] = ['table', 'x', ['a', 'b']];
+const node = 'table';
+const key = 'x';
+const txs = ['a', 'b'];
 /** Enough to reach every step of the specification. */
 const timestampMax = 3;
 

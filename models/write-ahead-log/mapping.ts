@@ -254,7 +254,8 @@ function diskOf(world: World, disk: Disk): AbstractDisk {
 }
 
 function decodedDisk(options: StoreOptions, disk: Disk): AbstractDisk {
-  const [cached, durable] = [filesOf(disk), filesOf(crashDisk(disk))];
+  const cached = filesOf(disk);
+  const durable = filesOf(crashDisk(disk));
   const best = filesOf(crashDisk(disk, { writes: [...unsynced(disk).keys()] }));
   const [read, worst, atBest] = [cached, durable, best].map((files) => contents(options, files));
   return new Map(

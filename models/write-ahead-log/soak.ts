@@ -20,7 +20,9 @@ const blockBytes = 128;
 const pagesOf = ({ pages }: Setting): readonly string[] => nodeNames('p', pages);
 
 /** The timers of the store, and the longest sync. */
-const [flushTicks, checkpointTicks, syncTicks] = [12, 20, 1];
+const flushTicks = 12;
+const checkpointTicks = 20;
+const syncTicks = 1;
 
 /**
  * A full log is truncated after its pages are flushed and a checkpoint is written. Then a client

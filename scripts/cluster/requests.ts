@@ -84,7 +84,8 @@ function statusOf(cluster: Cluster): Answer {
 async function called(cluster: Cluster, { words, at }: Question): Promise<Answer> {
   if (!(await becomesKnown(cluster)))
     return { kind: 'refused', exitCode: exitCodes.unknown, message: 'a node does not respond' };
-  const [first, orders] = [examplesIn(cluster), operatorCommandsIn(cluster)];
+  const first = examplesIn(cluster);
+  const orders = operatorCommandsIn(cluster);
   const isListed = [...first, ...orders].some(({ operation }) => kindOf(operation) === words[0]);
   const examples = isListed || isJson(words) ? first : allExamplesIn(cluster);
   const operation = operationOf(

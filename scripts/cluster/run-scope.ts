@@ -29,7 +29,8 @@ export function growsFrom(model: Model, earlier: readonly NodeId[], servers: num
   const count = servers - protocol.nodes.length + earlier.length;
   if (growing.length === 0 || count < 1) return false;
   const before = protocolToRun(model, count);
-  const [theirs, ours] = [fixedOptionsOf({ protocol: before }), fixedOptionsOf({ protocol })];
+  const theirs = fixedOptionsOf({ protocol: before });
+  const ours = fixedOptionsOf({ protocol });
   return haveSameNodes(before.nodes, earlier) && optionChanges(theirs, ours, growing) === undefined;
 }
 

@@ -66,7 +66,9 @@ export class FuzzWorkers {
   }
 
   async #rounds(first: FuzzJob, index: number): Promise<void> {
-    let [job, begun, eventsBefore] = [first, 0, 0];
+    let job = first;
+    let begun = 0;
+    let eventsBefore = 0;
     for (;;) {
       const {
         corpus,

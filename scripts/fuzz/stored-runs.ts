@@ -114,7 +114,8 @@ export function sharesOf(corpora: readonly StoredRuns[], jobs: number): readonly
         const key = JSON.stringify(recipe);
         return !seen.has(key) && seen.add(key);
       });
-  const [failed, rare] = [merged('failed'), merged('rare')];
+  const failed = merged('failed');
+  const rare = merged('rare');
   return Array.from({ length: jobs }, (_, index) => {
     const isOwn = (_: Recipe, at: number): boolean => at % jobs === index;
     return { searches, failed: failed.filter(isOwn), rare: rare.filter(isOwn) };

@@ -9,7 +9,8 @@ import type { Recipe } from '../../concurrent/search/recipe.ts';
 import type { Trial } from '../../concurrent/search/trial.ts';
 import type { StoredRuns } from './stored-runs.ts';
 
-const [failedMax, rareMax] = [50, 200];
+const failedMax = 50;
+const rareMax = 200;
 /** Further behaviours are ignored, which bounds the memory. */
 const behavioursMax = 20_000;
 

@@ -66,10 +66,12 @@ export function judgeTransactionFile(
   const named = options.level === undefined ? undefined : levelNamed(options.level);
   const { history, faults } = readTransactionFile(source, options);
   const wanted = named ?? levelNamed(history.isUntimed ? strongestUntimed : strongestOfAll);
-  const [asked, level] = [named?.weaker, wanted.weaker];
+  const asked = named?.weaker;
+  const level = wanted.weaker;
   const begin = performance.now();
   const line = progressLine('judge');
-  const [total, unit] = [Object.keys(transactionalLevels).length, 'levels at most'];
+  const total = Object.keys(transactionalLevels).length;
+  const unit = 'levels at most';
   let done = 0;
   const progress = (detail: string) => line.update({ done: done++, total, unit, detail });
   const judgement = judgeTransactions(history, {

@@ -75,7 +75,8 @@ export function markdownTable(
  * them.
  */
 export function withTable(text: string, name: string, markdown: string, file: string): string {
-  const [begin, end] = [`<!-- ${name}: npm run readme -->`, `<!-- /${name} -->`];
+  const begin = `<!-- ${name}: npm run readme -->`;
+  const end = `<!-- /${name} -->`;
   const from = text.indexOf(begin);
   const to = text.indexOf(end, from);
   if (from < 0 || to < 0) {

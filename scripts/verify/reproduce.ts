@@ -62,7 +62,8 @@ export function reproduceFound(
     readonly histories?: number | undefined;
   },
 ): string {
-  const [seed, scale] = [asked.seed ?? defaultSeed, scaleOf(asked)];
+  const seed = asked.seed ?? defaultSeed;
+  const scale = scaleOf(asked);
   if ('report' in failure)
     return lockstep(['soak', name], {
       seed,

@@ -44,7 +44,8 @@ export function showChecks(
     place,
     markup`<div class="results"><ul aria-live="polite"></ul><button type="button">Stop</button></div><div></div>`,
   );
-  const [list, button] = [one('ul', place), one('button', place)];
+  const list = one('ul', place);
+  const button = one('button', place);
   const results = new Map<string, CheckResult>();
   const report = (result: CheckResult): void => {
     results.delete('');

@@ -242,7 +242,8 @@ export class Explore {
   }
 
   #listenForFaults(): void {
-    const [stage, menu] = [one('#stage'), one('#menu')];
+    const stage = one('#stage');
+    const menu = one('#menu');
     const scope = () => this.#now().play.session.scope;
     onClick(stage, 'gap', (count) => {
       const left = this.#shown?.diagram.lanes.slice(0, Number(count)).map(({ node }) => node);
@@ -266,7 +267,8 @@ export class Explore {
         menu,
         markup`<b>${delayed.type}</b>${choices.map(([label], i) => markup`<button type="button" data-choice="${i}">${label}</button>`)}`,
       );
-      const [box, frame] = [target.getBoundingClientRect(), stage.getBoundingClientRect()];
+      const box = target.getBoundingClientRect();
+      const frame = stage.getBoundingClientRect();
       menu.style.left = `${Math.max(0, Math.min(box.left - frame.left, frame.width - 340))}px`;
       menu.style.top = `${box.top - frame.top + 30}px`;
       menu.hidden = false;

@@ -49,7 +49,8 @@ const opened = new WeakMap<Element, Element | null>();
 async function toggleDefinition(name: string, button: Element): Promise<void> {
   const texts = new Map((await protocolData()).texts);
   const { file = '' } = button.closest<HTMLElement>('[data-file]')?.dataset ?? {};
-  const [definition, line] = [definitionOf(name, file, texts), button.closest('.line')];
+  const definition = definitionOf(name, file, texts);
+  const line = button.closest('.line');
   opened.get(button)?.remove();
   if (!opened.delete(button) && definition && line) {
     line.insertAdjacentHTML('afterend', openedView(withNames(definition, texts)).text);
@@ -114,7 +115,8 @@ async function startChart(figure: HTMLElement): Promise<void> {
     'beforeend',
     markup`<div class="drawn"></div>${slidersView(chart)}`.text,
   );
-  const [plots, form] = [one('.drawn', figure), one('form', figure)];
+  const plots = one('.drawn', figure);
+  const form = one('form', figure);
   const worker = startWorker(player.data);
   const read = () =>
     all<HTMLInputElement>('input', form).map(({ name, value }) => [name, Number(value)]);

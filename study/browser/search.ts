@@ -66,7 +66,9 @@ function resultView({ id, page, heading, text, terms }: SearchResult): Markup {
   return markup`<li><a href="${id}"><b>${page}</b> <small>${heading}</small><span>${lead}<mark>${word}</mark>${rest}</span></a></li>`;
 }
 
-const [field, list, form] = [one<HTMLInputElement>('#search'), one('#found'), one('form.search')];
+const field = one<HTMLInputElement>('#search');
+const list = one('#found');
+const form = one('form.search');
 
 field.onfocus = () => void index();
 field.oninput = async () => {

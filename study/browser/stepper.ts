@@ -82,7 +82,8 @@ export class Stepper {
   }
 
   go(wanted: number): void {
-    const [root, playback] = [this.#root, this.#playback];
+    const root = this.#root;
+    const playback = this.#playback;
     if (playback === undefined) return;
     const { timeline, length, loop } = playback;
     const stop = wanted >= length ? (loop ?? length - 1) : Math.max(0, wanted);

@@ -172,7 +172,9 @@ export class Workbench {
 
   async #check(): Promise<void> {
     if (this.#isForeign) return;
-    const [data, edited, results] = [this.#data, this.#edited(), one('#results')];
+    const data = this.#data;
+    const edited = this.#edited();
+    const results = one('#results');
     const chosen = one<HTMLSelectElement>('#configs').value;
     const configs = chosen === '' ? affectedConfigs(data, this.#texts, edited) : [chosen];
     let change: CodeChange | undefined;

@@ -124,7 +124,8 @@ function isShown(pair: Pair, script: Script): boolean {
     keySteps({ ...observed, ...pair[0] }).length <= shownStepsMax &&
     harmsIn(findings)[0]?.index === run.steps.length - 1 &&
     looks.some((look) => {
-      const [faulty, correct] = [look(pair[0], run), look(pair[1], counterpart.run)];
+      const faulty = look(pair[0], run);
+      const correct = look(pair[1], counterpart.run);
       return faulty !== undefined && JSON.stringify(faulty) !== JSON.stringify(correct);
     }) &&
     observe(pair[1], { events: eventsOf(counterpart.run) }).findings.length === 0
@@ -163,7 +164,8 @@ function attemptFor(faulty: Bound, { kind, found }: Located): Attempt {
  * Clients are checked only at the end of a run, so the step of their harm is found by bisection.
  */
 function untilHarm(steps: Steps, attempt: Attempt): Steps {
-  let [low, high] = [1, steps.length];
+  let low = 1;
+  let high = steps.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (attempt(steps.slice(0, middle), [])) high = middle;

@@ -25,7 +25,8 @@ export async function collectBugs(model: Model, project: ProjectPaths): Promise<
   if (model.mutants.length === 0) return [];
   const { root = '.', model: file = '' } = project;
   const host = moduleHost(root, project.load);
-  const [graph, compiler] = [createModuleGraph(host), await loadCompiler()];
+  const graph = createModuleGraph(host);
+  const compiler = await loadCompiler();
   const modules = await compileModules(file, host.read, compiler);
   const spec = await loadFor(project, model.replay.config);
   const slugs = slugsOf(model.mutants.map(({ name }) => name));

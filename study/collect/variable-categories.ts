@@ -72,7 +72,8 @@ function changed(
   b: World,
 ): readonly string[] {
   try {
-    const [before, after] = [abstractionOf(mapping, a), abstractionOf(mapping, b)];
+    const before = abstractionOf(mapping, a);
+    const after = abstractionOf(mapping, b);
     return Object.keys(before).filter(
       (name) => names.has(name) && keyOf(before[name]) !== keyOf(after[name]),
     );

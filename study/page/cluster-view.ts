@@ -47,7 +47,8 @@ function courseOf({ rows }: Cluster, { source, dest }: Omit<Link, 'isCut'>): Cou
     const row = rows[side] ?? [];
     return [(100 * (row.findIndex(({ name }) => name === node) + 0.5)) / row.length, 100 * side];
   };
-  const [[x, y], [toX, toY]] = [portOf(source), portOf(dest)];
+  const [x, y] = portOf(source);
+  const [toX, toY] = portOf(dest);
   const depth = 14 + Math.abs(toX - x) / 2.5;
   return { x, y, dx: toX - x, dy: toY - y, bend: y !== toY ? 0 : y === 0 ? depth : -depth };
 }

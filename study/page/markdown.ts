@@ -212,10 +212,8 @@ function inline(tokens: readonly Token[], around: Surroundings): Markup {
       case 'codespan':
         return codeSpan(token.text, around);
       case 'link': {
-        const [href, text] = [
-          hrefOf(token.href, around),
-          inline(token.tokens, { ...around, configs: [], unlinked: undefined }),
-        ];
+        const href = hrefOf(token.href, around);
+        const text = inline(token.tokens, { ...around, configs: [], unlinked: undefined });
         return href === undefined ? text : markup`<a href="${href}">${text}</a>`;
       }
       case 'br':

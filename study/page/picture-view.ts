@@ -160,7 +160,8 @@ function ringView({ points, keys }: Of<'ring'>): Markup {
   const mark =
     (radius: number, textRadius: number, size: number) =>
     (each: Cell & { readonly at: number }) => {
-      const [[x, y], [left, top]] = [at(each.at, radius), at(each.at, textRadius)];
+      const [x, y] = at(each.at, radius);
+      const [left, top] = at(each.at, textRadius);
       return markup`<g class="${each.tone}" style="--c:${colourOf(each.group)}"><circle cx="${x}" cy="${y}" r="${size}"/>${textRadius > 0 && markup`<text x="${left}" y="${top}" dy="4">${each.text}</text>`}</g>`;
     };
   // The names of many points would overlap, so a legend gives their colours instead.
@@ -180,7 +181,8 @@ function treeView(nodes: readonly TreeNode[]): Markup {
 function seriesView({ points, length }: Of<'series'>): Markup {
   const all = Object.entries(points);
   const values = all.flatMap(([, each]) => each);
-  const [low, high] = [Math.min(0, ...values), Math.max(1, ...values)];
+  const low = Math.min(0, ...values);
+  const high = Math.max(1, ...values);
   const line = (each: readonly number[]): string =>
     each
       .map(

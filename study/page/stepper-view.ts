@@ -82,7 +82,8 @@ function worldView(frame: Frame): Markup {
     ...view,
     picture: view.picture.filter((each, index) => !isSame(each, index)),
   });
-  const [faulty, right] = [side(own(frame), [], correct), side(own(correct), [], frame)];
+  const faulty = side(own(frame), [], correct);
+  const right = side(own(correct), [], frame);
   const shared = side({ picture: frame.picture.filter(isSame), clients: [] }, []);
   const sides =
     faulty.text === right.text

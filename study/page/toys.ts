@@ -71,7 +71,8 @@ const cap: Toy = {
   ],
   result([side = 0, quorum = 0]) {
     const isWhole = side === 5;
-    const [writes, reads] = [side >= quorum, isWhole || 5 - side >= quorum];
+    const writes = side >= quorum;
+    const reads = isWhole || 5 - side >= quorum;
     const replicas = Array.from(
       { length: 5 },
       (_, i) =>

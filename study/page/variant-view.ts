@@ -82,7 +82,8 @@ function compared(before: readonly string[], after: readonly string[]): Differen
   const add = (kind: 'removed' | 'added', all: readonly string[]): void => {
     lines.push(...all.map((text) => ({ text, kind })));
   };
-  let [nextBefore, nextAfter] = [0, 0];
+  let nextBefore = 0;
+  let nextAfter = 0;
   for (const [index, text] of after.entries()) {
     const common = before.indexOf(text, nextBefore);
     if (common < 0) continue;

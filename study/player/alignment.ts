@@ -74,7 +74,8 @@ function aligned(rows: readonly SequenceRow[], scores: readonly (readonly number
     const origin: number[] = [];
     let best = -1;
     totals = own.map((score, step) => {
-      const [earlier, same] = [previous[best] ?? -Infinity, (previous[step] ?? 0) - penalty];
+      const earlier = previous[best] ?? -Infinity;
+      const same = (previous[step] ?? 0) - penalty;
       origin.push(earlier >= same ? best : step);
       if ((previous[step] ?? 0) > earlier) best = step;
       return score + Math.max(earlier, same);
@@ -121,7 +122,9 @@ function agrees(note: string, call: string | undefined): boolean {
 }
 
 function messageScore(row: SequenceRow, lanes: readonly string[], step: StepFacts): number {
-  const [from, to, [type]] = [lanes[row.from], lanes[row.to], row.text.split(/[^\w-]/)];
+  const from = lanes[row.from];
+  const to = lanes[row.to];
+  const [type] = row.text.split(/[^\w-]/);
   const { node, event, effects } = step;
   const fits = (message: Envelope): boolean => message.dest === to && message.type === type;
   const end = row.kind === 'lost' ? 'drop' : 'deliver';

@@ -71,9 +71,11 @@ const plainShape: Shape<unknown> = {
 function leaves<T>(shape: Shape<T>, path: string, was: T, is: T): readonly Words[] {
   if (was === is) return [];
   const line = (sign: string, at: string) => (text: string) => [strong(at), sign, value(text)];
-  const [old, now] = [shape.members(was), shape.members(is)];
+  const old = shape.members(was);
+  const now = shape.members(is);
   if (old && now && (!old.isOrdered || old.all.length !== now.all.length)) {
-    const [before, after] = [old.all.map(shape.text), now.all.map(shape.text)];
+    const before = old.all.map(shape.text);
+    const after = now.all.map(shape.text);
     const [head, tail] = old.isOrdered ? commonEnds(before, after) : [0, 0];
     const only = (these: readonly string[], others: ReadonlySet<string>) =>
       these.slice(head, these.length - tail).filter((text) => old.isOrdered || !others.has(text));
@@ -82,9 +84,11 @@ function leaves<T>(shape: Shape<T>, path: string, was: T, is: T): readonly Words
       ...only(before, new Set(after)).map(line(' − ', path)),
     ];
   }
-  const [before, after] = [shape.fields(was), shape.fields(is)];
+  const before = shape.fields(was);
+  const after = shape.fields(is);
   if (before === undefined || after === undefined) {
-    const [from, to] = [shape.text(was), shape.text(is)];
+    const from = shape.text(was);
+    const to = shape.text(is);
     return from === to ? [] : [[strong(path), ' ', value(from), ' → ', value(to)]];
   }
   return [...new Set([...before.keys(), ...after.keys()])].flatMap((suffix) => {
@@ -125,7 +129,8 @@ export function changesIn(
 }
 
 function inCode({ node, effects, before, after }: Applied, category: Category): readonly Words[] {
-  const [was, is] = [before.nodes.get(node), after.nodes.get(node)];
+  const was = before.nodes.get(node);
+  const is = after.nodes.get(node);
   const done = effects.filter((effect) => categoryOf(effect) === category).map(effectWords);
   return category === 'memory' && was && is ? [...memoryOf(node, was, is), ...done] : done;
 }

@@ -35,7 +35,8 @@ export function figureOf(sequence: Sequence, play: Play, harm = ''): Figure {
   const findings = play.findings.map((each) => knownBy(each, play, steps.at(-1) ?? 0));
   const worst = worstOf(findings);
   if (worst !== undefined && worst.index > (steps.at(-1) ?? -1)) {
-    const [to, stop] = [sequence.lanes.length - 1, (rows.at(-1)?.stop ?? -1) + 1];
+    const to = sequence.lanes.length - 1;
+    const stop = (rows.at(-1)?.stop ?? -1) + 1;
     rows.push({ kind: 'note', from: 0, to, stop, text: harm || 'The harm shows.' });
     steps.push(worst.index);
   }
@@ -56,7 +57,8 @@ export function figureOf(sequence: Sequence, play: Play, harm = ''): Figure {
   // A lesson makes one point at a time: one verdict, and the comparison with the correct code at
   // the end.
   const frame = (stop: number): Frame => {
-    const [whole, row] = [frameAt(stop), rows[last[stop] ?? 0] as SequenceRow];
+    const whole = frameAt(stop);
+    const row = rows[last[stop] ?? 0] as SequenceRow;
     const isLast = stop === stops.length - 1;
     const wanted = isRefusal(row) ? 'specification' : rows.some(isRefusal) && 'invariant';
     return {

@@ -47,7 +47,8 @@ export function changedFunctionOf(
   [was, is]: readonly [string, string],
   functions: readonly TaggedFunction[],
 ): ChangedFunction {
-  const [before, after] = [was.split('\n'), is.split('\n')];
+  const before = was.split('\n');
+  const after = is.split('\n');
   const [head, tail] = commonEnds(before, after);
   const end = before.length - tail;
   const own = functions.find(

@@ -34,7 +34,8 @@ export function stateTables(
   if (after === undefined) return [];
   const tables = new Map<string, StateTable>();
   for (const [index, name] of variables.entries()) {
-    const [was, is] = [before?.[index], after[index] as Value];
+    const was = before?.[index];
+    const is = after[index] as Value;
     const byNode = imagesByNode(is, nodes);
     const old = was === undefined ? undefined : imagesByNode(was, nodes);
     const cell = (now: Value, then: Value | undefined): StateCell => ({

@@ -10,7 +10,8 @@ const standIn = join(root, 'bin', 'java');
 const folder = new OwnFolder();
 afterAll(() => folder.remove());
 
-const [real, library] = [join(folder.path, 'real'), join(folder.path, 'my modules')];
+const real = join(folder.path, 'real');
+const library = join(folder.path, 'my modules');
 for (const path of [real, library]) mkdirSync(path);
 writeFileSync(join(real, 'java'), '#!/bin/sh\necho "real Java: $*"\nexit 7\n', { mode: 0o755 });
 writeFileSync(join(library, 'Step.tla'), '---- MODULE Step ----\nStep == 1\n====\n');

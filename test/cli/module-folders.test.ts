@@ -77,7 +77,8 @@ test.each([
   'MCSessions',
   'MCSnapshotTransfer',
 ])('the released paths of %s and its configuration open', async (name) => {
-  const [spec, config] = [released(`${name}.tla`), released(`${name}.cfg`)];
+  const spec = released(`${name}.tla`);
+  const config = released(`${name}.cfg`);
   expect(await findTargets('raft', { config })).toMatchObject(await findTargets(spec, { config }));
   const { texts } = await openSpecification(spec, { libraries: [join(root, 'specs/lib')] });
   expect([...texts.keys()]).toContain(specFile(spec));

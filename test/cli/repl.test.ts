@@ -98,7 +98,8 @@ describe('in a module', () => {
   });
 
   test('names the trace if Next cannot be evaluated in its states', () => {
-    const [config, trace] = [join(folder, 'Text.cfg'), join(folder, 'trace.json')];
+    const config = join(folder, 'Text.cfg');
+    const trace = join(folder, 'trace.json');
     writeFileSync(config, 'CONSTANT N = "three"\nINIT Init\nNEXT Next\n');
     const read = () => new Repl(join(folder, 'Count.tla'), { config, trace }).feed('x');
     expect(read).toThrow('trace.json: The second argument of < should be an integer');

@@ -17,7 +17,8 @@ function check(files: Logs, mapping: object = {}, more: object = {}) {
   return own.validateLogs(files, '--map', 'map.json');
 }
 
-const [won, quit] = ['vote won', 'stepped down'];
+const won = 'vote won';
+const quit = 'stepped down';
 const time = (second: number): string => `2031-05-06T07:08:0${second}Z`;
 const at = (second: number, msg: string, more = {}): object => ({
   time: time(second),

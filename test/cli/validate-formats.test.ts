@@ -102,11 +102,9 @@ test.each(Object.entries(formats))('%s gives both verdicts, by time', async (_, 
 });
 
 describe('a line that may be an event', () => {
-  const [elected, rival, resigned] = [
-    entry(1, 'was elected', 'a', 1),
-    entry(2, 'was elected', 'b', 2),
-    entry(3, 'stepped down', 'a', 1),
-  ];
+  const elected = entry(1, 'was elected', 'a', 1);
+  const rival = entry(2, 'was elected', 'b', 2);
+  const resigned = entry(3, 'stepped down', 'a', 1);
 
   test.each([
     ['cut off after its message', json(rival).slice(0, -9)],
@@ -170,7 +168,8 @@ describe('numbers', () => {
   });
 
   test('of 64 bits stay distinct', async () => {
-    const [one, two] = ['18446744073709551601', '18446744073709551602'];
+    const one = '18446744073709551601';
+    const two = '18446744073709551602';
     own.specify(election, electionConfig.replace('{a, b}', `{"${one}", "${two}"}`));
     own.lines('all.log', line(one, 'was elected', 1), line(one, 'stepped down', 1));
     expect((await own.validate('all.log', ...rules)).verdict).toBe('ok');

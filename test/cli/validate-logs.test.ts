@@ -160,7 +160,8 @@ describe('order', () => {
   });
 
   test('concatenated logs are merged by their node field', async () => {
-    const [n1, n2] = [{ node: 'n1' }, { node: 'n2' }];
+    const n1 = { node: 'n1' };
+    const n2 = { node: 'n2' };
     write('all.log', at(1, 'got', n1), at(9, 'left', n1), at(3, 'got', n2), at(4, 'left', n2));
     expect((await result('all.log', ...rules)).failure).toMatchObject({ file: 'all.log', line: 3 });
   });

@@ -87,7 +87,8 @@ describe('a long delay', () => {
 describe('shrinking', () => {
   /** Two deposits lose one. With fewer, the audit throws for another reason. */
   const create = (env: Env) => {
-    const [entries, bank] = [[] as { amount: number }[], { total: 0 }];
+    const entries = [] as { amount: number }[];
+    const bank = { total: 0 };
     const deposit = async () => {
       const { total } = bank;
       await env.work();

@@ -42,7 +42,8 @@ test('guided and unguided runs repeat step for step, in a search with another se
 const fragile = {
   create(env: Env) {
     const save = env.wrap('save', async () => {}, { faults: ['error before effect'] });
-    let [calls, faults] = [0, 0];
+    let calls = 0;
+    let faults = 0;
     async function put(number: number) {
       await save().catch(() => faults++);
       env.assert(++calls <= 6 || faults < 2 || number < 90, 'too much');

@@ -151,7 +151,8 @@ test("each host has its own copy of undici's global agent", async () => {
   const dispatch = () =>
     Reflect.get(globalThis, Symbol.for('undici.globalDispatcher.1')).dispatch();
   const result = await simulate(async (env) => {
-    const [a, b] = [await env.host('a', dispatch), await env.host('b', dispatch)];
+    const a = await env.host('a', dispatch);
+    const b = await env.host('b', dispatch);
     expect([a.app === b.app, a.app === (await a.call(dispatch))]).toEqual([false, true]);
   });
   expect(result).toBe('[ok]');

@@ -96,7 +96,8 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
   test('deadlocks, crashes, notifications and partial results reach the client', async () => {
     const result = await simulate(async (env) => {
       await env.database(url, { reset });
-      const [a, b] = [await pool().connect(), await pool().connect()];
+      const a = await pool().connect();
+      const b = await pool().connect();
       const lock = (client: pg.PoolClient, key: number) =>
         client.query(`begin; select pg_advisory_xact_lock(${key})`).then(
           () => 'ok',
@@ -252,7 +253,8 @@ describe.runIf(isInstalled('redis-server'))('Redis', () => {
 
   test('expiry events, idle times and errors are those of the server alone', async () => {
     async function play(redis: Redis): Promise<unknown> {
-      const [subscriber, seen] = [redis.duplicate(), [] as unknown[]];
+      const subscriber = redis.duplicate();
+      const seen = [] as unknown[];
       await redis.config('SET', 'notify-keyspace-events', 'KA');
       await subscriber.subscribe('__keyspace@0__:k');
       const expired = new Promise((resolve) =>

@@ -61,7 +61,8 @@ test('a late request is found and shrunk, unless the test allows no delay', asyn
 
 test('TCP and timers keep their order, crashes keep to faultsMax, and no getter is called', async () => {
   async function create(env: Env) {
-    let [starts, lastDue] = [0, 0];
+    let starts = 0;
+    let lastDue = 0;
     await env.host('reader', () => {
       net
         .createServer((socket) => {

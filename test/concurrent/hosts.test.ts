@@ -43,7 +43,8 @@ test('a token of version 1 repeats its run with a fault, step for step', async (
 test('HTTP and fetch give the same results as without the simulation', async () => {
   const observe = async () => {
     const server = http.createServer(async (request, response) => {
-      const [path, body] = [request.url!.slice(1), await text(request)];
+      const path = request.url!.slice(1);
+      const body = await text(request);
       if (Number(path)) response.writeHead(Number(path), { location: '/echo' }).end();
       else if (path === 'gzip') response.setHeader('content-encoding', 'gzip').end(gzipSync('é'));
       else if (path === 'cut') response.write('half', () => response.destroy());

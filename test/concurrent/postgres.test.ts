@@ -91,7 +91,8 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
 
   test('a session that another one terminates ends in the same step', async () => {
     const open = () => async () => {
-      const [victim, other] = [await connect(), await connect()];
+      const victim = await connect();
+      const other = await connect();
       const ended = new Promise((resolve) => victim.once('error', resolve));
       await other.query('select pg_terminate_backend($1)', [Reflect.get(victim, 'processID')]);
       await ended;
@@ -139,7 +140,8 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
     ];
     const transcripts: string[][] = [];
     async function play(): Promise<void> {
-      const [client, lines] = [await connect(), [] as string[]];
+      const client = await connect();
+      const lines = [] as string[];
       client.connection.on('message', ({ name, text, code, status, fields }) =>
         lines.push(
           `${name} ${text ?? code ?? status ?? JSON.stringify(fields, ['name', 'dataTypeID'])}`,

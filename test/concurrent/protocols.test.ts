@@ -104,7 +104,9 @@ describe('recoveryMillis', () => {
 
 test('a cut affects one link, in both directions', async () => {
   const result = await simulate(async (env) => {
-    const [names, seen, hosts] = [['a', 'b', 'c'], [] as string[], [] as Host<dgram.Socket>[]];
+    const names = ['a', 'b', 'c'];
+    const seen = [] as string[];
+    const hosts = [] as Host<dgram.Socket>[];
     for (const name of names)
       hosts.push(
         await env.host(name, () =>

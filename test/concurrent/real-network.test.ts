@@ -252,7 +252,8 @@ test('a slow request gets 408 at the check that follows its timeout, and a slow 
       http.createServer((_, response) => setTimeout(() => response.end(), 1e6)).listen(80),
     );
     const seen = ['', 'Content-Length: 1\r\n\r\n', '\r\n'].map(async (rest) => {
-      const [socket, start] = [net.connect(80, 'a'), Date.now()];
+      const socket = net.connect(80, 'a');
+      const start = Date.now();
       socket.write(`PUT / HTTP/1.1\r\nHost: a\r\n${rest}`);
       return `${String(await once(socket, 'data')).slice(9, 12)} ${Date.now() - start}`;
     });

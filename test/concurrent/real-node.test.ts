@@ -151,7 +151,8 @@ describe.runIf(process.platform === 'linux')('a host agrees with real Node', () 
         withServer(
           (socket) => socket.end('abcde'),
           async (port) => {
-            const [pieces, buffer] = [[] as string[], Buffer.alloc(2)];
+            const pieces = [] as string[];
+            const buffer = Buffer.alloc(2);
             const callback = (length: number) =>
               pieces.push(buffer.toString('utf8', 0, length)) > 0;
             await once(net.connect({ port, host, onread: { buffer, callback } }), 'close');
@@ -318,7 +319,8 @@ test('a host cannot signal a real process', async () => {
 
 test('hosts have their own pids', async () => {
   const result = await simulate(async (env) => {
-    const [a, b] = [await env.host('a', () => process.pid), await env.host('b', () => process.pid)];
+    const a = await env.host('a', () => process.pid);
+    const b = await env.host('b', () => process.pid);
     expect([a.app === b.app, process.kill(a.app!, 0)]).toEqual([false, true]);
     const { app: pid } = a;
     a.inject('crash');

@@ -109,7 +109,8 @@ describe('wrapped dependencies', () => {
           env.assert(to === handle && batch.length === 1, 'changed'),
       });
       const flush = async () => {
-        const [opened, batch] = [await remote.open(), [1]];
+        const opened = await remote.open();
+        const batch = [1];
         const written = remote.write(opened, batch);
         [batch.length, opened.uses] = [0, opened.uses + 1];
         await written;
@@ -230,7 +231,8 @@ test('env.work takes the caller, for a task that a queue runs in the context of 
       for (; queue[0] !== undefined; queue.shift()) await queue[0]();
       env.assert(tasks < 2 || !hasQueued, 'done');
     };
-    let [tasks, hasQueued] = [0, false];
+    let tasks = 0;
+    let hasQueued = false;
     const submit = (caller: string) =>
       new Promise<void>((resolve) => {
         tasks++;
@@ -244,10 +246,8 @@ test('env.work takes the caller, for a task that a queue runs in the context of 
 });
 
 describe('a scenario', () => {
-  const [get, put] = [
-    { type: 'get', key: 'x' } as const,
-    { type: 'put', key: 'x', value: unique } as const,
-  ];
+  const get = { type: 'get', key: 'x' } as const;
+  const put = { type: 'put', key: 'x', value: unique } as const;
   const { object } = asStore;
   const plain = (env: Env) => env.wrap('db', new MemoryStore());
 

@@ -130,7 +130,8 @@ test('large collections refuse changes in place', () => {
 test('the tree stays balanced under ascending, descending and scattered updates', () => {
   const isBalanced = (tree: Tree<number, null>): boolean => {
     if (tree === undefined) return true;
-    const [left, right] = [sizeOf(tree.left) + 1, sizeOf(tree.right) + 1];
+    const left = sizeOf(tree.left) + 1;
+    const right = sizeOf(tree.right) + 1;
     return left <= 3 * right && right <= 3 * left && [tree.left, tree.right].every(isBalanced);
   };
   for (const factor of [1, -1, 0x9e3779b1]) {

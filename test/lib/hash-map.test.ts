@@ -18,7 +18,8 @@ test('each version equals a plain copy, also when an old version is updated', ()
       const versions: [Version, Version][] = [[first, new Map(first)]];
       for (const [at, key, n] of updates) {
         const [map, plain] = versions[at % versions.length] as [Version, Version];
-        const [value, copy] = [n === undefined ? undefined : { n }, new Map(plain)];
+        const value = n === undefined ? undefined : { n };
+        const copy = new Map(plain);
         if (value === undefined) copy.delete(`${key}`);
         else copy.set(`${key}`, value);
         versions.push([withSlot(map, `${key}`, value), copy]);

@@ -45,7 +45,8 @@ const first = createWorld(protocol, { runtimeLimits: true });
 /** Above the size at which values are split, with a surrogate pair on the boundary of a slice. */
 const large = (letter: string): string =>
   `${letter.repeat(2 ** 20 - 1)}😀${letter.repeat(5 * 2 ** 20)}`;
-const [x, y] = [large('x'), large('y')];
+const x = large('x');
+const y = large('y');
 const names = (world: World, node: string): readonly unknown[] =>
   (world.nodes.get(node)?.state as { got: unknown[] } | undefined)?.got.map((text) =>
     text === x ? 'X' : text === y ? 'Y' : String(text).slice(0, 10),

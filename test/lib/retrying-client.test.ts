@@ -174,10 +174,8 @@ test.prop([
   'a jittered wait is a positive integer within the jitter of the nominal wait',
   (retryTicks, retries, jitter, text) => {
     const backoff = { retryTicks, retryTicksMax: 5000, jitter };
-    const [ticks, nominal] = [
-      jitteredTicks(backoff, retries, text),
-      backoffTicks(backoff, retries),
-    ];
+    const ticks = jitteredTicks(backoff, retries, text);
+    const nominal = backoffTicks(backoff, retries);
     expect(Number.isInteger(ticks)).toBe(true);
     expect(ticks).toBeGreaterThanOrEqual(Math.max(1, nominal - nominal * jitter));
     expect(ticks).toBeLessThanOrEqual(nominal);

@@ -24,7 +24,8 @@ const clockOf = (counts: VersionVector): number[] => actors.map((name) => countO
 test.prop([vector, vector])(
   'join, meet and isWithin are union, intersection and subset',
   (one, other) => {
-    const [left, right] = [eventsOf(one), eventsOf(other)];
+    const left = eventsOf(one);
+    const right = eventsOf(other);
     expect(eventsOf(joinVectors(one, other))).toEqual([...new Set([...left, ...right])].sort());
     expect(eventsOf(meetVectors(one, other))).toEqual(
       left.filter((event) => right.includes(event)),
@@ -46,7 +47,9 @@ test.prop([vector, actor, fc.nat(3)])(
 test.prop([vector, vector, actor])(
   'vector clocks agree with version vectors',
   (one, other, name) => {
-    const [left, right, node] = [clockOf(one), clockOf(other), actors.indexOf(name)];
+    const left = clockOf(one);
+    const right = clockOf(other);
+    const node = actors.indexOf(name);
     expect(joinClocks(left, right)).toEqual(clockOf(joinVectors(one, other)));
     expect(covers(left, right)).toBe(isWithin(other, one));
     expect(raised(left, node, countAt(right, node))).toEqual(

@@ -39,7 +39,8 @@ describe('equal data has equal bytes', () => {
   );
 
   test('also of Sets in a Set, and of keys that begin alike', () => {
-    const [one, other] = [new Set([1, 2]), new Set([2, 1])];
+    const one = new Set([1, 2]);
+    const other = new Set([2, 1]);
     expect(hex(new Set([other, new Set([3])]))).toBe(hex(new Set([new Set([3]), one])));
     const entries: readonly (readonly [readonly number[], string])[] = [
       [[1, 2], 'a'],

@@ -106,7 +106,8 @@ test('every byte stays checked when a part is overwritten, and over restarts', a
 });
 
 test('a ring seldom waits for a withdrawal, and the log of checksums stays small', async () => {
-  const [folder, fsyncSync] = [temporaryFolder(), vi.fn()];
+  const folder = temporaryFolder();
+  const fsyncSync = vi.fn();
   const storage = await open(folder, { calls: { ...withoutSyncs, fsyncSync } });
   await store(storage, 0, 'x'.repeat(2 ** 20));
   fsyncSync.mockClear();
@@ -119,7 +120,8 @@ test('a ring seldom waits for a withdrawal, and the log of checksums stays small
 });
 
 test('a sync whose checksums cannot be written is not reported, and stops the node', async () => {
-  const [calls, folder] = [{ ...systemCalls }, temporaryFolder()];
+  const calls = { ...systemCalls };
+  const folder = temporaryFolder();
   const protocol = raft({ servers: ['a'], clients: ['b'] });
   const { node, halts } = await openKeeper(folder, { protocol, calls });
   const { ino } = statSync(join(folder, 'checksums'));
@@ -157,7 +159,8 @@ function take({ files, records }: Storage, { kind, file, number, bytes }: Step):
 }
 
 test('after a power failure at any moment, a folder opens and has all that it had announced', async () => {
-  const [folder, images] = [temporaryFolder(), temporaryFolder()];
+  const folder = temporaryFolder();
+  const images = temporaryFolder();
   const choices = fc.sample(fc.boolean(), { seed: 1, numRuns: 10_007 });
   const failures: (Position | undefined)[] = [];
   let [chosen, announced]: [number, Position?] = [0];

@@ -18,7 +18,8 @@ test('newsql refuses with the cause until the clock has caught up', async () => 
     { from: '', servers: ['a1'] },
     { from: 'm', servers: ['b1', 'b2'] },
   ];
-  const [clock, raft] = [{ timeServers: ['t1'] }, { segmentFrames: 16 }];
+  const clock = { timeServers: ['t1'] };
+  const raft = { segmentFrames: 16 };
   const protocol = newsql({ shards, clients: ['app'], clock, raft });
   // A follower's answer would overtake the leader's refusal.
   const nodes = await nodesOf(protocol, {

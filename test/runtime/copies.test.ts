@@ -30,7 +30,8 @@ function replace(folder: string, from: string): void {
 
 /** A stopped cluster, and a backup of it that has been started once. */
 async function withTestedBackup(): Promise<readonly [real: Nodes, backup: Nodes]> {
-  const [real, backup] = [await nodesOf(keeper), await nodesOf(keeper)];
+  const real = await nodesOf(keeper);
+  const backup = await nodesOf(keeper);
   await exchange(real, 'saved');
   for (const nodes of [real, backup]) nodes.stop('a', 'b');
   for (const self of keeper.nodes) replace(backup.folder(self), real.folder(self));
@@ -71,7 +72,8 @@ describe('a node that is restored from a backup that has run elsewhere', () => {
 });
 
 test('a folder of another cluster stops alone', async () => {
-  const [real, other] = [await nodesOf(keeper), await nodesOf(keeper)];
+  const real = await nodesOf(keeper);
+  const other = await nodesOf(keeper);
   for (const nodes of [real, other]) await exchange(nodes, 'own');
   for (const nodes of [real, other]) nodes.stop('b');
   replace(real.folder('b'), other.folder('b'));
@@ -83,7 +85,8 @@ test('a folder of another cluster stops alone', async () => {
 });
 
 test('a new node that was first tried in another cluster stops no old node', async () => {
-  const [real, other] = [await nodesOf({ ...keeper, nodes: ['a'] }), await nodesOf(keeper)];
+  const real = await nodesOf({ ...keeper, nodes: ['a'] });
+  const other = await nodesOf(keeper);
   await exchange(other, 'tried');
   other.stop('a', 'b');
   cpSync(other.folder('b'), real.folder('b'), { recursive: true });
@@ -93,7 +96,8 @@ test('a new node that was first tried in another cluster stops no old node', asy
 });
 
 test('a copy that starts beside its original is not heard until that has stopped', async () => {
-  const [nodes, folder] = [await nodesOf(keeper), temporaryFolder()];
+  const nodes = await nodesOf(keeper);
+  const folder = temporaryFolder();
   await exchange(nodes, 'original');
   cpSync(nodes.folder('a'), folder, { recursive: true });
   const copy = await startKeeper(folder);
@@ -166,7 +170,8 @@ test('a node writes nothing into a folder that has replaced its own', async () =
 });
 
 test('a relative folder stays in use when the working directory changes', async () => {
-  const [before, home] = [process.cwd(), temporaryFolder()];
+  const before = process.cwd();
+  const home = temporaryFolder();
   onTestFinished(() => process.chdir(before));
   process.chdir(home);
   const { node } = await openKeeper('data');

@@ -58,7 +58,8 @@ function pretend(platform: 'win32' | 'darwin'): FileCalls {
 
 describe.each(['win32', 'darwin'] as const)('on %s', (platform) => {
   test('a folder is locked while its node is open', async () => {
-    const [calls, folder] = [pretend(platform), temporaryFolder()];
+    const calls = pretend(platform);
+    const folder = temporaryFolder();
     const { node } = await openKeeper(folder, { calls });
     await expect(openKeeper(folder, { calls })).rejects.toThrow('is in use');
     node.close();
@@ -66,7 +67,8 @@ describe.each(['win32', 'darwin'] as const)('on %s', (platform) => {
   });
 
   test('records are compacted', async () => {
-    const [calls, folder] = [pretend(platform), temporaryFolder()];
+    const calls = pretend(platform);
+    const folder = temporaryFolder();
     const compacted = (_: string, records: readonly unknown[]) => records.slice(-1);
     const protocol = {
       ...keeper,
@@ -92,11 +94,13 @@ describe.each(['win32', 'darwin'] as const)('on %s', (platform) => {
   });
 
   test('a Raft store keeps a value over a restart', async () => {
-    const [calls, home] = [pretend(platform), temporaryFolder()];
+    const calls = pretend(platform);
+    const home = temporaryFolder();
     const protocol = raft({ servers: ['s1'], clients: ['c1'] });
     const outcomeOf = async (operation: unknown) => {
       const open = (self: string) => openKeeper(join(home, self), { protocol, self, calls });
-      const [server, client] = [await open('s1'), await open('c1')];
+      const server = await open('s1');
+      const client = await open('c1');
       server.node.start(new Map([['c1', client.node.port]]));
       client.node.start(new Map([['s1', server.node.port]]));
       const hasLeader = () =>

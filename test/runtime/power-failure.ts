@@ -47,9 +47,11 @@ export function volatileDisk(folder: string, beforeSync: () => void): VolatileDi
   let begun = 0;
   const latest = new Map<number, number>();
   const beginSync = (file: number): (() => void) => {
-    const [{ ino }, order] = [fstatSync(file), ++begun];
+    const { ino } = fstatSync(file);
+    const order = ++begun;
     const path = folders.find((each) => statSync(each).ino === ino);
-    const [listing, bytes] = [path && list(path), held.has(ino) && readAll(systemCalls, file)];
+    const listing = path && list(path);
+    const bytes = held.has(ino) && readAll(systemCalls, file);
     return () => {
       if (order < (latest.get(ino) ?? 0)) return;
       latest.set(ino, order);
@@ -81,7 +83,8 @@ export function volatileDisk(folder: string, beforeSync: () => void): VolatileDi
   const leave: VolatileDisk['leave'] = (target, isLost) => {
     mkdirSync(join(target, 'files'), { recursive: true });
     for (const path of folders) {
-      const [synced, present] = [listings.get(path), list(path)];
+      const synced = listings.get(path);
+      const present = list(path);
       for (const name of new Set([...(synced?.keys() ?? []), ...present.keys()])) {
         const ino = (isLost() ? synced : present)?.get(name);
         if (ino === undefined) continue;

@@ -118,7 +118,8 @@ test('a copy that lacks nothing is admitted, also after a compaction and without
 
 test('a start of a copy is not taken for the start of the original with the same number', () => {
   const copied = withNewStart([], 5);
-  const [original, copy] = [withNewStart(copied, 5), withNewStart(copied, 5)];
+  const original = withNewStart(copied, 5);
+  const copy = withNewStart(copied, 5);
   const seen = original.at(-1) as Position;
   expect([original, copy].map((timeline) => hasReached(timeline, seen))).toEqual([true, false]);
 });

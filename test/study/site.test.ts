@@ -134,7 +134,8 @@ describe.skipIf(isSkipped).each(selectedProtocols)(`the page of %s${skipNote}`, 
     await follow(page, '#view=explore');
     await clickFor(page, '#options button');
     expect(page.url()).toContain('#path=');
-    const [{ hash }, shown] = [new URL(page.url()), await textOf(page, '#stage .stepper')];
+    const { hash } = new URL(page.url());
+    const shown = await textOf(page, '#stage .stepper');
     await follow(page, '#view=explore');
     if (name === 'two-phase-commit') await reload(page);
     await follow(page, hash);

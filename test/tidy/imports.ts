@@ -48,7 +48,8 @@ const openParts = ['scripts', 'study', 'test', 'bench', 'bin', 'vitest.config.ts
 
 /** May a file import another one of the repository? */
 function allows(from: string, to: string): boolean {
-  const [part, other] = [partOf(from), partOf(to)];
+  const part = partOf(from);
+  const other = partOf(to);
   // Only its command imports the study site.
   if (other === 'study') return ['study', 'test'].includes(part) || from === 'scripts/site.ts';
   // The fuzzers and benchmarks in scripts/dev look inside the parts, as tests do.

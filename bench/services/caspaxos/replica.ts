@@ -27,7 +27,9 @@ type Answer = Durable & {
 
 export const port = 7000;
 const file = 'acceptor.journal';
-const [timeoutMillis, backoffMillis, attemptsMax] = [80, 40, 3];
+const timeoutMillis = 80;
+const backoffMillis = 40;
+const attemptsMax = 3;
 
 export class Replica {
   /** Replaced only after it is on the disk. */

@@ -20,7 +20,9 @@ import {
 type Durable = { term: number; vote: string | null; log: Entry[] };
 
 const file = 'raft.json';
-const [heartbeatMillis, timeoutMillis, batchMax] = [50, 150, 2];
+const heartbeatMillis = 50;
+const timeoutMillis = 150;
+const batchMax = 2;
 
 export class Replica {
   /** Replaced only after it is on the disk. */

@@ -17,7 +17,8 @@ export type Message<Type = Content['type']> = Extract<Content, { type: Type }> &
   term: number;
 };
 
-export const [peerPort, clientPort] = [7000, 7001];
+export const peerPort = 7000;
+export const clientPort = 7001;
 
 export function readLines<T>(socket: net.Socket, receive: (value: T) => void): void {
   let rest = '';

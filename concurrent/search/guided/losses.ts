@@ -7,7 +7,8 @@ import { types } from 'node:util';
 
 type Length = () => number;
 
-const [depthMax, fieldsMax] = [2, 50];
+const depthMax = 2;
+const fieldsMax = 50;
 
 const fieldOf = (owner: object, name: string): unknown =>
   Object.getOwnPropertyDescriptor(owner, name)?.value;

@@ -11,7 +11,8 @@ import { type Attempt, isSameViolation, planOf, type Trial } from '../trial.ts';
 import { drawPhases, Walk } from './walk.ts';
 
 /** The steps that the phases may take, and then the calls and the plan. */
-const [phaseSteps, planSteps] = [40_000, 15_000];
+const phaseSteps = 40_000;
+const planSteps = 15_000;
 const redrawsMax = 100;
 
 const sizeOf = ({ program, recording }: Trial): number =>
@@ -28,7 +29,8 @@ async function removeParts<T>(
 }
 
 export async function shrinkGuided(test: Test, first: Trial, attempt: Attempt): Promise<Trial> {
-  let [best, stepsLeft] = [first, phaseSteps];
+  let best = first;
+  let stepsLeft = phaseSteps;
   const consider = async (program: Program, chooser: Chooser): Promise<void> => {
     if (stepsLeft <= 0 || program.clients.length === 0) return;
     const trial = await attempt(program, chooser);
@@ -44,7 +46,8 @@ export async function shrinkGuided(test: Test, first: Trial, attempt: Attempt): 
   // One new phase may do the work of several.
   const random = seededRandom(1);
   for (let left = redrawsMax; left > 0 && phases().length > 0; left--) {
-    const [at, count] = [random() * phases().length, 1 + random() * 3];
+    const at = random() * phases().length;
+    const count = 1 + random() * 3;
     await withPhases(phases().toSpliced(at, count, ...drawPhases(random, 1)));
   }
   stepsLeft = planSteps;

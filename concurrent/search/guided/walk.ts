@@ -34,7 +34,8 @@ interface Flow {
 }
 
 /** Some hosts exchange packets for ever, and some timers are hours away. */
-const [phaseStepsMax, idleTimersMax] = [300, 30];
+const phaseStepsMax = 300;
+const idleTimersMax = 30;
 
 /** What packets that are released together have in common. */
 const likenesses: readonly (readonly (keyof Packet)[])[] = [
@@ -48,7 +49,8 @@ const likenesses: readonly (readonly (keyof Packet)[])[] = [
  * No phase begins after this many steps, or with this many packets in flight. They must all arrive
  * within `stepsMax`.
  */
-const [walkStepsMax, backlogMax] = [2000, 300];
+const walkStepsMax = 2000;
+const backlogMax = 300;
 
 export function drawPhases(random: () => number, length = 20): readonly number[] {
   return Array.from({ length }, () => Math.floor(random() * 2 ** 31));
@@ -121,7 +123,8 @@ export class Walk implements Chooser {
   }
 
   *#phase(): Steps {
-    const [mix, { chance, pick }] = [this.#mix, this.#random];
+    const mix = this.#mix;
+    const { chance, pick } = this.#random;
     yield* this.#cluster.recoveries.filter(() => chance(odds.recoverFirst));
     if (this.#culprit !== undefined || chance(mix.failover)) return yield* this.#failOver();
     const crash = chance(mix.reboot) ? this.#crash() : undefined;
@@ -146,7 +149,8 @@ export class Walk implements Chooser {
   }
 
   *#call(): Steps {
-    const [mix, { chance, pick }] = [this.#mix, this.#random];
+    const mix = this.#mix;
+    const { chance, pick } = this.#random;
     for (
       let rate = this.#cluster.calls().open > 0 ? mix.callIfBusy : mix.callIfIdle;
       chance(rate);
@@ -179,7 +183,9 @@ export class Walk implements Chooser {
 
   /** Chooses the host that the next disturbance strikes. */
   #host(): string {
-    const [mix, { chance, pick }, { leader, active }] = [this.#mix, this.#random, this.#packets];
+    const mix = this.#mix;
+    const { chance, pick } = this.#random;
+    const { leader, active } = this.#packets;
     const others = this.#hosts.filter((host) => host !== this.#victim);
     const likely = chance(mix.leaderAsVictim)
       ? leader
@@ -207,7 +213,9 @@ export class Walk implements Chooser {
    * its next one.
    */
   *#reboot(crash: Event): Steps {
-    const [host, mix, { chance }] = [crash.target!, this.#mix, this.#random];
+    const host = crash.target!;
+    const mix = this.#mix;
+    const { chance } = this.#random;
     const echoes = this.#crashed.includes(host) && chance(odds.echoAfterReboot);
     const saves = !echoes && chance(mix.saveAnswers);
     this.#crashed.push(host);
@@ -224,7 +232,8 @@ export class Walk implements Chooser {
 
   /** A late packet blocks the rest of its connection, so fewer of those stay late. */
   #recut(cut: Cut): void {
-    const [mix, { chance }] = [this.#mix, this.#random];
+    const mix = this.#mix;
+    const { chance } = this.#random;
     const lateMax = !chance(mix.keepHeld)
       ? rank.late
       : chance(mix.keepFree)
@@ -240,7 +249,8 @@ export class Walk implements Chooser {
    * Lets a waiting packet arrive, rather one of a rare type, and mostly others that are like it.
    */
   #release(): boolean {
-    const [{ pick }, { waiting, counts }] = [this.#random, this.#packets];
+    const { pick } = this.#random;
+    const { waiting, counts } = this.#packets;
     if (waiting.length === 0) return false;
     const types = [...new Set(waiting.map(({ type }) => type))];
     const [rare] = [pick(types), pick(types)].sort((a, b) => counts.get(a)! - counts.get(b)!);
@@ -254,8 +264,10 @@ export class Walk implements Chooser {
 
   /** Ends when a call returns, at some round of messages, or when time brings nothing new. */
   *#flow(flow: Flow): Steps {
-    const [mix, { chance, pick, below }] = [this.#mix, this.#random];
-    const [cluster, packets] = [this.#cluster, this.#packets];
+    const mix = this.#mix;
+    const { chance, pick, below } = this.#random;
+    const cluster = this.#cluster;
+    const packets = this.#packets;
     const { ended } = cluster.calls();
     const typesMax = !flow.isWhole && chance(mix.interrupt) ? 1 + below(6) : Infinity;
     const [first, second] = chance(mix.slowDisk)
@@ -293,7 +305,10 @@ export class Walk implements Chooser {
    */
   #timers(waits: boolean): () => Event | undefined {
     const { kinds, inFlight } = this.#packets;
-    let [known, millisLeft, timersLeft, isCounted] = [-1, 0, 0, false];
+    let known = -1;
+    let millisLeft = 0;
+    let timersLeft = 0;
+    let isCounted = false;
     return () => {
       const timer = this.#cluster.timer();
       if (timer === undefined || timer.millis === 0) return timer?.event;

@@ -13,7 +13,8 @@ export interface Element {
 
 export type Document = Record<string, unknown>;
 
-export const [documentType, arrayType] = [3, 4];
+export const documentType = 3;
+export const arrayType = 4;
 
 /** The length of each type's value, or else how many bytes it has besides those that it counts. */
 const fixedBytes: Readonly<Record<number, number>> = {
@@ -40,7 +41,8 @@ const uncountedBytes: Readonly<Record<number, number>> = {
   14: 4,
   15: 0,
 };
-const [regExpType, uuidSubtype] = [11, 4];
+const regExpType = 11;
+const uuidSubtype = 4;
 
 function lengthOf(type: number, rest: Buffer): number {
   if (type === regExpType) return rest.indexOf(0, rest.indexOf(0) + 1) + 1;

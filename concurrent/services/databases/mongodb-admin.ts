@@ -18,7 +18,8 @@ interface Operation {
 
 const connectMillis = 5000;
 /** The server waits at most 100 ms before it retries a write. */
-const [retryMillisMax, pollMillis] = [500, 2];
+const retryMillisMax = 500;
+const pollMillis = 2;
 const exactValues = { promoteValues: false, promoteLongs: false, bsonRegExp: true };
 
 export class MongoAdmin {

@@ -21,9 +21,15 @@ export interface Message {
   readonly opacity?: string;
 }
 
-const [opReply, opQuery, opCompressed, opMsg] = [1, 2004, 2012, 2013];
-export const [flagsAt, checksumFlag, moreToComeFlag] = [16, 1, 2];
-const [headerBytes, tlsHandshake] = [16, 0x03_16];
+const opReply = 1;
+const opQuery = 2004;
+const opCompressed = 2012;
+const opMsg = 2013;
+export const flagsAt = 16;
+export const checksumFlag = 1;
+export const moreToComeFlag = 2;
+const headerBytes = 16;
+const tlsHandshake = 0x03_16;
 
 const documentAt = (bytes: Buffer, at: number): Buffer =>
   bytes.subarray(at, at + Math.max(5, bytes.readUInt32LE(at)));

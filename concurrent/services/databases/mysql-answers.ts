@@ -40,11 +40,17 @@ export interface Answer {
   readonly rows: string[];
 }
 
-const [ok, moreData, localFile, eof, error] = [0, 1, 0xfb, 0xfe, 0xff];
-const [moreResults, cursorExists] = [8, 0x40];
+const ok = 0;
+const moreData = 1;
+const localFile = 0xfb;
+const eof = 0xfe;
+const error = 0xff;
+const moreResults = 8;
+const cursorExists = 0x40;
 /** MariaDB's capability to leave out the columns of a prepared statement. */
 const cachedColumns = 16;
-const [progressCode, fastLogin] = [0xff_ff, 3];
+const progressCode = 0xff_ff;
+const fastLogin = 3;
 const shownRowsMax = 8;
 const changesRows = /^\s*(insert|replace|update|delete|load|with)\b/i;
 

@@ -124,7 +124,9 @@ export function databaseOfLogin(bytes: Buffer): string | undefined {
 }
 
 const integerBytes: Readonly<Record<number, number>> = { 1: 1, 2: 2, 3: 4, 8: 8, 9: 4, 13: 2 };
-const [floatType, doubleType, nullType] = [4, 5, 6];
+const floatType = 4;
+const doubleType = 5;
+const nullType = 6;
 const dateTypes = [7, 10, 12];
 const unsignedFlag = 0x8000;
 

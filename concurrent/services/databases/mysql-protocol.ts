@@ -60,7 +60,8 @@ const codes = {
 const simpleCodes = [9, 0x0e, 0x1a, 0x1b];
 /** MariaDB's id for the statement that was prepared last. */
 const lastPrepared = 0xff_ff_ff_ff;
-const [inTransaction, hasParameterCount] = [1, 8];
+const inTransaction = 1;
+const hasParameterCount = 8;
 
 const login = (reader: AnswerReader): Reading => reader.login();
 const single = (reader: AnswerReader): Reading => reader.single();

@@ -12,7 +12,8 @@ export function encode(type: string, body = ''): Buffer {
   return message;
 }
 
-export const [sync, flush] = [encode('S'), encode('H')];
+export const sync = encode('S');
+export const flush = encode('H');
 
 export const typeOf = (message: Buffer): string => String.fromCharCode(message[0]!);
 

@@ -146,7 +146,8 @@ export async function markSequences(admin: Client, second: Client): Promise<() =
   const { rows } = await admin.query(`
     select name, quote_literal(name) as literal from pg_sequences, format('%I.%I', schemaname, sequencename) name
     where schemaname <> '${schema}' and ${sequenceMark} between min_value and max_value`);
-  let [mark, undo] = ['', ''];
+  let mark = '';
+  let undo = '';
   for (const { name, literal } of rows) {
     // pg_sequences has no value for a sequence that was restarted. No setval is rolled back, so
     // none may fail.

@@ -6,7 +6,8 @@
 
 const offsetMillis = 1.5e12;
 /** Stored times lie between these two, and real ones above. */
-const [storedMin, storedMax] = [1e11, 1.5e12];
+const storedMin = 1e11;
+const storedMax = 1.5e12;
 
 /**
  * Functions over `real` and `now`. To claim an entry that has been deleted would drop it, so those

@@ -58,7 +58,8 @@ export function unquoted(
   return { prefix, quote, code: plain };
 }
 
-const [briefLength, lengthMax] = [60, 120];
+const briefLength = 60;
+const lengthMax = 120;
 
 /** What a long statement loses, in this order. Values and conditions stay. */
 const omissions: readonly (readonly [RegExp, string])[] = [

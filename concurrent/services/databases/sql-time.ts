@@ -68,7 +68,8 @@ export function onVirtualClock(
   isBody = false,
 ): string {
   if (!mentionsTime.test(sql)) return sql;
-  let [result, done] = ['', 0];
+  let result = '';
+  let done = 0;
   const replace = (from: Token, to: Token, text: string): void => {
     result += sql.slice(done, from.start) + text;
     done = to.end;

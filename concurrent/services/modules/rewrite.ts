@@ -83,7 +83,8 @@ class Rewriter {
 
   script(): string {
     this.#visit(this.#program, true);
-    let [code, at] = ['', 0];
+    let code = '';
+    let at = 0;
     for (const [start, end, text] of this.#edits.sort((a, b) => a[0] - b[0] || a[1] - b[1])) {
       code += this.#text.slice(at, start) + text + this.#text.slice(start, end).replace(/.+/g, '');
       at = end;

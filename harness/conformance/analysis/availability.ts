@@ -74,7 +74,8 @@ function warmedUp(plan: Plan): Experiment {
 function observe(experiment: Experiment): Period {
   const { session, phaseTicks } = experiment;
   experiment.advance(phaseTicks);
-  const [from, before] = [session.now, session.meter.phase.successes];
+  const from = session.now;
+  const before = session.meter.phase.successes;
   const made = experiment.advance(2 * phaseTicks);
   const hung = experiment
     .openCalls()

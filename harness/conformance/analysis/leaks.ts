@@ -67,7 +67,8 @@ function restAfter(plan: Plan, length: number): { readonly rest: Rest; readonly 
   const idle = meter.begin('rest');
   experiment.advance(plan.ticks);
   const machines = [...driver.machines.values()];
-  const [state, disk] = [sizesOf('stateGrowth', machines), sizesOf('diskGrowth', machines)];
+  const state = sizesOf('stateGrowth', machines);
+  const disk = sizesOf('diskGrowth', machines);
   const rest = {
     successes: loaded.successes,
     stateBytes: state.bytes,

@@ -67,7 +67,8 @@ export async function fuzz(model: Model, spec: Spec, options: FuzzOptions): Prom
   const { seed, seconds = Infinity, events = Infinity, corpora = [], mayContinue } = options;
   const begun = performance.now();
   const states = new Map<Feature, FuzzRound['states'][number]>();
-  let [now, pausedAt] = [0, 0];
+  let now = 0;
+  let pausedAt = 0;
   const onState = (state: Feature): void => {
     if (!states.has(state)) states.set(state, [state, now, counts.events]);
   };

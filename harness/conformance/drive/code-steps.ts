@@ -60,7 +60,8 @@ export function optionFor(
   try {
     const step = applyDetailed(world, event);
     if (step === undefined) return undefined;
-    const [from, to] = [session.stateOf(world), session.stateOf(step.after)];
+    const from = session.stateOf(world);
+    const to = session.stateOf(step.after);
     return { event, step, from, to, answer: session.explainsBetween(step, from, to) };
   } catch (error) {
     if (!isModelError(error)) throw error;

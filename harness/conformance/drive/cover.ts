@@ -95,7 +95,8 @@ class Coverer {
       event: undefined,
     });
     let complete = true;
-    let [waiting, spare] = [0, 0];
+    let waiting = 0;
+    let spare = 0;
     while (this.#wrong === undefined) {
       const visit = this.#waiting[waiting];
       if (visit !== undefined) {

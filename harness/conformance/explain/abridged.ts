@@ -9,9 +9,11 @@ import { dataDifferences } from '../lib/data-difference.ts';
 import { cut } from '../lib/text.ts';
 
 /** The characters of a value in a state or a record, and of one in a message. */
-const [valueMax, fieldMax] = [32, 16];
+const valueMax = 32;
+const fieldMax = 16;
 /** The characters of the fields of a message that arrives, and of one that is sent. */
-const [arrivedMax, sentMax] = [44, 16];
+const arrivedMax = 44;
+const sentMax = 16;
 /** The characters of all changes of one step. */
 const changesMax = 170;
 
@@ -91,7 +93,8 @@ function effectTexts(effects: readonly Effect[], previousRecord: unknown): reado
       previous = effect.record;
     } else if (effect.kind === 'send') {
       const { type, source, dest } = effect.message;
-      const [content, next] = [sent(effect.message), effects[index + 1]];
+      const content = sent(effect.message);
+      const next = effects[index + 1];
       dests.push(dest);
       if (next?.kind === 'send' && next.message.type === type && sent(next.message) === content)
         continue;

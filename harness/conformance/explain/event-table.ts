@@ -108,9 +108,11 @@ const briefActionMax = 26;
 /** A run of up to this many events is shown whole. */
 const rowsMax = 60;
 /** The rows of settling before its cycle, and those of the cycle. */
-const [settlingRowsMax, cycleRowsMax] = [12, 10];
+const settlingRowsMax = 12;
+const cycleRowsMax = 10;
 /** The lines that the effects of a step may take, and likewise its changes; and those at fault. */
-const [noteLinesMax, lastNoteLinesMax] = [3, 6];
+const noteLinesMax = 3;
+const lastNoteLinesMax = 6;
 
 /** A table that fits the width of the screen. */
 export function briefEventLines(session: Session, run: Run): readonly string[] {
@@ -159,7 +161,8 @@ export function briefEventLines(session: Session, run: Run): readonly string[] {
 
 /** `30 events, of which 12 are not shown:` */
 function counted(all: number, shown: readonly number[]): string {
-  const [events, hidden] = [all === 1 ? '1 event' : `${all} events`, all - shown.length];
+  const events = all === 1 ? '1 event' : `${all} events`;
+  const hidden = all - shown.length;
   if (hidden === 0) return `${events}:`;
   return `${events}, of which ${hidden} ${hidden === 1 ? 'is' : 'are'} not shown:`;
 }

@@ -21,7 +21,8 @@ const stateLinesMax = 5;
  * before or after the step.
  */
 export function changesOf({ node, before, after }: Applied, isWhole = false): string {
-  const [was, is] = [before.nodes.get(node), after.nodes.get(node)];
+  const was = before.nodes.get(node);
+  const is = after.nodes.get(node);
   if (was?.up !== true || is?.up !== true) return '';
   const isShort = (value: unknown): boolean =>
     Array.isArray(value) && showValue(value).length <= listMax;
@@ -48,7 +49,8 @@ function unlessCyclic(describe: () => string): string {
 
 /** The effects of a step and its changes, for the brief report. */
 export function briefNotesOf(step: Applied): readonly [effects: string, changes: string] {
-  const [was, is] = [step.before.nodes.get(step.node), step.after.nodes.get(step.node)];
+  const was = step.before.nodes.get(step.node);
+  const is = step.after.nodes.get(step.node);
   const isUp = was?.up === true && is?.up === true;
   return [abridgedStep(step), isUp ? unlessCyclic(() => abridgedChanges(was.state, is.state)) : ''];
 }

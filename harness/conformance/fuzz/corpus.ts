@@ -35,7 +35,8 @@ interface States {
 const statesMax = 20_000;
 
 /** A choice compares a state with this many others, and counts as this many visits. */
-const [rivals, visitsOfStart] = [5, 4];
+const rivals = 5;
+const visitsOfStart = 4;
 
 /** The cost by which the latest world of a state may exceed the cheapest. */
 const slack = 50;

@@ -47,7 +47,8 @@ export class EntryStates {
   of(world: World, before: World, onState: OnState): void {
     const keys = new Set<string>();
     for (const node of this.#nodes) {
-      const [was, is] = [this.#tablesOf(before, node), this.#tablesOf(world, node)];
+      const was = this.#tablesOf(before, node);
+      const is = this.#tablesOf(world, node);
       if (was === is) continue;
       if (was.words !== is.words || was.timers !== is.timers)
         onState('timers', mix(is.words, is.timers));

@@ -65,7 +65,8 @@ const allSearches = Object.keys(shares) as readonly Search[];
  * The effort of one event, relative to one of a walk: with the simulator's strict checks and a
  * specification, and without.
  */
-const [checkedEffort, settledEffort] = [12, 4];
+const checkedEffort = 12;
+const settledEffort = 4;
 /** The effort of drawing a batch that has no history of its kind. */
 const emptyBatchEffort = 5_000;
 /**
@@ -77,7 +78,8 @@ const confirmationShare = 0.2;
  * The walks in one setting get this share of all events so far, so that a search grows both wider
  * and deeper.
  */
-const [settingShare, settingEventsMin] = [0.04, 1_000];
+const settingShare = 0.04;
+const settingEventsMin = 1_000;
 
 /**
  * A guided search, with the stage on which its runs are checked. A setting's is made on demand,

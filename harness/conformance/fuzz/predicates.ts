@@ -49,7 +49,8 @@ export class Predicates {
   adder(place: Place): ((view: View, state: Feature) => void) | undefined {
     if (place.reached.length === 0) return undefined;
     const holding = this.#featureOf(reachedIn(this.#model, [place.world]));
-    const [reached, cost] = [mix(this.#featureOf(place.reached), holding), costOf(place)];
+    const reached = mix(this.#featureOf(place.reached), holding);
+    const cost = costOf(place);
     return (view, state) => {
       if (!wholeViews.includes(view)) return;
       for (const name of place.reached)
@@ -61,7 +62,8 @@ export class Predicates {
   choose(random: Random): Place | undefined {
     if (this.#arrivals.size === 0 || !random.chance(odds.fromPredicate)) return undefined;
     const all = [...this.#arrivals];
-    const [one, other] = [random.pick(all), random.pick(all)];
+    const one = random.pick(all);
+    const other = random.pick(all);
     const [name] = one[1] <= other[1] ? one : other;
     return this.#corpus.choose(`sometimes ${name}`, random);
   }

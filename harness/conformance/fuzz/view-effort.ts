@@ -16,7 +16,8 @@ export class ViewEffort {
   draw(among: readonly View[], { chance, pick }: Random): View {
     const untried = among.find((view) => !this.#yields.has(view));
     if (untried !== undefined || chance(odds.anyView)) return untried ?? pick(among);
-    let [chosen, total] = [pick(among), 0];
+    let chosen = pick(among);
+    let total = 0;
     for (const view of among) {
       const weight = this.#yields.get(view) ?? 0;
       total += weight;

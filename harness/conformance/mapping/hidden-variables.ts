@@ -65,7 +65,8 @@ export class CandidateStates {
       explained.push({ kind: 'stutter' });
       return undefined;
     }
-    const [before, after] = [this.#seen(step.before), this.#seen(step.after)];
+    const before = this.#seen(step.before);
+    const after = this.#seen(step.after);
     const nothingSeen = before.every((value, i) => value === after[i]);
     const readings = this.#session.readingsOf(step);
     const paths = new Map<State, Path>();
@@ -210,7 +211,8 @@ export class CandidateStates {
       ({ path: place, values: [spec, code] }) => `${place} ${spec}, not ${code}`,
     );
     const by = actions.map(showAction).join(', then ') || 'a stutter';
-    const [from, at] = [path[0] as State, path[Math.max(0, path.length - 2)] as State];
+    const from = path[0] as State;
+    const at = path[Math.max(0, path.length - 2)] as State;
     const failing = Math.max(0, actions.length - 1);
     return {
       from,

@@ -88,10 +88,12 @@ export function brokenProperty(
   { actions, path }: Pick<Allowed, 'actions' | 'path'>,
 ): Forbidden | undefined {
   for (const failing of actions.keys()) {
-    const [from, to] = [path[failing] as State, path[failing + 1] as State];
+    const from = path[failing] as State;
+    const to = path[failing + 1] as State;
     const name = spec.violatedStep(from, to);
     if (name === undefined) continue;
-    const [before, after] = [path[0] as State, path.at(-1) as State];
+    const before = path[0] as State;
+    const after = path.at(-1) as State;
     return { kind: 'forbidden', actions, failing, from, before, after, broken: { name, to } };
   }
   return undefined;

@@ -49,7 +49,8 @@ export function couldBeSteady(
   for (let round = 0; round <= steps.length; round++) {
     let pushed = false;
     for (const { from, to, ticks, least } of bounds) {
-      const [start, end] = [times[from] as number, times[to] as number];
+      const start = times[from] as number;
+      const end = times[to] as number;
       if (least ? push(to, start + ticks) : push(from, end - ticks)) pushed = true;
     }
     if (!pushed) return true;

@@ -100,7 +100,8 @@ export class ArgumentEdges {
     const { states } = this.#session;
     if (!this.#note(source, { name, args }, target)) return;
     for (const twin of this.#twins) {
-      const [from, to] = [states.canonical(twin(source)), states.canonical(twin(target))];
+      const from = states.canonical(twin(source));
+      const to = states.canonical(twin(target));
       this.#note(from, { name, args: twin(args) }, to);
     }
   }

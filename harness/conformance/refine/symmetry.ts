@@ -165,7 +165,8 @@ function difference(
   { renaming, twin }: { renaming: Renaming; twin: (state: State) => State },
 ): string | undefined {
   const other = renameWorld(world, renaming);
-  const [wanted, found] = [twin(session.stateOf(world)), session.stateOf(other)];
+  const wanted = twin(session.stateOf(world));
+  const found = session.stateOf(other);
   if (wanted.some((value, i) => value !== found[i])) return 'the abstract state differs';
   const after = (from: World): readonly World[] =>
     eventsIn(scope, from).flatMap((event) => applyDetailed(from, event)?.after ?? []);

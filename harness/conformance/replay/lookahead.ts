@@ -123,7 +123,8 @@ function sameInOrder(a: unknown, b: unknown): boolean {
 /**
  * A hash reads this many levels, and characters of a string. A collision only repeats a preview.
  */
-const [hashedDepth, hashedLength] = [5, 48];
+const hashedDepth = 5;
+const hashedLength = 48;
 
 function hashOf(value: unknown, depth: number): number {
   let hash = typeof value === 'number' ? value | 0 : Number(value === true);

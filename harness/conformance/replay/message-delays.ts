@@ -40,7 +40,8 @@ export class MessageDelays {
     const roll = (salt: number): number => (choice === 0 ? 1 : (mix(choice, salt) % 1000) / 1000);
     for (const [index, message] of network.inFlight.entries()) {
       if (this.#transits.has(message)) continue;
-      const [link, isLate] = [linkOf(message), roll(index) < this.#lateShare];
+      const link = linkOf(message);
+      const isLate = roll(index) < this.#lateShare;
       this.#transits.set(message, {
         sentAt: time,
         link,

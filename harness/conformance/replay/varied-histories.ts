@@ -75,7 +75,8 @@ function drawsOf({ replay: { settings } }: Model): fc.Arbitrary<Draw> {
     settings === undefined
       ? fc.constant(undefined)
       : callModel('settings.draw', () => settings.draw(fc));
-  const [down, planSeed] = [fc.noShrink(fc.nat()), fc.noShrink(fc.nat())];
+  const down = fc.noShrink(fc.nat());
+  const planSeed = fc.noShrink(fc.nat());
   return fc.noBias(fc.record({ setting, down, planSeed }));
 }
 

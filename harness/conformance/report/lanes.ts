@@ -77,11 +77,13 @@ const letterWidth = 6;
 
 function arrowView(arrow: Arrow, index: number, { nodes, width, name }: Sheet): Markup {
   const { label, content, source, dest, sent, ended, fate } = arrow;
-  const [first, last] = [Math.max(0, nodes.indexOf(source)), nodes.indexOf(dest)];
+  const first = Math.max(0, nodes.indexOf(source));
+  const last = nodes.indexOf(dest);
   const isDelivered = fate === 'delivered';
   // A message that has not arrived ends between two lanes.
   const short = last < 0 || last === first ? first + 0.45 : last - Math.sign(last - first) / 2;
-  const [from, to] = [xOf(first, nodes.length), xOf(isDelivered ? last : short, nodes.length)];
+  const from = xOf(first, nodes.length);
+  const to = xOf(isDelivered ? last : short, nodes.length);
   const end = yOf(ended ?? sent + 0.45);
   const line = (kind: Markup | false) =>
     markup`<line ${kind} x1="${from}%" y1="${yOf(sent)}" x2="${to}%" y2="${end}"/>`;

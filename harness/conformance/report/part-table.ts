@@ -213,7 +213,8 @@ function ofConfig(result: CheckResult): Case {
 
 function ofMutant(mutant: MutantResult): Case {
   const { name, source, code } = mutant;
-  const [at, summary] = [`'${name}'`, `survived: ${name}`];
+  const at = `'${name}'`;
+  const summary = `survived: ${name}`;
   const about = { name: `mutant ${name}`, seconds: code?.seconds ?? 0 };
   const outdated = outdatedPatches([mutant]).map((text) => warning(text, at));
   if (!survives(mutant)) return { ...about, skipped: code?.error, problems: outdated };

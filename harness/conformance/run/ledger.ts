@@ -122,7 +122,8 @@ export class Ledger {
     this.declare(model);
     const entries = (kind: AccountKind) =>
       declared[kind](model).map((name) => this.#entry(kind, name));
-    const [ofStates, ofSteps] = [entries('invariants'), entries('stepProperties')];
+    const ofStates = entries('invariants');
+    const ofSteps = entries('stepProperties');
     const counted =
       <A extends unknown[], R>(entry: Entry | undefined, check: (...args: A) => R) =>
       (...args: A): R => {

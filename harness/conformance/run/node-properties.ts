@@ -54,7 +54,8 @@ function checkOwnStep(
   { node, event, effects, before, after }: Applied,
   onApplied?: OnApplied,
 ): Finding | undefined {
-  const [was, is] = [before.nodes.get(node), after.nodes.get(node)];
+  const was = before.nodes.get(node);
+  const is = after.nodes.get(node);
   if (is?.up !== true) return undefined;
   if (event.type === 'restart') return checkState(model, after, node, onApplied);
   if (!handled.includes(event.type)) return undefined;

@@ -23,7 +23,8 @@ export function toHistory(recorded: readonly RecordedOperation[]): History {
   return recorded.map((entry): Operation => {
     const { operation: input, return: returned, outcome } = entry;
     const lives = unknowns.get(entry.process) ?? 0;
-    const [process, invoke] = [entry.process + "'".repeat(lives), 2 * entry.invoke];
+    const process = entry.process + "'".repeat(lives);
+    const invoke = 2 * entry.invoke;
     if (outcome === undefined || outcome.type === 'info' || returned === undefined) {
       unknowns.set(entry.process, lives + 1);
       return { process, input, invoke, outcome: 'info', return: Number.POSITIVE_INFINITY };

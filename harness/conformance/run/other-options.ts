@@ -42,7 +42,8 @@ export function restartSettingOf(model: Model, setting: unknown, other: unknown)
     inVariation(model, { setting: each }).replay.protocol;
   const kept = model.replay.settings?.keptOptions ?? [];
   const isRecord = typeof other === 'object' && other !== null && !Array.isArray(other);
-  let [current, protocol] = [setting, protocolIn(setting)];
+  let current = setting;
+  let protocol = protocolIn(setting);
   for (const [name, value] of isRecord ? Object.entries(other) : [['', other] as const]) {
     const next = isRecord ? { ...(current as object), [name]: value } : value;
     if (textOf(next) === textOf(current)) continue;

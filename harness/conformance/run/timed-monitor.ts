@@ -89,6 +89,7 @@ export class ObservedRun {
 }
 
 function nodeStep({ node, event, effects, before, after }: Applied, at: number): TimedStep {
-  const [was, is] = [before.nodes.get(node)?.state, after.nodes.get(node)?.state];
+  const was = before.nodes.get(node)?.state;
+  const is = after.nodes.get(node)?.state;
   return { at, node, event, effects, before: was, after: is };
 }

@@ -35,6 +35,7 @@ export function changeBy(
   world: World,
   message: Envelope,
 ): readonly [was: unknown, is: unknown] | undefined {
-  const [state, answer] = [world.nodes.get(message.dest)?.state, answerTo(world, message)];
+  const state = world.nodes.get(message.dest)?.state;
+  const answer = answerTo(world, message);
   return answer === undefined || sameData(answer.state, state) ? undefined : [state, answer.state];
 }

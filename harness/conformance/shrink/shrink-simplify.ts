@@ -125,7 +125,8 @@ function* renamed(nodes: readonly string[], events: readonly Event[]): Iterable<
   const firstUse = firstUses(nodes, events);
   for (const [i, a] of nodes.entries()) {
     for (const b of nodes.slice(i + 1)) {
-      const [useOfA, useOfB] = [firstUse.get(a), firstUse.get(b)];
+      const useOfA = firstUse.get(a);
+      const useOfB = firstUse.get(b);
       if (useOfB === undefined || (useOfA !== undefined && useOfA < useOfB)) continue;
       yield events.map((event) => swapNames(event, a, b) as Event);
     }

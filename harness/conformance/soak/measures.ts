@@ -107,7 +107,8 @@ export function measureGrowth(
   for (const name of growthBounds) {
     const sorted = (samples: readonly SizeSample[]): readonly Sizes[] =>
       samples.map((sample) => sample[name]).sort((a, b) => a.bytes - b.bytes);
-    const [before, after] = [sorted(early).at(-1), sorted(late)[0]];
+    const before = sorted(early).at(-1);
+    const after = sorted(late)[0];
     if (before === undefined || after === undefined) continue;
     const { slackBytes = 200 } = growthOf(session, name);
     session.measure(name, after.bytes / Math.max(1, before.bytes + slackBytes), () => ({

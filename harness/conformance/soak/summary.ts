@@ -249,7 +249,8 @@ export class Summary {
       const status = figure.measured > figure.limit ? 'violated' : 'met';
       return { name, status, limit: figure.limit, ...measured };
     }
-    const [reason, limit] = [this.#waivers.get(name), this.#limits.get(name)];
+    const reason = this.#waivers.get(name);
+    const limit = this.#limits.get(name);
     if (reason !== undefined) return { name, status: 'waived', reason, ...measured };
     if (limit !== undefined) return { name, status: 'not measured', limit };
     return figure === undefined ? undefined : { name, status: 'not stated', ...measured };

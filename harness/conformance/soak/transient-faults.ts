@@ -131,7 +131,8 @@ export class TransientFaultInjector {
       this.#driver.record({ type: 'rollBack', node, records: backup.persisted });
     }
     if (kind === 'bit rot' && file !== undefined) {
-      const [offset, bit] = [this.#random.below(bytes.length), this.#random.below(8)];
+      const offset = this.#random.below(bytes.length);
+      const bit = this.#random.below(8);
       machine.disk = flipBit(machine.disk, file, offset, bit) ?? machine.disk;
       this.#driver.record({ type: 'rot', node, file, offset, bit });
     }

@@ -56,7 +56,8 @@ export class Sample {
   #addChanges({ run, step }: Occurrence): void {
     const stateIn = ({ nodes }: World): unknown => nodes.get(step.node)?.state;
     // A restart is compared with the first start.
-    const [was, is] = [stateIn(step.before) ?? stateIn(run.initial), stateIn(step.after)];
+    const was = stateIn(step.before) ?? stateIn(run.initial);
+    const is = stateIn(step.after);
     if (was === is || is === undefined) return;
     const { changes, first } = this.#roleOf(run.initial, step.node);
     for (const { path, keys, value } of fieldsOf(is, run.initial.protocol.nodes)) {

@@ -63,7 +63,8 @@ export class Cover {
 
 /** The first index in an ascending list whose element is not below `value`. */
 export function lowerBound(sorted: ArrayLike<number>, value: number): number {
-  let [low, high] = [0, sorted.length];
+  let low = 0;
+  let high = sorted.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (sorted[middle]! < value) low = middle + 1;

@@ -79,12 +79,11 @@ function place(
   const lastSeen = present.reduce(last, add);
   const removeReturn = removal === undefined ? Number.POSITIVE_INFINITY : at(removal).return;
   if (removeReturn < at(lastSeen).invoke) return none([removal!, lastSeen]);
-  const [latest, earliest] = [
-    at(first).return,
+  const latest = at(first).return;
+  const earliest =
     removal === undefined
       ? Number.POSITIVE_INFINITY
-      : Math.max(at(removal).invoke, at(lastSeen).invoke),
-  ];
+      : Math.max(at(removal).invoke, at(lastSeen).invoke);
   // If the add and the remove can share a point they do, so no operation has to observe the element
   // between them.
   const moment = Math.max(at(add).invoke, earliest);

@@ -103,9 +103,11 @@ const compare = (a: number, b: number) => (a < b ? -1 : a > b ? 1 : 0);
 function merge(history: History, values: readonly ValueLifetime[]): number[] {
   const inserts = values.map(({ insert }) => insert);
   const removes = values.flatMap(({ remove }) => (remove === undefined ? [] : [remove]));
-  const [insertsEnd, removesEnd] = [firstReturns(history, inserts), firstReturns(history, removes)];
+  const insertsEnd = firstReturns(history, inserts);
+  const removesEnd = firstReturns(history, removes);
   const order: number[] = [];
-  let [inserted, removed] = [0, 0];
+  let inserted = 0;
+  let removed = 0;
   while (order.length < inserts.length + removes.length) {
     const insert = inserts[inserted];
     const remove = removes[removed];

@@ -29,7 +29,8 @@ export class RangeBest {
   /** The index of the minimum in [start, end), or `undefined` if all numbers there are infinite. */
   smallest(start: number, end: number): number | undefined {
     let best = -1;
-    let [left, right] = [this.#size + start, this.#size + end];
+    let left = this.#size + start;
+    let right = this.#size + end;
     for (; left < right; left >>= 1, right >>= 1) {
       if (left & 1) best = this.#better(best, this.#best[left++]!);
       if (right & 1) best = this.#better(best, this.#best[--right]!);

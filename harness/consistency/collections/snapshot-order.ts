@@ -100,7 +100,8 @@ function inTime(
   const operations = [...places.keys()];
   const byReturn = operations.toSorted((a, b) => history[a]!.return - history[b]!.return);
   const byInvoke = operations.toSorted((a, b) => history[a]!.invoke - history[b]!.invoke);
-  let [returned, latest] = [0, -1];
+  let returned = 0;
+  let latest = -1;
   for (const later of byInvoke) {
     for (; history[byReturn[returned]!]!.return < history[later]!.invoke; returned++) {
       const one = byReturn[returned]!;

@@ -69,7 +69,8 @@ class Nesting {
   }
 
   whole(): Component[] {
-    const [left, right] = [-1, this.#points.length];
+    const left = -1;
+    const right = this.#points.length;
     return this.#split({ start: 0, end: this.#values.length, left, right });
   }
 
@@ -99,7 +100,8 @@ class Nesting {
 
   /** A value that can be at the bottom of the component. */
   #root({ start, end, left, right }: Component): number | undefined {
-    const [from, to] = [this.#points[left]!, this.#points[right]!];
+    const from = this.#points[left]!;
+    const to = this.#points[right]!;
     for (;;) {
       const place = this.#waiting.smallest(start, end);
       if (place === undefined || this.#waiting.at(place) > from) break;
@@ -115,7 +117,8 @@ class Nesting {
   #split({ start, end, left, right }: Component): Component[] {
     const cuts = [...this.#cover.uncovered(left + 1, right), right];
     const components: Component[] = [];
-    let [from, place] = [left, start];
+    let from = left;
+    let place = start;
     for (const cut of cuts) {
       const first = place;
       place = cut === right ? end : lowerBound(this.#starts, cut);
@@ -139,7 +142,8 @@ class Nesting {
     const isLeft = (place: number) =>
       Math.min(this.#waiting.at(place), this.#first.at(place)) < Number.POSITIVE_INFINITY;
     const inside = places.filter(isLeft).map((place) => this.#values[place]!);
-    const [from, to] = [this.#points[left]!, this.#points[right]!];
+    const from = this.#points[left]!;
+    const to = this.#points[right]!;
     return none(operationsOf(coveringChain(inside, { from, to, open: true })));
   }
 }
@@ -161,7 +165,8 @@ export function withBriefValues(
   const brief = values.filter(({ insertReturn, removeInvoke }) => insertReturn >= removeInvoke);
   brief.sort((a, b) => a.removeInvoke - b.removeInvoke);
   const result: number[] = [];
-  let [next, time] = [0, Number.NEGATIVE_INFINITY];
+  let next = 0;
+  let time = Number.NEGATIVE_INFINITY;
   for (const operation of order) {
     time = Math.max(time, history[operation]!.invoke);
     for (; next < brief.length && brief[next]!.removeInvoke < time; next++)

@@ -75,17 +75,24 @@ const batchLength = 64;
 const depthMax = 500;
 
 const code = (character: string) => character.charCodeAt(0);
-const [newline, hash, quote, semicolon] = [code('\n'), code('#'), code('"'), code(';')];
+const newline = code('\n');
+const hash = code('#');
+const quote = code('"');
+const semicolon = code(';');
 const backslash = code('\\');
 
-const [colon, openBrace, closeBrace] = [code(':'), code('{'), code('}')];
-const [openBracket, openParenthesis] = [code('['), code('(')];
+const colon = code(':');
+const openBrace = code('{');
+const closeBrace = code('}');
+const openBracket = code('[');
+const openParenthesis = code('(');
 
 /**
  * Character classes by code. A non-ASCII character is whitespace if \s matches it, and otherwise
  * part of a token.
  */
-const [space, delimiter] = [2, 1];
+const space = 2;
+const delimiter = 1;
 const classes = Uint8Array.from({ length: 128 }, (_, at) => classOfAny(at));
 const classOf = (at: number): number => (at < 128 ? classes[at]! : classOfAny(at));
 const endsToken = (at: number): boolean => classOf(at) !== 0;
@@ -307,7 +314,8 @@ class Reader {
   /** Reads a string literal. */
   #string(): string | Unread {
     const start = this.#at + 1;
-    let [end, escapes] = [start, false];
+    let end = start;
+    let escapes = false;
     for (; ; end++) {
       const character = this.#text.charCodeAt(end);
       if (character === quote) break;

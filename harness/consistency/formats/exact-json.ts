@@ -61,7 +61,8 @@ export function isExact(token: string): boolean {
   // Two integers without exponents are equal only if their texts are.
   const isWhole = /^-?[1-9]\d*$/.test(token) && !written.includes('e');
   if (isWhole || !Number.isFinite(parsed)) return false;
-  const [a, b] = [decimal(token), decimal(written)];
+  const a = decimal(token);
+  const b = decimal(written);
   return a.digits === b.digits && (a.digits === '' || a.exponent === b.exponent);
 }
 

@@ -26,7 +26,8 @@ export function readJsonForms(text: string): Forms {
   // The fast path: most files have one value per line, so the end of the value need not be searched
   // for.
   let isLines = true;
-  let [at, line] = [0, 1];
+  let at = 0;
+  let line = 1;
   while (at < text.length && problems.length < problemsMax) {
     const character = text.charCodeAt(at);
     if (character === newline) line++;
@@ -73,9 +74,16 @@ const notClosed = 'not JSON: the value that starts here is never closed; is the 
 const tail = 1000;
 
 const code = (character: string) => character.charCodeAt(0);
-const [newline, quote, backslash, hash] = [code('\n'), code('"'), code('\\'), code('#')];
-const [opening, bracket, brace, closing] = [code('['), code(']'), code('{'), code('}')];
-const [space, comma] = [code(' '), code(',')];
+const newline = code('\n');
+const quote = code('"');
+const backslash = code('\\');
+const hash = code('#');
+const opening = code('[');
+const bracket = code(']');
+const brace = code('{');
+const closing = code('}');
+const space = code(' ');
+const comma = code(',');
 
 /** Whitespace, including what editors and web pages leave behind, and commas. */
 const isBetween = (character: number) =>

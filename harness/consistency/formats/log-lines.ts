@@ -28,7 +28,8 @@ const etcd = /^INFO\s+jepsen\.util - /;
 
 export function readLogLines(text: string): Parsed<Recorded> {
   const all: (HistoryEvent | FormatProblem)[] = [];
-  let [from, line] = [0, 1];
+  let from = 0;
+  let line = 1;
   for (; from < text.length; line++) {
     const end = text.indexOf('\n', from);
     const to = end < 0 ? text.length : end;

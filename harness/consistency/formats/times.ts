@@ -20,7 +20,8 @@ export function inNumbers(forms: readonly Form[]): readonly Form[] | string {
     if (!/^-?\d+(\.\d+)?$/.test(text) || fractionOf(text).length > digits) return undefined;
     return BigInt(`${text.split('.')[0]}${fractionOf(text).padEnd(digits, '0')}`);
   };
-  let [first, last] = [exact(long[0])!, exact(long[0])!];
+  let first = exact(long[0])!;
+  let last = exact(long[0])!;
   for (const { value } of forms)
     for (const time of timesOf(value)) {
       const at = exact(time);

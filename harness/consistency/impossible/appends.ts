@@ -30,7 +30,8 @@ export function unwrittenString<Input, Output>(
   const lengthsOf = (of: ReadonlyMap<string, number>) => [
     ...new Set([...of.keys()].map(({ length }) => length)),
   ];
-  const [lengths, wholeLengths] = [lengthsOf(pieces), lengthsOf(wholes)];
+  const lengths = lengthsOf(pieces);
+  const wholeLengths = lengthsOf(wholes);
   let explained = '';
   for (const [index, { input, output, outcome, return: returned }] of history.entries()) {
     const read = outcome === 'ok' ? texts.read(input, output as Output) : undefined;

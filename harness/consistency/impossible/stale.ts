@@ -46,7 +46,8 @@ export function staleOrLost<Input, Output>(
     const { input, output, outcome, invoke, return: returned } = history[index]!;
     if (outcome !== 'ok') continue;
     for (const value of register.needs(input, (output ?? null) as Output)) {
-      const [key, isInitial] = [mapKey(value), register.isInitial(value, input)];
+      const key = mapKey(value);
+      const isInitial = register.isInitial(value, input);
       const own = writes.get(key);
       const count = own === undefined ? 0 : countUpTo(own.invokes, returned, true);
       const source = own?.last[count - 1];

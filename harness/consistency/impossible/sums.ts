@@ -70,7 +70,8 @@ export function lastInvoked<Input, Output>(
 
 /** How many of the ascending positions lie before this one, or at it. */
 export function countUpTo(positions: Float64Array, position: number, withEqual: boolean): number {
-  let [low, high] = [0, positions.length];
+  let low = 0;
+  let high = positions.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     const isIn = positions[middle]! < position || (withEqual && positions[middle] === position);

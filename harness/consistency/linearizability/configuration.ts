@@ -168,7 +168,8 @@ export class Configuration {
   }
 
   #lift(operation: number): void {
-    const [before, after] = [this.previous[operation]!, this.next[operation]!];
+    const before = this.previous[operation]!;
+    const after = this.next[operation]!;
     this.next[before] = after;
     this.previous[after] = before;
   }

@@ -142,7 +142,8 @@ function reasons(subject: Subject): string[] {
     sentences.push(`${named(subject, stuck)} does not fit: at that point the object ${expected}.`);
   }
   for (const { operation, against, why } of enablers) {
-    const [first, second] = [named(subject, operation), named(subject, against)];
+    const first = named(subject, operation);
+    const second = named(subject, against);
     const obstacle =
       why === 'returned before'
         ? `had returned before ${second} began`

@@ -198,7 +198,8 @@ function violationBy(
 ): Omit<Violation, 'partition' | 'steps'> {
   const inHistory = (indices: readonly number[] = []) => indices.map((index) => operations[index]!);
   const stuck = operations[found.operation]!;
-  const [together, others] = [inHistory(found.together), inHistory(found.others)];
+  const together = inHistory(found.together);
+  const others = inHistory(found.others);
   const impossible = { ...found, operation: stuck, together, others };
   return { verdict: 'violation', operations, stuck, core: [...together, stuck], impossible };
 }

@@ -31,7 +31,8 @@ const bankPrices = [4, 8, 16];
  * The steps without progress after which the search starts again, at first, and how often it does
  * so at one place.
  */
-const [stallSteps, restartsMax] = [16_000, 60];
+const stallSteps = 16_000;
+const restartsMax = 60;
 /** A step of the search for a sum takes about as long as this many of the general search. */
 const stepsPerSubset = 8;
 

@@ -125,7 +125,8 @@ const isForward = (zone: Cluster) => zone.firstReturn < zone.lastInvoke;
 function contradiction(history: History, clusters: readonly Cluster[]): Finding | undefined {
   const forward = clusters.filter(isForward).sort((a, b) => a.firstReturn - b.firstReturn);
   for (let index = 1; index < forward.length; index++) {
-    const [a, b] = [forward[index - 1]!, forward[index]!];
+    const a = forward[index - 1]!;
+    const b = forward[index]!;
     if (b.firstReturn < a.lastInvoke) return conflict(history, a, b);
   }
   for (const zone of clusters) {
@@ -139,7 +140,8 @@ function contradiction(history: History, clusters: readonly Cluster[]): Finding 
 
 /** The last of these zones, which do not overlap, that begins before the position. */
 function lastBefore(zones: readonly Cluster[], position: number): Cluster | undefined {
-  let [low, high] = [0, zones.length];
+  let low = 0;
+  let high = zones.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (zones[middle]!.firstReturn < position) low = middle + 1;
@@ -166,7 +168,8 @@ function conflict(history: History, a: Cluster, b: Cluster): Finding {
 function inOrder(history: History, clusters: readonly Cluster[]): number[] {
   const start = (zone: Cluster) => Math.min(zone.firstReturn, zone.lastInvoke);
   const sorted = [...clusters].sort((a, b) => {
-    const [x, y] = [start(a), start(b)];
+    const x = start(a);
+    const y = start(b);
     return x === y ? Number(isForward(a)) - Number(isForward(b)) : x < y ? -1 : 1;
   });
   return sorted.flatMap(({ write, reads }) => {

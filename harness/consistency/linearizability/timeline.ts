@@ -39,9 +39,11 @@ export function timeline(history: History, choice: Choice = {}): Timeline {
   const all = byInvocation(history);
   const source = isIrrelevant === undefined ? all : all.filter((index) => !isIrrelevant(index));
   const size = source.length;
-  const [unknown, optional] = [new Uint8Array(size), new Uint8Array(size)];
+  const unknown = new Uint8Array(size);
+  const optional = new Uint8Array(size);
   const times = new Float64Array(2 * size);
-  const [invokes, returns] = [times.subarray(0, size), times.subarray(size)];
+  const invokes = times.subarray(0, size);
+  const returns = times.subarray(size);
   const known = new Int32Array(size);
   let count = 0;
   for (let operation = 0; operation < size; operation++) {
@@ -94,7 +96,8 @@ function countCalls(stops: Int32Array, invokes: Float64Array, returns: Float64Ar
 function assignSlots(stops: Int32Array, calledBefore: Int32Array, unknown: Uint8Array) {
   const slot = new Int32Array(unknown.length);
   const free: number[] = [];
-  let [called, width] = [0, 0];
+  let called = 0;
+  let width = 0;
   for (let stop = 0; stop < stops.length; stop++) {
     for (; called < calledBefore[stop]!; called++)
       if (unknown[called] === 0) slot[called] = free.pop() ?? width++;

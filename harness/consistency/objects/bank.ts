@@ -60,7 +60,8 @@ export function bank(initial: Balances): SequentialObject<Balances, BankInput, B
 
 function answer(state: Balances, input: BankInput): Answer<Balances, BankOutput> {
   if (input.type === 'balances') return { state, output: state };
-  const [from, to] = [balance(state, input.from), balance(state, input.to)];
+  const from = balance(state, input.from);
+  const to = balance(state, input.to);
   if (from < input.amount) return { state, output: false };
   if (input.from === input.to) return { state, output: true };
   const next = { ...state, [input.from]: from - input.amount, [input.to]: to + input.amount };

@@ -86,7 +86,8 @@ function heldByAnother(history: History<LockInput, LockOutput>): Impossible | un
     firstRelease.set(grant, seen.invoke);
   }
   const byReturn = grants.toSorted((a, b) => at(a).return - at(b).return);
-  let [returned, longest] = [0, -1];
+  let returned = 0;
+  let longest = -1;
   for (const grant of grants.toSorted((a, b) => at(a).invoke - at(b).invoke)) {
     for (; at(byReturn[returned]!).return < at(grant).invoke; returned++) {
       const one = byReturn[returned]!;

@@ -85,7 +85,8 @@ function beyondTheEnd(
   for (const [index, { input, output, outcome }] of history.entries()) {
     if (outcome !== 'ok') continue;
     const { least, most } = appends.around(index);
-    const [shortest, longest] = [initial.length + least, initial.length + most];
+    const shortest = initial.length + least;
+    const longest = initial.length + most;
     const bounds = lengthBounds(input, output ?? null);
     if (bounds === undefined || (bounds.least <= longest && bounds.most >= shortest)) continue;
     const entries = shortest === longest ? `${longest}` : `${shortest} to ${longest}`;

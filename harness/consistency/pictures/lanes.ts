@@ -27,7 +27,8 @@ export function drawLanes(
     const mine = drawn.filter((op) => op.process === process);
     let lane = '';
     for (const op of mine.sort((a, b) => a.invoke - b.invoke)) {
-      const [from, to] = [columns.get(op.invoke)!, columns.get(op.return) ?? width];
+      const from = columns.get(op.invoke)!;
+      const to = columns.get(op.return) ?? width;
       lane = lane.padEnd(from) + bar(label(op), to - from + 1, op.outcome === 'info');
     }
     return `${process.padEnd(nameWidth)}  ${lane}`;

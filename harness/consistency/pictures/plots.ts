@@ -6,7 +6,12 @@ import type { TimedOperation, Timeline } from '../formats/timeline.ts';
 import { shortened } from '../report-text.ts';
 import { asText } from './picture.ts';
 
-const [width, left, right, top, height, bottom] = [1120, 70, 1100, 8, 150, 26];
+const width = 1120;
+const left = 70;
+const right = 1100;
+const top = 8;
+const height = 150;
+const bottom = 26;
 const dotPixels = 3;
 const typesMax = 6;
 const bucketsMax = 100;
@@ -52,7 +57,8 @@ export function plotsOf(timeline: Timeline): string {
 }
 
 function axisOf(timeline: Timeline): Axis {
-  let [start, end] = [Infinity, -Infinity];
+  let start = Infinity;
+  let end = -Infinity;
   for (const { from, to = from } of timeline.operations) {
     start = Math.min(start, from);
     end = Math.max(end, from, to);
@@ -80,7 +86,8 @@ interface LatencyScale {
 
 /** Logarithmic, over whole decades. An operation without a completion is drawn at the top. */
 function latencyScale({ operations, unit }: Timeline): LatencyScale {
-  let [least, most] = [Infinity, 0];
+  let least = Infinity;
+  let most = 0;
   for (const { from, to = from } of operations)
     if (to > from) [least, most] = [Math.min(least, to - from), Math.max(most, to - from)];
   const low = most === 0 ? 0 : Math.floor(Math.log10(least));

@@ -63,7 +63,8 @@ export function drawShown(
   const arrows = (cycle ?? []).map((step) => {
     const reason = reasonOf(compiled, step, forced);
     const why = `T${step.from} comes before T${step.to}, because ${reason}`;
-    const [from, to] = [place.get(step.from)!, place.get(step.to)!];
+    const from = place.get(step.from)!;
+    const to = place.get(step.to)!;
     return { from, to, label: kindText[step.kind] ?? '', why };
   });
   const picture: Picture = { operations, arrows, faults };

@@ -29,14 +29,16 @@ interface Key {
 
 /** Each transaction has one access. */
 export function eventual(transactions: readonly Transaction[]): EventualResult {
-  let [hasConverged, undecided] = [false, undefined as TransactionKey | undefined];
+  let hasConverged = false;
+  let undecided = undefined as TransactionKey | undefined;
   const valueRead = (t: number) => transactions[t]!.accesses[0]!.value;
   for (const [name, key] of keysOf(transactions)) {
     const readers = [...key.finalReads.values()];
     const violation = (words: string, ...shown: number[]) =>
       ({ verdict: 'violation', words, transactions: shown }) as const;
     for (const t of readers) {
-      const [value, write] = [valueRead(t), key.acknowledged];
+      const value = valueRead(t);
+      const write = key.acknowledged;
       const read = `T${t}, a final read of ${name},`;
       if (value === null && write !== undefined)
         return violation(

@@ -55,7 +55,10 @@ export function impossibleRead(
 export function staleness(compiled: Compiled): Staleness {
   const { reads, committed } = compiled;
   const lines = linesOf(compiled);
-  let [leastVersions, leastTime, mostVersions, mostTime] = [0, 0, 0, 0];
+  let leastVersions = 0;
+  let leastTime = 0;
+  let mostVersions = 0;
+  let mostTime = 0;
   let worst: StaleRead | undefined;
   let latest: StaleRead | undefined;
   for (let t = 0; t < committed.length; t++) {
@@ -131,7 +134,8 @@ function behind(
 
 /** How many of the ascending numbers are smaller. */
 function firstAfter(numbers: readonly number[], limit: number): number {
-  let [low, high] = [0, numbers.length];
+  let low = 0;
+  let high = numbers.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (numbers[middle]! < limit) low = middle + 1;

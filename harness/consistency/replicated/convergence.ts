@@ -213,7 +213,8 @@ function ofCounter(
 ): Convergence {
   const amountsOf = (wanted: string): number[] =>
     updates.flatMap((at) => (history[at]!.outcome === wanted ? [history[at]!.input.amount!] : []));
-  const [sure, unsure] = [amountsOf('ok'), amountsOf('info')];
+  const sure = amountsOf('ok');
+  const unsure = amountsOf('info');
   const acknowledged = sure.length;
   const due = sure.reduce((sum, amount) => sum + amount, initial);
   const least = unsure.reduce((sum, amount) => sum + Math.min(amount, 0), due);

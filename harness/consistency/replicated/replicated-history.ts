@@ -113,7 +113,8 @@ function typeProblem(
   inserted: Set<string>,
 ): string | undefined {
   if (operation.outcome !== 'ok') return undefined;
-  const [input, output] = [operation.input as Fields, operation.output as Fields];
+  const input = operation.input as Fields;
+  const output = operation.output as Fields;
   if (name === 'replicated-list' && output.value !== undefined && !Array.isArray(output.value))
     return 'the value of a list must be a list';
   if (input.id === undefined)
@@ -142,7 +143,8 @@ function typeProblem(
 /** Failed and indeterminate operations have no known visibility. */
 function sightOf({ process, input, output, outcome }: Operation): Sight | undefined {
   if (outcome !== 'ok') return undefined;
-  const [asked, returned] = [input as Fields, output as Fields];
+  const asked = input as Fields;
+  const returned = output as Fields;
   const stamp = (asked.stamp ?? returned.stamp) as Sight['saw'] | undefined;
   const sight = {
     object: (asked.object ?? 'the object') as string,

@@ -246,7 +246,8 @@ function lastBefore(
   upTo: number,
   reader: number,
 ): number | undefined {
-  let [low, high] = [0, list.length];
+  let low = 0;
+  let high = list.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (position[list[middle]!]! <= upTo) low = middle + 1;

@@ -46,7 +46,8 @@ export function cyclicPart(nodes: number, edges: Edges, mask: number): CyclicPar
   const inside = new Edges();
   for (let e = 0; e < edges.count; e++) {
     if ((edges.kind[e]! & mask) === 0) continue;
-    const [from, to] = [edges.from[e]!, edges.to[e]!];
+    const from = edges.from[e]!;
+    const to = edges.to[e]!;
     if (place[from] !== -1 && place[to] !== -1 && component[from] === component[to])
       inside.add(place[from]!, place[to]!, edges.kind[e]!);
   }
@@ -76,7 +77,9 @@ export function cycleAfter({ nodes, edges }: CyclicPart, before: number): Step[]
   const count = nodes.length;
   const pairs = new Edges(Math.max(1, edges.count * 2));
   for (let e = 0; e < edges.count; e++) {
-    const [from, to, kind] = [edges.from[e]!, edges.to[e]!, edges.kind[e]!];
+    const from = edges.from[e]!;
+    const to = edges.to[e]!;
+    const kind = edges.kind[e]!;
     const arrival = (kind & before) !== 0 ? to : count + to;
     pairs.add(from, arrival, kind);
     if (kind !== kinds.rw) pairs.add(count + from, arrival, kind);
@@ -98,7 +101,8 @@ export function cycleWithOne({ nodes, edges }: CyclicPart): Step[] | undefined {
   if (order === undefined) return anyCycle({ nodes, edges: others });
   const found = closedOverwrite(graph, order, edges, overwrites);
   if (found === undefined) return undefined;
-  const [from, to] = [edges.from[found]!, edges.to[found]!];
+  const from = edges.from[found]!;
+  const to = edges.to[found]!;
   const back = stepsOf(graph, shortestPath(graph, to, from)!, nodes);
   return [{ from: nodes[from]!, to: nodes[to]!, kind: kinds.rw }, ...back];
 }
@@ -150,7 +154,8 @@ function hasEdgeAt({ start }: Graph, node: number, edge: number): boolean {
 }
 
 function sourceOf({ start }: Graph, edge: number): number {
-  let [low, high] = [0, start.length - 1];
+  let low = 0;
+  let high = start.length - 1;
   while (high - low > 1) {
     const middle = (low + high) >> 1;
     if (start[middle]! <= edge) low = middle;

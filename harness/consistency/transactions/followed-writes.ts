@@ -102,7 +102,8 @@ class ReadingSessions {
 
   #force(reader: number, slot: number, forced: Forced[]): void {
     const { reads } = this.#compiled;
-    const [key, second] = [reads.key[slot]!, reads.from[slot]!];
+    const key = reads.key[slot]!;
+    const second = reads.from[slot]!;
     for (let place = 0; place < this.count; place++) {
       const seen = this.#seen[place]!;
       for (const { writer: first, after } of this.#met[place]!.get(key) ?? []) {

@@ -37,7 +37,8 @@ function ordersOfReader(
   forced: Forced[],
 ): void {
   const { reads } = compiled;
-  const [begin, end] = [reads.first[t]!, reads.first[t + 1]!];
+  const begin = reads.first[t]!;
+  const end = reads.first[t + 1]!;
   if (end - begin < 2) return;
   const looked = new Set<number>();
   for (let slot = begin; slot < end; slot++) {

@@ -91,7 +91,10 @@ export function components(graph: Graph): Components {
   const stack = new Int32Array(nodes);
   const path = new Int32Array(nodes);
   const cyclic: number[][] = [];
-  let [height, depth, counter, count] = [0, 0, 0, 0];
+  let height = 0;
+  let depth = 0;
+  let counter = 0;
+  let count = 0;
   for (let root = 0; root < nodes; root++) {
     if (index[root] !== 0) continue;
     path[depth++] = root;

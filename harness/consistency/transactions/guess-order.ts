@@ -66,7 +66,8 @@ class Follower {
   #choose(): number {
     const end = this.#compiled.committed.length;
     const { transactions } = this.#compiled;
-    let [before, earliest] = [end, Number.POSITIVE_INFINITY];
+    let before = end;
+    let earliest = Number.POSITIVE_INFINITY;
     let second = end;
     let readable = false;
     for (let looked = 0; looked < windowMax; looked++) {

@@ -35,7 +35,8 @@ export class IncrementalOrder {
     const byHint = [...hints.keys()].sort((a, b) => hints[a]! - hints[b]! || a - b);
     const rank = new Int32Array(nodes);
     for (const [at, node] of byHint.entries()) rank[node] = at;
-    const [ranked, reversed] = [new Edges(fixed.count + 1), new Edges(fixed.count + 1)];
+    const ranked = new Edges(fixed.count + 1);
+    const reversed = new Edges(fixed.count + 1);
     for (let e = 0; e < fixed.count; e++) {
       ranked.add(rank[fixed.from[e]!]!, rank[fixed.to[e]!]!, 1);
       reversed.add(fixed.to[e]!, fixed.from[e]!, 1);
@@ -84,7 +85,8 @@ export class IncrementalOrder {
    */
   #hasAncestor(node: number, wanted: number): boolean {
     const { start, target } = this.#fixedIncoming;
-    const [search, lowest] = [++this.#search, this.position[wanted]!];
+    const search = ++this.#search;
+    const lowest = this.position[wanted]!;
     const open: number[] = [];
     const deferred: [AddedEdge, number][] = [];
     const reach = (ancestor: number, successor: number, label: number) => {

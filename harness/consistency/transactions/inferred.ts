@@ -75,7 +75,8 @@ function readersBySlot(compiled: Compiled): Map<number, number[]> {
   const readers = new Map<number, number[]>();
   for (let t = 0; t < committed.length; t++)
     for (let at = reads.first[t]!; at < reads.first[t + 1]!; at++) {
-      const [key, from] = [reads.key[at]!, reads.from[at]!];
+      const key = reads.key[at]!;
+      const from = reads.from[at]!;
       const slot = from === initial ? -1 - key : slotOf(compiled, from, key);
       const list = readers.get(slot);
       if (list === undefined) readers.set(slot, [t]);

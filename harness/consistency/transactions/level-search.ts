@@ -122,7 +122,9 @@ function eventEdges({ compiled, shape, snapshot }: Problem, dependencies: Edges)
   // Under the other levels a transaction may miss a writer that committed before it.
   const readsPrefix = shape.forbids === 'every' || shape.forbids === 'after';
   for (let e = 0; e < dependencies.count; e++) {
-    const [from, to, kind] = [dependencies.from[e]!, dependencies.to[e]!, dependencies.kind[e]!];
+    const from = dependencies.from[e]!;
+    const to = dependencies.to[e]!;
+    const kind = dependencies.kind[e]!;
     if ((kind & shape.edges) === 0) continue;
     if (kind !== kinds.rw) edges.add(from, kind & (shape.before ?? 0) ? snapshot(to) : to, kind);
     else if (readsPrefix) edges.add(snapshot(from), to, kind);
@@ -174,7 +176,8 @@ class Candidate {
     const clauses: Clause[] = [];
     for (const writers of this.#versions)
       for (let at = 1; at < writers.length; at++) {
-        const [first, second] = [writers[at - 1]!, writers[at]!];
+        const first = writers[at - 1]!;
+        const second = writers[at]!;
         if (position[first]! < position[snapshot(second)]!) continue;
         clauses.push([
           [first, snapshot(second)],

@@ -14,7 +14,8 @@ export function lostUpdates(compiled: Compiled): readonly Finding[] {
     // A transaction loses at most one update of each key, however often it reads the key.
     let counted: Set<number> | undefined;
     for (let slot = reads.first[t]!; slot < reads.first[t + 1]!; slot++) {
-      const [key, from] = [reads.key[slot]!, reads.from[slot]!];
+      const key = reads.key[slot]!;
+      const from = reads.from[slot]!;
       if (slotOf(compiled, t, key) === -1) continue;
       const cell = (from + 1) * keys.length + key;
       const other = first.get(cell);

@@ -26,7 +26,8 @@ export function lostWrites(history: TransactionalHistory): LostWrites | undefine
   if (history.isUntimed) return undefined;
   const { transactions, model } = history;
   const reads = lastReads(history);
-  let [lost, acknowledged] = [0, 0];
+  let lost = 0;
+  let acknowledged = 0;
   let example: LostWrites['example'] | undefined;
   for (const [writer, { accesses, outcome, invoke, return: end }] of transactions.entries())
     for (const access of outcome === 'ok' ? accesses : []) {

@@ -190,7 +190,8 @@ class Solver {
     const highest = (literals: Literals) => literals.reduce((a, b) => Math.max(a, levelOf(b)), 0);
     const level = highest(conflict);
     if (level === 0) return false;
-    const [current, older] = [new Set<number>(), new Set<number>()];
+    const current = new Set<number>();
+    const older = new Set<number>();
     const derivation: Derivation = { clauses: [], facts: [] };
     const resolve = (clause: Literals, implied?: number) => {
       derivation.clauses.push(clause);

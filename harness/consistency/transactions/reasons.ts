@@ -71,7 +71,8 @@ export function forcedReason(compiled: Compiled, forced: Forced): string {
 function mustSee(compiled: Compiled, { first, reader, chain = [], isTimed }: Forced): string {
   const key = keysRead(compiled, reader, first)[0];
   if (key !== undefined) return `was seen by T${reader} in ${nameOf(compiled, key)}`;
-  const [one, other] = [compiled.transactions[first]!, compiled.transactions[reader]!];
+  const one = compiled.transactions[first]!;
+  const other = compiled.transactions[reader]!;
   if (chain.length > 1)
     return `had to be visible to it (${chain.map((step) => reasonOf(compiled, step, [])).join('; ')})`;
   if (one.process === other.process && first < reader)
@@ -102,7 +103,8 @@ function writeReason(compiled: Compiled, step: Step, forced: readonly Forced[]):
 
 /** Why the second of two writers had to see the first. */
 function inTime({ transactions }: Compiled, { from, to, isUntimed }: Step): string {
-  const [one, other] = [transactions[from]!, transactions[to]!];
+  const one = transactions[from]!;
+  const other = transactions[to]!;
   if (one.return >= other.invoke || (isUntimed && one.process !== other.process)) return '';
   return one.process === other.process
     ? `, which came before it in process ${one.process}`
@@ -117,7 +119,8 @@ function overwriteReason(compiled: Compiled, step: Step, forced: readonly Forced
     if (slotOf(compiled, to, reads.key[slot]!) !== -1 && reads.from[slot] !== to)
       overwritten.push(slot);
   const isOrdered = (slot: number) => {
-    const [key, source] = [reads.key[slot]!, reads.from[slot]!];
+    const key = reads.key[slot]!;
+    const source = reads.from[slot]!;
     if (isBefore(compiled, key, source, to) || keysRead(compiled, to, source).includes(key))
       return true;
     return forced.some((one) => one.first === source && one.second === to);
@@ -126,7 +129,8 @@ function overwriteReason(compiled: Compiled, step: Step, forced: readonly Forced
     reads.from[slot] !== initial && inTime(compiled, { ...step, from: reads.from[slot]! }) !== '';
   const slot = overwritten.find(isOrdered) ?? overwritten.find(isTimed);
   if (slot === undefined) return `T${from} did not see T${to}`;
-  const [key, source] = [reads.key[slot]!, reads.from[slot]!];
+  const key = reads.key[slot]!;
+  const source = reads.from[slot]!;
   const read = `T${from} read ${nameOf(compiled, key)} as ${shown(compiled, from, key)}`;
   const missed = `${read}, without ${written(compiled, to, key)}`;
   if (compiled.model === 'list-append' || source === initial) return missed;
@@ -136,7 +140,8 @@ function overwriteReason(compiled: Compiled, step: Step, forced: readonly Forced
 /** Whether the history shows that the first writer (or the initial version) precedes the second. */
 function isBefore(compiled: Compiled, key: number, first: number, second: number): boolean {
   const known = compiled.known[key]!;
-  const [a, b] = [known.indexOf(first), known.indexOf(second)];
+  const a = known.indexOf(first);
+  const b = known.indexOf(second);
   if (first === initial) return b !== -1 || compiled.open[key]!.includes(second);
   if (a === -1) return false;
   return b === -1 ? compiled.open[key]!.includes(second) : a < b;

@@ -112,7 +112,8 @@ class Round {
     const { committed } = this.#compiled;
     if (this.#before.length === 0) this.#before = new Int32Array(nodes * sessions);
     if (this.#after.length === 0) this.#after = new Int32Array(nodes * sessions);
-    const [before, after] = [this.#before.fill(0), this.#after.fill(never)];
+    const before = this.#before.fill(0);
+    const after = this.#after.fill(never);
     for (let t = 0; t < committed.length; t++) {
       if (committed[t] === 0) continue;
       before[t * sessions + session[t]!] = position[t]!;
@@ -120,7 +121,8 @@ class Round {
     }
     for (const node of order)
       for (let e = start[node]!; e < start[node + 1]!; e++) {
-        const [from, to] = [node * sessions, target[e]! * sessions];
+        const from = node * sessions;
+        const to = target[e]! * sessions;
         for (let s = 0; s < sessions; s++)
           if (before[from + s]! > before[to + s]!) before[to + s] = before[from + s]!;
       }
@@ -136,7 +138,8 @@ class Round {
 
   #inferFrom(t: number, key: number, from: number): void {
     const { session, position, sessions } = this.#sessions;
-    const [mine, theirs] = [t * sessions, from * sessions];
+    const mine = t * sessions;
+    const theirs = from * sessions;
     const end = this.#writers.firstCell(key + 1);
     for (let cell = this.#writers.firstCell(key); cell < end; cell++) {
       const s = this.#writers.sessionOf(cell);

@@ -52,7 +52,8 @@ function orderOfOwn(compiled: Compiled): Forced[] | 'unknown' {
   const cell = (key: number, t: number) => `${key} ${session[t]}`;
   for (let t = 0; t < committed.length; t++) {
     for (let slot = reads.first[t]!; slot < reads.first[t + 1]!; slot++) {
-      const [key, second] = [reads.key[slot]!, reads.from[slot]!];
+      const key = reads.key[slot]!;
+      const second = reads.from[slot]!;
       for (const first of own.get(cell(key, t)) ?? []) {
         const pair = first * (committed.length + 1) + second + 1;
         if (first === second || (recorded.has(pair) && second !== initial)) continue;
@@ -78,9 +79,11 @@ function orderOfReads(compiled: Compiled): Forced[] {
   const seen = new Map<string, Set<number>>();
   const cell = (key: number, t: number) => `${key} ${session[t]}`;
   for (let t = 0; t < committed.length; t++) {
-    const [begin, end] = [reads.first[t]!, reads.first[t + 1]!];
+    const begin = reads.first[t]!;
+    const end = reads.first[t + 1]!;
     for (let slot = begin; slot < end; slot++) {
-      const [key, second] = [reads.key[slot]!, reads.from[slot]!];
+      const key = reads.key[slot]!;
+      const second = reads.from[slot]!;
       const others = seen.get(cell(key, t));
       if (others === undefined) continue;
       for (const first of others)

@@ -54,7 +54,8 @@ function firstAfter(
   from: number,
   moment: number,
 ): number {
-  let [low, high] = [from + 1, writers.length];
+  let low = from + 1;
+  let high = writers.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (invoke[writers[middle]!]! > moment) high = middle;

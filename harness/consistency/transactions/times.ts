@@ -20,8 +20,10 @@ export interface Times {
 
 export function timesOf(transactions: readonly Transaction[]): Times {
   const count = transactions.length;
-  const [invoke, end] = [new Float64Array(count), new Float64Array(count)];
-  const [process, outcome] = [new Int32Array(count), new Uint8Array(count)];
+  const invoke = new Float64Array(count);
+  const end = new Float64Array(count);
+  const process = new Int32Array(count);
+  const outcome = new Uint8Array(count);
   const ids = new Map<string, number>();
   for (let t = 0; t < count; t++) {
     const one = transactions[t]!;
@@ -59,7 +61,9 @@ function isSound({ invoke, end, process, outcome }: Times): boolean {
   const idle = new Float64Array(process.length).fill(Number.NEGATIVE_INFINITY);
   let before = Number.NEGATIVE_INFINITY;
   for (let t = 0; t < process.length; t++) {
-    const [from, to, id] = [invoke[t]!, end[t]!, process[t]!];
+    const from = invoke[t]!;
+    const to = end[t]!;
+    const id = process[t]!;
     const isOpen = outcome[t] === outcomes.info;
     if (!Number.isFinite(from) || !(to > from) || isOpen !== (to === Number.POSITIVE_INFINITY))
       return false;

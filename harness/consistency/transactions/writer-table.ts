@@ -66,7 +66,8 @@ export class WriterTable {
 
   /** The index of the cell's first writer at `position` or later. */
   #search(cell: number, position: number): number {
-    let [low, high] = [this.#first[cell]!, this.#first[cell + 1]!];
+    let low = this.#first[cell]!;
+    let high = this.#first[cell + 1]!;
     while (low < high) {
       const middle = (low + high) >> 1;
       if (this.#position[this.#writer[middle]!]! < position) low = middle + 1;

@@ -65,7 +65,8 @@ export function applyRule(
  */
 function asValue(rule: FunctionRule, domain: string, context: Context, path: Path): string {
   const { builder, out } = context;
-  const [lazy, name] = [builder.fresh('v'), builder.fresh('v')];
+  const lazy = builder.fresh('v');
+  const name = builder.fresh('v');
   const inner = deferred(context);
   out.push(`let ${lazy} = ${thunk(builder.expr(rule, inner), inner.out)};`);
   forget(context, path.assigned);

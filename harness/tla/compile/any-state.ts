@@ -64,7 +64,8 @@ export function declarationsIn({ builder, out }: Context): Declare {
 
 /** The functions through which the runtime reads and restores the registers with these indexes. */
 export function registerAccessors(indexes: readonly number[]): readonly string[] {
-  const [current, next] = [indexes.map((i) => `s${i}`), indexes.map((i) => `p${i}`)];
+  const current = indexes.map((i) => `s${i}`);
+  const next = indexes.map((i) => `p${i}`);
   const all = [...current, ...next];
   return [
     `function currentRegisters() { return [${current}]; }`,

@@ -33,7 +33,8 @@ export function bindPassed(
   byName: ByName,
 ): Context {
   return parameters.reduce((inner, parameter, i) => {
-    const [js, level] = [`v${parameter.id}`, byName[i]];
+    const js = `v${parameter.id}`;
+    const level = byName[i];
     if (level === undefined) return bindParameter(inner, parameter, js);
     return bind(inner, parameter, { kind: 'byName', js, level, owner: context.owner });
   }, context);

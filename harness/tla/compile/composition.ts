@@ -38,8 +38,12 @@ export function compose(expr: Composition, context: Context, path: Path, then: C
     `${all('s')} = ${current}; S.set(${codes}); ${all('p')} = ${next}; sn++; pn++;`;
   const known = path.assigned.map((how): Assignment => (how === 'no' ? 'no' : 'yes'));
   const name = builder.fresh('c');
-  const [start, wanted, codes] = [`${name}s`, `${name}p`, `${name}c`];
-  const [between, codesBetween, end] = [`${name}b`, `${name}d`, `${name}e`];
+  const start = `${name}s`;
+  const wanted = `${name}p`;
+  const codes = `${name}c`;
+  const between = `${name}b`;
+  const codesBetween = `${name}d`;
+  const end = `${name}e`;
   out.push(`const ${start} = ${all('s')}, ${wanted} = ${all('p')}, ${codes} = S.slice();`, 'try {');
   const none = path.assigned.map((): Assignment => 'no');
   const inside: Path = { ...path, open: false, leaf: undefined };

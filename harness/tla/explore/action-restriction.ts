@@ -127,7 +127,8 @@ class Restrictor {
         return body === undefined ? undefined : { ...expr, body };
       }
       case 'if': {
-        const [then, otherwise] = [this.cut(expr.then), this.cut(expr.else)];
+        const then = this.cut(expr.then);
+        const otherwise = this.cut(expr.else);
         if (then === undefined && otherwise === undefined) return undefined;
         const never = falsehood(expr);
         // biome-ignore lint/suspicious/noThenProperty: the branch of an IF; an expression is never awaited.

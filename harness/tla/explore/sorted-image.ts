@@ -113,7 +113,8 @@ class SortedImage {
     const key = a * this.members.length + b;
     let exchange = this.exchanges.get(key);
     if (exchange === undefined) {
-      const [one, other] = [this.members[a] as ModelValue, this.members[b] as ModelValue];
+      const one = this.members[a] as ModelValue;
+      const other = this.members[b] as ModelValue;
       exchange = new Images(
         new Map([
           [one, other],

@@ -112,7 +112,8 @@ function reachability(G: Value): {
 
 function isReached(G: Value, from: Value, to: Value): boolean {
   const { positions, reached } = reachability(G);
-  const [i, j] = [positions.get(intern(from)), positions.get(intern(to))];
+  const i = positions.get(intern(from));
+  const j = positions.get(intern(to));
   if (i === undefined || j === undefined) return false;
   return i === j || (reached[i]?.[j] ?? false);
 }
@@ -125,7 +126,8 @@ function connections(G: Value): Value {
   const { positions, reached } = reachability(G);
   const nodes = nodesOf(G);
   return functionOfMany([nodes, nodes], (from, to) => {
-    const [i, j] = [positions.get(from as Value) as number, positions.get(to as Value) as number];
+    const i = positions.get(from as Value) as number;
+    const j = positions.get(to as Value) as number;
     return i === j || (reached[i]?.[j] ?? false);
   });
 }

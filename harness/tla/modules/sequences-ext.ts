@@ -135,7 +135,8 @@ function removeFirst(s: Value, operator: string, test: (x: Value) => boolean): V
 }
 
 function prefixLength(s: Value, t: Value, operator: string): number {
-  const [a, b] = [sequenceItems(s, operator), sequenceItems(t, operator)];
+  const a = sequenceItems(s, operator);
+  const b = sequenceItems(t, operator);
   let length = 0;
   while (length < a.length && length < b.length && equal(a[length] as Value, b[length] as Value))
     length++;
@@ -207,7 +208,8 @@ function flatten(s: Value): Value {
 }
 
 function zip(s: Value, t: Value): Value {
-  const [a, b] = [sequenceItems(s, 'Zip'), sequenceItems(t, 'Zip')];
+  const a = sequenceItems(s, 'Zip');
+  const b = sequenceItems(t, 'Zip');
   return makeTuple(a.slice(0, b.length).map((x, i) => makeTuple([x, b[i] as Value])));
 }
 

@@ -111,7 +111,8 @@ function withLast(s: Tuple, x: Value): Tuple {
 
 export function append(s: Value, x: Value): Value {
   if (isTuple(s)) return withLast(s, intern(x));
-  const [text, end] = [textOf(s), textOf(x)];
+  const text = textOf(s);
+  const end = textOf(x);
   if (text !== undefined && end !== undefined) return str(text + end);
   const sequence = asSequence(s);
   if (sequence === undefined) {

@@ -86,7 +86,8 @@ function replaceAll(r: Value, s: Value, t: Value): Value {
 }
 
 function interleave(s: Value, t: Value): Value {
-  const [a, b] = [sequenceItems(s, 'Interleave'), sequenceItems(t, 'Interleave')];
+  const a = sequenceItems(s, 'Interleave');
+  const b = sequenceItems(t, 'Interleave');
   if (a.length !== b.length) {
     throw new OperatorError(`Interleave:\n${show(s)}\nand\n${show(t)}\nare not of the same length`);
   }

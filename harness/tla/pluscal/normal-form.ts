@@ -7,7 +7,8 @@ import type { Expression, Module, Unit } from '../syntax/ast.ts';
 
 /** The first name that the two modules define differently, or undefined if they agree. */
 export function firstDifference(left: Module, right: Module): string | undefined {
-  const [a, b] = [normalForm(left), normalForm(right)];
+  const a = normalForm(left);
+  const b = normalForm(right);
   return [...a.keys(), ...b.keys()].find((name) => a.get(name) !== b.get(name));
 }
 

@@ -3,7 +3,8 @@ import { show } from './print.ts';
 import { Tag, type Value } from './value.ts';
 
 export function mismatch(verb: 'compare' | 'check equality of', a: Value, b: Value): string {
-  const [left, right] = [show(a), show(b)];
+  const left = show(a);
+  const right = show(b);
   if (typeof a === 'boolean') {
     const words = verb === 'compare' ? 'compare' : 'compare equality of';
     return `Attempted to ${words} boolean ${left} with non-boolean:\n${right}`;

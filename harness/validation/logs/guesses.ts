@@ -315,7 +315,8 @@ function* aboutZones({ mapping, clocks }: Evidence, { logs }: Interpretation): G
       change: { offsetOf: () => offset },
     };
   const spans = logs.flatMap((parts) => {
-    const [first, last] = [parts[0]?.first, parts.at(-1)?.last];
+    const first = parts[0]?.first;
+    const last = parts.at(-1)?.last;
     if (first === undefined || last === undefined || first.kind === 'count') return [];
     const isZoned = first.kind === 'absolute' || first.zone !== undefined;
     const edges = parts.flatMap((file) =>

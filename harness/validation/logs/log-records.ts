@@ -129,7 +129,8 @@ function recordsInTrimmed(text: string, line: number, file: string): readonly Lo
   if (found === undefined) return [textRecord(text, line)];
   const { start, end, json, fields } = found;
   if (start === 0 && end === text.length) return [{ line, text, head: '', fields, json }];
-  const [before, after] = [text.slice(0, start), text.slice(end)];
+  const before = text.slice(0, start);
+  const after = text.slice(end);
   const rest = after.search(opening) >= 0 ? [textRecord(after, line)] : [];
   if (before.search(opening) >= 0)
     return [

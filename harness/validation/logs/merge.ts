@@ -52,14 +52,16 @@ export class WriterLog {
    * maximum of earlier ones.
    */
   list<Item>(skew: bigint, make: (bounded: Bounded) => Item): List<Item> {
-    const [starts, ends] = [suffixMinima(this.#starts), suffixMinima(this.#ends)];
+    const starts = suffixMinima(this.#starts);
+    const ends = suffixMinima(this.#ends);
     return this.#rows.list((rows, block) => {
       const bounds = (column: 1 | 2, later: readonly bigint[]): readonly bigint[] =>
         suffixMinima([
           ...rows.map((row) => BigInt(row[column])),
           ...later.slice(block + 1, block + 2),
         ]);
-      const [earliest, latest] = [bounds(1, starts), bounds(2, ends)];
+      const earliest = bounds(1, starts);
+      const latest = bounds(2, ends);
       return rows.map(([stored, , , likeliest], i) =>
         make({
           stored,

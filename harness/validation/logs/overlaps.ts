@@ -26,7 +26,8 @@ function overlapOf(original: LogFile, copy: LogFile): Overlap | undefined {
   if (first === undefined || last === undefined || copy.first === undefined) return undefined;
   const isOutside = copy.first.nanos < first.nanos || copy.first.nanos > last.nanos;
   if (isOutside && original.backwardSteps === 0) return undefined;
-  const [older, newer] = [original.events(), copy.events()];
+  const older = original.events();
+  const newer = copy.events();
   for (let start = 0; start < older.length; start++) {
     const length = Math.min(older.length - start, newer.length);
     let equal = 0;

@@ -78,7 +78,8 @@ function extended(
   isAny: boolean,
 ): readonly Prefix[] {
   const longer: Prefix[] = [];
-  let [next, space] = [0, -1];
+  let next = 0;
+  let space = -1;
   for (let at = 0; at <= text.length; at++) {
     while ((prefixes[next]?.end ?? Infinity) <= (isAny ? at : at - 1)) next++;
     const before = next === 0 ? undefined : prefixes[next - 1];

@@ -101,7 +101,9 @@ class LogReader {
     let lastEvent: LogRecord | undefined;
     let cutOff: Unread | undefined;
     let firstLine: number | undefined;
-    let [hasFields, hasBrace, isLog] = [false, false, false];
+    let hasFields = false;
+    let hasBrace = false;
+    let isLog = false;
     const edges = new Edges();
     for (const { record, meaning: own, only } of meaningsOf(records, this.#messages)) {
       edges.add(record);
@@ -274,7 +276,8 @@ class LogReader {
 
   /** Throws TraceError, with the first ten errors and their lines. */
   read(loaded: LoadedSpec, header: TraceHeader): ReadTrace {
-    const [mapping, clocks] = [this.#mapping, this.#clocks];
+    const mapping = this.#mapping;
+    const clocks = this.#clocks;
     const { events, skew = 0 } = mapping;
     this.#errors.throwAny();
     const files = this.#files.filter(({ length }) => length > 0);

@@ -140,7 +140,8 @@ function collect(place: string, before: Value, after: Value, found: Record<strin
   const steps = sharedSteps(before, after);
   if (steps !== undefined) {
     for (const [i, step] of steps.entries()) {
-      const [was, is] = [imagesOf(before as never)[i], imagesOf(after as never)[i]];
+      const was = imagesOf(before as never)[i];
+      const is = imagesOf(after as never)[i];
       collect(`${place}${step}`, was as Value, is as Value, found);
     }
     return;

@@ -105,7 +105,8 @@ class Writer {
   }
 
   #if(expr: Extract<Expr, { kind: 'if' }>): string | undefined {
-    const [then, otherwise] = [this.restrict(expr.then), this.restrict(expr.else)];
+    const then = this.restrict(expr.then);
+    const otherwise = this.restrict(expr.else);
     if (then === undefined && otherwise === undefined) return undefined;
     const condition = this.#source(expr.condition.span);
     return `IF (${condition}) THEN (${then ?? 'FALSE'}) ELSE (${otherwise ?? 'FALSE'})`;

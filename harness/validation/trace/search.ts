@@ -22,7 +22,8 @@ export function searchAll(moves: Moves, first: readonly Candidate[]): Searched {
   const { counts, limit } = moves;
   const total = moves.trace.events.length;
   let layer = first;
-  let [surviving, remembered] = [0, 0];
+  let surviving = 0;
+  let remembered = 0;
   for (let position = 0; ; position++) {
     if (position < total) layer = moves.withUnlogged(layer);
     counts.explained = Math.max(counts.explained, position);

@@ -113,9 +113,11 @@ export function changes<K extends Key, T>(before: Tree<K, T>, after: Tree<K, T>)
   const found: Change<K, T>[] = [];
   // Each stack holds what is left of its tree, smallest keys on top. An opened node is replaced by
   // its three parts.
-  const [olds, news] = [before ? [before] : [], after ? [after] : []];
+  const olds = before ? [before] : [];
+  const news = after ? [after] : [];
   for (;;) {
-    const [old, next] = [olds.at(-1), news.at(-1)];
+    const old = olds.at(-1);
+    const next = news.at(-1);
     if (old === undefined && next === undefined) return found;
     if (old !== next && Math.max(sizeOf(old), sizeOf(next)) > 1) {
       openTop(sizeOf(old) > sizeOf(next) ? olds : news);

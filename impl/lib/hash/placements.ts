@@ -24,7 +24,8 @@ export function byRendezvous(nodes: readonly NodeId[], key: string): readonly No
  * last bucket can go.
  */
 export function jumpTo(key: string, buckets: number): number {
-  let [bucket, next] = [0, 0];
+  let bucket = 0;
+  let next = 0;
   while (next < buckets) {
     bucket = next;
     next = Math.floor(((bucket + 1) * 2 ** 32) / (murmur3(key, bucket) + 1));

@@ -38,7 +38,8 @@ const turn = (word: number, bits: number): number => (word >>> bits) | (word << 
 function withBlock(hash: readonly number[], block: readonly number[]): readonly number[] {
   const w = [...block];
   for (let t = 16; t < 64; t++) {
-    const [near, far] = [w[t - 2] as number, w[t - 15] as number];
+    const near = w[t - 2] as number;
+    const far = w[t - 15] as number;
     const small0 = turn(far, 7) ^ turn(far, 18) ^ (far >>> 3);
     const small1 = turn(near, 17) ^ turn(near, 19) ^ (near >>> 10);
     w.push(((w[t - 16] as number) + small0 + (w[t - 7] as number) + small1) | 0);

@@ -115,7 +115,8 @@ export function join(pieces: readonly Piece[]): unknown {
 
 /** A 64-bit checksum, which keeps the pieces of different values apart. It is not cryptographic. */
 export function checksumOf(pieces: readonly Piece[]): string {
-  let [first, second] = [0x811c9dc5, 0x9e3779b9];
+  let first = 0x811c9dc5;
+  let second = 0x9e3779b9;
   const add = (text: string): void => {
     for (let at = 0; at < text.length; at++) {
       const unit = text.charCodeAt(at);

@@ -50,7 +50,8 @@ function retime(
   before: Node | undefined,
   { node }: Advance,
 ): readonly RaftEffect[] {
-  const [was, is] = [timersOf(before), timersOf(node)];
+  const was = timersOf(before);
+  const is = timersOf(node);
   const cancels = was.filter((timer) => !is.includes(timer));
   const sets = is.filter((timer) => !was.includes(timer));
   return [

@@ -89,7 +89,8 @@ export function encodeControl(control: Control, manifest?: Manifest): Bytes {
 
 function decodeControl(bytes: Bytes): ControlFile | undefined {
   const content = bytes.slice(8, 8 + toNumber(bytes.slice(4, 8)));
-  const [found, checksum] = [toNumber(bytes.slice(0, 4)), crc32c(content)];
+  const found = toNumber(bytes.slice(0, 4));
+  const checksum = crc32c(content);
   const data = found === checksum || found === ~checksum >>> 0 ? decodeJson(content) : undefined;
   return data === undefined ? undefined : controlOfData(data);
 }

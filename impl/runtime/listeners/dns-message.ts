@@ -36,9 +36,11 @@ export interface Query {
 }
 
 const headerBytes = 12;
-const [responseFlag, opcodeBits] = [0x8000, 0x7800];
+const responseFlag = 0x8000;
+const opcodeBits = 0x7800;
 /** The limit of a UDP response with EDNS, which avoids IP fragmentation, and without it. */
-const [ednsBytesMax, plainBytesMax] = [1232, 512];
+const ednsBytesMax = 1232;
+const plainBytesMax = 512;
 
 /**
  * Undefined for a packet that gets no response. Answering a response could start a loop between two
@@ -46,7 +48,8 @@ const [ednsBytesMax, plainBytesMax] = [1232, 512];
  */
 export function readQuery(bytes: Buffer): Query | undefined {
   if (bytes.length < headerBytes) return undefined;
-  const [id, flags] = [bytes.readUInt16BE(0), bytes.readUInt16BE(2)];
+  const id = bytes.readUInt16BE(0);
+  const flags = bytes.readUInt16BE(2);
   if (flags & responseFlag) return undefined;
   const packet = decoded(bytes);
   const options = packet?.additionals?.filter((record) => record.type === 'OPT') ?? [];

@@ -43,7 +43,8 @@ export function findRoute(
 
 /** The values of the template's parameters, or undefined if the path does not match. */
 function valuesIn(template: string, path: string): readonly [string, string][] | undefined {
-  const [parts, segments] = [template.split('/'), path.split('/')];
+  const parts = template.split('/');
+  const segments = path.split('/');
   const values: [string, string][] = [];
   for (const [at, part] of parts.entries()) {
     const segment = segments[at];

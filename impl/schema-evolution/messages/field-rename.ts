@@ -89,7 +89,8 @@ export function migrate(deployment: Deployment): Deployment | undefined {
 /** @spec MessageEvolution!Deploy */
 export function deploy(deployment: Deployment, version: number): Deployment | undefined {
   const { older, newest, isMigrated } = deployment;
-  const [current, next] = [versionOf(newest), versions[version - 1]];
+  const current = versionOf(newest);
+  const next = versions[version - 1];
   if (older !== newest || version === newest || next === undefined) return undefined;
   const { newReaders, oldReaders } = brokenBy(current.schema, next.schema);
   if (newReaders.length > 0 || oldReaders.length > 0) return undefined;

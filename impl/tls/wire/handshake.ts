@@ -88,7 +88,8 @@ function writeBody(message: Handshake, wireFields: WireFields): Bytes {
       return certificate.write({ context: '', entries });
     }
     case 'CertificateVerify': {
-      const [algorithm, signature] = [message.signature.slice(0, 2), message.signature.slice(2)];
+      const algorithm = message.signature.slice(0, 2);
+      const signature = message.signature.slice(2);
       return certificateVerify.write({ algorithm, signature });
     }
     case 'Finished':

@@ -22,7 +22,8 @@ const ranges = rangesOf(keys);
 
 export function load({ setting, client, random, sequence }: SoakClientView<Setting>): Operation {
   if (client === reader) return random.pick(readingOperations(keys, ranges));
-  const [at, value] = [random.below(keys.length), `v${sequence}`];
+  const at = random.below(keys.length);
+  const value = `v${sequence}`;
   return random.pick(writingOperations({ keys, ranges, at, value, kind: setting.kind }));
 }
 

@@ -50,7 +50,8 @@ async function measure(repetitions: number, examples: Examples): Promise<void> {
     const elapsedRates: number[] = [];
     let steps = 0;
     for (let repetition = 0; repetition < repetitions; repetition++) {
-      const [start, startMillis] = [process.cpuUsage(), performance.now()];
+      const start = process.cpuUsage();
+      const startMillis = performance.now();
       const result = await check();
       const { user, system } = process.cpuUsage(start);
       rates.push((result.runs * 1e6) / (user + system));

@@ -51,7 +51,8 @@ const getOrPut = (n: number, random: Random) => {
 /** Only the general search handles compare-and-set. */
 const getPutOrCas = (n: number, random: Random) => {
   const key = `k${random(100)}`;
-  const [from, to] = [random(5), random(5)];
+  const from = random(5);
+  const to = random(5);
   if (random(3) === 0) return { type: 'cas', key, from, to };
   return n % 2 === 0 ? { type: 'get', key } : { type: 'put', key, value: to };
 };
@@ -91,7 +92,8 @@ export function measureConsistency({ name, prepare }: Case, runs: number): Consi
   const processor: number[] = [];
   let verdict = '';
   for (let run = 0; run < runs; run++) {
-    const [begin, used] = [performance.now(), process.cpuUsage()];
+    const begin = performance.now();
+    const used = process.cpuUsage();
     verdict = check();
     seconds.push((performance.now() - begin) / 1000);
     const { user, system } = process.cpuUsage(used);

@@ -29,7 +29,8 @@ export async function startEtcd(folder: string): Promise<Store> {
   const start = (server: number): ChildProcess => {
     const data = join(folder, `e${server}`);
     mkdirSync(data, { recursive: true, mode: 0o700 });
-    const [client, peer] = [address(server), address(server + 3)];
+    const client = address(server);
+    const peer = address(server + 3);
     const words = {
       name: `e${server}`,
       'data-dir': data,

@@ -92,7 +92,8 @@ function costAt(keys: number, model: Model, workload: Workload): WriteCost {
   const client = protocol.clients[0] as NodeId;
   const half = Math.floor(keys / 2);
   for (let index = 0; index < half; index++) write(cluster, client, workload, index);
-  const [start, bytesBefore] = [process.cpuUsage(), cluster.writtenBytes];
+  const start = process.cpuUsage();
+  const bytesBefore = cluster.writtenBytes;
   for (let index = half; index < keys; index++) write(cluster, client, workload, index);
   const { user, system } = process.cpuUsage(start);
   return {

@@ -32,7 +32,8 @@ interface Plan<Task> {
 function run<Task>({ count, clients, ask, perform, answer }: Plan<Task>): void {
   const random = randomFrom(7);
   const running: (Running<Task> | undefined)[] = Array.from({ length: clients });
-  let [asked, ended] = [0, 0];
+  let asked = 0;
+  let ended = 0;
   for (let clock = 0; ended < count; clock++) {
     const client = random(clients);
     const one = running[client];

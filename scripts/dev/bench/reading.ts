@@ -27,7 +27,8 @@ function* events(length: number): Generator<string> {
     for (const type of ['invoke', 'ok'])
       for (let process = 0; process < processes; process++, index++) {
         const number = first + process;
-        const [key, f] = [number % keys, number % 3 === 0 ? 'write' : 'read'];
+        const key = number % keys;
+        const f = number % 3 === 0 ? 'write' : 'read';
         if (f === 'write') values[key] = number % 7;
         const value = f === 'read' && type === 'invoke' ? 'nil' : values[key];
         yield `{:index ${index}, :time ${1000 * index}, :type :${type}, :process ${process}, :f :${f}, :value [${key} ${value}]}\n`;

@@ -140,7 +140,8 @@ export async function benchServiceFlaws(
 }
 
 /** The runs of the search that leaves a corpus, and what is added to its seed. */
-const [corpusRuns, corpusSeedOffset] = [600, 1000];
+const corpusRuns = 600;
+const corpusSeedOffset = 1000;
 
 async function corpusOf(test: Test, seed: number): Promise<StoredRuns> {
   const corpus = new TestCorpus({ searches: 0, failed: [], rare: [] });

@@ -78,7 +78,8 @@ async function untilText(page: Page, site: string): Promise<number> {
 
 /** The coordinator commits without waiting for all votes. */
 async function untilCounterexample(page: Page, site: string): Promise<number> {
-  const [file, guard] = ['specs/two-phase-commit/TwoPhaseCommit.tla', 'votes \\cup {rm} = RM'];
+  const file = 'specs/two-phase-commit/TwoPhaseCommit.tla';
+  const guard = 'votes \\cup {rm} = RM';
   const from = readFileSync(join(root, file), 'utf8').indexOf(guard);
   const edit = JSON.stringify([{ file, from, to: from + guard.length, text: 'TRUE' }]);
   await page.goto(

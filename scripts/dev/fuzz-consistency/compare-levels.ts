@@ -157,7 +157,8 @@ function difference(
 export function gap(levels: Verdicts, lattice: Lattice): string | undefined {
   for (const [name, { implies }] of Object.entries(lattice))
     for (const weaker of implies) {
-      const [above, below] = [levels[name]!.verdict, levels[weaker]!.verdict];
+      const above = levels[name]!.verdict;
+      const below = levels[weaker]!.verdict;
       if (above !== below && (above === 'ok' || below === 'violation'))
         return `${name} is ${above}, and the weaker ${weaker} is ${below}`;
     }

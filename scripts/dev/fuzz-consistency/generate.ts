@@ -103,7 +103,8 @@ export const searchedKinds: readonly Kind[] = [
     name: 'search-cas-register',
     object: casRegister(0),
     input(random) {
-      const [from, to] = [random(3), random(3)];
+      const from = random(3);
+      const to = random(3);
       return [{ type: 'read' }, { type: 'write', value: to }, { type: 'cas', from, to }][random(3)];
     },
     answer: (random) => [true, false, 0, 1, 2][random(5)],
@@ -112,7 +113,9 @@ export const searchedKinds: readonly Kind[] = [
     name: 'search-kv',
     object: keyValueStore(1),
     input(random) {
-      const [from, to, key] = [random(3), random(3), 'x'];
+      const from = random(3);
+      const to = random(3);
+      const key = 'x';
       const put = { type: 'put', key, value: to };
       return [{ type: 'get', key }, put, { type: 'cas', key, from, to }][random(3)];
     },
@@ -168,11 +171,11 @@ export const searchedKinds: readonly Kind[] = [
     name: 'search-fencing-lock',
     object: fencingLock(),
     input(random) {
-      const [owner, token, value] = ['ab'[random(2)], 1 + random(3), random(3)];
-      const [acquire, release] = [
-        { type: 'acquire', owner },
-        { type: 'release', owner, token },
-      ];
+      const owner = 'ab'[random(2)];
+      const token = 1 + random(3);
+      const value = random(3);
+      const acquire = { type: 'acquire', owner };
+      const release = { type: 'release', owner, token };
       return [acquire, release, { type: 'write', token, value }, { type: 'read' }][random(4)];
     },
     answer: (random) => [null, true, false, 0, 1, 2, 3][random(7)],
@@ -181,7 +184,9 @@ export const searchedKinds: readonly Kind[] = [
     name: 'search-bank',
     object: bank({ a: -1, b: 3 }),
     input(random) {
-      const [from, to, amount] = ['ab'[random(2)], 'ab'[random(2)], random(4)];
+      const from = 'ab'[random(2)];
+      const to = 'ab'[random(2)];
+      const amount = random(4);
       return random(2) === 0 ? { type: 'balances' } : { type: 'transfer', from, to, amount };
     },
     answer(random) {
@@ -243,7 +248,8 @@ function perform(object: AnyObject, plans: readonly Plan[], random: Random): voi
 function damage(history: Plan['operation'][], answer: () => unknown, random: Random): void {
   const told = history.filter(({ outcome, input }) => outcome === 'ok' && isAsking(input));
   if (told.length === 0) return;
-  const [one, other] = [told[random(told.length)]!, told[random(told.length)]!];
+  const one = told[random(told.length)]!;
+  const other = told[random(told.length)]!;
   const way = random(3);
   if (way === 0) one.output = answer();
   else if (way === 1) [one.output, other.output] = [other.output, one.output];

@@ -323,7 +323,8 @@ const structures: readonly Mutation[] = [
   (text, c) => {
     const names = [...text.matchAll(/^(\w+)(?:\([^)]*\))?\s*==/gm)];
     if (names.length === 0) return text;
-    const [from, to] = [c.of(names), c.of(names)];
+    const from = c.of(names);
+    const to = c.of(names);
     return text.replace(from[0], `${from[0]} ${to[1]} /\\`);
   },
   (text, c) => {

@@ -92,7 +92,9 @@ function lastWriteWinsStore(random: () => number): Service {
   return (request) => {
     const replicas = keys.get(keyOf(request)) ?? [];
     keys.set(keyOf(request), replicas);
-    const [from, to, serving] = [anyReplica(), anyReplica(), anyReplica()];
+    const from = anyReplica();
+    const to = anyReplica();
+    const serving = anyReplica();
     if ((replicas[from]?.time ?? 0) > (replicas[to]?.time ?? 0)) replicas[to] = replicas[from];
     // Maelstrom's store does not know this option.
     const { reply, written } = apply(

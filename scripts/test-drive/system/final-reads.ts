@@ -37,8 +37,10 @@ export async function readFinalState(options: FinalReadOptions): Promise<FinalRe
   const { deployment, recorder, workload, allowsStale, recoveryMillis } = options;
   const ledger = new Ledger(recorder.history());
   const readers = new Readers(options);
-  const [lost, overtaken] = [new Set<Write>(), new Set<Write>()];
-  let [acknowledged, unread] = [0, 0];
+  const lost = new Set<Write>();
+  const overtaken = new Set<Write>();
+  let acknowledged = 0;
+  let unread = 0;
   let deadline: number | undefined;
   for (const input of workload.finalReads()) {
     let reads = input.type === 'dequeue' ? await readers.drain(input) : await readers.read(input);

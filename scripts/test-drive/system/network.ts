@@ -122,7 +122,8 @@ export class Network {
  * Below the ephemeral range, so that no outgoing connection takes a node's port while the node is
  * down.
  */
-const [portMin, portCount] = [20_000, 10_000];
+const portMin = 20_000;
+const portCount = 10_000;
 
 async function listen(server: Server): Promise<number> {
   for (let attempt = 0; attempt < 50; attempt++) {

@@ -25,7 +25,8 @@ const start = (options: Options) => runHere('raft', { tick: 5, nodes: 1, ...opti
 const disks = { data: 'disks' };
 
 function enterNewFolder(): void {
-  const [before, home] = [process.cwd(), temporaryFolder()];
+  const before = process.cwd();
+  const home = temporaryFolder();
   process.chdir(home);
   onTestFinished(() => process.chdir(before));
 }

@@ -81,7 +81,9 @@ test.each([
   };
   const service = createServices(random).get(name)!;
   const history: History = Array.from({ length: 120 }, (_, at) => {
-    const [process, key, isRead] = [`n${Math.floor(3 * random())}`, `k${at % 2}`, random() < 0.7];
+    const process = `n${Math.floor(3 * random())}`;
+    const key = `k${at % 2}`;
+    const isRead = random() < 0.7;
     const { value = null } = service({ type: isRead ? 'read' : 'write', key, value: at }, process);
     const input = isRead ? { type: 'get', key } : { type: 'put', key, value: at };
     return { process, input, invoke: 2 * at, return: 2 * at + 1, outcome: 'ok', output: value };

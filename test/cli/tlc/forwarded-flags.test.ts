@@ -51,7 +51,8 @@ describe('what TLC lacks is reported, and is not a disagreement', () => {
 
   /** `tlc` with a Java that says this. */
   async function tlc(output: string, exitCode: number, module: string, ...flags: string[]) {
-    const [java, said] = [join(folder, 'java'), join(folder, 'said')];
+    const java = join(folder, 'java');
+    const said = join(folder, 'said');
     writeFileSync(said, output);
     const script = `#!/bin/sh\n[ "$1" = -version ] && exit 0\necho "$@" > '${said}.words'\ncat '${said}'\nexit ${exitCode}\n`;
     writeFileSync(java, script, { mode: 0o755 });

@@ -25,7 +25,8 @@ import { tallyWith, writeProject } from './false-requirements.ts';
 import type { Server } from './tally.ts';
 import { tallyMapping } from './tally-model.ts';
 
-const [project, own] = [writeProject(), new OwnFolder()];
+const project = writeProject();
+const own = new OwnFolder();
 afterAll(() => {
   rmSync(project.specs, { recursive: true });
   own.remove();

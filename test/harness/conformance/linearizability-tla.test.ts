@@ -77,7 +77,9 @@ function numbering() {
  * outputs are numbers.
  */
 function asTable(object: AnyObject, histories: readonly History[]) {
-  const [stateOf, inputOf, outputOf] = [numbering(), numbering(), numbering()];
+  const stateOf = numbering();
+  const inputOf = numbering();
+  const outputOf = numbering();
   const rows = new Map<number, Map<number, string>>();
   const explore = (state: unknown, left: readonly unknown[]) => {
     const row = rows.get(stateOf(object.key(state))) ?? new Map<number, string>();

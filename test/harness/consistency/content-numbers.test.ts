@@ -38,7 +38,8 @@ describe('numbers of contents', () => {
     const byKey = new Map<string, number>();
     const byNumber = new Map<number, string>();
     for (const value of values) {
-      const [key, number] = [contentKey(value), numbers.of(sorted(value))];
+      const key = contentKey(value);
+      const number = numbers.of(sorted(value));
       expect(byKey.get(key) ?? number).toBe(number);
       expect(byNumber.get(number) ?? key).toBe(key);
       byKey.set(key, number);

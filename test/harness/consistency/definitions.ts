@@ -58,7 +58,8 @@ export async function tlcVerdict(
 ): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-definitions-'));
   try {
-    const [spec, file] = [join(folder, 'Judge.tla'), join(folder, 'Judge.cfg')];
+    const spec = join(folder, 'Judge.tla');
+    const file = join(folder, 'Judge.cfg');
     writeFileSync(spec, moduleOf(question, `verdicts = <<${expected.join(', ')}>>`));
     writeFileSync(file, config);
     return (await runTlc({ java, jar, spec, config: file, small: true })).verdict;

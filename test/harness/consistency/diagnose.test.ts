@@ -34,13 +34,12 @@ const explained = (history: History, object: AnyObject) =>
 
 const cas = (from: number, to: number) => ({ type: 'cas', from, to });
 const having = (type: string) => (value: unknown) => ({ type, value });
-const [enqueue, push, add, append] = [
-  having('enqueue'),
-  having('push'),
-  having('add'),
-  having('append'),
-];
-const [dequeue, members] = [{ type: 'dequeue' }, { type: 'members' }];
+const enqueue = having('enqueue');
+const push = having('push');
+const add = having('add');
+const append = having('append');
+const dequeue = { type: 'dequeue' };
+const members = { type: 'members' };
 const addAndGet = { type: 'addAndGet', amount: 1 };
 
 describe('an explanation names', () => {

@@ -51,7 +51,8 @@ describe('a search with memoized steps', () => {
     ];
     const run = () =>
       events.reduce((world, event) => applyDetailed(world, event)?.after as World, start);
-    const [first, before] = [run(), asked];
+    const first = run();
+    const before = asked;
     expect(worldKey(run())).toBe(worldKey(first));
     expect(asked).toBe(before);
   });

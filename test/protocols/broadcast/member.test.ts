@@ -39,10 +39,8 @@ test('a node that was removed too soon is never credited with messages that it l
 });
 
 test('when the sides of a partition remove each other, only the majority delivers', () => {
-  const [minority, majority] = [
-    ['a', 'b'],
-    ['c', 'd', 'e'],
-  ];
+  const minority = ['a', 'b'];
+  const majority = ['c', 'd', 'e'];
   const stage = new Stage({ nodes: [...minority, ...majority] });
   for (const [from, to] of [
     [minority, majority],

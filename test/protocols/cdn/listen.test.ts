@@ -19,7 +19,8 @@ test.skipIf(isMissing('curl'))('the printed curl commands write, read and purge'
 });
 
 test('a burst costs the origin one request, and every edge serves the old page until its purge', async () => {
-  let [page, requests] = ['first', 0];
+  let page = 'first';
+  let requests = 0;
   const origin = createServer((_, response) => {
     requests += 1;
     response.setHeader('Cache-Control', 'max-age=3600').end(page);

@@ -55,7 +55,8 @@ const happens = fc.array(fc.constantFrom('ok', 'failed', 'wait'), { maxLength: 3
 test.prop([fc.integer({ min: 1, max: 4 }), happens], { seed: 1, numRuns: 300 })(
   'both reject the same calls, if one call follows the other',
   async (threshold, events) => {
-    const [call, breaker] = [theirs(threshold), ours(threshold)];
+    const call = theirs(threshold);
+    const breaker = ours(threshold);
     for (const event of events) {
       if (event === 'wait') {
         vi.setSystemTime(Date.now() + halfOpenAfter);
@@ -80,14 +81,18 @@ function pending() {
 }
 
 test('a late failure spoils a good probe in cockatiel, and not here', async () => {
-  const [call, breaker] = [theirs(1), ours(1)];
-  const [late, probe] = [pending(), pending()];
-  const [endLate, resultLate] = [breaker.begin(), call(() => late.promise)];
+  const call = theirs(1);
+  const breaker = ours(1);
+  const late = pending();
+  const probe = pending();
+  const endLate = breaker.begin();
+  const resultLate = call(() => late.promise);
   breaker.begin()?.(false);
   await call(() => Promise.reject());
   vi.setSystemTime(Date.now() + halfOpenAfter);
   breaker.wait();
-  const [endProbe, resultProbe] = [breaker.begin(), call(() => probe.promise)];
+  const endProbe = breaker.begin();
+  const resultProbe = call(() => probe.promise);
   endLate?.(false);
   late.end(false);
   await resultLate;

@@ -44,7 +44,8 @@ test('after a timeout CUBIC begins a curve of its own (RFC 9438, section 4.8)', 
 /** From one loss to the next: the average window, and the one that is lost. */
 function between(controller: Controller, peak: number, { every, trip }: Losses) {
   let window = controller.reduce({ ...first, cwnd: peak }, peak);
-  let [round, sent] = [0, 0];
+  let round = 0;
+  let sent = 0;
   for (; sent < every; round++) {
     sent += window.cwnd;
     for (let left = Math.floor(window.cwnd); left > 0; left--)

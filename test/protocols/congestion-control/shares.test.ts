@@ -35,7 +35,8 @@ test.runIf(isWhole)('senders get equal shares of a link that stays busy', () => 
   const rows = contests.map(({ name, ...contestants }) => {
     const run = contest({ ...contestants, apart: 1_000, until: 30_000 });
     const packets = received(run, 10_000, 30_000);
-    const [fair, used] = [fairness(packets), usedShare(packets, 20_000)];
+    const fair = fairness(packets);
+    const used = usedShare(packets, 20_000);
     expect(fair).toBeGreaterThan(0.9);
     expect(used).toBeGreaterThan(0.75);
     const figures = `fairness ${fair.toFixed(2)}   in use ${used.toFixed(2)}`;

@@ -33,7 +33,8 @@ describe.each([
 
   test.prop([nodes, fc.string()])('moves a key only to the node that joins', (all, key) => {
     const [joining, ...others] = all as [string, ...string[]];
-    const [before, after] = [place(others, key, 3), place(all, key, 3)];
+    const before = place(others, key, 3);
+    const after = place(all, key, 3);
     const gained = after.filter((node) => !before.includes(node));
     expect(gained).toEqual(after.includes(joining) ? [joining] : []);
   });
@@ -46,7 +47,8 @@ describe.each([
 test.prop([fc.string(), fc.integer({ min: 1, max: 1_000 })])(
   'jump hashing moves a key only to the bucket that is added',
   (key, buckets) => {
-    const [before, after] = [jumpTo(key, buckets), jumpTo(key, buckets + 1)];
+    const before = jumpTo(key, buckets);
+    const after = jumpTo(key, buckets + 1);
     expect(before).toBeLessThan(buckets);
     expect([before, buckets]).toContain(after);
   },
@@ -97,7 +99,8 @@ const placements: Readonly<Record<string, (all: readonly NodeId[]) => readonly N
 plain('the README says how many keys move, and how much the busiest node has', () => {
   const ten = Array.from({ length: 10 }, (_, index) => `s${index + 1}`);
   const rows = Object.entries(placements).map(([name, place]) => {
-    const [before, after] = [place(ten.slice(0, 9)), place(ten)];
+    const before = place(ten.slice(0, 9));
+    const after = place(ten);
     const moved = after.filter((owner, index) => owner !== before[index]).length / keys.length;
     const largest = (Math.max(...loadsOf(after).values()) * ten.length) / keys.length;
     return `| ${name} | ${Math.round(100 * moved)} % | ${largest.toFixed(2)} |`;

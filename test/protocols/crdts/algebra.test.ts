@@ -106,7 +106,8 @@ const contexts = fc.dictionary(
 );
 
 test.prop([contexts, contexts], { seed: 1 })('a causal context is the set of its dots', (a, b) => {
-  const [left, right] = [dotsOf(a), dotsOf(b)];
+  const left = dotsOf(a);
+  const right = dotsOf(b);
   const sorted = (dots: Iterable<string>) => [...dots].toSorted();
   const both = left.filter((dot) => right.includes(dot));
   expect(sorted(dotsOf(joinVectors(a, b)))).toEqual(sorted(new Set([...left, ...right])));

@@ -40,7 +40,8 @@ describe('a Merkle tree', () => {
   test.prop([keys, fc.string(), fc.integer({ min: 10, max: 20 })])(
     'leads to the one leaf in which a key differs',
     (all, key, n) => {
-      const [one, other] = [withKeys(all), withKeys([...all, [key, n]])];
+      const one = withKeys(all);
+      const other = withKeys([...all, [key, n]]);
       const leaves = differing(one, other);
       expect(leaves).toHaveLength(1);
       expect(leafAt(other, leaves[0] as string).get(key)).toEqual(entryOf(n));

@@ -58,7 +58,8 @@ test('concurrent requests are handled at the same time, and each is applied once
   const all = Promise.all(
     texts.map((body) => request('/resources/many', { method: 'POST', body })),
   );
-  let [isDone, atWork] = [false, 0];
+  let isDone = false;
+  let atWork = 0;
   void all.finally(() => {
     isDone = true;
   });

@@ -11,7 +11,8 @@ import { loadBalancer } from '../../../impl/load-balancer/load-balancer.ts';
 import type { Limits } from '../../../impl/load-balancer/message.ts';
 import { choose, type View } from '../../../impl/load-balancer/view.ts';
 
-const [backends, clients] = [nodeNames('b', 10), nodeNames('c', 300)];
+const backends = nodeNames('b', 10);
+const clients = nodeNames('c', 300);
 const ticksMax = 600;
 
 const usual: Limits = {

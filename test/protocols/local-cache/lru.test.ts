@@ -23,7 +23,8 @@ test.each([1, 2, 5, 40])(
       maxLength: 60 + 10 * capacity,
     });
     const property = fc.property(operations, (list) => {
-      let [now, lru] = [1, emptyLru<number>(capacity)];
+      let now = 1;
+      let lru = emptyLru<number>(capacity);
       const oracle = new LRUCache<string, number>({
         max: capacity,
         ttl: 1,

@@ -109,7 +109,8 @@ test.prop([fc.array(move, { minLength: 1, maxLength: 30 })], { seed: 1, numRuns:
     const sent: HybridTime[] = [];
     const lines: Line[] = [];
     for (const { process, type, n } of moves) {
-      const [time, last] = [now.get(process) ?? 0, hybrid.get(process) ?? firstHybrid];
+      const time = now.get(process) ?? 0;
+      const last = hybrid.get(process) ?? firstHybrid;
       if (type === 'Tick' || type === 'Jump') {
         // Only the third clock is ever set, and the others stay together.
         const isWrong = process === 'p3';

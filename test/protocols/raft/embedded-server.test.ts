@@ -45,7 +45,9 @@ const server = embeddedServer(machine, host, { servers, clients: [], ...sizes })
 const protocol = protocolOf('hosted', new Map(servers.map((name) => [name, server])), []);
 
 const all = work(...servers);
-const [write, read, checkQuorum] = [input('s1', 'a'), input('s1', '?'), timer('s1', 'quorum')];
+const write = input('s1', 'a');
+const read = input('s1', '?');
+const checkQuorum = timer('s1', 'quorum');
 const toS2 = deliver('AppendEntriesRequest', 's1', 's2');
 const fromS2 = deliver('AppendEntriesResponse', 's2', 's1');
 const inherited = [write, synced('s1'), toS2, synced('s2'), timer('s3', 'election'), loseAll];

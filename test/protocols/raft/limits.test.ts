@@ -93,7 +93,8 @@ test.each([
   [Array(50).fill([[]])],
   [{ ['€'.repeat(99)]: { list: ['€'.repeat(99)] } }],
 ])('a weight bounds the encoding of its entry or pair: %#', (operation) => {
-  const [client, number] = ['€'.repeat(99), 2 ** 40];
+  const client = '€'.repeat(99);
+  const number = 2 ** 40;
   const entry = { term: number, command: { client, number, opened: number, operation } };
   const least = (data: unknown): number => encodeJson(data as never).length / bytesPerWeight;
   expect(entryWeight(entry)).toBeGreaterThanOrEqual(least(dataOfEntry(entry)));

@@ -36,7 +36,8 @@ describe('an operation', () => {
   test('of the largest size is stored, and an append beyond the limit fails', async () => {
     const folder = temporaryFolder();
     const key = 'k'.repeat(2 ** 14);
-    const [from, to] = ['é'.repeat(2 ** 19), 'v'.repeat(2 ** 20 - 1)];
+    const from = 'é'.repeat(2 ** 19);
+    const to = 'v'.repeat(2 ** 20 - 1);
     const first = await open(folder);
     expect(await first.call(put(key, from))).toEqual(ok);
     expect(await first.call({ type: 'cas', key, from, to })).toEqual({ ...ok, output: true });

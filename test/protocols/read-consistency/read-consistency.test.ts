@@ -29,7 +29,8 @@ test('invalid options are refused', () => {
 /** The outputs of the calls. Only the clients and the replicas `among` can be reached. */
 function outputs(replicas: readonly string[], calls: readonly Event[], among = replicas) {
   const protocol = readConsistency({ ...nodes, replicas, raft: smallRaft });
-  const [all, some] = [work(...replicas), work('alice', ...among)];
+  const all = work(...replicas);
+  const some = work('alice', ...among);
   const moves = [all, elect('r1'), all, ...calls.flatMap((call) => [call, some])];
   const run = played(createWorld(protocol, { strict: true }), moves);
   if (typeof run === 'string') throw new Error(run);

@@ -4,7 +4,8 @@ import { accept, finish, serverProgram } from '../../../impl/retry-budget/server
 
 test('most of the work still ends by its deadline', () => {
   const setting = { workTicks: 5, queueMax: 50 } as never;
-  const [lateWorkTicks, calls] = [7, 100];
+  const lateWorkTicks = 7;
+  const calls = 100;
   let { state } = serverProgram(setting).start('server', [], new Map());
   for (let now = 0; now <= calls * lateWorkTicks; now++) {
     if (now % lateWorkTicks === 0) state = finish(state, setting, now)?.state ?? state;

@@ -14,7 +14,8 @@ const wrapped = (position: bigint): number => Number(BigInt.asIntN(32, position)
 test('positions in a stream of any length keep their order, if they are less than 2^31 apart', () => {
   const lengths = fc.integer({ min: 0, max: 2 ** 31 - 1 });
   const holds = (position: bigint, length: number): void => {
-    const [from, to] = [wrapped(position), wrapped(position + BigInt(length))];
+    const from = wrapped(position);
+    const to = wrapped(position + BigInt(length));
     expect(plus(from, length)).toBe(to);
     expect([distance(from, to), distance(to, from) + length]).toEqual([length, 0]);
     expect([laterOf(from, to), laterOf(to, from)]).toEqual([to, to]);

@@ -16,7 +16,8 @@ test('jose accepts its signatures as HS256 and EdDSA', async () => {
 });
 
 test('a signature holds only for its key, its text and its exact spelling', () => {
-  const [key, signature] = [publicKey('seed'), sign('seed', 'text')];
+  const key = publicKey('seed');
+  const signature = sign('seed', 'text');
   expect(verify(key, 'text', signature)).toBe(true);
   expect(verify(key, 'test', signature)).toBe(false);
   for (const other of [publicKey('other'), '', 'x'])

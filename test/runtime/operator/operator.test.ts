@@ -97,7 +97,8 @@ const examples: readonly (readonly (readonly Move[])[])[] = [
 test('no confirmed write is lost in silence, and no untouched node stops', {
   timeout: 0,
 }, async () => {
-  const [home, both] = [temporaryFolder(), await versions()];
+  const home = temporaryFolder();
+  const both = await versions();
   const property = fc.asyncProperty(rounds, async (moves) => {
     const operator = new Operator(mkdtempSync(join(home, 'case-')), both);
     await play(operator, moves).finally(() => operator.close());

@@ -99,7 +99,8 @@ export function coveredBy(
   if (answer.kind !== 'actions') return [];
   const { actions, path } = answer;
   return actions.flatMap(({ name }, index) => {
-    const [source, target] = [path[index] as State, path[index + 1] as State];
+    const source = path[index] as State;
+    const target = path[index + 1] as State;
     const number = source === target ? undefined : numberOf(source, name, target);
     return number === undefined ? [] : [number];
   });

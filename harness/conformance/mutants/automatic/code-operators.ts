@@ -179,7 +179,8 @@ function unary(node: ts.Node, { compiler, textOf }: Context): readonly Change[] 
 function branches(node: ts.Node, { compiler, textOf, startOf }: Context): readonly Change[] {
   if (compiler.isConditionalExpression(node)) {
     const { condition, whenTrue, whenFalse } = node;
-    const [yes, no] = [textOf(whenTrue), textOf(whenFalse)];
+    const yes = textOf(whenTrue);
+    const no = textOf(whenFalse);
     const swapped = `${textOf(condition)} ? ${no} : ${yes}`;
     return [
       { operator: 'condition', replacement: bracketed(node, yes, compiler) },

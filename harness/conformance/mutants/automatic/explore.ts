@@ -131,7 +131,8 @@ class Explorer {
     try {
       const step = applyDetailed(world, event);
       if (step === undefined) return;
-      const [source, target] = [this.#session.stateOf(world), this.#session.stateOf(step.after)];
+      const source = this.#session.stateOf(world);
+      const target = this.#session.stateOf(step.after);
       const answer = this.#session.explainsBetween(step, source, target);
       if (answer.kind === 'forbidden' || this.#session.violatedInvariant(target) !== undefined) {
         this.#fail(at, event);

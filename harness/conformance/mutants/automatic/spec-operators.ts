@@ -141,7 +141,8 @@ function changesOf(node: Expression, context: Context): readonly Change[] {
       return near.map((other) => ({ operator: 'off by one', replacement: String(other) }));
     }
     case 'if': {
-      const [yes, no] = [context.textOf(node.then), context.textOf(node.else)];
+      const yes = context.textOf(node.then);
+      const no = context.textOf(node.else);
       return [yes, no].map((branch) => ({ operator: 'branch', replacement: `(${branch})` }));
     }
     case 'except':
@@ -188,7 +189,8 @@ function applied(
   }
   // Only infix operators are mutated. `Op(a, b)` starts with its name.
   if (context.startOf(left) !== context.startOf(node) || isAssignment(node, context)) return [];
-  const [a, b] = [context.textOf(left), context.textOf(right)];
+  const a = context.textOf(left);
+  const b = context.textOf(right);
   if (node.name === '/\\' || node.name === '\\/') {
     const dropped = node.name === '/\\' ? 'conjunct dropped' : 'disjunct dropped';
     const [one, other] = [a, b].map((side) => ({ operator: dropped, replacement: `(${side})` }));

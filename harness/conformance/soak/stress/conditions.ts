@@ -115,7 +115,8 @@ const conditions: Record<StressRun, (session: Session, random: Random, calm: Pha
   'far behind'(session, random, calm) {
     const { plan, meter } = session;
     const rate = calm.messages / (session.now - calm.from);
-    const [node, from] = [random.pick(plan.servers), session.now];
+    const node = random.pick(plan.servers);
+    const from = session.now;
     episode(session, `a long isolation of ${node}`, () => {
       isolate(session, node);
       session.advance(3 * plan.ticks);

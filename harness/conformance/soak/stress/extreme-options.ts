@@ -132,7 +132,8 @@ function build(plan: Plan, options: Options): Plan | string {
  * has grown.
  */
 function trial(parent: Session, plan: Plan, factor: number): string | undefined {
-  let [moment, events] = [0, 0];
+  let moment = 0;
+  let events = 0;
   const session: Session = new Session(plan, {
     onEvent(_, at) {
       [moment, events] = [at, at === moment ? events + 1 : 0];

@@ -80,7 +80,8 @@ export function withOtherOptions(
   builder: Builder,
   prefersLess: boolean,
 ): { readonly restarted: Protocol; readonly changes: readonly string[] } {
-  let [options, restarted] = [optionsOf(protocol), protocol];
+  let options = optionsOf(protocol);
+  let restarted = protocol;
   const changes: string[] = [];
   for (const [name, old] of scalarsOf(protocol.options?.changeable)) {
     if (builder.isKept(name)) continue;

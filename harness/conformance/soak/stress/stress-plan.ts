@@ -55,7 +55,8 @@ export function runsPerRound(model: SoakedModel): number {
 }
 
 export function planInRounds(model: SoakedModel, which: Parameters<typeof planOf>[1]): Plan {
-  const [round, conditions] = [runsPerRound(model), stressRunsOf(model)];
+  const round = runsPerRound(model);
+  const conditions = stressRunsOf(model);
   const stress = conditions[(which.run % round) - defaultRuns(model.soak)];
   if (stress !== undefined) return stressPlan(planOf(model, which), stress);
   const earlierStressRuns = Math.floor(which.run / round) * conditions.length;

@@ -78,7 +78,8 @@ function defined(g: Generator, type: Type): Production[] {
     },
     (s) => {
       const name = choices.fresh('H');
-      const [a, b] = [choices.fresh('F'), choices.fresh('p')];
+      const a = choices.fresh('F');
+      const b = choices.fresh('p');
       const from = anyType(choices, 1);
       return `(LET ${name}(${a}(_), ${b}) == ${a}(${b}) IN ${name}(LAMBDA ${oneParameter(g, from, type, s)}, ${g.make(from, s)}))`;
     },

@@ -45,7 +45,8 @@ const mappingsOfW: readonly Mapping[] = [
 
 /** The instantiated module's view of state 2x + y. */
 export function seenOf({ u, w }: Seen, state: number): number {
-  const [x, y] = [state >> 1, state & 1];
+  const x = state >> 1;
+  const y = state & 1;
   return 2 * (mappingsOfU[u] as Mapping).of(x, y) + (mappingsOfW[w] as Mapping).of(x, y);
 }
 

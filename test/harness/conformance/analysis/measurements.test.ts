@@ -16,7 +16,8 @@ const availability = (bug?: Bug, changes?: Partial<SoakScope>) =>
 /** The server answers at once, without its mirrors, the requests that `isLocal` selects. */
 function answeringLocally(isLocal: (request: Envelope & { isPut?: boolean }) => boolean): Protocol {
   const protocol = register('waits for all mirrors');
-  const [server, client] = [protocol.program('s'), register('never retries').program('bob')];
+  const server = protocol.program('s');
+  const client = register('never retries').program('bob');
   const receive: typeof server.receive = (state, message) => {
     const reply = { ...message, type: 'Reply', source: 's', dest: message.source };
     return message.type === 'Request' && isLocal(message)

@@ -63,7 +63,8 @@ describe('a correct implementation', () => {
   });
 
   it('is explored to the same result twice', () => {
-    const [first, second] = [run(), run()];
+    const first = run();
+    const second = run();
     expect({ ...first, seconds: 0 }).toEqual({ ...second, seconds: 0 });
   });
 
@@ -88,7 +89,8 @@ describe('symmetric nodes', () => {
   });
 
   it('reduce the worlds without losing any edge', () => {
-    const [whole, reduced] = [run(), run(scoped({ symmetric }))];
+    const whole = run();
+    const reduced = run(scoped({ symmetric }));
     expect(reduced).toMatchObject({ verdict: 'ok', missing: [] });
     expect(reduced.explained).toBe(reduced.steps);
     expect(reduced.realised).toBe(reduced.edges);

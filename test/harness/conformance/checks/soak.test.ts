@@ -94,7 +94,8 @@ describe('a violation', () => {
   });
 
   test('kills a mutant only if the unmutated code passes', () => {
-    const [mutated, unmutated] = [registerModel('leaks'), registerModel()];
+    const mutated = registerModel('leaks');
+    const unmutated = registerModel();
     const cluster = () => JSON.parse('{');
     expect(checkBySoak({ mutated, unmutated }).killedBy).toBe('soak: stateGrowth');
     const unbuildable = registerModel(undefined, { cluster });

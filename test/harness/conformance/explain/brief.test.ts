@@ -157,7 +157,8 @@ describe('an investigation', () => {
 
   it('shows the failure before it is shrunk, and each one that it shows can be replayed', () => {
     const { failure, shown } = investigated(1e9);
-    const [first, last] = [shown[0] as Failure, shown.at(-1) as Failure];
+    const first = shown[0] as Failure;
+    const last = shown.at(-1) as Failure;
     expect(first.events.length).toBeGreaterThan(4);
     expect([first.unshrunk, last.unshrunk, failure.unshrunk]).toEqual([
       'unfinished',

@@ -27,7 +27,8 @@ function worldOf(states: States, timers: readonly string[] = []): World {
 }
 
 function abstracted(initial: States, states: States, timers?: readonly string[]): Set<string> {
-  const [before, world] = [worldOf(initial), worldOf(states, timers)];
+  const before = worldOf(initial);
+  const world = worldOf(states, timers);
   const found = new Set<string>();
   const place = { world, trail: undefined, pasts: new Map(), delayed: [], reached: [] };
   const abstract = new AbstractStates(before);

@@ -105,7 +105,8 @@ test('a preempted call is overtaken by a whole call of another client, and then 
 test('on a clock, walks have its faults within their bounds, also after they were stored', () => {
   const clock = { share: 1, drift: 0.1, jump: 5, pause: 20 };
   const model = withScope({ clock, faults: ['clock drift', 'clock jump', 'pause'] });
-  const [first, second] = [explored(model, 120), explored(model, 0)];
+  const first = explored(model, 120);
+  const second = explored(model, 0);
   expect([...restore(stored(first), second)].filter(Boolean)).toEqual([]);
   for (const explorer of [first, second]) {
     expect(faultsIn(explorer)).toEqual(['drift', 'elapse', 'jump', 'pause', 'startClock']);

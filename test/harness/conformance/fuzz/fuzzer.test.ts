@@ -125,7 +125,8 @@ test.each<[string, (node: string) => unknown]>([
 });
 
 test('most walks go to the view that currently yields, and the other keeps some', () => {
-  const [effort, random] = [new ViewEffort(), createRandom(1)];
+  const effort = new ViewEffort();
+  const random = createRandom(1);
   for (const fruitful of ['pairs', 'steps']) {
     let count = 0;
     for (let walk = 0; walk < 1000; walk++) {
@@ -139,7 +140,8 @@ test('most walks go to the view that currently yields, and the other keeps some'
 });
 
 test('a state is late if no process reached it in the first half of its events', async () => {
-  const [model, tally] = [modelOf(jobs(3)), new FuzzTally()];
+  const model = modelOf(jobs(3));
+  const tally = new FuzzTally();
   const round = await fuzz(model, spec, { seed: 1, events: 1000 });
   const { events } = round.counts;
   tally.add(round, 0);

@@ -130,7 +130,8 @@ describe.each([
   });
 
   it('by refine and drive', () => {
-    const [replaySpec, refineSpec] = [tallySpec('replay', options), tallySpec('refine', options)];
+    const replaySpec = tallySpec('replay', options);
+    const refineSpec = tallySpec('refine', options);
     expect(refine(model, refineSpec, silent)).toMatchObject(refused);
     expect(drive(model, { replaySpec, refineSpec }, silent)).toMatchObject(refused);
   });
@@ -273,7 +274,8 @@ test.prop([relations, fc.nat()], { numRuns: cases(150, 25), seed: 1 })(
     for (const run of histories(small, session, { seed, histories: 4, judged: true })) {
       expect(edges.has(session.stateOf(run.initial))).toBe(true);
       for (const [index, { before, after }] of run.steps.entries()) {
-        const [from, to] = [session.stateOf(before), session.stateOf(after)];
+        const from = session.stateOf(before);
+        const to = session.stateOf(after);
         const answer = run.explained[index];
         if (answer?.kind === 'forbidden') {
           if (answer.actions.length === 1) expect(isEdge(from, to)).toBe(false);

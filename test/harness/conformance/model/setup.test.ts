@@ -66,7 +66,8 @@ test('a recorded cost limits the runs of the default seed, unless a bound is sta
   expect(soakModel({ ...registerModel(), recorded }, { run: 0 }).failures).toEqual([]);
 });
 
-const [persist, send] = [{ kind: 'persist' }, { kind: 'send', message: { type: 'Ack' } }];
+const persist = { kind: 'persist' };
+const send = { kind: 'send', message: { type: 'Ack' } };
 const set = (timer: string, ticks: number) => ({ kind: 'setTimer', timer, ticks });
 const timers = timerBounds({ retry: 5, lease: [3, 4] });
 

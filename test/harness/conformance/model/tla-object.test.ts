@@ -37,12 +37,14 @@ function walk(ours: AnyObject, theirs: AnyObject, { inputs, depth = 4 }: ObjectC
       for (const input of inputs) {
         const byOutput = (object: AnyObject, state: unknown) =>
           new Map(object.apply(state, input).map((one) => [contentKey(one.output), one.state]));
-        const [here, there] = [byOutput(ours, mine), byOutput(theirs, other)];
+        const here = byOutput(ours, mine);
+        const there = byOutput(theirs, other);
         expect([...there.keys()].sort(), JSON.stringify(input)).toEqual([...here.keys()].sort());
         for (const [output, state] of here) {
           steps++;
           const counterpart = there.get(output);
-          const [name, itsName] = [ours.key(state), theirs.key(counterpart)];
+          const name = ours.key(state);
+          const itsName = theirs.key(counterpart);
           const known = pairOf.get(name);
           if (known === undefined) next.push([state, counterpart]);
           pairOf.set(name, known ?? itsName);
@@ -62,10 +64,8 @@ describe('an object in TypeScript and its module in specs/lib/objects give the s
     });
 
   it('a random walk detects an object that differs', async () => {
-    const [theirs, one] = [
-      await load('Stack'),
-      objectCases.find(({ module }) => module === 'Stack')!,
-    ];
+    const theirs = await load('Stack');
+    const one = objectCases.find(({ module }) => module === 'Stack')!;
     const wrong = {
       ...queue,
       apply: (state: never, { type, value }: { type: string; value: never }) =>

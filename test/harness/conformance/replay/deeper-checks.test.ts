@@ -224,7 +224,8 @@ describe('settings', () => {
   });
 
   it('kill named and automatic mutants that the fixed scope cannot show', () => {
-    const [model, mutated] = [withSettings(), withSettings(forgetful)];
+    const model = withSettings();
+    const mutated = withSettings(forgetful);
     const specs = { replaySpec: spec, refineSpec: tallySpec('refine') };
     expect(createMutantChecker(model, specs, {}).check(mutated).killed).toBe(true);
     const baseline = baselineOf(model, { replay: spec, refine: specs.refineSpec });

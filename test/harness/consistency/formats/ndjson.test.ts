@@ -137,7 +137,8 @@ describe('ndjson', () => {
       fc.property(digits, fc.nat(20), fc.nat(9), (all, point, last) => {
         const write = (list: readonly number[]) =>
           `1${list.slice(0, point).join('')}.${list.slice(point).join('')}0`;
-        const [a, b] = [write(all), write([...all.slice(0, -1), last])];
+        const a = write(all);
+        const b = write([...all.slice(0, -1), last]);
         const isOne = Number(a) === Number(b) && all.at(-1) !== last;
         expect(isExact(a) && isExact(b) && isOne).toBe(false);
       }),

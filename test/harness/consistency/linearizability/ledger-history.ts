@@ -30,7 +30,9 @@ export function ledgerHistory(
   const states = [ledgers[name].initial];
   return Array.from({ length }, (_, at): Operation => {
     const isRead = random() < 0.3;
-    const [amount, from, to] = [1 + upTo(6), accounts[upTo(4)], accounts[upTo(4)]];
+    const amount = 1 + upTo(6);
+    const from = accounts[upTo(4)];
+    const to = accounts[upTo(4)];
     const update =
       name === 'bank' ? { type: 'transfer', from, to, amount } : { type: 'add', amount };
     const input = isRead ? { type: name === 'bank' ? 'balances' : 'read' } : update;

@@ -18,7 +18,8 @@ function expectLinearization(history: History, object: AnyObject, order: readonl
     completed.sort(),
   );
   expect(new Set(order).size).toBe(order.length);
-  let [state, latest] = [object.initial, -Infinity];
+  let state = object.initial;
+  let latest = -Infinity;
   for (const { input, invoke, return: returned, outcome, output } of order.map(
     (index) => history[index]!,
   )) {

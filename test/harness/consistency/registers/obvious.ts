@@ -28,7 +28,8 @@ const isWrite = (one: One) => access(one).type !== 'read';
 const isRead = (one: One) => !isWrite(one) && one.outcome === 'ok';
 
 function writes(one: One, reader: One): boolean {
-  const [a, b] = [access(one), access(reader)];
+  const a = access(one);
+  const b = access(reader);
   return a.type !== 'read' && a.key === b.key && a.value === b.value;
 }
 

@@ -12,7 +12,9 @@ import { randomFrom } from '../transactions/random.ts';
 
 export function randomRegisters(seed: number, operationsMax = 6): TransactionalHistory {
   const random = randomFrom(seed);
-  const [count, sessions, keys] = [2 + random(operationsMax - 1), 1 + random(3), 1 + random(3)];
+  const count = 2 + random(operationsMax - 1);
+  const sessions = 1 + random(3);
+  const keys = 1 + random(3);
   const fresh = 1 + random(4);
   const clock: number[] = [];
   const written: { key: number; value: number }[] = [];

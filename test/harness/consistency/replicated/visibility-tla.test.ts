@@ -27,7 +27,9 @@ type Input = { readonly type: 'add' | 'remove'; readonly elem: string };
  */
 function sights(seed: number): Sight[] {
   const random = randomFrom(seed);
-  const [count, sessions, honest] = [2 + random(6), 1 + random(3), 3 + random(24)];
+  const count = 2 + random(6);
+  const sessions = 1 + random(3);
+  const honest = 3 + random(24);
   const known = Array.from({ length: sessions }, () => new Set<string>());
   const updates: { id: string; input: Input; saw: ReadonlySet<string> }[] = [];
   return Array.from({ length: count }, (_, at): Sight => {

@@ -121,7 +121,8 @@ describe('the types', () => {
   });
 
   test('concurrent writes stay side by side until one has seen them', () => {
-    const [x, y] = [update('1', { value: 'x' }), update('2', { value: 'y' })];
+    const x = update('1', { value: 'x' });
+    const y = update('2', { value: 'y' });
     expect(errorText(multiValue, ['y', 'x'], x, y)).toBe(undefined);
     expect(errorText(multiValue, ['y'], x, y)).toBe('it must be ["x","y"]');
     expect(errorText(multiValue, ['z'], x, y, update('3', { value: 'z' }, ['1', '2']))).toBe(

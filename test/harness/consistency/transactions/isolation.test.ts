@@ -106,7 +106,8 @@ it.each(modules)(
     for (const name of levels)
       expect(new Set(values.map((holds) => holds.has(name))), name).toContain(false);
     if (tlc === undefined) return;
-    const [some, expected] = [expressions.slice(0, 20), ours.slice(0, 20).map(tlaSet)];
+    const some = expressions.slice(0, 20);
+    const expected = ours.slice(0, 20).map(tlaSet);
     const asked = { extended: [module], expressions: some };
     expect(await tlcVerdict(asked, expected, tlc)).toBe('ok');
     expect(await tlcVerdict(asked, expected.with(4, '{"none"}'), tlc)).toBe('violation');

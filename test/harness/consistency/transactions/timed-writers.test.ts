@@ -40,7 +40,8 @@ it('writers in the order of time are those of which one had returned before the 
             after.set(pair.first, [...(after.get(pair.first) ?? []), pair.second]);
         for (const a of writers)
           for (const b of writers) {
-            const [one, other] = [transactions[a]!, transactions[b]!];
+            const one = transactions[a]!;
+            const other = transactions[b]!;
             const inTime = one.return < other.invoke;
             const expected = inTime && (by === kinds.realTime || one.process === other.process);
             expect(reach(after, a, b), `seed ${seed}`).toBe(expected);

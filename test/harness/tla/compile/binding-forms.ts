@@ -23,7 +23,9 @@ interface Term {
 const term =
   (role: Term['role']) =>
   (text: string, ...parts: Term[]): Term => ({ text, parts, role });
-const [value, action, target] = [term('value'), term('action'), term('target')];
+const value = term('value');
+const action = term('action');
+const target = term('target');
 
 function print({ text, parts }: Term): string {
   let i = 0;
@@ -182,7 +184,8 @@ export function pairOf(seed: number): { plain: Files; bound: Files } {
     if (whole.role === 'target' || !choices.rarely(rarity)) return inParts(whole);
     const id = choices.fresh('');
     const part = choices.oneOf(subterms(whole));
-    const [text, partText] = [print(whole), print(part)];
+    const text = print(whole);
+    const partText = print(part);
     const isClosed = !/\b[DEuv]\d/.test(text);
     // Substitution in an instance does not distribute over ENABLED and composition.
     const isInstance =

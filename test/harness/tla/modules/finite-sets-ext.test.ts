@@ -92,7 +92,8 @@ describe('FiniteSetsExt, Folds and Functions', () => {
   it('say that a morphism exists exactly if the set of them is not empty', () => {
     fc.assert(
       fc.property(fc.nat(3), fc.nat(3), (m, n) => {
-        const [S, T] = [set(...Array(m).keys()), set(...Array(n).keys())];
+        const S = set(...Array(m).keys());
+        const T = set(...Array(n).keys());
         for (const kind of ['Injection', 'Surjection', 'Bijection']) {
           expect(functions(`Exists${kind}`, S, T)).toBe(cardinality(functions(kind, S, T)) > 0);
         }

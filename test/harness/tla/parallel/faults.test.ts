@@ -52,7 +52,8 @@ test('a short search starts no thread', () => {
 
 test('two users of a value store agree on every id while its memory grows', () => {
   const memory = growingMemory();
-  const [one, other] = [new ValueStore(memory), new ValueStore(memory)];
+  const one = new ValueStore(memory);
+  const other = new ValueStore(memory);
   const before = memory.buffer.byteLength;
   const count = 200_000;
   const items = new Int32Array(16);

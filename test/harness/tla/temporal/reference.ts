@@ -100,7 +100,8 @@ class Meaning {
       case 'implies':
         return or(not(of(formula.left)), of(formula.right));
       case 'equivalent': {
-        const [left, right] = [of(formula.left), of(formula.right)];
+        const left = of(formula.left);
+        const right = of(formula.right);
         return or(and(left, right), and(not(left), not(right)));
       }
       case 'leadsTo':

@@ -29,7 +29,8 @@ const plain = {
 describe('plain data', () => {
   test('becomes the value that it looks like, with model values where the vocabulary has them', () => {
     useVocabulary(new Vocabulary());
-    const [n1, n2] = [modelValue('n1'), modelValue('n2')];
+    const n1 = modelValue('n1');
+    const n2 = modelValue('n2');
     expect([n1, n2].map(show)).toEqual(['n1', 'n2']);
     expect(show(fromPlain(plain))).toBe(
       '[role |-> "Leader", votes |-> {n1, n2}, log |-> <<[term |-> 1, value |-> "x"], [term |-> 2, value |-> "y"]>>, ' +

@@ -122,7 +122,8 @@ describe('a function', () => {
 });
 
 describe('what cannot be applied is refused in the words of TLC', () => {
-  const [a, b] = [str('a'), str('b')];
+  const a = str('a');
+  const b = str('b');
   const record = makeRecord([a], [1]);
   const f = makeFunction(makeSet([5, 7]), [5, 7]) as FunctionValue;
   const large = makeFunctionFrom(interval(10, 90), (x) => x);

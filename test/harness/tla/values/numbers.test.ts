@@ -40,7 +40,8 @@ describe('arithmetic', () => {
   test.prop([integers, integers], { numRuns: 500, seed: 1 })(
     'is exact, or says that it overflows, and never gives -0',
     (a, b) => {
-      const [A, B] = [BigInt(a), BigInt(b)];
+      const A = BigInt(a);
+      const B = BigInt(b);
       const results = [
         [attempt(() => add(a, b)), exact(A + B)],
         [attempt(() => subtract(a, b)), exact(A - B)],
@@ -55,7 +56,8 @@ describe('arithmetic', () => {
     'divides downwards, and the remainder is what is left',
     (a, b) => {
       fc.pre(b !== 0);
-      const [A, B] = [BigInt(a), BigInt(b)];
+      const A = BigInt(a);
+      const B = BigInt(b);
       const floor = (A - (((A % B) + B) % B)) / B;
       expect(Object.is(divide(a, b), exact(floor))).toBe(true);
       if (b > 0) expect(Object.is(modulo(a, b), Number(((A % B) + B) % B))).toBe(true);

@@ -9,7 +9,8 @@ test('a set of records that is asked many times answers as it did at first', () 
   const set = recordSet(names, [interval(0, 99), interval(0, 49)]);
   const wrong: string[] = [];
   for (let i = 0; i < 30_000; i++) {
-    const [a, b] = [i % 100, Math.floor(i / 100) % 100];
+    const a = i % 100;
+    const b = Math.floor(i / 100) % 100;
     const record = makeRecord(names, [a, b]);
     for (const asked of [record, intern(record)])
       if (member(asked, set) !== b < 50) wrong.push(`${a} ${b}`);

@@ -47,8 +47,10 @@ describe('set algebra agrees with lists of keys', () => {
   test.prop([twoLists(40)], { seed: 1 })(
     'for union, intersection, difference, subset',
     ([a, b]) => {
-      const [S, T] = [setOf(a), setOf(b)];
-      const [keysA, keysB] = [new Set(a.map(keyOf)), new Set(b.map(keyOf))];
+      const S = setOf(a);
+      const T = setOf(b);
+      const keysA = new Set(a.map(keyOf));
+      const keysB = new Set(b.map(keyOf));
       expectSet(union(S, T), [...a, ...b]);
       expectSet(
         intersect(S, T),
@@ -205,7 +207,8 @@ describe('infinite sets', () => {
     expect(member(4, large)).toBe(true);
     expect(member(3, large)).toBe(false);
     expect(show(intersect(large, interval(1, 5)))).toBe('{4, 5}');
-    const [S, T] = [powerset(interval(1, 3)), powerset(interval(2, 4))];
+    const S = powerset(interval(1, 3));
+    const T = powerset(interval(2, 4));
     expect(show(intersect(S, T))).toBe('{{}, {2}, {3}, {2, 3}}');
     expect(show(difference(powerset(interval(1, 2)), powerset(interval(2, 3))))).toBe(
       '{{1}, {1, 2}}',

@@ -112,8 +112,10 @@ describe('canonical form', () => {
 describe('order', () => {
   test('of strings and model values is by first appearance, model values before everything', () => {
     useVocabulary(new Vocabulary());
-    const [z, a] = [str('z'), str('a')];
-    const [m, l] = [modelValue('m'), modelValue('l')];
+    const z = str('z');
+    const a = str('a');
+    const m = modelValue('m');
+    const l = modelValue('l');
     expect(makeSet([l, a, m, z]).items).toEqual([m, l, z, a]);
     expect(makeSet([3, l, 1]).items).toEqual([l, 1, 3]);
   });

@@ -62,7 +62,8 @@ describe('a vocabulary', () => {
   });
 
   it('keeps its codes while another is in use', () => {
-    const [first, second] = [new Vocabulary(), new Vocabulary()];
+    const first = new Vocabulary();
+    const second = new Vocabulary();
     useVocabulary(first);
     const ours = codeOf(makeTuple([1, 2 ** 40, makeTuple([3])]));
     const sequences = codeOf(makeSet([seqSet(nat)]));

@@ -257,7 +257,8 @@ describe.skipIf(tlc === undefined)('TLC', () => {
       const { verdict, module, files } = judge(each);
       for (const [name, text] of files) writeFileSync(join(folder, name), text);
       const { java, jar } = tlc ?? { java: '', jar: '' };
-      const [spec, config] = [join(folder, `${module}.tla`), join(folder, `${module}.cfg`)];
+      const spec = join(folder, `${module}.tla`);
+      const config = join(folder, `${module}.cfg`);
       const result = await runTlc({ java, jar, spec, config, small: true });
       expect([result.verdict, result.violated]).toEqual([verdict, violated(each)]);
     },

@@ -44,7 +44,8 @@ const server = (options: Options = {}) => endOf('server', { credentials, ...opti
 
 /** Both, when they have shaken hands. */
 function connected(options: Options = {}) {
-  const [one, other] = [client(options), server()];
+  const one = client(options);
+  const other = server();
   other.connection.hear(one.said());
   one.connection.hear(other.said());
   other.connection.hear(one.said());
@@ -55,7 +56,8 @@ function connected(options: Options = {}) {
 
 /** The flights of a handshake: hello, answer, and what ends it. */
 function recorded(): readonly [string, string, string] {
-  const [one, other] = [client(), server()];
+  const one = client();
+  const other = server();
   const hello = one.said();
   other.connection.hear(hello);
   const answer = other.said();
@@ -115,7 +117,8 @@ describe('a recorded handshake', () => {
 
   test('is waited for, wherever it is cut, and goes on in pieces', () => {
     for (const size of [1, 7, 100]) {
-      const [one, other] = [client(), server()];
+      const one = client();
+      const other = server();
       const listen = (end: End, flight: string) => {
         for (let at = 0; at < flight.length; at += size) {
           expect([end.connection.isReady, end.said()]).toEqual([false, '']);

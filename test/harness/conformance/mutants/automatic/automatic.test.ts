@@ -188,12 +188,11 @@ describe('automatic mutants', () => {
   });
 
   it.runIf(isWhole)('are the same in every run, and a budget takes the first of them', async () => {
-    const [all, some] = [12, 5];
-    const [first, again, fewer] = [
-      await run({ budget: all, effort: 'sample' }),
-      await run({ budget: all, effort: 'sample' }),
-      await run({ budget: some, effort: 'sample' }),
-    ];
+    const all = 12;
+    const some = 5;
+    const first = await run({ budget: all, effort: 'sample' });
+    const again = await run({ budget: all, effort: 'sample' });
+    const fewer = await run({ budget: some, effort: 'sample' });
     expect(fates(first)).toEqual(fates(again));
     expect(fates(first).slice(0, some)).toEqual(fates(fewer));
     expect(first.mutants.length).toBe(all);

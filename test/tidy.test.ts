@@ -13,11 +13,13 @@ import { purity } from './tidy/purity.ts';
 import {
   binaries,
   columnsMax,
+  commentWidth,
   exportStyle,
   fileNames,
   fileSizes,
   linesMax,
   namedOdds,
+  oneDeclaration,
   oneReader,
   openings,
   tlaText,
@@ -45,6 +47,20 @@ Next == \\/ Switch
 const cases: readonly Case[] = [
   ...importCases,
   pathsCase,
+  {
+    title: 'comments are as wide as the code',
+    rule: commentWidth,
+    planted: { 'models/lamp/model.ts': `f();\n  // ${'a'.repeat(96)}` },
+    findings: ['models/lamp/model.ts:2: wrap this comment at 100 columns'],
+    clean: { 'models/lamp/model.ts': `  // ${'a'.repeat(95)}\n *     ${'a'.repeat(99)}` },
+  },
+  {
+    title: 'a statement declares one variable',
+    rule: oneDeclaration,
+    planted: { 'impl/lamp/lamp.ts': 'const [on, off] = [f(a, b), 0];' },
+    findings: ['impl/lamp/lamp.ts:1: declare one variable in a statement'],
+    clean: { 'impl/lamp/lamp.ts': 'const [a, b] = [...set];\nconst [c, d] = [b, a].sort();' },
+  },
   {
     title: 'the probabilities of a search have names',
     rule: namedOdds,

@@ -115,6 +115,26 @@ export function namedOdds(tree: Tree): readonly Finding[] {
   );
 }
 
+const sources = /^(?!test\/.*\/recorded\/).*\.(ts|js|mjs)$/;
+
+function matchesOf(tree: Tree, pattern: RegExp, message: string): readonly Finding[] {
+  return filesLike(tree, sources).flatMap(([path, text]) =>
+    [...text.matchAll(pattern)].map(({ index }) => ({ path, line: lineAt(text, index), message })),
+  );
+}
+
+/** The formatter leaves comments alone. A directive or an indented example cannot be wrapped. */
+export function commentWidth(tree: Tree): readonly Finding[] {
+  const wide = /^(?=.{101}) *(\/\/ (?!biome-ignore)|\/\*|\* (?! {4}))/gm;
+  return matchesOf(tree, wide, 'wrap this comment at 100 columns');
+}
+
+/** An array that is built only to be taken apart. A spread or a rest element has a purpose. */
+export function oneDeclaration(tree: Tree): readonly Finding[] {
+  const packed = /^ *(export )?(const|let) \[\w+(, \w+)+\] = \[(?!.*(\.\.\.| as \[)).*\];$/gm;
+  return matchesOf(tree, packed, 'declare one variable in a statement');
+}
+
 export const columnsMax = 80;
 
 export function tlaText(tree: Tree): readonly Finding[] {

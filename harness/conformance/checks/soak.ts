@@ -122,10 +122,10 @@ export function soakModel(
 function growthResult(model: SoakedModel, options: SoakOptions, begun: number): SoakResult {
   const { seed = defaultSeed, run = 0, onProgress } = options;
   const plan = planOf(model, { seed, run, scale: 1 });
-  const { rows, failures, notChecked, counts } = new GrowthCheck(plan, (done) =>
+  const { rows, failures, shortfalls, notChecked, counts } = new GrowthCheck(plan, (done) =>
     onProgress?.({ done, total: growthSizes.length, unit: 'sizes' }),
   );
-  const shortfalls = rows.length + failures.length === 0 ? ['no size could be compared'] : [];
+  if (rows.length + failures.length === 0) shortfalls.push('no size could be compared');
   return {
     verdict: verdictOf({ violation: failures, vacuous: shortfalls }),
     seed,

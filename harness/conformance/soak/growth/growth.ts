@@ -52,10 +52,17 @@ const outages = 3;
 /** Smaller costs count as these, since a factor on next to nothing is no growth. */
 const floors: Partial<Record<GrowthCost, number>> = { bytes: 20, reads: 5, state: 200 };
 
+const overBudget = 'a run used up its budget of events';
+
+function growthFactor(cost: GrowthCost, before: number, after: number): number {
+  return rounded(after / Math.max(before, floors[cost] ?? 0.01));
+}
+
 /** What the runs of a growth check have found, and what they have cost. */
 export class GrowthCheck {
   readonly rows: SoakGrowth[] = [];
   readonly failures: SoakFailure[] = [];
+  readonly shortfalls: string[] = [];
   readonly notChecked: string[] = [];
   readonly counts = { runs: 0, events: 0, ticks: 0, operations: 0, successes: 0 };
   readonly #plan: Plan;
@@ -114,7 +121,10 @@ export class GrowthCheck {
     const lack = problem?.() ?? (factor === 1 && measured.successes === 0 && 'no call succeeds');
     if (lack) throw new NoSuchSize(lack);
     const recovery = rule.recovery === undefined ? 0 : trial.outage(Math.ceil(plan.ticks / 4));
-    if (trial.session.isExhausted) throw new NoSuchSize('a run used up its budget of events');
+    if (trial.session.isExhausted) {
+      if (factor > 1) this.#exhausted(size);
+      throw new NoSuchSize(overBudget);
+    }
     return { ...measured, costs: { ...measured.costs, recovery } };
   }
 
@@ -134,10 +144,13 @@ export class GrowthCheck {
         const traffic = ['', `During "${fault.name}" (${trial.session.faulty.join(' ')})`];
         return { costs: { state: sizes.bytes }, successes: 0, sizes, traffic };
       };
-      return [after(1), after(largeFactor - 1)] as const;
+      const pair = [after(1), after(largeFactor - 1)] as const;
+      if (!trial.session.isExhausted) return pair;
+      this.#exhausted('outage length');
+      throw new NoSuchSize(overBudget);
     });
     const factorOf = ([small, large]: (typeof pairs)[number]): number =>
-      large.sizes.bytes / Math.max(1, small.sizes.bytes);
+      growthFactor('state', small.sizes.bytes, large.sizes.bytes);
     const worst = pairs.reduce((one, other) => (factorOf(other) > factorOf(one) ? other : one));
     this.#compare('outage length', rule, ...worst);
   }
@@ -150,7 +163,7 @@ export class GrowthCheck {
       const after = large.costs[cost];
       if (exponent === undefined || before === undefined || after === undefined) continue;
       if (cost === 'state' && isWaiver(this.#plan.bounds.get('stateGrowth'))) continue;
-      const factor = rounded(after / Math.max(before, floors[cost] ?? 0.01));
+      const factor = growthFactor(cost, before, after);
       const limit = rounded(largeFactor ** (exponent + 0.5));
       this.rows.push({ size, cost, small: rounded(before), large: rounded(after), factor, limit });
       if (factor <= limit) continue;
@@ -158,6 +171,11 @@ export class GrowthCheck {
       const parts = cost === 'state' ? grownParts(small.sizes, large.sizes) : [];
       this.#fail(size, text, [...large.traffic, ...parts]);
     }
+  }
+
+  /** The steepest growth ends a run before it is measured, and must not pass for that. */
+  #exhausted(size: GrowthSize): void {
+    this.shortfalls.push(`at ${largeFactor} times the ${size}, ${overBudget}`);
   }
 
   #fail(size: GrowthSize, text: string, details: readonly string[]): void {

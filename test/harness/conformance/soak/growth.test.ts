@@ -10,7 +10,7 @@ import { withOptions } from '../../../../impl/lib/option-classes.ts';
 import type { Envelope, Program, Protocol } from '../../../../impl/protocol.ts';
 import { reproducePart } from '../../../../scripts/verify/reproduce.ts';
 
-type Flaw = GrowthSize | undefined;
+type Flaw = GrowthSize | 'storm' | undefined;
 type Message = Envelope & { readonly keys: readonly string[] };
 
 interface Options {
@@ -53,6 +53,7 @@ const mirror = (flaw: Flaw, { mirrors }: Options): Program<null, Message> => ({
   start: () => ({ state: null, effects: [] }),
   receive(state, { type, dest: source }) {
     const told = type === 'Copy' ? ['server', ...(flaw === 'servers' ? mirrors : [])] : [];
+    if (flaw === 'storm' && mirrors.length > 2) told.push(...mirrors.slice(0, 2));
     return { state, effects: told.map((dest) => send({ type: 'Ack', source, dest, keys: [] })) };
   },
 });
@@ -137,6 +138,11 @@ test.each(flaws)('a flaw that grows with the %s shows in the cost %s', (size, co
 test('a stated exponent allows that growth', () => {
   const growth = { ...only('stored data'), 'stored data': { bytes: 1, why: 'copies are whole' } };
   expect(soakModel(modelOf('stored data', growth), { growth: true }).verdict).toBe('ok');
+});
+
+test('growth that exhausts the events of the large run does not pass', () => {
+  const { verdict, shortfalls } = soakModel(modelOf('storm'), { growth: true });
+  expect([verdict, shortfalls]).toEqual(['vacuous', [expect.stringContaining('the servers')]]);
 });
 
 test('a check that compares no size is vacuous', () => {

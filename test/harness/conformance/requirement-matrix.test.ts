@@ -109,22 +109,28 @@ const inPage =
       [model.replay.config]: await specOf(model),
     };
     const player: object = {
-      data: { scenarios: [], stages: [{ file: 'tally.ts' }, { file: 'Tally.tla' }] },
+      data: { scenarios: [], stages: [{ check: 'alone', comparison: 'with the module' }] },
       withModel: () => player,
       model: () => ({ ...model, ...stripped }),
       spec: (config: string) => specs[config],
       play: () => ({ findings: [] }),
     };
-    let last: Cell = { remark: '' };
+    const remarks: string[] = [];
+    let failed: Cell | undefined;
     await run(player as Player, ({ verdict, words }) => {
-      last = verdict === 'ok' ? { remark: words } : { failed: words };
+      if (verdict === 'ok') remarks.push(words.replace(/\.$/, ''));
+      else if (verdict !== 'running') failed = { failed: words };
     });
-    return last;
+    return failed ?? { remark: remarks.join(', ') };
   };
 
-const inLab = (stage: number) =>
+const inLab = (module?: 'passed') =>
   inPage((player, report) =>
-    checkLab(player, { stage, seed: 1, regressions: [], events: 200, shrinkTriesMax: 0 }, report),
+    checkLab(
+      player,
+      { stage: 0, module, seed: 1, regressions: [], events: 200, shrinkTriesMax: 0 },
+      report,
+    ),
   );
 
 const ways: Record<string, Way> = {
@@ -181,8 +187,8 @@ const ways: Record<string, Way> = {
       soak: undefined,
     }),
   ],
-  "a lab's code": [notInReplay, inLab(0)],
-  "a lab's action": [notInRefine, inLab(1)],
+  "a lab's code": [notInReplay, inLab()],
+  "a lab's code with its module": [notInReplay, inLab('passed')],
 };
 
 describe.each(Object.entries(ways))('%s', (_, [leavesOut, run]) => {

@@ -198,6 +198,9 @@ async function compareWithEngine(
       ...(other === undefined || !options.compare
         ? []
         : [`not compared with the engine: ${other}`]),
+      ...(other === '-recover' && result.verdict === 'ok'
+        ? ['TLC does not check the recovered states again, so the files must not have changed']
+        : []),
       ...(other === '-simulate' && result.exitCode === exitCodes.unknown
         ? ['a simulation that finds no violation is not a proof']
         : []),

@@ -37,7 +37,8 @@ export class SearchInputs {
       readFile: (path) => this.noted(path, host.readFile?.(path)),
       readBytes: (path) => this.noted(path, host.readBytes?.(path)),
       environment: () => {
-        this.readsEnvironment = true;
+        // Worker threads get the environment whether or not the specification reads it.
+        this.readsEnvironment ||= this.texts.some((text) => text.includes('IOEnv'));
         return host.environment?.() ?? {};
       },
     };
@@ -47,6 +48,7 @@ export class SearchInputs {
     // A specification gets the whole environment, of which much differs between two shells.
     const variables = this.readsEnvironment ? Object.keys(this.outer.environment?.() ?? {}) : [];
     const words = new Set(variables.length === 0 ? [] : this.texts.join(' ').match(/\w+/g));
+    words.delete('_');
     const named = variables.filter((name) => words.has(name)).map((name) => variablePrefix + name);
     const others = [
       ...this.fixed.keys(),

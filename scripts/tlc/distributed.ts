@@ -95,6 +95,7 @@ export async function runDistributed(options: DistributedOptions): Promise<TlcRe
   try {
     writeOwned(configCopy(folder), readBytes(options.config, options.config), temporary);
     const exitCode = await run.end();
+    options.signal?.throwIfAborted();
     if (run.messages.length === 0) refuseFailedStart(run.lines.join('\n'), options.jar);
     return distributedOutcome({
       config: basename(options.config),
@@ -188,7 +189,7 @@ class DistributedRun {
       child.stderr.setEncoding('utf8').on('data', (text: string) => {
         errorOutput += text;
       });
-      child.on('error', (error) => reject(signal?.aborted ? signal.reason : error));
+      child.on('error', (error) => signal?.aborted || reject(error));
       child.on('close', (exitCode) => {
         this.running.delete(child);
         if (errorOutput !== '') onOutput(`\n${errorOutput}\n`);

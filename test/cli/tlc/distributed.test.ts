@@ -1,7 +1,9 @@
+import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { root } from '../../../scripts/repository.ts';
 import { runDistributed } from '../../../scripts/tlc/distributed.ts';
 import { distributedOutcome } from '../../../scripts/tlc/distributed-outcome.ts';
 import { availableTlc } from '../../models/available-tlc.ts';
@@ -108,6 +110,17 @@ describe('with a fake Java', () => {
     expect(status).toBe(153);
     expect(stdout).toContain('[unknown]');
     expect(stdout).toContain('no way to the server');
+  });
+
+  test('SIGTERM ends the run as an interruption', () => {
+    const java = fakeJava(`${ready} exec sleep 30`, 'kill -TERM $PPID; exec sleep 30');
+    const words = ['tlc', 'Walk.tla', '--distributed', '-workers', '1', '--java', java];
+    const { status } = spawnSync(
+      process.execPath,
+      [join(root, 'bin', 'lockstep.js'), ...words, '--jar', 'fake.jar'],
+      { cwd: folder, timeout: 60_000 },
+    );
+    expect(status).toBe(130);
   });
 
   test('workers that never reached the server are ended with it', async () => {

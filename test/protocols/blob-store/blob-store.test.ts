@@ -51,7 +51,7 @@ function withExtents(count: number): Store {
 test.each([
   [{ copies: 5 }, 'fewer extent nodes than copies'],
   [{ custodians: [] }, 'the number of custodians must be'],
-  [{ clients: ['e1'] }, 'the same name'],
+  [{ clients: ['e1'] }, 'have one name'],
   [{ blockBytes: 0 }, 'blockBytes must be a whole number'],
   [{ blockBytes: Infinity }, 'blockBytes must be finite'],
 ])('the options %j are refused', (options, message) => {

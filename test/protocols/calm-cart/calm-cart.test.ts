@@ -70,7 +70,7 @@ test('clients with similar names share no cart', () => {
 
 test.each([
   [{ replicas: [] }, 'the number of replicas must be'],
-  [{ clients: ['r1'] }, 'the same name'],
+  [{ clients: ['r1'] }, 'have one name'],
   [{ updatesMax: 0 }, 'updatesMax must be a whole number'],
 ])('the options %j are refused', (options, message) => {
   expect(() => calmCart({ replicas: ['r1'], clients: ['alice'], ...options })).toThrow(message);

@@ -18,7 +18,7 @@ const first = createWorld(replay.protocol, replay.options);
 test.each([
   [{ sites: { east: ['a'] } }, 'at least two data centres'],
   [{ sites: { east: ['a'], west: [] } }, 'west has no shard'],
-  [{ sites: { east: ['a'], west: ['a'] } }, 'the same name'],
+  [{ sites: { east: ['a'], west: ['a'] } }, 'have one name'],
   [{ clients: { alice: 'moon' } }, 'the home of alice'],
   [{ resendMax: 0 }, 'resendMax must be a whole number'],
   [{ pollTicks: 1.5 }, 'pollTicks must be a whole number'],

@@ -18,7 +18,7 @@ import { clusterOf, fixed } from '../../../models/merge-queue/settings.ts';
 
 test.each([
   [{ runners: [] }, 'there must be a runner'],
-  [{ clients: ['repo'] }, 'the same name'],
+  [{ clients: ['repo'] }, 'have one name'],
   [{ depth: 0 }, 'depth must be a whole number'],
   [{ files: { app: 'use x' } }, 'x is not defined'],
 ])('the options %j are refused', (options, message) => {

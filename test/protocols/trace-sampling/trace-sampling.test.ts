@@ -15,7 +15,7 @@ test.each([
   [{ services: [] }, 'a service and a collector'],
   [{ collectors: [] }, 'a service and a collector'],
   [{ collectors: ['a,b'] }, 'fit into tracestate'],
-  [{ clients: ['store'] }, 'the same name'],
+  [{ clients: ['store'] }, 'have one name'],
   [{ headPercent: 101 }, 'from 0 to 100'],
   [{ tailPercent: -1 }, 'from 0 to 100'],
   [{ cacheMax: 0 }, 'cacheMax must be a whole number'],

@@ -118,8 +118,13 @@ export const model = defineModel({
   requiredSteps: 'fair',
   refine: refined('Refine', { streams: 2 }, { maxBytes: 1, readable: [1] }),
   refineAlso: [
-    refined('RefineProbe', {}, { maxBytes: 1, maxProbe: 2, readable: [0] }),
+    refined('RefineProbe', { packetThreshold: 2 }, { maxBytes: 1, maxProbe: 3, readable: [0] }),
     refined('RefineCredit', {}, { maxBytes: 2, readable: [0] }),
+    refined(
+      'RefineFrames',
+      { frameBytes: 2, streamWindowBytes: 2, connectionWindowBytes: 3 },
+      { text: 'xxx', maxBytes: 3, readable: [0] },
+    ),
     refined('RefineSnapshots', { rangesMax: 1 }, { maxPublish: 2, maxProbe: 2 }),
     {
       ...refined('RefineCrash', {}, { maxBytes: 1 }),

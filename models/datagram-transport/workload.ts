@@ -54,18 +54,21 @@ export function workload(callsMax: number, forges = true) {
  * probes.
  */
 export interface Bounds {
+  /** What each write sends. */
+  readonly text?: string;
   readonly maxBytes?: number;
   readonly maxPublish?: number;
   readonly maxProbe?: number;
   readonly readable?: readonly number[];
 }
 
-export function exhaustive({ maxBytes = 0, maxPublish = 0, maxProbe = 0, readable = [] }: Bounds) {
+export function exhaustive(bounds: Bounds) {
+  const { text = 'x', maxBytes = 0, maxPublish = 0, maxProbe = 0, readable = [] } = bounds;
   return (world: World): readonly Event[] => {
     const { outgoing, published, next, flight } = endpointIn(world, 'client') as Endpoint;
     return [
       ...outgoing.flatMap(({ sent, unsent }, stream) =>
-        sent + unsent.length < maxBytes ? [write('client', stream, 'x')] : [],
+        sent + unsent.length < maxBytes ? [write('client', stream, text)] : [],
       ),
       ...(published < maxPublish ? [publish('client', 'v')] : []),
       ...(flight.length > 0 && next <= maxProbe ? [fire('client', 'probe')] : []),

@@ -135,6 +135,15 @@ const capacityScope = {
   workload: migrations(2, 0),
 };
 
+const threeTenantsScope = {
+  ...scope(
+    'MCCellsRefineCapacityTwo.cfg',
+    { ...small, tenants: ['shop', 'blog', 'wiki'], capacity: 2 },
+    { lost: ['Routes'] },
+  ),
+  workload: migrations(1, 0),
+};
+
 const oneCell: Cluster = {
   ...small,
   cellCount: 1,
@@ -146,37 +155,40 @@ const oneCell: Cluster = {
   tenants: ['evil', 'shop'],
 };
 
-/** For each pair of workers, a seed with which the tenant prefers that pair. */
-function seedsByPair(workers: readonly string[], tenant: string): ReadonlyMap<string, number> {
+/** For each shard of `size` workers, a seed with which the tenant prefers that shard. */
+function seedsByShard(
+  workers: readonly string[],
+  tenant: string,
+  size: number,
+): ReadonlyMap<string, number> {
   const seeds = [...Array(24).keys()];
   return new Map(
     seeds.map((seed) => [
-      byRendezvous(workers, `${seed} ${tenant}`).slice(0, 2).toSorted().join(' '),
+      byRendezvous(workers, `${seed} ${tenant}`).slice(0, size).toSorted().join(' '),
       seed,
     ]),
   );
 }
 
-const assignmentScope = {
-  ...scope(
-    'MCShuffleShardingRefine.cfg',
-    { ...oneCell, spareCount: 1 },
-    { lost: [], ignored: ['Routes'] },
-  ),
+const assignmentScope = (config: string, cluster: Cluster) => ({
+  ...scope(config, cluster, { lost: [], ignored: ['Routes'] }),
   mapping: shardingMapping('a'),
   workload(world: World): readonly Event[] {
     const { workers = [], shards } = directoryIn(world).pools.get('a') ?? {};
-    const placements = oneCell.tenants
+    const placements = cluster.tenants
       .filter((tenant) => !shards?.has(tenant))
       .flatMap((tenant) =>
-        [...seedsByPair(workers, tenant).values()].map((seed) => place(tenant, 'a', seed)),
+        [...seedsByShard(workers, tenant, cluster.shardSize).values()].map((seed) =>
+          place(tenant, 'a', seed),
+        ),
       );
-    return [...placements, ...workers.map((worker) => replace(worker, 'a4'))];
+    const replaced = cluster.spareCount > 0 ? workers : [];
+    return [...placements, ...replaced.map((worker) => replace(worker, 'a4'))];
   },
-};
+});
 
 export const placeOn = (tenant: string, pair: string): Event =>
-  place(tenant, 'a', seedsByPair(['a1', 'a2', 'a3'], tenant).get(pair));
+  place(tenant, 'a', seedsByShard(['a1', 'a2', 'a3'], tenant, 2).get(pair));
 
 const neighbours = [placeOn('evil', 'a1 a2'), placeOn('shop', 'a2 a3')];
 
@@ -194,4 +206,17 @@ const poisonScope = {
   ],
 };
 
-export const furtherScopes = [returnScope, crashScope, capacityScope, assignmentScope, poisonScope];
+export const furtherScopes = [
+  returnScope,
+  crashScope,
+  capacityScope,
+  threeTenantsScope,
+  assignmentScope('MCShuffleShardingRefine.cfg', { ...oneCell, spareCount: 1 }),
+  assignmentScope('MCShuffleShardingRefineOverlap.cfg', {
+    ...oneCell,
+    poolSize: 4,
+    shardSize: 3,
+    overlapMax: 2,
+  }),
+  poisonScope,
+];

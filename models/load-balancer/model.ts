@@ -13,7 +13,15 @@ import { mutants } from './mutants.ts';
 import { checks } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
-import { checked, leaving, leavingTwo, replayed, retried, threeBalancers } from './scopes.ts';
+import {
+  checked,
+  ejecting,
+  leaving,
+  leavingTwo,
+  replayed,
+  retried,
+  threeBalancers,
+} from './scopes.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { viewsMapping } from './views-mapping.ts';
@@ -72,6 +80,13 @@ export const model = defineModel({
     workload: failing,
   },
   refineAlso: [
+    {
+      ...refined,
+      config: 'MCLoadBalancerRefineEject.cfg',
+      protocol: ejecting.protocol,
+      workload: asking(0),
+      faults: [],
+    },
     {
       ...refined,
       config: 'MCLoadBalancerRefineCrash.cfg',

@@ -69,6 +69,11 @@ export const retried = scope(
   { once: 0, again: 1 },
   quiet,
 );
+export const ejecting = scope(
+  { clients: ['alice'], l: 1, b: 3 },
+  { once: 0, again: 1 },
+  { ...quiet, errorsMax: 1, ejectedMax: 2, triesMax: 3 },
+);
 export const leaving = scope({ clients: ['alice'], l: 1, b: 1 }, { once: 1, again: 0 }, quiet);
 export const leavingTwo = scope({ clients: ['alice'], l: 2, b: 1 }, { once: 1, again: 0 }, quiet);
 export const threeBalancers = scope({ clients: [], l: 3, b: 1 }, { once: 0, again: 0 }, quiet);

@@ -118,6 +118,12 @@ export const model = defineModel({
     },
     {
       ...refined,
+      config: 'MCPrimaryBackupRefineLag.cfg',
+      protocol: small(['n1', 'n2'], { mode: 'asynchronous', lagMax: 2, epochMax: 1 }),
+      workload: (world: World) => ownNames(world, 2),
+    },
+    {
+      ...refined,
       config: 'MCPrimaryBackupRefineAsynchronousLarge.cfg',
       protocol: small(['n1', 'n2'], { mode: 'asynchronous', lagMax: 1 }),
     },

@@ -54,8 +54,8 @@ export function load(world: World): readonly Event[] {
 }
 
 /** Each client writes its name, once. */
-export function ownNames(world: World): readonly Event[] {
-  return freeClients(world, 1).map((client) => put(client, client));
+export function ownNames(world: World, callsMax = 1): readonly Event[] {
+  return freeClients(world, callsMax).map((client) => put(client, client));
 }
 
 /**

@@ -42,6 +42,11 @@ export const refineAlso: readonly RefineScopeDefinition[] = [
     crashable: ['store'],
   },
   {
+    ...refine,
+    config: 'MCSharedLimitRefineShare.cfg',
+    protocol: byTimers({ ...small, share: 2, alone: 2, rate: { ...small.rate, burst: 2 } }),
+  },
+  {
     ...shared,
     config: 'MCSharedLimitRefineTwoLarge.cfg',
     protocol: byTimers({

@@ -7,12 +7,16 @@ import { hedgingMapping } from './hedging-mapping.ts';
 import { clusterOf, frontsWith, link, policy, replayed, type Setup, unhedged } from './scopes.ts';
 import { everyCall } from './workload.ts';
 
+/** The bucket holds the cost of one retry. */
+const fronts = (retryCost: number) =>
+  frontsWith({ ...policy, retryCost, budgetMax: retryCost, tryTicks: 60, pauseTicks: 0 });
+
 /** One call, which pays for one retry or hedge. */
 const small: Setup = {
   ...unhedged,
   clients: ['alice'],
   servers: ['s1'],
-  fronts: frontsWith({ ...policy, retryCost: 1, budgetMax: 1, tryTicks: 60, pauseTicks: 0 }),
+  fronts: fronts(1),
   calls: ['a1'],
 };
 
@@ -44,6 +48,13 @@ export const refineAlso: readonly RefineScopeDefinition[] = [
     ...shared,
     config: 'MCRetriesRefineOnce.cfg',
     protocol: untimed({ ...small, calls: ['o1'] }),
+  },
+  {
+    ...shared,
+    config: 'MCRetriesRefineTwo.cfg',
+    protocol: untimed({ ...small, fronts: fronts(2), calls: ['a1', 'a2'] }),
+    workload: everyCall([100]),
+    faults: [],
   },
   { ...shared, config: 'MCRetriesRefineLarge.cfg', faults: ['loss', 'reordering'] },
   {

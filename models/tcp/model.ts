@@ -13,12 +13,22 @@ import { recorded } from './recorded.ts';
 import { retransmissionMapping } from './retransmission-mapping.ts';
 import { run } from './run.ts';
 import { scenarios } from './scenarios.ts';
-import { pair, three } from './scopes.ts';
+import { pairWith, three } from './scopes.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { statesMapping } from './states-mapping.ts';
 import { timed } from './timed.ts';
 import { anything, oneStream, settled } from './workload.ts';
+
+const refined = (config: string, bufferBytes: number) => ({
+  config,
+  protocol: pairWith(bufferBytes),
+  options: { network: 'set' } as const,
+  workload: oneStream(2),
+  faults: [],
+  crashesMax: 0,
+  worldsMax: 30_000,
+});
 
 export const model = defineModel({
   name: 'tcp',
@@ -69,16 +79,8 @@ export const model = defineModel({
     settled,
   },
   requiredSteps: 'fair',
-  refine: {
-    config: 'MCTcpStreamRefine.cfg',
-    protocol: pair,
-    options: { network: 'set' },
-    workload: oneStream(2),
-    faults: [],
-    crashesMax: 0,
-    worldsMax: 30_000,
-  },
-  refineAlso: connectionScopes,
+  refine: refined('MCTcpStreamRefine.cfg', 1),
+  refineAlso: [refined('MCTcpStreamRefineBuffer.cfg', 2), ...connectionScopes],
   run,
   condition: byteStreams,
   evidence: {

@@ -19,13 +19,14 @@ export const setting: Setting = {
 export const three = tcp(setting);
 
 /** The RTO does not grow, since each value would be another world. */
-export const pair = tcp({
-  ...setting,
-  hosts: ['alice', 'bob'],
-  bufferBytes: 1,
-  segmentBytes: 1,
-  timeout: { least: 1_000, most: 1_000 },
-});
+export const pairWith = (bufferBytes: number) =>
+  tcp({
+    ...setting,
+    hosts: ['alice', 'bob'],
+    bufferBytes,
+    segmentBytes: 1,
+    timeout: { least: 1_000, most: 1_000 },
+  });
 
 /** The length of a tick in `lockstep run`. */
 export const tickMillis = 10;

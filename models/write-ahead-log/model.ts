@@ -9,7 +9,7 @@ import { checks } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { run } from './run.ts';
 import { scenarios } from './scenarios.ts';
-import { refined, refinedPair, replayed, sectorBytes, settings } from './scopes.ts';
+import { refined, refinedPair, refinedRing, replayed, sectorBytes, settings } from './scopes.ts';
 import { soak } from './soak.ts';
 import { atomicMap, owner, sessions, settled } from './workload.ts';
 
@@ -17,6 +17,14 @@ const exhaustive = {
   options: { network: 'set', sectorBytes },
   workload: owner,
   worldsMax: 200_000,
+} as const;
+
+const crashing = {
+  ...exhaustive,
+  faults: ['crash', 'torn write'],
+  crashesMax: 1,
+  diskFaultsMax: 1,
+  survivors: 'all',
 } as const;
 
 export const model = defineModel({
@@ -58,16 +66,9 @@ export const model = defineModel({
     settings,
   },
   requiredSteps: 'fair',
-  refine: {
-    ...exhaustive,
-    config: 'MCWriteAheadLogRefine.cfg',
-    protocol: refined,
-    faults: ['crash', 'torn write'],
-    crashesMax: 1,
-    diskFaultsMax: 1,
-    survivors: 'all',
-  },
+  refine: { ...crashing, config: 'MCWriteAheadLogRefine.cfg', protocol: refined },
   refineAlso: [
+    { ...crashing, config: 'MCWriteAheadLogRefineRing.cfg', protocol: refinedRing },
     // Two transactions, and nothing fails.
     {
       ...exhaustive,
@@ -78,13 +79,10 @@ export const model = defineModel({
     },
     // Both together, and a sync that fails.
     {
-      ...exhaustive,
+      ...crashing,
       config: 'MCWriteAheadLogRefineLarge.cfg',
       protocol: refinedPair,
       faults: ['crash', 'torn write', 'failed sync'],
-      crashesMax: 1,
-      diskFaultsMax: 1,
-      survivors: 'all',
     },
   ],
   run,

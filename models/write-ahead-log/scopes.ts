@@ -52,6 +52,7 @@ const protocolFor = (setting: Setting): Protocol => withSetup(writeAheadLog(sett
 
 export const replayed = protocolFor(replayedWal);
 export const refined = protocolFor({ ...pairWal, txs: ['a1'] });
+export const refinedRing = protocolFor({ ...pairWal, txs: ['a1'], segments: 2, segmentFrames: 2 });
 export const refinedPair = protocolFor(pairWal);
 
 const similarSessions = ['a', 'ac', 'c'];

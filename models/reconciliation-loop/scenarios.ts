@@ -59,10 +59,10 @@ export const scenarios: readonly Scenario[] = [
       changesOf('web'),
       'want 2a, +a, +a, want 2ab, -a, +ab, -a, +ab, deleting, -ab, -ab, gone',
     ),
-  scenario('a set grows to ordinals of two digits, and shrinks from the highest')
+  scenario('a set grows to ordinals of two digits, and shrinks again')
     .from('Burns et al. 2016')
-    .play(user(apply('web', 11, 'a')), converge, user(apply('web', 9, 'a')), converge)
-    .expect(changesOf('web'), `want 11a, ${'+a, '.repeat(11)}want 9a, -a, -a`),
+    .play(user(apply('web', 12, 'a')), converge, user(apply('web', 9, 'a')), converge)
+    .expect(changesOf('web'), `want 12a, ${'+a, '.repeat(12)}want 9a, -a, -a, -a`),
   scenario('a controller misses every event, and repairs the set from a listing')
     .from('the Kubernetes API conventions: level-based behaviour')
     .play(user(apply('web', 2, 'a')), convergeAll, user(kill('web', 0)), user(apply('web', 3, 'a')))

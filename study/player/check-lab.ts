@@ -151,6 +151,12 @@ async function playRandom(player: Player, plan: LabPlan): Promise<Outcome> {
   return { verdict, words: `${[passed + calls, ...remarks].join('; ')}.` };
 }
 
+/** A directed run may have calls and inputs that the stage's workload would not offer then. */
+function offering(model: Model, events: readonly Event[]): Model {
+  const offers = events.filter(({ type }) => type === 'call' || type === 'input');
+  return { ...model, replay: { ...model.replay, workload: () => offers } };
+}
+
 /**
  * The stage's runs by links, of silence and of length. One that fits the stage's bounds is shrunk.
  */
@@ -165,7 +171,9 @@ async function playDirected(player: Player, plan: LabPlan): Promise<Outcome> {
     };
     const failure = searchScenarios(stageOf(model, spec), [scenario], count, options);
     if (failure === undefined) continue;
-    const shrunk = replayEvents(model, spec, failure.events, options);
+    const shrunk =
+      replayEvents(model, spec, failure.events, options) ??
+      replayEvents(offering(model, failure.events), spec, failure.events, options);
     const outcome = await refutation(player, shrunk ?? failure);
     return { ...outcome, words: `${outcome.words} Found in the run “${scenario.name}”.` };
   }

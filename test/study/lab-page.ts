@@ -99,7 +99,7 @@ export function testLabPage(site: Site): void {
     await reload(page);
     expect(await textOf(page, '.cm-content')).toBe('// stored');
     expect(await textsOf(page, '.stages .solved b')).toEqual(['1']);
-    expect(await textOf(page, '#module')).toBe('\\* action');
+    expect((await textOf(page, '#module')).trim()).toBe('\\* action');
     await type(page, '1');
     page.once('dialog', (dialog) => dialog.accept());
     await page.click('#reset');

@@ -12,7 +12,10 @@ export const mutants: readonly Mutant[] = [
     name: 'a page is flushed before its log record is durable',
     source: 'the write-ahead rule itself: Gray 1978; Mohan et al. 1992, section 1.1',
     harm: 'Half a transaction survives a crash.',
-    code: [patch(durability, 'flush', 'if (image.lsn > store.log.synced) return undefined;', '')],
+    code: [
+      patch(durability, 'flush', 'if (image.lsn > store.log.synced) return undefined;', ''),
+      patch(recovery, 'open', 'ahead !== undefined', 'false'),
+    ],
     spec: brokenSpec('MCWriteAheadLogBrokenFlushTooSoon.cfg', 'AtomicInv'),
     demonstration: 'a crash in the middle of a transaction leaves none of its pages',
   },

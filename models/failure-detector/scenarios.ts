@@ -50,7 +50,7 @@ const all = ['a', 'b', 'c', 'd'] as const;
 const everybody = work(...all);
 
 /** All know each other, and a will probe b next. */
-const together = calm(3, ...all);
+const together = calm(4, ...all);
 
 /** A probe of b fails, so do the indirect probes, and the next probe carries the suspicion to b. */
 const suspicion = silence('a', 3);
@@ -71,8 +71,8 @@ export const scenarios: readonly Scenario[] = [
     .expect(notAlive, 'none'),
   scenario("a stale 'alive' arrives late, and the dead node stays dead")
     .from('Cassandra: gossip about a removed node brought it back')
-    // The last message of c stays in the network.
-    .play(together, silence('c', 1), crash('c'), cut(['c'], ['a', 'b', 'd']))
+    // The last message of c, its probe of d, stays in the network.
+    .play(calm(3, ...all), silence('c', 1), crash('c'), cut(['c'], ['a', 'b', 'd']))
     .play(calm(12, 'a', 'b', 'd'), heal, everybody, ask('d'))
     .expect(notAlive, 'c dead'),
 ];

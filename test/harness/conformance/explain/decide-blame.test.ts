@@ -42,7 +42,11 @@ it.each(
     ],
   ]),
 )('the specification is blamed: %s', async (_, protocol, config, reason) => {
-  const blamed = await blamedForSpecBug(await locateModel(protocol), config);
+  // If every step is required, the smallest scope of refine already notices a surplus one.
+  const blamed = await blamedForSpecBug(
+    { ...(await locateModel(protocol)), requiredSteps: 'all' },
+    config,
+  );
   if ('unfit' in blamed) throw new Error(blamed.unfit);
   expect(blamed.reports.map(({ party }) => party)).toContain('specification');
   for (const { party, failure } of blamed.reports) {

@@ -70,6 +70,14 @@ export const soak = defineSoak<Setting>({
   recoversFrom: ['all down', 'network outage'],
   ticks: 300,
   stress: { extended: true, build: writeAheadLog },
+  growth: {
+    clients: {
+      ticks: 1,
+      steps: 1,
+      bytes: 1,
+      why: 'the clients share a few pages, and one that meets a lock aborts and tries again',
+    },
+  },
   bounds: {
     // Recovery, or the abort of a restarted client's transaction, comes before a truncation of the
     // log.

@@ -249,7 +249,7 @@ const vacuousInCommands = {
   },
   'weak-checks': {
     meaning: 'A mutant survived, the mutation score is too low, or the model has no mutants.',
-    advice: 'Add a mutant if there is none, or the requirement or workload that detects it.',
+    advice: 'Add a first mutant, or the requirement or workload that detects it.',
   },
   'weak-history': {
     meaning:

@@ -122,20 +122,23 @@ function refusal(what: string, [variable = 'the state', ...keys]: readonly unkno
   return new TypeError(`observe returned ${what} for ${place}, which has no TLA+ value`);
 }
 
-/**
- * The changed variables, or their changed entries: `view[r1] = 2, log[r1]`. Only short values are
- * shown.
- */
+/** A longer collection would widen the table of the run. */
+const shownMax = 24;
+
+/** The changed variables, or their changed entries: `view[r1] = 2, log[r1] changes`. */
 export function changesOf(before: Snapshot, after: Snapshot): string {
-  const text = (place: string, value: unknown): string =>
-    typeof value === 'object' ? place : `${place} = ${show(value)}`;
+  const text = (place: string, value: unknown): string => {
+    const shown = show(value);
+    const isLong = typeof value === 'object' && shown.length > shownMax;
+    return isLong ? `${place} changes` : `${place} = ${shown}`;
+  };
   const changes = Object.entries(after).flatMap(([name, value]) => {
     const old = before[name];
     if (value === old) return [];
     if (!types.isMap(value) || !types.isMap(old)) return [text(name, value)];
     const entries = [...value].filter(([key, one]) => one !== old.get(key));
     return entries.length === 0
-      ? [name]
+      ? [text(name, value)]
       : entries.map(([key, one]) => text(`${name}[${show(key)}]`, one));
   });
   return changes.join(', ');

@@ -77,6 +77,8 @@ test('a rejection names the nearest action, its false conjunct and the line, as 
   const guide = readFileSync(new URL('../../docs/checked-steps.md', import.meta.url), 'utf8');
   expect(guide).toContain(readFileSync(specFile('Stock'), 'utf8'));
   expect(guide).toContain(/Stock does not allow.*left > 0/s.exec(story)?.[0]);
+  expect(guide).toContain(/Stock.tla:6:6\)\n.*?\n\n/s.exec(story)?.[0]);
+  expect(story).toMatch(/\[state:1] left = 1, sold = \[ 'c\d' ]/);
 });
 
 test('live, mutable objects are read anew, and every run counts', async () => {

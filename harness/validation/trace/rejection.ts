@@ -277,9 +277,12 @@ function conjunctOf(
 ): Pick<RefusedAction, 'conjunct' | 'at' | 'because'> {
   if (falsehood === undefined || falsehood.inNext === 'missing') return { because: [notInNext] };
   const { text, span, left, right, bindings } = falsehood;
-  const sides = [left, right].flatMap((side) =>
-    side === undefined ? [] : [`${oneLine(side.text)} = ${cut(show(side.value))}`],
-  );
+  const sides = [left, right].flatMap((side) => {
+    if (side === undefined) return [];
+    const written = oneLine(side.text);
+    const value = cut(show(side.value));
+    return written === value ? [] : [`${written} = ${value}`];
+  });
   const named = bindings.map(({ name, value }) => `${name} = ${cut(show(value))}`);
   return {
     conjunct: oneLine(text),

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { mutateModel } from '../../harness/parts.ts';
 import { locateModel } from '../../scripts/models/located-model.ts';
-import { isWhole } from '../effort.ts';
+import { isNightly, isWhole } from '../effort.ts';
 import { OwnFolder } from './own-folder.ts';
 
 let own: OwnFolder;
@@ -50,7 +50,7 @@ test.runIf(isWhole)('several workers give the result of one', async () => {
   expect(await automatic('--budget', '21', '--jobs', '2')).toEqual(one);
 });
 
-test.runIf(isWhole)(
+test.runIf(isNightly)(
   'verify --thorough reports a named mutant once, though one worker has none',
   async () => {
     await own.create('tally', ['model.ts', 'histories: 200', 'histories: 20']);

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { DiagnosticError } from '../../../../harness/tla/diagnostic.ts';
-import { isWhole } from '../../../effort.ts';
+import { isNightly } from '../../../effort.ts';
 import { run } from '../run.ts';
 
 const blink = String.raw`EXTENDS Naturals
@@ -76,7 +76,7 @@ describe('recursive operators of temporal formulas', () => {
 
   it.each([
     ['Endless(1)', 'Endless', 'after 250 calls'],
-    ...(isWhole ? [['Wide(100)', 'Wide', 'after 10,000 calls']] : []),
+    ...(isNightly ? [['Wide(100)', 'Wide', 'after 10,000 calls']] : []),
   ])('are refused where that has no end: %s', (property, name, calls) => {
     const refused = (): unknown => verdictOf(property);
     expect(refused).toThrow(DiagnosticError);
@@ -93,7 +93,7 @@ describe('a formula that cannot be judged', () => {
   });
 });
 
-it.runIf(isWhole).each([
+it.runIf(isNightly).each([
   ['100,000 nodes', String.raw`\E n \in 1..30 : x = n ~> x = n + 1`],
   ['2,000,000 transitions', String.raw`\E n \in 1..7 : <>(x = 2 * n /\ [](x # 2 * n + 1))`],
 ])('a property whose automaton has more than %s is refused', (limit, property) => {

@@ -100,7 +100,10 @@ function migratedIfNeeded(
  */
 export function saveUpgraded(file: string, run: StoredRun, { recorded }: OlderList): string {
   if (!statSync(file).isFile())
-    throw new CommandError(exitCodes.usage, `--upgrade needs a regular file, but ${file} is none`);
+    throw new CommandError(
+      exitCodes.usage,
+      `--upgrade needs a regular file, but ${file} is not one`,
+    );
   const backup = `${file}.revision-${recorded}`;
   const original = readText(file);
   if (existsSync(backup) && readText(backup) !== original)

@@ -37,7 +37,7 @@ function isServedAt(target: string, server: http.Server): boolean {
   );
 }
 
-/** The work that is calling this target. A test that calls its own service is none. */
+/** The work that is calling this target. A test that calls its own service does not count. */
 export function callerOf(target: string): Work | undefined {
   const work = current.getStore();
   if (work === transport) return undefined;

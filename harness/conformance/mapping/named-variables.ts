@@ -46,7 +46,7 @@ function originsIn(spec: Spec, { module, byName }: Mapping, initial: World): rea
   const unused = [...owners.keys()].filter((field) => !spec.variables.includes(field));
   const problems = given
     .filter((name) => !spec.variables.includes(name))
-    .map((name) => `\`variables\` has ${name}, which is none of ${spec.variables.join(', ')}`);
+    .map((name) => `\`variables\` has ${name}, which is not one of ${spec.variables.join(', ')}`);
   const origins = spec.variables.map((variable): Origin => {
     const nodes = owners.get(variable) ?? [];
     if (given.includes(variable)) return { variable, kind: 'model', nodes: [] };

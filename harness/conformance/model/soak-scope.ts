@@ -290,7 +290,7 @@ export interface SoakScope<Setting = Any, Memory = Any> {
   /** Which outcomes count as service. Default: `ok`. */
   readonly isSuccess?: (outcome: Outcome<Any>, operation: Any) => boolean;
   /**
-   * Which of the other outcomes are errors. An expected refusal is none, but its client still waits
+   * Which of the other outcomes are errors. An expected refusal is not, but its client still waits
    * for a success. Default: all.
    */
   readonly isError?: (

@@ -81,7 +81,7 @@ const known: readonly KnownDifference[] = [
     ),
   },
   { name: 'no answer in time', applies: whereTlcFails(/TLC did not answer/) },
-  { name: 'bags that are none', applies: whereTlcGoesOn(/./, /(not|should be) a bag/) },
+  { name: 'invalid bags', applies: whereTlcGoesOn(/./, /(not|should be) a bag/) },
 ];
 
 /** The documented difference that explains an error in one checker while the other continues. */

@@ -164,7 +164,7 @@ describe('variables', () => {
     const result = (world: World) => (world.nodes.get('chair')!.state as Chair).winner;
     const model = modelOf({ mapping: mapByName({ variables: { result } }) });
     expect(replay(model, specOf(['winner', 'result'])).verdict).toBe('ok');
-    expect(() => replay(model, specOf())).toThrow('`variables` has result, which is none of');
+    expect(() => replay(model, specOf())).toThrow('`variables` has result, which is not one of');
   });
 
   it('take an object with model values as keys for a function', () => {

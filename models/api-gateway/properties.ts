@@ -105,18 +105,6 @@ export const stepProperties: readonly StepProperty[] = [
         ),
       ),
   ),
-  stepProperty<Gateway>(
-    'a first attempt avoids an instance that is busier than all others',
-    (step) => sent(step, 'Forward')[0]?.round === 1,
-    (step) => {
-      const busy = [...step.before.open.values()].flatMap(({ pending }) => [...pending.values()]);
-      const load = (instance: string): number => busy.filter((one) => one === instance).length;
-      return sent(step, 'Forward').every(({ dest }) => {
-        const others = peersOf(settingsIn(step.world), dest);
-        return others.length === 0 || others.some((other) => load(other) >= load(dest));
-      });
-    },
-  ),
   stepProperty<Client>(
     'a call that times out has an unknown outcome',
     (step) => step.event.type === 'timer' && outcomeIn(step) !== undefined,

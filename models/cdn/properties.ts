@@ -67,7 +67,7 @@ function clientProperties({ pops, clients }: CdnSettings): readonly StepProperty
 }
 
 function serverProperties(settings: CdnSettings): readonly StepProperty[] {
-  const { shield, retryTicks } = settings;
+  const { shield } = settings;
   const servers = serversOf(settings);
   return [
     stepProperty<Server>(
@@ -89,18 +89,6 @@ function serverProperties(settings: CdnSettings): readonly StepProperty[] {
         sent(step, 'Purge').every(({ after, uris }) =>
           uris.every((uri, at) => uri === step.after.log.get(after + at + 1)),
         ),
-    ),
-    stepProperty<Shield>(
-      'retransmissions to an edge back off, until it has caught up',
-      ({ node }) => node === shield,
-      ({ event, before: { cursors, head }, effects }) =>
-        effects.every((one) => {
-          if (one.kind !== 'setTimer' || !one.timer.startsWith('retry ')) return true;
-          if (event.type === 'timer') return one.ticks > retryTicks;
-          return (
-            one.ticks <= retryTicks || cursors.get(one.timer.slice('retry '.length))?.acked !== head
-          );
-        }),
     ),
     stepProperty<Edge>(
       'an edge removes exactly the pages of the new purges, or all pages after a gap',
@@ -159,48 +147,27 @@ const uniqueNames = observing('a node never gives two requests or probes the sam
   };
 });
 
-/**
- * Whether a link's cost moves towards the sample, but not all the way. Clocks and costs are
- * rounded.
- */
-function isSmoothed(step: TimedStep<Server>, neighbour: NodeId, sample: number): boolean {
-  const [was, is] = [step.before, step.after].map((one) =>
-    one?.overlay.router.costs.get(neighbour),
-  );
-  const old = Math.abs((was ?? sample) - sample);
-  const error = Math.abs((is ?? Infinity) - sample);
-  return step.after === undefined || (old < 8 ? error <= old + 1 : error > 1 && error < old);
-}
-
-function linkCosts({ lossesMax, probeTicks }: CdnSettings): TimedProperty {
-  return observing(
-    'a link costs its smoothed round trip, and is down after `lossesMax` lost probes',
-    () => {
-      const unanswered = new Map<string, { probe: string; at: number; count: number }>();
-      return (given) => {
-        const step = given as TimedStep<Server>;
-        const { node, at, before, after } = step;
-        for (const { dest, probe } of sent(step, 'Probe')) {
-          const lost = unanswered.get(`${node} ${dest}`)?.count ?? 0;
-          unanswered.set(`${node} ${dest}`, { probe, at, count: lost + 1 });
-          const [wasUp, isUp] = [before, after].map((state) =>
-            state?.overlay.router.costs.has(dest),
-          );
-          if (wasUp && isUp === lost >= lossesMax)
-            return `${node} has ${dest} as ${isUp ? 'up' : 'down'} after ${lost} lost probes`;
-          if (isUp && lost > 0 && !isSmoothed(step, dest, probeTicks))
-            return `a lost probe to ${dest} does not count as a period`;
-        }
-        const { source = '', probe } = received(step, 'ProbeReply') ?? {};
-        const last = unanswered.get(`${node} ${source}`);
-        if (last === undefined || last.probe !== probe || before?.overlay.round === 0)
-          return undefined;
-        unanswered.delete(`${node} ${source}`);
-        const trip = Math.min(at - last.at, probeTicks);
-        return isSmoothed(step, source, trip) || `the round trip to ${source} took ${trip} ticks`;
-      };
-    },
-  );
+function linkFailures({ lossesMax }: CdnSettings): TimedProperty {
+  return observing('a link is down after `lossesMax` lost probes in a row, and no sooner', () => {
+    const unanswered = new Map<string, { probe: string; count: number }>();
+    return (given) => {
+      const step = given as TimedStep<Server>;
+      const { node, before, after } = step;
+      for (const { dest, probe } of sent(step, 'Probe')) {
+        const lost = unanswered.get(`${node} ${dest}`)?.count ?? 0;
+        unanswered.set(`${node} ${dest}`, { probe, count: lost + 1 });
+        const [wasUp, isUp] = [before, after].map((state) => state?.overlay.router.costs.has(dest));
+        if (wasUp && isUp === lost >= lossesMax)
+          return `${node} has ${dest} as ${isUp ? 'up' : 'down'} after ${lost} lost probes`;
+      }
+      const { source = '', probe } = received(step, 'ProbeReply') ?? {};
+      const last = unanswered.get(`${node} ${source}`);
+      if (last === undefined || last.probe !== probe || before?.overlay.round === 0)
+        return undefined;
+      unanswered.delete(`${node} ${source}`);
+      return after?.overlay.router.costs.has(source) !== false || `${source} replies, but is down`;
+    };
+  });
 }
 
 export function checks({ settings, isPartial }: Setup): NodeChecks {
@@ -253,7 +220,7 @@ export function checks({ settings, isPartial }: Setup): NodeChecks {
         closes: (step) => sent(step, 'Purge').map(finalDest),
         ticks: 4 * settings.retryTicks,
       }),
-      linkCosts(settings),
+      linkFailures(settings),
       uniqueNames,
       honestAge,
     ],

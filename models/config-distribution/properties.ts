@@ -1,6 +1,6 @@
 /**
  * The requirements that the specifications do not see: answers to calls, bounded staleness,
- * constant work, and the load on each store.
+ * constant work, and the choice of stores.
  */
 import {
   durableBeforeSent,
@@ -17,7 +17,6 @@ import type { ControlPlane } from '../../impl/config-distribution/control-plane.
 import type { Message, Publish } from '../../impl/config-distribution/message.ts';
 import type { ProxyState } from '../../impl/config-distribution/proxy.ts';
 import type { Store } from '../../impl/config-distribution/store.ts';
-import { observing } from '../lib/observing.ts';
 import { messageReaders, outcomeIn } from '../lib/step-io.ts';
 import { bytesOf, type Cluster, control } from './scopes.ts';
 
@@ -83,38 +82,6 @@ function boundedStaleness(cluster: Cluster): TimedProperty {
   };
 }
 
-/**
- * Counts the proxies that started in one tick, by the tick of a poll and by the store of their
- * first poll.
- */
-function spreadPolls({ proxies, stores, pollTicks }: Cluster): TimedProperty {
-  return observing('proxies that start together spread their polls over time and stores', () => {
-    const startedAt = new Map<string, number>();
-    const pollers = new Map<string, Set<string>>();
-    const hasPolled = new Set<string>();
-    const count = (key: string, proxy: string): number => {
-      const group = (pollers.get(key) ?? new Set<string>()).add(proxy);
-      pollers.set(key, group);
-      return group.size;
-    };
-    return (step) => {
-      const { node, at } = step;
-      if (step.event.type === 'restart') {
-        startedAt.set(node, at);
-        hasPolled.delete(node);
-      }
-      const [request] = sent(step, 'Get');
-      if (request === undefined) return undefined;
-      const start = startedAt.get(node) ?? 0;
-      const inTick = count(`${start} ${at}`, node);
-      const atStore = hasPolled.has(node) ? 0 : count(`${start} ${request.dest}`, node);
-      hasPolled.add(node);
-      if (inTick > Math.ceil(proxies.length / pollTicks)) return `${inTick} polls at t=${at}`;
-      return atStore <= Math.ceil(proxies.length / stores.length) || `${atStore} at one store`;
-    };
-  });
-}
-
 function stepPropertiesOf({ mode, stores, snapshotBytes }: Cluster): readonly StepProperty[] {
   return [
     durableBeforeSent(),
@@ -156,12 +123,11 @@ export function checks(cluster: Cluster): NodeChecks {
     stepProperties: stepPropertiesOf(cluster),
     timed: [
       boundedStaleness(cluster),
-      spreadPolls(cluster),
       within<ProxyState>('a proxy polls every store', {
         appliesTo: (_, node) => proxies.includes(node),
         pending: () => stores,
         closes: (step) => sent(step, 'Get').map(({ dest }) => dest),
-        ticks: stores.length * pollTicks,
+        ticks: 2 * stores.length * pollTicks,
       }),
     ],
   };

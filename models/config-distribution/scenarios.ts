@@ -53,7 +53,7 @@ export const scenarios: readonly Scenario[] = [
   scenario('the older snapshot of a lagging store is ignored')
     .from('a failover to a replica that has missed an upload')
     .play(publish(['x', 'a']), upload, publish(['x', 'b']), timer(control, uploadTimer))
-    .play(arrive('Put s1'), lose('Put s2'), poll, readX, poll, readX)
+    .play(arrive('Put s1'), lose('Put s2'), poll, poll, readX, poll, readX)
     .expect(reads, 'p1 v2 b', 'p1 v2 b'),
   scenario('a corrupt file is ignored, and the next upload replaces it')
     .from("MacCárthaigh, Reliability, constant work, and a good cup of coffee, Builders' Library")

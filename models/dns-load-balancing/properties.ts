@@ -171,7 +171,7 @@ export function checks(settings: Settings): NodeChecks {
   return {
     stepProperties: [
       ...stepProperties,
-      timerBounds({ check: checkTicks, poll: pollTicks, retry: attemptTicks, expire: [ttl, ttl] }),
+      timerBounds({ check: checkTicks, poll: pollTicks, retry: attemptTicks }),
     ],
     timed: [
       healthChecks(settings),

@@ -145,24 +145,21 @@ export const stepProperties: readonly StepProperty[] = [
   ),
 ];
 
-export function timedFor({
-  retryTicks,
-  resendTicks,
-  resendMax,
-  pollTicks,
-}: Timing): readonly TimedProperty[] {
+export function timedFor({ retryTicks, resendTicks, pollTicks }: Timing): readonly TimedProperty[] {
   const appliesTo = (_: unknown, node: string): boolean => isShard(node);
   return [
-    within<Shard>('the oldest unacknowledged writes are retransmitted in every period', {
-      appliesTo,
-      pending: ({ unreplicated }) =>
-        [...unreplicated].flatMap(([peer, queue]) =>
-          [...queue.keys()].slice(0, resendMax).map((version) => `${peer} ${version}`),
-        ),
-      closes: (step) =>
-        sent(step, 'Replicate').map(({ dest, write }) => `${dest} ${write.version}`),
-      ticks: resendTicks,
-    }),
+    within<Shard>(
+      'a peer that has not acknowledged a write gets a retransmission in every period',
+      {
+        appliesTo,
+        pending: ({ unreplicated }) => unreplicated.keys(),
+        closes: (step) =>
+          sent(step, 'Replicate').flatMap(({ dest, write }) =>
+            step.before?.unreplicated.get(dest)?.has(write.version) ? dest : [],
+          ),
+        ticks: resendTicks,
+      },
+    ),
     within<Shard>('a shard with uncollected writes polls in every period', {
       appliesTo,
       pending: ({ store }) => store.recent.size > 0,

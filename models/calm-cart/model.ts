@@ -97,6 +97,16 @@ export const model = defineModel({
     faults: [],
     crashesMax: 0,
   },
+  refineAlso: [
+    {
+      ...refined,
+      config: 'MCCalmCartRefineOrder.cfg',
+      protocol: calmCart({ replicas: ['r1'], clients: ['alice'], updatesMax: 2 }),
+      workload: oneCart(2),
+      faults: [],
+      crashesMax: 0,
+    },
+  ],
   run: { workload: endless },
   condition: linearizableWithout('added', 'unsealedCheckout'),
   evidence: {

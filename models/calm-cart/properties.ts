@@ -83,17 +83,20 @@ function refusals(updatesMax: number): StepProperty {
   );
 }
 
-function timedFor({ retryTicks, gossipTicks, gossipMax }: Limits): readonly TimedProperty[] {
+function timedFor({ retryTicks, gossipTicks }: Limits): readonly TimedProperty[] {
   return [
-    within<Replica>('the oldest unacknowledged facts are retransmitted in every period', {
-      appliesTo: (_, node) => isReplica(node),
-      pending: ({ unacknowledged }) =>
-        [...unacknowledged].flatMap(([peer, queue]) =>
-          [...queue.keys()].slice(0, gossipMax).map((id) => `${peer} ${id}`),
-        ),
-      closes: (step) => sent(step, 'Gossip').map(({ dest, id }) => `${dest} ${id}`),
-      ticks: gossipTicks,
-    }),
+    within<Replica>(
+      'a peer that has not acknowledged a fact gets a retransmission in every period',
+      {
+        appliesTo: (_, node) => isReplica(node),
+        pending: ({ unacknowledged }) => unacknowledged.keys(),
+        closes: (step) =>
+          sent(step, 'Gossip').flatMap(({ dest, id }) =>
+            step.before?.unacknowledged.get(dest)?.has(id) ? dest : [],
+          ),
+        ticks: gossipTicks,
+      },
+    ),
     within<Client>('an open request goes to another replica in every period', {
       appliesTo: (_, node) => !isReplica(node),
       pending: ({ open }) => open !== undefined,

@@ -30,6 +30,6 @@ export function timedOf(settings: ClockSettings, horizon: number): readonly Time
       closes: (step) => sent(step, 'TimeRequest').map(({ dest }) => dest),
       ticks: ({ slew }) => (slew === null ? unsynchronized : pollTicks),
     });
-  const early = polls('without backoff at first', 4 * pollRetryTicks, pollRetryTicks);
+  const early = polls('soon after its start', 1, pollRetryTicks);
   return [containsTrueTime, polls('within its period', horizon, pollTicks), early];
 }

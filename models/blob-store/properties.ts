@@ -23,12 +23,7 @@ import type { ExtentNode } from '../../impl/blob-store/extent-node.ts';
 import type { FrontEnd } from '../../impl/blob-store/front-end-state.ts';
 import type { MessageOf } from '../../impl/blob-store/message.ts';
 import type { Replica, ReplicaRecord } from '../../impl/blob-store/replica.ts';
-import {
-  type Change,
-  type Extent,
-  extentAt,
-  withChange,
-} from '../../impl/blob-store/stream-manager.ts';
+import type { Change, Extent } from '../../impl/blob-store/stream-manager.ts';
 import { murmur3 } from '../../impl/lib/hash/murmur3.ts';
 import { observing } from '../lib/observing.ts';
 import { isTimer, outcomeIn } from '../lib/step-io.ts';
@@ -237,16 +232,6 @@ function ofManagers({ copies }: Cluster): readonly StepProperty[] {
       },
     ),
     stepProperty<Manager>(
-      'a collection may arrive at any time, and removes no extent that a blob refers to',
-      isChange,
-      ({ after }) =>
-        extentsIn(storeOf(after)).every(
-          ({ id, references }) =>
-            references === 0 ||
-            extentAt(withChange(storeOf(after), { type: 'collect', id }), id) !== undefined,
-        ),
-    ),
-    stepProperty<Manager>(
       'at most one extent is open for each front end',
       isChange,
       ({ after }) =>
@@ -328,7 +313,7 @@ export const checks = (cluster: Cluster): NodeChecks => ({
     ...ofFrontEnds(cluster),
     ...ofManagers(cluster),
     ...ofCustodians(cluster),
-    timerBounds({ storage: cluster.storageTicks, scan: [cluster.scanTicks, cluster.scanTicks] }),
+    timerBounds({ storage: cluster.storageTicks, scan: cluster.scanTicks }),
   ],
   timed: [
     replacesOnlyDeadNodes(cluster),

@@ -39,25 +39,23 @@ function silent(protocol: Protocol): Protocol {
 
 const refine = { options: { network: 'set' }, crashesMax: 0, worldsMax: 100_000 } as const;
 
-const crashes = {
+/** Two best-effort messages, which may overtake each other. */
+export const refinedBestEffort = {
   ...refine,
+  config: 'MCCausalBroadcastRefineBestEffort.cfg',
+  protocol: broadcastGroup({ nodes: pair, window, kind: 'best effort', order: 'fifo' }),
+  workload: anything({ senders: ['alice'], messagesMax: 2, mayFail: [] }),
+  faults: [],
+} as const;
+
+/** One uniform message, and a crash. Neither node delivers before both have the message. */
+export const refined = {
+  ...refine,
+  config: 'MCCausalBroadcastRefine.cfg',
+  protocol: broadcastGroup({ nodes: pair, window }),
   workload: anything({ senders: ['alice'], messagesMax: 1, mayFail: [] }),
   faults: ['crash', 'crash in the middle of a step'],
   crashesMax: 1,
-} as const;
-
-/** One best-effort message, and a crash. */
-export const refinedBestEffort = {
-  ...crashes,
-  config: 'MCCausalBroadcastRefineBestEffort.cfg',
-  protocol: broadcastGroup({ nodes: pair, window, kind: 'best effort', order: 'fifo' }),
-} as const;
-
-/** The same with the uniform kind: neither node delivers before both have the message. */
-export const refined = {
-  ...crashes,
-  config: 'MCCausalBroadcastRefine.cfg',
-  protocol: broadcastGroup({ nodes: pair, window }),
 } as const;
 
 /** A question and an answer, or two questions. */

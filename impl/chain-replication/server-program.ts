@@ -4,6 +4,7 @@
  */
 
 import { send } from '../lib/effects.ts';
+import { sequence } from '../lib/steps.ts';
 import type { Actions, NodeId, Program } from '../protocol.ts';
 import { queryVersion, readClean, receiveVersionQuery, receiveVersionReply } from './craq.ts';
 import {
@@ -62,6 +63,9 @@ export const serverActions = {
 /** In ticks. Work is done at once, and a spare registers with the master periodically. */
 const workTicks = 1;
 const registerTicks = 20;
+
+/** The updates that one step forwards or commits. A new tail gets a long history in many steps. */
+const batchMax = 64;
 
 const timers = ['forward', 'commit', 'acknowledge', 'handOver', 'register'] as const;
 
@@ -160,12 +164,21 @@ function receive(server: Server, message: Message): ServerStep | undefined {
   }
 }
 
+/** Takes the action once for each update that waits for it, up to `batchMax` times. */
+function inBatch(
+  server: Server,
+  action: (server: Server) => ServerStep | undefined,
+  waiting: number,
+): ServerStep {
+  return sequence(server, Array(Math.min(waiting, batchMax)).fill(action));
+}
+
 function timeout(server: Server, timer: string): ServerStep | undefined {
   switch (timer) {
     case 'forward':
-      return forward(server);
+      return inBatch(server, forward, server.hist.size - server.forwarded);
     case 'commit':
-      return commit(server);
+      return inBatch(server, commit, server.hist.size - server.committed);
     case 'acknowledge':
       return acknowledge(server);
     case 'handOver':

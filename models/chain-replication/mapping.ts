@@ -62,7 +62,7 @@ export const mapping = defineMapping({
 
   actions: {
     deliver: (context) => received(context, context.event.message as Message),
-    timer: (context) => due(context, context.event.timer),
+    timer: due,
     call: ({ node, event }) => ['Invoke', node, plain(event.operation)],
     input: ({ event }) => {
       const { type, server } = event.input as MasterInput;
@@ -145,21 +145,24 @@ function registered(before: World, server: NodeId, incarnationNumber: number): M
     : ['AddServer', server, incarnationNumber];
 }
 
-const actionOfTimer: Readonly<Record<string, string>> = {
-  forward: 'Forward',
-  commit: 'Commit',
-  acknowledge: 'Acknowledge',
-  handOver: 'HandOver',
+/** A timer's step is one action for each of these messages. */
+const actionOfSending: Readonly<Record<string, string>> = {
+  Update: 'Forward',
+  UpdateReply: 'Commit',
+  Ack: 'Acknowledge',
+  HandOver: 'HandOver',
 };
 
-function due(context: MappingContext, timer: string): Mapped {
-  const { node, before, after } = context;
+function due(context: MappingContext): Mapped {
+  const { node, before, after, effects } = context;
   const chainIn = (world: World) => stateOf<Master>(world, masterName).config.chain;
   const removed = chainIn(before).find((server) => !chainIn(after).includes(server));
   if (removed !== undefined) return ['RemoveServer', removed];
-  if (timer === 'retry' && outcomeIn(context) !== undefined) return ['Abandon', node];
-  const action = actionOfTimer[timer];
-  return action === undefined ? stutter : [action, node];
+  if (outcomeIn(context) !== undefined) return ['Abandon', node];
+  return effects.flatMap((effect): readonly SpecAction[] => {
+    const action = effect.kind === 'send' ? actionOfSending[effect.message.type] : undefined;
+    return action === undefined ? [] : [[action, node]];
+  });
 }
 
 /** channel[s][t]: what is in flight on the connection from s to t, oldest first. */

@@ -35,11 +35,11 @@ const callAndCrash = (world: World) => [...callOnce(world), ...unsent(world)];
 const lostRequest =
   'a request of the specification reaches every server forever, but a client sends it to a few, until it has an answer or gives up';
 
-/** A refine scope without faults, whose clients ask every server once. */
-function refined(chain: readonly string[], chainLength: number, callers = ['c1']) {
+/** A refine scope without faults, whose clients ask every server. */
+function refined(chain: readonly string[], chainLength: number, callers = ['c1'], attemptsMax = 1) {
   const nodes = { servers: chain, founders: chain, clients: callers };
   return {
-    protocol: chainReplication({ ...nodes, chainLength, attemptsMax: 1, asks: 'everybody' }),
+    protocol: chainReplication({ ...nodes, chainLength, attemptsMax, asks: 'everybody' }),
     options: options('set'),
     faults: [],
     crashesMax: 0,
@@ -69,7 +69,7 @@ export const model = defineModel({
     'van Renesse and Schneider, Chain Replication for Supporting High Throughput and Availability, OSDI 2004',
     'Terrace and Freedman, Object Storage on CRAQ, USENIX ATC 2009',
   ],
-  revisions: [mapsSorted],
+  revisions: [mapsSorted, { change: 'a server forwards and commits its updates in batches' }],
   recorded,
   mapping,
   stepProperties,
@@ -90,6 +90,11 @@ export const model = defineModel({
   requiredSteps: 'fair',
   refine: { config: 'MCChainReplicationRefine.cfg', ...withCrash(pair) },
   refineAlso: [
+    {
+      config: 'MCChainReplicationRefineTwice.cfg',
+      ...refined(pair, 2, ['c1'], 2),
+      workload: workload({ operations: ownName, callsMax: 2, retirable: [], retiredMax: 0 }),
+    },
     { config: 'MCChainReplicationRefineLarge.cfg', ...withCrash(founders) },
     { config: 'MCChainReplicationRefineRetire.cfg', ...withRetirement(['b']) },
     { config: 'MCChainReplicationRefineRetireLarge.cfg', ...withRetirement(founders) },

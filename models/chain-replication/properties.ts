@@ -7,14 +7,13 @@ import {
   sameData,
   stepProperty,
   type TimedProperty,
-  type TimedStep,
   within,
 } from 'lockstep/model';
 import type { Client } from '../../impl/chain-replication/client.ts';
 import type { Master } from '../../impl/chain-replication/master.ts';
 import type { Message } from '../../impl/chain-replication/message.ts';
 import type { Server } from '../../impl/chain-replication/server.ts';
-import { isTimer, messageReaders } from '../lib/step-io.ts';
+import { messageReaders } from '../lib/step-io.ts';
 
 /** The longest intervals between retransmissions. */
 export const retryTicks = 8;
@@ -98,12 +97,10 @@ export const routing: readonly StepProperty[] = [
   ),
 ];
 
-const fires = (timer: string) => (step: TimedStep<unknown>) => isTimer(step, timer);
-
 export const timed: readonly TimedProperty[] = [
   within<Server>('a spare server registers every 20 ticks', {
     pending: ({ role }) => role === 'Spare',
-    closes: fires('register'),
+    closes: (step) => sent(step, 'Register').length > 0,
     ticks: registerTicks,
   }),
   within<Master>(
@@ -125,7 +122,7 @@ export const timed: readonly TimedProperty[] = [
   within<Client>('an open request is retried or given up within 8 ticks', {
     appliesTo: isClient,
     pending: ({ open }) => open !== undefined,
-    closes: fires('retry'),
+    closes: (step) => sent(step, 'Request').length > 0,
     ticks: retryTicks,
   }),
 ];

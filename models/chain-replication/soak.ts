@@ -86,8 +86,6 @@ export const soak = defineSoak<Setting>({
     { kind: 'node isolated', among: chainOf },
   ],
   runs: 7,
-  // A new server receives the whole history, at one update in each tick.
-  settleTicks: 500,
   stress: {
     extended: true,
     build: chainReplication,

@@ -4,7 +4,7 @@
  * repeated less.
  */
 import { seededRandom } from '../harness/tla/modules/host.ts';
-import { type Doubt, unknown } from './finding.ts';
+import { type Doubt, type Finding, unknown } from './finding.ts';
 import type { Test } from './options.ts';
 import { type Report, reportUnknown, reportViolation } from './result.ts';
 import type { Campaign } from './search/campaign.ts';
@@ -70,11 +70,20 @@ export async function confirm(setting: Confirmation, first: Trial): Promise<Repo
     return reportUnknown(recording.doubt ?? differenceOf(smallest, last), first);
   const doubt = recording.suspicion ?? (await findLeak(setting, last, first));
   if (doubt !== undefined) return reportUnknown(doubt, last);
-  if (!(await passesToday(attempt, last))) return { ...reportViolation(last, finding), shrinkRuns };
+  const report = await reportAtAnyDate(attempt, last, finding);
+  return report.verdict === 'violation' ? { ...report, shrinkRuns } : report;
+}
+
+export async function reportAtAnyDate(
+  attempt: Attempt,
+  failure: Trial,
+  finding: Finding,
+): Promise<Report> {
+  if (!(await passesToday(attempt, failure))) return reportViolation(failure, finding);
   // A race may well need one date, such as the start of a window.
-  return recording.hasOverlap
-    ? { ...reportViolation(last, finding, [realDate]), shrinkRuns }
-    : reportUnknown(unknown('date', 'real-date', realDate), last);
+  return failure.recording.hasOverlap
+    ? reportViolation(failure, finding, [realDate])
+    : reportUnknown(unknown('date', 'real-date', realDate), failure);
 }
 
 /** start-date.ts does this for a database. */

@@ -1,60 +1,136 @@
-/** Names the state that a module keeps between runs, where it may have caused the verdict. */
+/**
+ * Tells a bug from a failure that earlier runs have caused. If runs change variables outside
+ * `create`, the failing run is made again as the first of a new process, which decides.
+ */
 
 import { printable } from '../harness/printable.ts';
 import { reasonLine } from '../harness/reasons.ts';
-import { seededRandom } from '../harness/tla/modules/host.ts';
-import { type Variable, watchVariables } from './control/variables.ts';
+import { reportAtAnyDate } from './confirm.ts';
+import { isInspectorDeclined } from './control/inspector.ts';
+import type { Variable } from './control/variables.ts';
+import type { Finding } from './finding.ts';
+import { type FreshRun, isFirstCheck, replayInFreshProcess, undecided } from './fresh-process.ts';
 import type { Test } from './options.ts';
-import type { Result } from './result.ts';
-import { randomChooser } from './search/choosers.ts';
-import { randomPrograms, scenarioProgram } from './search/programs.ts';
-import { type Attempt, notRepeatable } from './search/trial.ts';
+import { type Result, replayAdvice } from './result.ts';
+import { campaignKey } from './search/campaign.ts';
+import { planChooser } from './search/choosers.ts';
+import { fromToken, toToken } from './search/token.ts';
+import { type Attempt, notRepeatable, type Trial } from './search/trial.ts';
 
-/** The runs that are made to see which variables change. */
-const probeRuns = 6;
 const namesMax = 5;
 
-async function changedVariables(test: Test, play: Attempt): Promise<readonly Variable[]> {
-  const changes = watchVariables(test.create);
-  if (changes === undefined) return [];
-  const random = seededRandom(0);
-  const programs = test.scenario === undefined ? randomPrograms(test, random) : undefined;
-  const changed = new Map<string, Variable>();
-  for (let run = 0; run < probeRuns; run++) {
-    const program = programs?.next().value ?? scenarioProgram(test);
-    const { recording } = await play(program, randomChooser(random, test));
-    for (const variable of changes()) changed.set(variable.name, variable);
-    if (recording.isOverruled) break;
-  }
-  return [...changed.values()].sort((a, b) => Number(a.isCounter) - Number(b.isCounter));
+interface Evidence {
+  readonly test: Test;
+  /** The first failing run of each search, before it was shrunk. */
+  readonly failures: readonly Trial[];
+  /** Those that runs have changed. Undefined without the inspector. */
+  readonly variables: readonly Variable[] | undefined;
 }
 
-/**
- * `mayBeInherited`: the result is a violation that needs no race and no fault, and other runs came
- * before it in this process. If it is a hang, one of them has probably left a lock held.
- */
-export async function withKeptState(
-  result: Result,
-  test: Test,
-  { play, mayBeInherited }: { readonly play: Attempt; readonly mayBeInherited: boolean },
-): Promise<Result> {
-  if (!mayBeInherited && result.kind !== notRepeatable.kind) return result;
-  const changed = await changedVariables(test, play);
-  const names = changed.filter(({ isCounter }) => !(mayBeInherited && isCounter));
-  if (names.length === 0) return result;
-  const listed = names.slice(0, namesMax).map(({ name }) => printable(name));
-  const text = `Runs change these variables outside create: ${listed.join(', ')}. Make that state in create, or reset it there, or start the code as a file with env.host, which loads its modules afresh.`;
-  if (!mayBeInherited) return { ...result, story: `${text}\n\n${result.story}` };
-  const doubt = `${text} An earlier run may have caused this failure. To find out, run only its replay in a new process.`;
-  if (!result.kind?.startsWith('hang')) return { ...result, story: `${result.story}\n\n${doubt}` };
-  const { runs, steps, story } = result;
+export function withKeptState(result: Result, { test, failures, variables }: Evidence): Result {
+  const isViolation = result.verdict === 'violation';
+  if (!isViolation && result.kind !== notRepeatable.kind) return result;
+  // Hosts from files share no modules, and a replay that comes first has had fresh ones.
+  if (failures.some(({ recording }) => recording.hasOnlyPrograms)) return result;
+  if (isViolation && test.replay !== undefined && isFirstCheck()) return result;
+  if (variables === undefined)
+    return isViolation && !isInspectorDeclined()
+      ? withNote(result, unconfirmed("V8's inspector is in use or forbidden"))
+      : result;
+  if (variables.length === 0) return result;
+  const state = describe(variables);
+  const hasServer = failures.some(
+    ({ recording }) => recording.hasDatabase || recording.hasRealTarget,
+  );
+  if (hasServer || Reflect.has(test, campaignKey)) {
+    const reason = hasServer ? 'a new process would share the server' : 'fuzz does not do that';
+    // Drivers and frameworks always change some variable.
+    const isOwn = variables.some(({ isCounter, isInPackage }) => !isCounter && !isInPackage);
+    return isOwn || !isViolation || isLoneHang(result) ? inDoubt(result, state, reason) : result;
+  }
+  // Shrinking may have removed the calls that made the state.
+  const unshrunk = failures.map(({ program, recording }) => toToken(program, recording));
+  const tokens = new Set([result.token ?? [], unshrunk].flat());
+  let hasPassed = false;
+  for (const token of tokens) {
+    const run = replayInFreshProcess(test, token);
+    if (run.outcome === 'undecided' && !hasPassed) return inDoubt(result, state, run.reason);
+    hasPassed ||= run.outcome === 'passes';
+    if (run.outcome !== 'fails') continue;
+    if (token === result.token && run.report.kind === result.kind) return result;
+    const { runs, steps } = result;
+    const note = `This run fails on fresh modules. It may not be the shortest. ${state}`;
+    return withNote({ ...run.report, runs, steps }, note);
+  }
+  const cause = hasPassed ? 'This run passes on fresh modules, so earlier runs made it fail. ' : '';
+  return asUnknown(result, `${cause}${state}`);
+}
+
+function describe(variables: readonly Variable[]): string {
+  const rank = ({ isCounter, isInPackage }: Variable): number =>
+    2 * Number(isCounter) + Number(isInPackage);
+  const names = variables.toSorted((a, b) => rank(a) - rank(b)).map(({ name }) => printable(name));
+  const listed = [...new Set(names)].slice(0, namesMax).join(', ');
+  return `Runs change these variables outside create: ${listed}. Make that state in create, or reset it there, or start the code as a file with env.host, which loads its modules afresh.`;
+}
+
+const unconfirmed = (reason: string): string =>
+  `This run was not confirmed on fresh modules: ${printable(reason)}. To rule out state from earlier runs, run only its replay.`;
+
+/** An earlier run has probably left a lock held. */
+const isLoneHang = ({ kind, calls, runs }: Result): boolean =>
+  kind?.startsWith('hang') === true && calls === 1 && (runs > 1 || !isFirstCheck());
+
+function inDoubt(result: Result, state: string, reason: string): Result {
+  if (result.verdict !== 'violation') return asUnknown(result, state);
+  const note = `${unconfirmed(reason)} ${state}`;
+  return isLoneHang(result) ? asUnknown(result, note, true) : withNote(result, note);
+}
+
+/** The token stays at the end. */
+function withNote(result: Result, note: string): Result {
+  const advice = replayAdvice(result.token ?? '');
+  return { ...result, story: result.story!.replace(advice, () => `${note}\n\n${advice}`) };
+}
+
+/** A token that is known to pass in a new process is left out. */
+function asUnknown(
+  { runs, steps, token, story = '' }: Result,
+  cause: string,
+  keepsToken = false,
+): Result {
   const { kind, reasonCode } = notRepeatable;
-  return {
-    verdict: 'unknown',
-    reasonCode,
-    kind,
-    story: [doubt, story, reasonLine(reasonCode)].join('\n\n'),
-    runs,
-    steps,
-  };
+  const ending = (advice: string): string =>
+    `${keepsToken ? `${advice}\n\n` : ''}${reasonLine(reasonCode)}`;
+  const rest = token === undefined ? story : story.replace(replayAdvice(token), ending);
+  return { verdict: 'unknown', reasonCode, kind, story: `${cause}\n\n${rest}`, runs, steps };
+}
+
+interface Player {
+  readonly test: Test;
+  readonly play: Attempt;
+  compare(trial: Trial): Promise<Finding | undefined>;
+}
+
+/** The new process's part. Only its first run has fresh modules. */
+export async function runOnFreshModules(
+  { test, play, compare }: Player,
+  token: string,
+): Promise<FreshRun> {
+  const { program, plan } = fromToken(test, token);
+  const trial = await play(program, planChooser(plan), true);
+  const { finding, recording } = trial;
+  const differs = undecided('the first run of a process takes other steps');
+  if (finding === undefined) {
+    if ((await compare(trial)) !== undefined)
+      return undecided('it is judged by further runs, which share the modules');
+    const hasFollowed = plan.every(({ label }, at) => label === recording.steps[at]?.label);
+    return hasFollowed || !recording.isCold ? { outcome: 'passes' } : differs;
+  }
+  if (finding.verdict === 'unknown' || recording.suspicion !== undefined) return differs;
+  // `replay` judges the second run if the first has loaded modules or filled a driver's caches.
+  if (recording.isCold && (await play(program, planChooser(plan))).finding === undefined)
+    return differs;
+  const report = await reportAtAnyDate(play, trial, finding);
+  return report.verdict === 'violation' ? { outcome: 'fails', report } : differs;
 }

@@ -74,6 +74,9 @@ function relevantRows(
   );
 }
 
+export const replayAdvice = (token: string): string =>
+  `To repeat this run, add the option\nreplay: '${token}'`;
+
 export function reportViolation(
   trial: Trial,
   finding: Finding,
@@ -83,11 +86,10 @@ export function reportViolation(
   recording.printLogs();
   const token = toToken(program, recording);
   const rows = table(relevantRows(recording, finding));
-  const replay = `To repeat this run, add the option\nreplay: '${token}'`;
   const advice = [...adviceFor(trial), describeVariation(trial) ?? [], ...notes].flat();
   return {
     verdict: 'violation',
-    story: printableLines([rows, finding.explain(), ...advice, replay].join('\n\n')),
+    story: printableLines([rows, finding.explain(), ...advice, replayAdvice(token)].join('\n\n')),
     kind: finding.kind,
     token,
     calls: program.clients.flat().length,

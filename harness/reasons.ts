@@ -38,7 +38,7 @@ const unknownInTests = {
   },
   'not-repeatable': {
     meaning:
-      'The same calls and schedule gave another run, or an earlier run may have caused the failure. The report names the variables of modules that runs change, if it can.',
+      'The same calls and schedule gave another run, or the failure needs state from earlier runs. The report names the variables of modules that runs change, if it can.',
     advice: 'Create or reset all state in create.',
   },
   'create-hangs': {

@@ -14,9 +14,6 @@ const testFile = /\.(test|spec)\.\w+$/;
 /** Vitest adds such a function for each export. */
 const exportGetter = /^(get\(\)|\(\) =>) ?\{ try \{ return [\w$.]+ \} catch \{\} ?\}$/;
 
-const takeCounts = (inspector: Inspector): readonly Profiler.ScriptCoverage[] =>
-  inspector.ask<Profiler.TakePreciseCoverageReturnType>('Profiler.takePreciseCoverage').result;
-
 /** The branches as `file:line`, without those of the `checks`, which are functions of the test. */
 type Branches = (checks: readonly unknown[]) => readonly string[];
 
@@ -27,7 +24,7 @@ type Branches = (checks: readonly unknown[]) => readonly string[];
 export async function watchBranches(warmUp: () => Promise<unknown>): Promise<Branches | undefined> {
   const inspector = openInspector();
   if (inspector === undefined) return undefined;
-  if (inspector.isCounting) takeCounts(inspector);
+  if (inspector.isCounting) inspector.takeCounts();
   else {
     await warmUp();
     inspector.ask('Profiler.enable');
@@ -38,7 +35,7 @@ export async function watchBranches(warmUp: () => Promise<unknown>): Promise<Bra
 }
 
 function untakenBranches(inspector: Inspector, checks: readonly string[]): readonly string[] {
-  const scripts = takeCounts(inspector).flatMap((script) => {
+  const scripts = inspector.takeCounts().flatMap((script) => {
     const path = pathOf(script.url);
     return path === undefined || isInPackage(path) ? [] : [{ ...script, path }];
   });

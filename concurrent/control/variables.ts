@@ -1,12 +1,13 @@
 /**
  * Finds the variables outside `create` that runs change: those of the modules and closures that it
- * can reach. Modules cannot be loaded afresh for that, because the test's file would run again.
+ * can reach. It compares their contents before and after a check.
  */
 import { basename } from 'node:path';
 import { inspect, types } from 'node:util';
-import { type Inspector, openInspector } from './inspector.ts';
+import { type Inspector, isInPackage, openInspector } from './inspector.ts';
 
 const functionsMax = 1500;
+const toolboxSize = 20;
 
 /** The test's own tools keep state too. */
 const tools =
@@ -17,57 +18,105 @@ export interface Variable {
   readonly name: string;
   /** A counter of ids or of calls seldom changes what a run does. */
   readonly isCounter: boolean;
+  readonly isInPackage: boolean;
 }
 
-interface Reading {
+interface Reading extends Variable {
   readonly value: unknown;
   readonly content: string;
 }
 
+/** The readings of one scope, by keys that are unique in the process. */
+type Scope = ReadonlyMap<string, Reading>;
+
+/** The variables that some check of this process has changed, by their keys. */
+const changed = new Set<string>();
+
 /**
- * Returns a function that lists the variables which have changed since. Undefined without the
- * inspector.
+ * Returns a function to call after the check. It lists the variables which this check or an earlier
+ * one has changed. Undefined without the inspector.
  */
 export function watchVariables(create: unknown): (() => readonly Variable[]) | undefined {
   const inspector = openInspector();
   if (inspector === undefined) return undefined;
-  const { readings: before, closures } = read(inspector, [create], true);
-  return () =>
-    [...read(inspector, closures, false).readings].flatMap(([key, { value, content }]) => {
-      const old = before.get(key);
-      if (old === undefined || (Object.is(old.value, value) && old.content === content)) return [];
-      return { name: key.replace(/\n.*/s, ''), isCounter: /number|bigint/.test(typeof value) };
-    });
+  const before = new Map<string, Scope>();
+  const closures = findClosures(inspector, create, before);
+  return () => {
+    const after = new Map<string, Scope>();
+    for (const closure of closures) read(inspector, closure, after);
+    inspector.release();
+    const list = [...after].flatMap(([scope, readings]) =>
+      [...readings].flatMap(([key, reading]) => {
+        const { value, content } = before.get(scope)?.get(key) ?? reading;
+        if (!Object.is(value, reading.value) || content !== reading.content) changed.add(key);
+        return changed.has(key) ? reading : [];
+      }),
+    );
+    // A module that imports an object is read before the one that made it.
+    return [...new Map(list.map((one) => [isOpaque(one.value) ? one : one.value, one])).values()];
+  };
 }
 
-/** `closures` has one function for each scope that was read. */
+interface Closure {
+  readonly code: unknown;
+  readonly scriptId: string;
+  readonly path: string;
+}
+
+/** The functions that have a scope to read, from `create` on. */
+function findClosures(
+  inspector: Inspector,
+  create: unknown,
+  scopes: Map<string, Scope>,
+): readonly Closure[] {
+  const closures: Closure[] = [];
+  const functions = new Set([create]);
+  for (const code of functions) {
+    const scriptId = inspector.scriptOf(code);
+    const path = scriptId && inspector.pathOf(scriptId);
+    if (!path || tools.test(path)) continue;
+    const closure = { code, scriptId, path };
+    const values = read(inspector, closure, scopes);
+    if (values.length > 0) closures.push(closure);
+    for (const members of values.map(functionsIn))
+      if (!isToolbox(inspector, members))
+        for (const member of members) if (functions.size < functionsMax) functions.add(member);
+  }
+  inspector.release();
+  return closures;
+}
+
+/** Asking about each of the exports of fast-check would cost more than all the rest. */
+function isToolbox(inspector: Inspector, members: readonly unknown[]): boolean {
+  const scriptId = members.length > toolboxSize ? inspector.scriptOf(members[0]) : undefined;
+  return scriptId !== undefined && tools.test(inspector.pathOf(scriptId) ?? '');
+}
+
+/** Adds the variables around a function to `scopes`, and returns the values of the new ones. */
 function read(
   inspector: Inspector,
-  roots: readonly unknown[],
-  follows: boolean,
-): { readings: ReadonlyMap<string, Reading>; closures: readonly unknown[] } {
-  const readings = new Map<string, Reading>();
-  const closures = new Set<unknown>();
-  const seen = new Set<string>();
-  const functions = new Set(roots);
-  for (const code of functions) {
-    const { scriptId = '', scopes } = inspector.closureOf(code);
-    const path = inspector.paths.get(scriptId);
-    if (path === undefined || tools.test(path)) continue;
-    const file = /.*[\\/]node_modules[\\/](.*)/.exec(path)?.[1] ?? basename(path);
-    for (const { description, object } of scopes) {
-      const scope = `${scriptId} ${description} ${Object.keys(object)}`;
-      if (seen.has(scope)) continue;
-      seen.add(scope);
-      closures.add(code);
-      for (const [name, value] of Object.entries(object)) {
-        readings.set(`${name} (${file})\n${scope}`, { value, content: contentOf(value) });
-        for (const member of follows ? functionsIn(value) : [])
-          if (functions.size < functionsMax) functions.add(member);
-      }
-    }
-  }
-  return { readings, closures: [...closures] };
+  { code, scriptId, path }: Closure,
+  scopes: Map<string, Scope>,
+): readonly unknown[] {
+  const file = /.*[\\/]node_modules[\\/](.*)/.exec(path)?.[1] ?? basename(path);
+  return inspector.scopesOf(code).flatMap(({ description, object }) => {
+    const scope = `${scriptId} ${description} ${Object.keys(object)}`;
+    if (scopes.has(scope)) return [];
+    const readings = new Map<string, Reading>();
+    scopes.set(scope, readings);
+    return Object.entries(object)
+      .flatMap(([name, value]) => [[name, name, value] as const, ...exportsOf(name, value)])
+      .map(([key, name, value]) => {
+        readings.set(`${scriptId} ${description} ${key}`, {
+          name: `${name} (${file})`,
+          isCounter: /number|bigint/.test(typeof value),
+          isInPackage: isInPackage(path),
+          value,
+          content: contentOf(inspector, value),
+        });
+        return value;
+      });
+  });
 }
 
 const isOpaque = (value: unknown): boolean =>
@@ -79,23 +128,42 @@ function isNamespace(value: unknown): boolean {
   return own(Symbol.toStringTag) === 'Module' || own('__esModule') === true;
 }
 
+/** The exports that are objects, each with a key and a name. */
+function exportsOf(key: string, value: unknown): readonly (readonly [string, string, unknown])[] {
+  if (isOpaque(value) || !isNamespace(value)) return [];
+  return membersOf(value).flatMap(([name, member]) =>
+    typeof member === 'object' ? [[`${key}.${name}`, name, member] as const] : [],
+  );
+}
+
 /** It calls none of the value's code. */
-function contentOf(value: unknown): string {
+function contentOf(inspector: Inspector, value: unknown): string {
   if (isOpaque(value) || isNamespace(value)) return '';
-  return inspect(value, { depth: 2, customInspect: false, showProxy: true, maxArrayLength: 20 });
+  const Class = typeof value === 'function' ? value : classOf(value);
+  const hasPrivate =
+    typeof Class === 'function' && /\.#\w/.test(Function.prototype.toString.call(Class));
+  const parts = [value, ...(hasPrivate ? inspector.privateFieldsOf(value) : [])];
+  return inspect(parts, { depth: 3, customInspect: false, showProxy: true, maxArrayLength: 20 });
+}
+
+function classOf(value: unknown): unknown {
+  return Object.getOwnPropertyDescriptor(Object.getPrototypeOf(value) ?? {}, 'constructor')?.value;
+}
+
+function membersOf(value: unknown): readonly (readonly [string, unknown])[] {
+  if (Array.isArray(value) || ArrayBuffer.isView(value)) return [];
+  return Object.entries(descriptorsOf(value)).map(([name, member]) => [
+    name,
+    member.get && isNamespace(value) ? exportOf(member.get) : member.value,
+  ]);
 }
 
 /** The value itself, its members, and its class. */
 function functionsIn(value: unknown): readonly unknown[] {
   if (isOpaque(value)) return [];
   if (typeof value === 'function') return [value];
-  const isPlain = !Array.isArray(value) && !ArrayBuffer.isView(value);
-  const members = Object.values(isPlain ? descriptorsOf(value) : {}).map((member) =>
-    member.get && isNamespace(value) ? exportOf(member.get) : member.value,
-  );
-  const prototype = Object.getPrototypeOf(value) ?? {};
-  const Class: unknown = Object.getOwnPropertyDescriptor(prototype, 'constructor')?.value;
-  return [...members, Class].filter((member) => typeof member === 'function');
+  const members = membersOf(value).map(([, member]) => member);
+  return [...members, classOf(value)].filter((member) => typeof member === 'function');
 }
 
 /** An export of a module that is still being evaluated may have no value yet. */

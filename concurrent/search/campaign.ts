@@ -9,6 +9,8 @@ import type { Trial } from './trial.ts';
 export const campaignKey = Symbol.for('lockstep.concurrent.campaign');
 
 export interface Campaign {
+  /** The test's own `create`, which the command has wrapped. */
+  readonly create?: unknown;
   /** The limit on the steps of all runs together. */
   readonly stepsMax?: number | undefined;
   /** Asked after each run of the search. */

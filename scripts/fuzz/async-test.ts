@@ -91,6 +91,7 @@ export async function searchTest(
   // The clocks of this process are virtual during a test.
   let savedAt = processorMillis();
   const campaign: Campaign = {
+    create: test.create,
     stepsMax: events,
     mayShrink: () => budget.mayShrink(),
     corpus,

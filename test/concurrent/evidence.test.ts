@@ -50,32 +50,6 @@ test('each check of a process lists the branches that its own runs did not take'
   expect(run(code, program)).toEqual([untaken, [[], []], untaken]);
 });
 
-test('state that a module keeps between runs is named, and a bug beside a counter stays one', () => {
-  const code = `let tail = Promise.resolve();
-    let ids = 0;
-    const rows = new Map();
-    export const exclusively = (task) => (tail = tail.then(task));
-    export const add = () => rows.set(rows.size, true).size;
-    export const never = () => new Promise(() => ids++);`;
-  const program = `import { add, exclusively, never } from './code.mjs';
-    const check = async (act) => {
-      const create = (env) => ({ act: () => act(env) });
-      const object = class { size = 0; act = () => ++this.size };
-      const { verdict, story } = await checkConcurrent({ create, calls: { act: {} }, object, runs: 5 });
-      console.log(JSON.stringify(verdict + ' ' + story));
-    };
-    await check(() => exclusively(never));
-    await check((env) => exclusively(() => env.work()));
-    await check(add);
-    await check(never);`;
-  expect(run(code, program)).toEqual([
-    expect.stringMatching(/^violation (?!.*outside create)/s),
-    expect.stringMatching(/^unknown .*outside create: tail \(code.mjs\)\. .*Hang/s),
-    expect.stringMatching(/^unknown .*outside create: rows \(code.mjs\)\. /s),
-    expect.stringMatching(/^violation (?!.*outside create)/s),
-  ]);
-});
-
 test('a test that wraps nothing is vacuous, unless it is about microtasks or awaits nothing', async () => {
   const create = () => {
     const store = new MemoryStore();

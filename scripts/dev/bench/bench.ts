@@ -19,6 +19,7 @@ import { benchDisk, diskCases } from './disk.ts';
 import { benchFuzz } from './fuzz/fuzz.ts';
 import { growthRatioMax, growthStores, measureGrowth, smallKeys } from './growth.ts';
 import { exerciseLargeStore } from './large-store.ts';
+import { benchNeverRan } from './never-ran.ts';
 import { type Hunt, huntBugs } from './planted-bugs.ts';
 import { measurePorcupine, type PorcupineRow } from './porcupine.ts';
 import { measureQuickCheck } from './quick-mutants.ts';
@@ -328,6 +329,9 @@ const suites: Readonly<Record<string, (selected: (name: string) => boolean) => P
   },
   concurrent: async (selected) => {
     if (selected('concurrent')) await benchConcurrent(options.runs);
+  },
+  'never-ran': async (selected) => {
+    if (selected('never-ran')) benchNeverRan(options.runs);
   },
   observe: async (selected) => {
     if (selected('observe')) await benchServiceFlaws(names, seeds, options);

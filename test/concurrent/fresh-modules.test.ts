@@ -1,0 +1,139 @@
+/** A failure that needs the state of earlier runs is no violation, and a bug beside it stays one. */
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { buildSync } from 'esbuild';
+import { expect, onTestFinished, test } from 'vitest';
+import type { Result } from '../../concurrent/concurrent.ts';
+import { summary } from './support.ts';
+
+const pathOf = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
+
+/** The entry as the package has it, which loads much faster than the sources. */
+const [entry] = buildSync({
+  entryPoints: [pathOf('../../concurrent/concurrent.ts')],
+  bundle: true,
+  platform: 'node',
+  packages: 'external',
+  external: ['./tla.ts'],
+  define: { 'import.meta.url': '__filename' },
+  write: false,
+}).outputFiles;
+
+const code = `
+  let tail = Promise.resolve();
+  export const exclusively = (task) => (tail = tail.then(task));
+  export const door = new (class {
+    #isShut = false;
+    use(way) {
+      if (way === 7) this.#isShut = true;
+      if (way === 13 && this.#isShut) throw new Error('shut');
+    }
+  })();
+  let ids = 0;
+  export const never = () => new Promise(() => ids++);
+  const seats = new Set();
+  export async function book(work) {
+    const seat = seats.size;
+    await work();
+    if (seats.has(seat)) throw new Error('sold twice');
+    seats.add(seat);
+  }`;
+
+/** `log` appends to a file, so a process that went beyond its check would show. */
+const preamble = `
+  import { appendFileSync, mkdirSync } from 'node:fs';
+  import { createRequire } from 'node:module';
+  import fc from 'fast-check';
+  import { book, door, exclusively, never } from './code.mjs';
+  const { checkConcurrent } = createRequire(import.meta.url)('./concurrent.cjs');
+  const log = (line) => appendFileSync('results.ndjson', JSON.stringify(line) + '\\n');
+  const check = (act, options) => checkConcurrent({
+    create: (env) => ({ act: (way) => act(env, way) }), calls: { act: {} }, runs: 99, ...options,
+  });
+  // No single run can fail, and the first runs do not notice what later ones leave behind.
+  const checkDoor = () => check((_, way) => door.use(way), {
+    calls: { act: { way: fc.nat(40) } }, clients: 1, callsMax: 1, runs: 1000,
+  });`;
+
+/** Runs `main.test.mjs` in a new project. */
+function run(program: string, args: readonly string[] = ['main.test.mjs']): readonly Result[] {
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-modules-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  symlinkSync(pathOf('../../node_modules'), join(folder, 'node_modules'), 'junction');
+  const files = {
+    'code.mjs': code,
+    'main.test.mjs': preamble + program,
+    'concurrent.cjs': entry!.text,
+    'once.mjs': `import { appendFileSync } from 'node:fs';
+      export default () => appendFileSync('results.ndjson', '{"verdict":"set up"}\\n');`,
+    'vitest.config.mjs': `export default {
+      cacheDir: 'cache', test: { globalSetup: 'once.mjs', testTimeout: 120000 } };`,
+    'results.ndjson': '',
+  };
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  const env = { ...process.env, LOCKSTEP_COVERAGE: '', NODE_V8_COVERAGE: '' };
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, {
+    cwd: folder,
+    env,
+    timeout: 240_000,
+    encoding: 'utf8',
+  });
+  expect(status, stdout + stderr).toBe(0);
+  const lines = readFileSync(join(folder, 'results.ndjson'), 'utf8').trim().split('\n');
+  return lines.map((line) => JSON.parse(line));
+}
+
+const inherited = (name: string): unknown =>
+  expect.stringMatching(
+    `^\\[unknown] This run passes on fresh modules.* outside create: ${name} \\(code.mjs\\)`,
+  );
+
+test('a failure that repeats, but needs what an earlier run did, names the state', () => {
+  const results = run(`log(await checkDoor());`);
+  expect(results.map(summary)).toEqual([inherited('door')]);
+  expect(results[0]!.story).not.toContain('replay:');
+});
+
+test('a race on the state of a module is a violation, whose token works in a new process', () => {
+  const [found] = run(`log(await check((env) => book(env.work)));`);
+  expect(summary(found!)).toMatch(/^\[violation].*sold twice/s);
+  const [again] = run(`log(await check((env) => book(env.work), { replay: '${found!.token}' }));`);
+  expect(summary(again!)).toMatch(/^\[violation].*sold twice/s);
+});
+
+test('under node:test, a lock that an earlier check has left held is not a second bug', () => {
+  const program = `import { test } from 'node:test';
+    const results = [];
+    test('stuck', async () => results.push(await check(() => exclusively(never))));
+    test('correct', async () => results.push(await check((env) => exclusively(env.work))));
+    test('log', () => results.forEach(log));`;
+  expect(run(program).map(summary)).toEqual([
+    expect.stringMatching(/^\[violation](?!.*fresh modules).*Hang/s),
+    inherited('tail'),
+  ]);
+});
+
+test('under Vitest, neither another test nor the global setup runs again', () => {
+  const program = `import { describe, test } from 'vitest';
+    test('other', () => log({ verdict: 'other' }));
+    describe('a (suite)', () => test('shut?', () => checkDoor().then(log)));`;
+  expect(run(program, ['node_modules/vitest/vitest.mjs', 'run']).map(summary)).toEqual([
+    '[set up]',
+    '[other]',
+    inherited('door'),
+  ]);
+});
+
+test('a violation says so if the file cannot be run again', () => {
+  expect(summary(run(`mkdirSync('only-once'); log(await checkDoor());`)[0]!)).toMatch(
+    /^\[violation].*not confirmed on fresh modules: a new process did not reach.*replay: /s,
+  );
+});
+
+test('a file is not run again for a bug whose runs change no module', () => {
+  const program = `log({ verdict: 'started' }); log(await check((env) => env.assert(false, 'no')));`;
+  expect(run(program).map(({ verdict }) => verdict)).toEqual(['started', 'violation']);
+});

@@ -63,7 +63,7 @@ export function toData(
   if ('toJSON' in value && typeof value.toJSON === 'function') return inner(value.toJSON());
   const entries = types.isMap(value) ? [...value] : Object.entries(value);
   if (entries.length === 0 && !types.isMap(value) && !isPlainObject(value))
-    onOpaque?.(String(value.constructor?.name));
+    onOpaque?.(String(value.constructor?.name || 'nameless instance'));
   const name = (key: unknown) => (typeof key === 'string' ? key : contentKey(inner(key)));
   return Object.fromEntries(entries.map(([key, part]) => [name(key), inner(part)]));
 }

@@ -78,7 +78,7 @@ function findClosures(
     const closure = { code, scriptId, path };
     const values = read(inspector, closure, scopes);
     if (values.length > 0) closures.push(closure);
-    for (const members of values.map(functionsIn))
+    for (const members of values.map((value) => unlessThrown(() => functionsIn(value), [])))
       if (!isToolbox(inspector, members))
         for (const member of members) if (functions.size < functionsMax) functions.add(member);
   }
@@ -104,15 +104,19 @@ function read(
     if (scopes.has(scope)) return [];
     const readings = new Map<string, Reading>();
     scopes.set(scope, readings);
-    return Object.entries(object)
-      .flatMap(([name, value]) => [[name, name, value] as const, ...exportsOf(name, value)])
+    return Object.keys(object)
+      .map((name) => [name, unlessThrown(() => object[name], undefined)] as const)
+      .flatMap(([name, value]) => [
+        [name, name, value] as const,
+        ...unlessThrown(() => exportsOf(name, value), []),
+      ])
       .map(([key, name, value]) => {
         readings.set(`${scriptId} ${description} ${key}`, {
           name: `${name} (${file})`,
           isCounter: /number|bigint/.test(typeof value),
           isInPackage: isInPackage(path),
           value,
-          content: contentOf(inspector, value),
+          content: unlessThrown(() => contentOf(inspector, value), ''),
         });
         return value;
       });
@@ -136,7 +140,6 @@ function exportsOf(key: string, value: unknown): readonly (readonly [string, str
   );
 }
 
-/** It calls none of the value's code. */
 function contentOf(inspector: Inspector, value: unknown): string {
   if (isOpaque(value) || isNamespace(value)) return '';
   const Class = typeof value === 'function' ? value : classOf(value);
@@ -152,9 +155,9 @@ function classOf(value: unknown): unknown {
 
 function membersOf(value: unknown): readonly (readonly [string, unknown])[] {
   if (Array.isArray(value) || ArrayBuffer.isView(value)) return [];
-  return Object.entries(descriptorsOf(value)).map(([name, member]) => [
+  return Object.entries(Object.getOwnPropertyDescriptors(value)).map(([name, member]) => [
     name,
-    member.get && isNamespace(value) ? exportOf(member.get) : member.value,
+    member.get && isNamespace(value) ? unlessThrown(member.get, undefined) : member.value,
   ]);
 }
 
@@ -166,19 +169,11 @@ function functionsIn(value: unknown): readonly unknown[] {
   return [...members, classOf(value)].filter((member) => typeof member === 'function');
 }
 
-/** An export of a module that is still being evaluated may have no value yet. */
-function descriptorsOf(value: unknown): PropertyDescriptorMap {
-  try {
-    return Object.getOwnPropertyDescriptors(value);
-  } catch {
-    return {};
-  }
-}
-
-function exportOf(get: () => unknown): unknown {
+/** A variable may have no value yet, and `inspect` calls a few getters, such as that of a tag. */
+function unlessThrown<T>(get: () => T, fallback: T): T {
   try {
     return get();
   } catch {
-    return undefined;
+    return fallback;
   }
 }

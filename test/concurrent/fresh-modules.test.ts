@@ -1,4 +1,4 @@
-/** A failure that needs the state of earlier runs is no violation, and a bug beside it stays one. */
+/** A failure that needs the state of earlier runs is no violation, but a bug beside it is. */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -33,7 +33,8 @@ const code = `
     }
   })();
   let ids = 0;
-  export const never = () => new Promise(() => ids++);
+  const unreadable = { get [Symbol.toStringTag]() { throw new Error('unreadable'); } };
+  export const never = () => new Promise(() => unreadable && ids++);
   const seats = new Set();
   export async function book(work) {
     const seat = seats.size;

@@ -23,9 +23,9 @@ export interface DistributedOptions extends TlcOptions {
   readonly port: number;
   /** How many workers to start on this machine. */
   readonly workers: number;
-  /** Listen on all interfaces, because this Java cannot run bin/BoundToHost.java. */
-  readonly isUnbound?: boolean;
 }
+
+export type ServerAddress = Pick<DistributedOptions, 'host' | 'port'>;
 
 /** TLC's default port. */
 export const defaultPort = 10997;
@@ -42,8 +42,10 @@ export function configCopy(folder: string): string {
   return join(folder, `${basename(folder)}.cfg`);
 }
 
-function mainArguments(main: string, isUnbound = false): readonly string[] {
-  return isUnbound ? [main] : [`-Dlockstep.main=${main}`, join(root, 'bin', 'BoundToHost.java')];
+/** Starts a program of the jar so that it listens on one address. A JRE cannot run this. */
+function boundProgram(main: string, options: TlcOptions): readonly string[] {
+  const launcher = join(root, 'bin', 'BoundToHost.java');
+  return ['-cp', classPath(options), `-Dlockstep.main=${main}`, launcher];
 }
 
 /** The arguments of `java` for the server, which keeps its files in `folder`. */
@@ -54,9 +56,7 @@ export function serverArguments(options: DistributedOptions, folder: string): re
     `-Djava.rmi.server.hostname=${host}`,
     `-D${server}.port=${port}`,
     `-D${server}.report=${reportMilliseconds}`,
-    '-cp',
-    classPath(options),
-    ...mainArguments(server, options.isUnbound),
+    ...boundProgram(server, options),
     '-tool',
     '-metadir',
     join(folder, 'states'),
@@ -67,24 +67,23 @@ export function serverArguments(options: DistributedOptions, folder: string): re
   ];
 }
 
-/** The arguments of `java` for a worker; it gets the specification from the server. */
-export function workerArguments(
-  {
-    port,
+/** The arguments of `java` for a worker on another machine, which has only TLC's jar. */
+export function remoteWorkerArguments({ host, port }: ServerAddress): readonly string[] {
+  return [
+    ...workerProperties(port, '<its address>', '<cores>'),
+    '-cp',
+    'tla2tools.jar',
+    worker,
     host,
-    ...files
-  }: Pick<DistributedOptions, 'port' | 'jar' | 'jars' | 'host' | 'isUnbound'>,
-  { address, threads }: { readonly address: string; readonly threads: number | string },
-): readonly string[] {
+  ];
+}
+
+function workerProperties(port: number, address: string, threads: string): readonly string[] {
   return [
     `-Djava.rmi.server.hostname=${address}`,
     // The worker asks the server's class for the port.
     `-D${server}.port=${port}`,
     `-D${worker}.threadCount=${threads}`,
-    '-cp',
-    classPath(files),
-    ...mainArguments(worker, files.isUnbound),
-    host,
   ];
 }
 
@@ -160,7 +159,9 @@ class DistributedRun {
     let output = '';
     const words = [
       ...jvmArguments({ ...options, libraries: [] }, folder),
-      ...workerArguments(options, { address: options.host, threads: 1 }),
+      ...workerProperties(options.port, options.host, '1'),
+      ...boundProgram(worker, options),
+      options.host,
     ];
     const { ended } = this.start(words, (text) => {
       output += text;

@@ -20,6 +20,7 @@ import { progressUnless } from './command/progress.ts';
 import { reasonOfPart } from './command/reason-codes.ts';
 import { locateTest } from './fuzz/async-test.ts';
 import {
+  codeHash,
   newestCampaign,
   type Origin,
   onlyShard,
@@ -64,7 +65,7 @@ export async function fuzz(name: string, options: FuzzCommandOptions): Promise<n
     options;
   if (options.shard !== undefined && options.seed === undefined)
     throw new CommandError(exitCodes.usage, '--shard needs a --seed, the same on every machine');
-  const origin: Origin = { seed, shard, startedAt: Date.now() };
+  const origin: Origin = { seed, shard, startedAt: Date.now(), code: codeHash(name) };
   const test = await locateTest(name);
   if (test !== undefined) return fuzzTest(name, test, { ...options, origin, seconds, jobs });
   const model = await locateModel(name);

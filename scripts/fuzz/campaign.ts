@@ -1,10 +1,15 @@
 /**
- * A campaign of `fuzz` is one search for each `--shard`, all with the same `--seed`. Each leaves
- * its result beside its corpus, and `--merge` adds those up.
+ * A campaign of `fuzz` is one search for each `--shard`, all with the same `--seed` and code. Each
+ * leaves its result beside its corpus, and `--merge` adds those up.
  */
-import { seedOfProcess } from '../../harness/conformance/api.ts';
+import { createHash } from 'node:crypto';
+import { basename, dirname, join } from 'node:path';
+import { seedOfProcess, withImports } from '../../harness/conformance/api.ts';
+import { textOf } from '../../harness/files.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
+import { modelFile } from '../models/located-model.ts';
+import { modelPathOf, root } from '../repository.ts';
 import type { Shard } from '../verify/shard.ts';
 
 /** The search that wrote a file. */
@@ -13,6 +18,20 @@ export interface Origin {
   readonly shard: Shard;
   /** In milliseconds since 1970. */
   readonly startedAt: number;
+  /** See `codeHash`. Files of earlier versions have none. */
+  readonly code?: string;
+}
+
+/**
+ * A hash of the model or test and its relative imports. It tells apart two campaigns with one seed
+ * if the code changed between them.
+ */
+export function codeHash(word: string): string {
+  const file = modelFile(word) ?? join(root, modelPathOf(word));
+  const texts = withImports([basename(file)], (path) => textOf(join(dirname(file), path)));
+  // Checkouts on different systems may differ in their line endings.
+  const code = [...texts.values()].join('\0').replaceAll('\r', '');
+  return createHash('sha256').update(code).digest('hex').slice(0, 12);
 }
 
 export interface ShardResult<Result> extends Origin {
@@ -84,16 +103,20 @@ export function newestCampaign<Result>(
   const [newest] = newestFirst;
   if (newest === undefined)
     throw new CommandError(exitCodes.noInput, `no search has left a result in ${folder}`);
-  const { seed } = newest;
+  const { seed, code } = newest;
   const shards = newest.shard.count;
   const own = newestFirst.filter((each) => each.seed === seed && each.shard.count === shards);
-  const found = Array.from({ length: shards }, (_, i) =>
-    own.find(({ shard }) => shard.index === i + 1),
-  );
-  const gaps = found.flatMap((each, i) =>
-    each?.isFinished === true
-      ? []
-      : `shard ${i + 1}/${shards} ${each ? 'did not finish' : `has no result with seed ${seed}`}`,
-  );
-  return { seed, shards, gaps, results: found.flatMap((each) => each?.result ?? []) };
+  const results: Result[] = [];
+  const gaps: string[] = [];
+  for (let index = 1; index <= shards; index++) {
+    const found = own.find(({ shard }) => shard.index === index);
+    const name = `shard ${index}/${shards}`;
+    if (found === undefined) gaps.push(`${name} has no result with seed ${seed}`);
+    else if (found.code !== code) gaps.push(`${name} ran another version of the code`);
+    else {
+      results.push(found.result);
+      if (!found.isFinished) gaps.push(`${name} did not finish`);
+    }
+  }
+  return { seed, shards, gaps, results };
 }

@@ -40,6 +40,18 @@ test('shards in one folder merge into one report, which is unknown while one is 
   expect(files()).toHaveLength(2);
 });
 
+test('a result for earlier code is left out, even if it has the same seed', async () => {
+  await own.run('new', 'tally', '--no-spec');
+  await shard(2);
+  own.change('tally/tally.ts', 'export ', '// A later version.\nexport ');
+  const later = await shard(1);
+  expect(await fuzz('--merge')).toMatchObject({
+    verdict: 'unknown',
+    events: later.events,
+    shortfalls: ['shard 2/2 ran another version of the code'],
+  });
+});
+
 test('shards make different runs, and the violation of one is that of the campaign', async () => {
   await own.create('tally', ['tally.ts', 'id !== total + 1', 'id > total + 1']);
   const flags = '--seed 1 --jobs 1 --seconds 600 --shard';

@@ -69,8 +69,9 @@ export class Fingerprints implements KeySet {
     this.prefetched = ((this.pageOf(first) as Int32Array)[(first << 1) & offsetMask] as number) & 1;
   }
 
-  /** 0 if the key is present, and otherwise -1. `first` is the last result of `hashOf`. */
-  findBefore(_key: Int32Array, first: number): number {
+  /** 0 if the key is present, and otherwise -1. */
+  findBefore(key: Int32Array): number {
+    const first = this.hashOf(key);
     const page = this.pageOf(first);
     if (page === undefined) return -1;
     // The writer may have filled an empty slot since, so both words are compared again.

@@ -3,11 +3,16 @@
  * Rows are in chunks of typed arrays, so the table grows without copying. A state is identified by
  * its row number.
  */
+import { type RowCode, rowCodeOf } from './row-code.ts';
 
 const chunkBits = 14;
 const chunkSize = 1 << chunkBits;
 const chunkMask = chunkSize - 1;
-const hashMask = 0x7fffffff;
+/**
+ * Linear probing starts at a multiple of this. Few buckets overflow, so the position of an entry
+ * usually tells the low bits of its hash, and the table grows without reading the rows.
+ */
+const bucketSize = 8;
 /**
  * The number of slots that are prefetched together. Their pages must fit into the processor's TLB.
  */
@@ -18,11 +23,12 @@ export class StateTable {
   /** Whether states are identified by a VIEW or SYMMETRY. */
   readonly isReduced: boolean = false;
   protected readonly chunks: Int32Array[] = [];
+  protected readonly code: RowCode;
   /**
-   * -1, or a row in the bits of `mask` with more bits of its hash above them, which saves most
-   * comparisons of rows.
+   * 0, or a row plus one in the bits of `mask` with the other bits of its hash above them, which
+   * saves most comparisons of rows.
    */
-  protected slots: Int32Array = this.allocate(1 << 12).fill(-1);
+  protected slots: Int32Array = this.allocate(1 << 12);
   protected mask = this.slots.length - 1;
   private count = 0;
   /** The row of the last state passed to `add`, whether or not it was new. */
@@ -34,6 +40,7 @@ export class StateTable {
 
   constructor(width: number) {
     this.width = width;
+    this.code = rowCodeOf(width);
   }
 
   get size(): number {
@@ -59,7 +66,7 @@ export class StateTable {
   }
 
   hashOf(codes: Int32Array): number {
-    return hashRow(codes, 0, this.width) & hashMask;
+    return this.code.hash(codes, 0);
   }
 
   /**
@@ -67,21 +74,21 @@ export class StateTable {
    * successive calls overlap.
    */
   prefetch(hash: number): void {
-    this.prefetched = (this.slots[hash & this.mask] as number) & 1;
+    this.prefetched = (this.slots[bucketOf(hash, this.mask)] as number) & 1;
   }
 
   /**
    * The row of these codes, or -1 if it is not before `end`. Later rows are not read, so another
-   * thread may be adding them. They cannot hide an earlier row, because linear probing placed that
-   * one first.
+   * thread may be adding them.
    */
   findBefore(codes: Int32Array, hash: number, end: number): number {
     const { slots, mask } = this;
-    for (let slot = hash & mask; ; slot = (slot + 1) & mask) {
+    for (let slot = bucketOf(hash, mask); ; slot = (slot + 1) & mask) {
       const entry = slots[slot] as number;
-      const row = entry & mask;
-      if (entry < 0 || row >= end) return -1;
-      if (((entry ^ hash) & ~mask) === 0 && this.equals(row, codes)) return row;
+      if (entry === 0) return -1;
+      if (((entry ^ hash) & ~mask) !== 0) continue;
+      const row = (entry & mask) - 1;
+      if (row < end && this.equals(row, codes)) return row;
     }
   }
 
@@ -92,16 +99,16 @@ export class StateTable {
 
   addHashed(codes: Int32Array, hash: number): boolean {
     const { slots, mask } = this;
-    let slot = hash & mask;
-    for (let entry = slots[slot] as number; entry >= 0; entry = slots[slot] as number) {
-      if (((entry ^ hash) & ~mask) === 0 && this.equals(entry & mask, codes)) {
-        this.row = entry & mask;
+    let slot = bucketOf(hash, mask);
+    for (let entry = slots[slot] as number; entry !== 0; entry = slots[slot] as number) {
+      if (((entry ^ hash) & ~mask) === 0 && this.equals((entry & mask) - 1, codes)) {
+        this.row = (entry & mask) - 1;
         return false;
       }
       slot = (slot + 1) & mask;
     }
     this.row = this.append(codes);
-    slots[slot] = (hash & ~mask) | this.row;
+    slots[slot] = (hash & ~mask) | (this.row + 1);
     if (this.count * 2 > slots.length) this.grow();
     return true;
   }
@@ -110,9 +117,7 @@ export class StateTable {
   copyTo(other: StateTable): void {
     const codes = new Int32Array(this.width);
     for (let row = 0; row < this.count; row++) {
-      const chunk = this.chunkOf(row);
-      const offset = this.offsetOf(row);
-      for (let i = 0; i < codes.length; i++) codes[i] = chunk[offset + i] as number;
+      this.code.copy(this.chunkOf(row), this.offsetOf(row), codes, 0);
       other.add(codes);
     }
   }
@@ -127,17 +132,13 @@ export class StateTable {
   protected append(codes: Int32Array): number {
     const row = this.count++;
     if ((row & chunkMask) === 0) this.chunks.push(this.allocate(chunkSize * this.width));
-    const chunk = this.chunkOf(row);
-    const offset = this.offsetOf(row);
-    for (let i = 0; i < this.width; i++) chunk[offset + i] = codes[i] as number;
+    this.code.copy(codes, 0, this.chunkOf(row), this.offsetOf(row));
     return row;
   }
 
   protected equals(row: number, codes: Int32Array): boolean {
     const chunk = this.chunks[row >> chunkBits] as Int32Array;
-    const offset = (row & chunkMask) * this.width;
-    for (let i = 0; i < this.width; i++) if (chunk[offset + i] !== codes[i]) return false;
-    return true;
+    return this.code.equals(chunk, (row & chunkMask) * this.width, codes, 0);
   }
 
   protected allocate(length: number): Int32Array {
@@ -145,34 +146,29 @@ export class StateTable {
   }
 
   private grow(): void {
-    const slots = this.allocate(this.slots.length * 2).fill(-1);
+    const { slots: old, mask: oldMask } = this;
+    const slots = this.allocate(2 * old.length);
     const mask = slots.length - 1;
-    this.slots = slots;
-    this.mask = mask;
-    const hashes = new Int32Array(prefetchSize);
-    for (let first = 0; first < this.count; first += prefetchSize) {
-      const size = Math.min(prefetchSize, this.count - first);
-      for (let i = 0; i < size; i++)
-        hashes[i] = hashRow(this.chunkOf(first + i), this.offsetOf(first + i), this.width);
-      for (let i = 0; i < size; i++) this.prefetch(hashes[i] as number);
-      for (let i = 0; i < size; i++) {
-        const hash = (hashes[i] as number) & hashMask;
-        let slot = hash & mask;
-        while ((slots[slot] as number) >= 0) slot = (slot + 1) & mask;
-        slots[slot] = (hash & ~mask) | (first + i);
+    for (let bucket = 0; bucket < old.length; bucket += bucketSize) {
+      const isAfterFull = old[(bucket - 1) & oldMask] !== 0;
+      for (let at = bucket; at < bucket + bucketSize && old[at] !== 0; at++) {
+        const entry = old[at] as number;
+        const row = (entry & oldMask) - 1;
+        const hash = isAfterFull
+          ? this.code.hash(this.chunkOf(row), this.offsetOf(row))
+          : (entry & ~oldMask) | bucket;
+        let slot = bucketOf(hash, mask);
+        while (slots[slot] !== 0) slot = (slot + 1) & mask;
+        slots[slot] = (hash & ~mask) | (row + 1);
       }
     }
+    this.slots = slots;
+    this.mask = mask;
   }
 }
 
-export function hashRow(codes: Int32Array, offset: number, width: number): number {
-  let hash = 0x9e3779b9 | 0;
-  for (let i = 0; i < width; i++) {
-    hash = Math.imul(hash ^ (codes[offset + i] as number), 0x21f0aaad);
-    hash ^= hash >>> 15;
-  }
-  hash = Math.imul(hash ^ (hash >>> 16), 0x735a2d97);
-  return hash ^ (hash >>> 15);
+function bucketOf(hash: number, mask: number): number {
+  return hash & mask & -bucketSize;
 }
 
 /** A list of integers that grows without being copied often. */

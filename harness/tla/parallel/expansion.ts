@@ -16,6 +16,7 @@ import {
   type SearchPlan,
 } from '../explore/breadth-first.ts';
 import type { FoundSteps } from '../explore/found-steps.ts';
+import { type RowCode, rowCodeOf } from '../explore/row-code.ts';
 import { prefetchSize } from '../explore/state-table.ts';
 import { type Batch, type Evaluator, inputMax, refuse, resultMax } from './batch.ts';
 import { absent } from './recent-states.ts';
@@ -25,12 +26,31 @@ import type { SharedStates } from './shared-states.ts';
 /** A speculative evaluation checks no limits, so it must be short. */
 const generatedMax = 1 << 20;
 
+/** The number of successors that are looked up together, so that their cache misses overlap. */
+const lookupSize = 64;
+
+/** A successor that has not been looked up yet. */
+interface Successor {
+  parent: number;
+  slot: number;
+  /** Its entry in the cache of recent states, when it was generated. */
+  cached: number;
+  hash: number;
+  readonly codes: Int32Array;
+  readonly key: Int32Array;
+}
+
 export class Expansion implements Evaluator {
   private readonly plan: SearchPlan;
   private readonly states: SharedStates;
   private readonly withSteps: boolean;
   private readonly visibleRows: () => number;
   private readonly failing: ReturnType<typeof predicatesOf>['failing'];
+  private readonly rowCode: RowCode;
+  private readonly keyCode: RowCode;
+  /** The first `waiting` are in use. */
+  private readonly successors: Successor[] = [];
+  private waiting = 0;
   private result: Int32Array = new Int32Array(0);
   private length = 0;
   private visible = 0;
@@ -52,6 +72,8 @@ export class Expansion implements Evaluator {
     this.withSteps = withSteps;
     this.visibleRows = visibleRows;
     this.failing = predicatesOf(plan.program).failing;
+    this.rowCode = rowCodeOf(states.width);
+    this.keyCode = rowCodeOf(states.keys.width);
   }
 
   level(batch: Batch): number {
@@ -66,6 +88,7 @@ export class Expansion implements Evaluator {
     this.result = result;
     this.length = program.labels.length + 1;
     this.generated = 0;
+    this.waiting = 0;
     result.fill(0, 0, this.length);
     program.sink = this.onStep;
     for (this.parent = from; this.parent < to; this.parent++) {
@@ -76,7 +99,9 @@ export class Expansion implements Evaluator {
       program.load(codes, 0);
       run();
       if (this.generated === before && checkDeadlock) refuse('violation');
+      if (this.waiting >= lookupSize) this.lookUp();
     }
+    this.lookUp();
     return this.length;
   }
 
@@ -86,8 +111,8 @@ export class Expansion implements Evaluator {
     result[slot] = (result[slot] as number) + 1;
     if (++this.generated > generatedMax) refuse('size');
     const inModel = this.hold(plan.constraints) && this.hold(plan.actionConstraints);
-    const mayBeNew = !inModel || this.propose(slot);
-    if ((mayBeNew && !this.hold(plan.invariants)) || !this.hold(plan.actionProperties))
+    if (inModel) this.enqueue(slot);
+    if ((!inModel && !this.hold(plan.invariants)) || !this.hold(plan.actionProperties))
       refuse('violation');
   };
 
@@ -96,41 +121,70 @@ export class Expansion implements Evaluator {
   }
 
   /**
-   * Records the step. Returns false if its target is known to be old: it is in the table, or this
-   * thread has proposed it before. A thread's batches are in ascending order, so that proposal
-   * reaches the table first.
+   * A recent state is old: it is in the table, or this thread has proposed it before. A thread's
+   * batches are in ascending order, so that proposal reaches the table first.
    */
-  private propose(slot: number): boolean {
+  private enqueue(slot: number): void {
     const { states } = this;
     const codes = this.plan.program.next;
     const cached = states.recent.get(codes);
-    if (cached !== absent && !this.withSteps) return false;
-    const key = cached < 0 ? states.keyOf(codes) : undefined;
-    const hash = key === undefined ? 0 : states.keys.hashOf(key);
-    const row = key === undefined ? cached : states.keys.findBefore(key, hash, this.visible);
-    if (key !== undefined && states.isStable) states.recent.put(codes, row);
-    if (row >= 0) {
-      if (this.withSteps) this.begin(~row, 0);
-      return false;
+    if (cached !== absent && !this.withSteps) return;
+    if (this.waiting === this.successors.length) this.addSuccessor();
+    const successor = this.successors[this.waiting++] as Successor;
+    successor.parent = this.parent;
+    successor.slot = slot;
+    successor.cached = cached;
+    if (cached >= 0) return;
+    this.rowCode.copy(codes, 0, successor.codes, 0);
+    successor.hash = states.keys.hashOf(states.keyOf(codes, successor.key));
+    if (states.isStable) states.recent.put(codes, -1);
+  }
+
+  private addSuccessor(): void {
+    const codes = new Int32Array(this.states.width);
+    const key = new Int32Array(this.states.keys.width);
+    if (this.waiting * (3 + key.length) > resultMax) refuse('size');
+    this.successors.push({ parent: 0, slot: 0, cached: 0, hash: 0, codes, key });
+  }
+
+  /** Records the waiting successors. It overwrites the registers, so no action may be running. */
+  private lookUp(): void {
+    const { successors, waiting } = this;
+    const { keys, recent } = this.states;
+    for (let i = 0; i < waiting; i++) keys.prefetch((successors[i] as Successor).hash);
+    for (let i = 0; i < waiting; i++) {
+      const successor = successors[i] as Successor;
+      const { cached, codes, key, hash } = successor;
+      const row = cached >= 0 ? cached : keys.findBefore(key, hash, this.visible);
+      if (row < 0) this.propose(successor);
+      else if (this.withSteps) {
+        this.begin(successor.parent, ~row, 0);
+        if (cached < 0 && recent.get(codes) !== absent) recent.put(codes, row);
+      }
     }
-    this.begin(slot, 2 * codes.length + 2);
-    this.result[this.length++] = hash;
-    this.append(key as Int32Array);
-    if (states.isReduced) this.append(states.rowOf(codes));
-    return cached === absent;
+    this.waiting = 0;
+  }
+
+  private propose({ parent, slot, cached, hash, codes, key }: Successor): void {
+    const { states, plan, result } = this;
+    this.begin(parent, slot, 2 * codes.length + 2);
+    result[this.length++] = hash;
+    this.keyCode.copy(key, 0, result, this.length);
+    this.length += key.length;
+    if (states.isReduced) {
+      this.rowCode.copy(states.rowOf(codes), 0, result, this.length);
+      this.length += codes.length;
+    }
+    if (cached !== absent || plan.invariants.length === 0) return;
+    plan.program.loadNext(codes, 0);
+    if (!this.hold(plan.invariants)) refuse('violation');
   }
 
   /** Starts a record with room for `more` words. */
-  private begin(second: number, more: number): void {
+  private begin(parent: number, second: number, more: number): void {
     if (this.length + 2 + more > resultMax) refuse('size');
-    this.result[this.length++] = this.parent;
+    this.result[this.length++] = parent;
     this.result[this.length++] = second;
-  }
-
-  private append(codes: Int32Array): void {
-    const { result, length } = this;
-    for (let i = 0; i < codes.length; i++) result[length + i] = codes[i] as number;
-    this.length += codes.length;
   }
 }
 
@@ -142,6 +196,7 @@ export class ExpansionJob implements Job {
   private readonly statesMax: number;
   private readonly key: Int32Array;
   private readonly row: Int32Array;
+  private readonly keyCode: RowCode;
   private readonly isOnDisk: boolean;
 
   constructor(
@@ -156,6 +211,7 @@ export class ExpansionJob implements Job {
     this.statesMax = statesMax;
     this.isOnDisk = states.isOnDisk;
     this.key = new Int32Array(states.keys.width);
+    this.keyCode = rowCodeOf(states.keys.width);
     this.row = new Int32Array(states.isReduced ? states.width : 0);
   }
 
@@ -223,7 +279,8 @@ export class ExpansionJob implements Job {
       const slot = result[at++] as number;
       if (slot >= 0) {
         const hash = result[at++] as number;
-        for (let i = 0; i < key.length; i++) key[i] = result[at++] as number;
+        this.keyCode.copy(result, at, key, 0);
+        at += key.length;
         for (let i = 0; i < row.length; i++) row[i] = result[at++] as number;
         if (states.keys.addHashed(key, hash)) {
           if (this.isOnDisk)

@@ -2,7 +2,7 @@
  * A direct-mapped cache from recent states to an integer. Most generated states were generated
  * shortly before.
  */
-import { hashRow } from '../explore/state-table.ts';
+import { type RowCode, rowCodeOf } from '../explore/row-code.ts';
 
 /** What `get` returns for a state that is not in the cache. */
 export const absent = -2;
@@ -14,6 +14,7 @@ export class RecentStates {
    */
   private readonly entries: Int32Array;
   private readonly width: number;
+  private readonly code: RowCode;
   private readonly mask: number;
   /** The entry of the state that `get` was last given. */
   private at = 0;
@@ -22,21 +23,21 @@ export class RecentStates {
   constructor(width: number, size: number) {
     this.entries = new Int32Array(size * (width + 1)).fill(absent);
     this.width = width;
+    this.code = rowCodeOf(width);
     this.mask = size - 1;
   }
 
   get(codes: Int32Array): number {
-    const { entries, width } = this;
-    const at = (hashRow(codes, 0, width) & this.mask) * (width + 1);
+    const { entries, width, code } = this;
+    const at = (code.hash(codes, 0) & this.mask) * (width + 1);
     this.at = at;
-    for (let i = 0; i < width; i++) if (entries[at + 1 + i] !== codes[i]) return absent;
-    return entries[at] as number;
+    return code.equals(entries, at + 1, codes, 0) ? (entries[at] as number) : absent;
   }
 
   /** Stores the value for the state that `get` was last given. */
   put(codes: Int32Array, value: number): void {
-    const { entries, width, at } = this;
+    const { entries, at } = this;
     entries[at] = value;
-    for (let i = 0; i < width; i++) entries[at + 1 + i] = codes[i] as number;
+    this.code.copy(codes, 0, entries, at + 1);
   }
 }

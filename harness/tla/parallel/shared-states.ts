@@ -105,9 +105,9 @@ export class SharedStates extends StateTable {
     return isNew;
   }
 
-  /** The state's key in shared codes. The next call overwrites it. */
-  keyOf(codes: Int32Array): Int32Array {
-    return this.shared(this.reduction?.key(codes) ?? codes, this.sharedKey);
+  /** The state's key in shared codes. Without `into`, the next call overwrites it. */
+  keyOf(codes: Int32Array, into = this.sharedKey): Int32Array {
+    return this.shared(this.reduction?.key(codes) ?? codes, into);
   }
 
   /** The state in shared codes. The next call overwrites it. */

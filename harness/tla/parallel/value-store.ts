@@ -5,7 +5,6 @@
  * written first, and then linked with one compare-and-swap.
  */
 import { OverLimit } from '../explore/limits.ts';
-import { hashRow } from '../explore/state-table.ts';
 import { mix } from '../values/intern.ts';
 
 /**
@@ -61,7 +60,7 @@ export class ValueStore {
   /** The id of the entry with `count` items from `start`. It is added if it is new. */
   enter(kind: number, items: Int32Array, start: number, count: number): number {
     const header = (count << kindBits) | kind;
-    const hash = hashRow(items, start, count) ^ header;
+    const hash = hashItems(items, start, count) ^ header;
     let link = bucketsStart + (hash & (bucketCount - 1));
     let written = 0;
     for (let bits = mix(hash); ; bits = (bits >>> 1) | (bits << 31)) {
@@ -133,6 +132,15 @@ export class ValueStore {
     }
     return this.words;
   }
+}
+
+function hashItems(items: Int32Array, start: number, count: number): number {
+  let hash = 0x9e3779b9 | 0;
+  for (let i = 0; i < count; i++) {
+    hash = Math.imul(hash ^ (items[start + i] as number), 0x21f0aaad);
+    hash ^= hash >>> 15;
+  }
+  return mix(hash);
 }
 
 function idOf(offset: number): number {

@@ -233,7 +233,10 @@ function combined(sets: readonly Value[]): AnySet {
   const first = listed(sets[0] as Value);
   if (sets.length <= 3)
     return sets.reduce((all: SetValue, set) => unionOfListed(all, listed(set)), first);
-  return makeSet(sets.flatMap((set) => elementsOf(set) as Value[]));
+  // `flatMap` is several times slower.
+  const all: Value[] = [];
+  for (const set of sets) for (const item of elementsOf(set)) all.push(item);
+  return makeSet(all);
 }
 
 /** `SUBSET S`. */

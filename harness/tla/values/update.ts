@@ -68,9 +68,7 @@ export function appended(sequence: Tuple, x: Value): Tuple {
     )
       return found;
   }
-  const grown = items.slice();
-  grown.push(x);
-  const made = new Tuple(grown);
+  const made = new Tuple(items.toSpliced(items.length, 0, x));
   made.hash = hash;
   return made;
 }
@@ -94,11 +92,7 @@ export function inserted(S: SetValue, at: number, x: Value): SetValue {
     if (found !== undefined && found.tag === Tag.set && isLonger(found.items, items, at, x))
       return found;
   }
-  const grown = items.slice();
-  grown.push(x);
-  for (let i = items.length; i > at; i--) grown[i] = items[i - 1] as Value;
-  grown[at] = x;
-  const made = new SetValue(grown);
+  const made = new SetValue(items.toSpliced(at, 0, x));
   made.hash = hash;
   return made;
 }
@@ -115,9 +109,7 @@ export function without(S: SetValue, at: number): SetValue {
     if (found !== undefined && found.tag === Tag.set && isLonger(items, found.items, at, x))
       return found;
   }
-  const left = items.slice(1);
-  for (let i = 0; i < at; i++) left[i] = items[i] as Value;
-  const made = sortedSet(left);
+  const made = sortedSet(items.toSpliced(at, 1));
   if (made.id === 0) made.hash = hash;
   return made;
 }

@@ -33,6 +33,7 @@ interface Request {
   readonly name: string | undefined;
   /** The source of `create`, by which the process knows that it has reached the same check. */
   readonly create: string;
+  readonly setting: string | undefined;
   readonly token: string;
   readonly earlier: Earlier[];
 }
@@ -49,7 +50,7 @@ export async function inSequence(
   test: Test,
   { check, replay }: { check(): Promise<Result>; replay(token: string): Promise<FreshRun> },
 ): Promise<Result> {
-  const { file, name, isScript } = currentTest() ?? {};
+  const { file, name, isScript, setting } = currentTest() ?? {};
   const folder = realProcess.env[folderVariable];
   if (folder) asked ??= JSON.parse(files.readFileSync(join(folder, 'request.json'), 'utf8'));
   if (!folder || asked === undefined || asked.file !== file) {
@@ -64,7 +65,7 @@ export async function inSequence(
   if (result !== undefined) return result;
   const answer = join(folder, 'answer.json');
   if (at < 0 && name === asked.name && !files.existsSync(answer)) {
-    const isSame = String(test.create) === asked.create;
+    const isSame = String(test.create) === asked.create && setting === asked.setting;
     const run = isSame ? await replay(asked.token).catch(() => notReached) : notReached;
     files.writeFileSync(answer, JSON.stringify(run));
     if (isScript) realProcess.exit();
@@ -73,17 +74,17 @@ export async function inSequence(
 }
 
 export const undecided = (reason: string): FreshRun => ({ outcome: 'undecided', reason });
-const notReached = undecided('a new process did not reach this check');
+const notReached = undecided('a new process did not reach this check with the same configuration');
 
 /** It blocks, so that no timeout of the test runner replaces the report. */
 export function replayInFreshProcess(test: Test, token: string): FreshRun {
   const running = currentTest();
   if (running?.args === undefined || realProcess.env[folderVariable])
     return undecided('only a script, or a test of node:test, Vitest or Jest, can be run again');
-  const { file, name } = running;
+  const { file, name, setting } = running;
   const earlier = sequence?.checks.slice(0, -1) ?? [];
   try {
-    return ask(running, { file, name, create: String(test.create), token, earlier });
+    return ask(running, { file, name, setting, create: String(test.create), token, earlier });
   } catch (error) {
     return undecided(`no new process could be started (${(error as Error).message})`);
   }

@@ -12,6 +12,7 @@ import type { Finding } from './finding.ts';
 import { type FreshRun, isFirstCheck, replayInFreshProcess, undecided } from './fresh-process.ts';
 import type { Test } from './options.ts';
 import { type Result, replayAdvice } from './result.ts';
+import { isFault } from './run/events.ts';
 import { campaignKey } from './search/campaign.ts';
 import { planChooser } from './search/choosers.ts';
 import { fromToken, toToken } from './search/token.ts';
@@ -39,6 +40,12 @@ export function withKeptState(result: Result, { test, failures, variables }: Evi
       : result;
   if (variables.length === 0) return result;
   const state = describe(variables);
+  const isSuspect = isLoneHang(test, result) && variables.some(({ isCounter }) => !isCounter);
+  const inDoubt = (reason: string): Result => {
+    if (!isViolation) return asUnknown(result, state);
+    const note = `${unconfirmed(reason)} ${state}`;
+    return isSuspect ? asUnknown(result, note, true) : withNote(result, note);
+  };
   const hasServer = failures.some(
     ({ recording }) => recording.hasDatabase || recording.hasRealTarget,
   );
@@ -46,7 +53,7 @@ export function withKeptState(result: Result, { test, failures, variables }: Evi
     const reason = hasServer ? 'a new process would share the server' : 'fuzz does not do that';
     // Drivers and frameworks always change some variable.
     const isOwn = variables.some(({ isCounter, isInPackage }) => !isCounter && !isInPackage);
-    return isOwn || !isViolation || isLoneHang(result) ? inDoubt(result, state, reason) : result;
+    return isOwn || !isViolation || isSuspect ? inDoubt(reason) : result;
   }
   // Shrinking may have removed the calls that made the state.
   const unshrunk = failures.map(({ program, recording }) => toToken(program, recording));
@@ -54,7 +61,7 @@ export function withKeptState(result: Result, { test, failures, variables }: Evi
   let hasPassed = false;
   for (const token of tokens) {
     const run = replayInFreshProcess(test, token);
-    if (run.outcome === 'undecided' && !hasPassed) return inDoubt(result, state, run.reason);
+    if (run.outcome === 'undecided' && !hasPassed) return inDoubt(run.reason);
     hasPassed ||= run.outcome === 'passes';
     if (run.outcome !== 'fails') continue;
     if (token === result.token && run.report.kind === result.kind) return result;
@@ -77,14 +84,10 @@ function describe(variables: readonly Variable[]): string {
 const unconfirmed = (reason: string): string =>
   `This run was not confirmed on fresh modules: ${printable(reason)}. To rule out state from earlier runs, run only its replay.`;
 
-/** An earlier run has probably left a lock held. */
-const isLoneHang = ({ kind, calls, runs }: Result): boolean =>
-  kind?.startsWith('hang') === true && calls === 1 && (runs > 1 || !isFirstCheck());
-
-function inDoubt(result: Result, state: string, reason: string): Result {
-  if (result.verdict !== 'violation') return asUnknown(result, state);
-  const note = `${unconfirmed(reason)} ${state}`;
-  return isLoneHang(result) ? asUnknown(result, note, true) : withNote(result, note);
+/** One call hangs without a fault, so an earlier run has probably left a lock held. */
+function isLoneHang(test: Test, { kind, calls, runs, token }: Result): boolean {
+  if (!kind?.startsWith('hang') || calls !== 1 || token === undefined) return false;
+  return (runs > 1 || !isFirstCheck()) && !fromToken(test, token).plan.some(isFault);
 }
 
 /** The token stays at the end. */

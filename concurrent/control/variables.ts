@@ -11,7 +11,7 @@ const toolboxSize = 20;
 
 /** The test's own tools keep state too. */
 const tools =
-  /[\\/]node_modules[\\/](@?vitest|@?jest[\w-]*|expect|chai|tinyspy|fast-check|pure-rand|@sinonjs)[\\/]/;
+  /[\\/]node_modules[\\/](vite|vite-node|@?vitest|@?jest[\w-]*|expect|chai|tinyspy|fast-check|pure-rand|@sinonjs)[\\/]/;
 
 export interface Variable {
   /** As in `tail (lock.ts)`. */

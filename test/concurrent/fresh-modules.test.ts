@@ -72,6 +72,8 @@ function run(program: string, args: readonly string[] = ['main.test.mjs']): read
       export default () => appendFileSync('results.ndjson', '{"verdict":"set up"}\\n');`,
     'vitest.config.mjs': `export default {
       cacheDir: 'cache', test: { globalSetup: 'once.mjs', testTimeout: 120000 } };`,
+    'staging.config.mjs': `export default {
+      cacheDir: 'cache', test: { env: { STAGE: 'staging' }, testTimeout: 120000 } };`,
     'results.ndjson': '',
   };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
@@ -126,6 +128,27 @@ test('under Vitest, neither another test nor the global setup runs again', () =>
     '[other]',
     inherited('door'),
   ]);
+});
+
+test.each([
+  ['--mode', 'staging'],
+  ['--config', 'staging.config.mjs'],
+])('under Vitest, a race that needs %s stays a violation', (...flags) => {
+  const program = `import { test } from 'vitest';
+    const isStaging = [import.meta.env.MODE, process.env.STAGE].includes('staging');
+    test('books', () => check((env) => book(isStaging ? env.work : () => {})).then(log));`;
+  const results = run(program, ['node_modules/vitest/vitest.mjs', 'run', ...flags]);
+  expect(summary(results.at(-1)!)).toMatch(/^\[violation].*sold twice/s);
+});
+
+test('a hang beside a mere counter stays a violation if the file cannot be run again', () => {
+  const program = `mkdirSync('only-once'); await check(() => {}); log(await check(never));`;
+  expect(summary(run(program)[0]!)).toMatch(/^\[violation].*Hang/s);
+});
+
+test("the value of a reporter's option is not taken for the script", () => {
+  const results = run(`log(await checkDoor());`, ['--test-reporter', 'tap', 'main.test.mjs']);
+  expect(results.map(summary)).toEqual([inherited('door')]);
 });
 
 test('a violation says so if the file cannot be run again', () => {

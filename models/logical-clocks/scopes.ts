@@ -23,8 +23,8 @@ const isReceipt = (effect: LockEffect) =>
  * Processes whose acknowledgements are all piggybacked. Separate acknowledgements would make many
  * more worlds, which differ only in which acknowledgements have arrived.
  */
-function withoutReceipts(processes: readonly string[]): Protocol<LockProgram> {
-  const protocol = logicalClocks({ processes, ...limits });
+function withoutReceipts(processes: readonly string[], reorderMax: number): Protocol<LockProgram> {
+  const protocol = logicalClocks({ processes, ...limits, reorderMax });
   const honest = protocol.program('alice');
   const program: LockProgram = {
     ...honest,
@@ -36,5 +36,5 @@ function withoutReceipts(processes: readonly string[]): Protocol<LockProgram> {
   return { ...protocol, program: () => program };
 }
 
-export const pair = withoutReceipts(['alice', 'bob']);
-export const trio = withoutReceipts(['alice', 'bob', 'carol']);
+export const pair = withoutReceipts(['alice', 'bob'], 2);
+export const trio = withoutReceipts(['alice', 'bob', 'carol'], 0);

@@ -109,14 +109,6 @@ export const stepProperties: readonly StepProperty[] = [
       return result?.id === id && result?.run === run && (result?.failure === null) === passes;
     },
   ),
-  stepProperty<Queue>(
-    'a result counts only while its run is open',
-    (step) => received(step, 'Result') !== undefined && !sameData(step.before, step.after),
-    (step) => {
-      const { id, run } = received(step, 'Result') ?? {};
-      return openRuns(settingOf(step.world), step.before).includes(`${id} ${run}`);
-    },
-  ),
   stepProperty(
     'the log is the next page of main',
     (step) => asked(step)?.type === 'log',

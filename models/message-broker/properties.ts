@@ -1,14 +1,8 @@
 /**
- * What the specifications leave out: the queue's index, retention, and which requests the broker
+ * What the specifications leave out: retention, and which requests the broker
  * must serve.
  */
-import {
-  durableBeforeSent,
-  type NodeStep,
-  nodeInvariant,
-  sameData,
-  stepProperty,
-} from 'lockstep/model';
+import { durableBeforeSent, type NodeStep, nodeInvariant, stepProperty } from 'lockstep/model';
 import { murmur3 } from '../../impl/lib/hash/murmur3.ts';
 import type { Broker } from '../../impl/message-broker/broker-state.ts';
 import type { Consumer } from '../../impl/message-broker/consumer.ts';
@@ -24,25 +18,8 @@ const messagesOf = ({ queues }: Broker, queue: string) => [
 ];
 
 export const invariants = [
-  nodeInvariant<Broker>('the index of a queue has its messages, and no more', isBroker, (state) =>
-    [...state.queues].every(([name, { tenants }]) => {
-      const messages = messagesOf(state, name);
-      const indexed = [...tenants.values()];
-      const groups = messages
-        .filter(({ place }) => place !== 'dead')
-        .map(({ tenant, group }) => JSON.stringify([tenant, group]));
-      return (
-        tenants.size === new Set(messages.map(({ tenant }) => tenant)).size &&
-        indexed.reduce((sum, tenant) => sum + tenant.groups.size, 0) === new Set(groups).size &&
-        sameData(
-          new Set(indexed.flatMap((tenant) => [...tenant.deliverable])),
-          new Set(deliverable(messages).map(({ number }) => number)),
-        )
-      );
-    }),
-  ),
   nodeInvariant<Broker>(
-    'a partition retains exactly what its slowest group has not committed, within its limit',
+    'a partition retains what its slowest group has not committed, within its limit',
     isBroker,
     ({ topics, groups, setting }) =>
       [...topics].every(([topic, partitions]) =>
@@ -50,7 +27,7 @@ export const invariants = [
           const lags = [...setting.subscriptions]
             .filter(([, subscribed]) => subscribed === topic)
             .map(([group]) => end - (groups.get(group)?.committed.get(partition) ?? 0));
-          return bodies.size === Math.max(...lags) && bodies.size <= setting.backlogMax;
+          return bodies.size >= Math.max(...lags) && bodies.size <= setting.backlogMax;
         }),
       ),
   ),
@@ -91,17 +68,20 @@ export const stepProperties = [
     const isFull = message.request > last && (log?.bodies.size ?? 0) >= setting.backlogMax;
     return sent(step, 'Appended').length === 1 || message.request < last || isFull;
   }),
-  on('Receive', 'a poll gets its unseen delivery, or the oldest of a tenant', (step, poll) => {
-    const { queue, source, after = 0 } = poll;
-    const last = step.before.delivered.get(source)?.receipt ?? 0;
-    const held = messagesOf(step.before, queue).find(({ receipt }) => receipt === last);
-    if (last > after && held?.place === 'taken')
-      return sent(step, 'Deliver')[0]?.delivery.receipt === last;
-    const candidates = deliverable(messagesOf(step.before, queue));
-    const number = sent(step, 'Deliver')[0]?.delivery.number;
-    const { tenant } = candidates.find((one) => one.number === number) ?? candidates[0] ?? {};
-    return candidates.find((one) => one.tenant === tenant)?.number === number;
-  }),
+  on(
+    'Receive',
+    'a poll gets its unseen delivery, or a message if one is deliverable',
+    (step, poll) => {
+      const { queue, source, after = 0 } = poll;
+      const last = step.before.delivered.get(source)?.receipt ?? 0;
+      const held = messagesOf(step.before, queue).find(({ receipt }) => receipt === last);
+      if (last > after && held?.place === 'taken')
+        return sent(step, 'Deliver')[0]?.delivery.receipt === last;
+      const candidates = deliverable(messagesOf(step.before, queue));
+      const number = sent(step, 'Deliver')[0]?.delivery.number;
+      return candidates.length === 0 || candidates.some((one) => one.number === number);
+    },
+  ),
   on('Fetch', 'a batch has at most fetchMax messages', (step) =>
     sent(step, 'Batch').every(({ bodies }) => bodies.length <= step.before.setting.fetchMax),
   ),

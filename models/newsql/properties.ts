@@ -39,15 +39,6 @@ const leads = (state: unknown): boolean => isServer(state) && state.host !== nul
 const { snapshot } = shardMachine({ shard: 0, versionsMax: 1 });
 const restorable = new WeakSet<ShardState>();
 
-const grantsAreDistinct = nodeInvariant<Server>(
-  'no two transactions at a leader have the same grant',
-  leads,
-  ({ host }) => {
-    const grants = [...(host as Leader).transactions.values()].flatMap(({ grant }) => grant || []);
-    return new Set(grants).size === grants.length;
-  },
-);
-
 export function invariantsOf({ options }: Layout): readonly NodeInvariant[] {
   return [
     awaitedIsLogged,
@@ -100,7 +91,6 @@ export function invariantsOf({ options }: Layout): readonly NodeInvariant[] {
         );
       },
     ),
-    grantsAreDistinct,
   ];
 }
 

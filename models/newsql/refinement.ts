@@ -1,6 +1,6 @@
 /**
- * The scopes of exhaustive refinement, against specs/newsql/MCNewSqlRefine.tla. Each has one or two
- * transactions. Messages are lost, duplicated and reordered, callers give up, and leaders time out.
+ * The scopes of exhaustive refinement. Each has one or two transactions. Messages are lost,
+ * duplicated and reordered, callers give up, and leaders time out.
  */
 import {
   callsOf,
@@ -55,7 +55,7 @@ function timeouts({ nodes, protocol }: World): readonly Event[] {
   });
 }
 
-function scope(config: string, calls: readonly Call[]) {
+function scope(config: string, calls: readonly Call[], attemptsMax = 1) {
   const layout: Layout = {
     keys: ['x', 'y'],
     kind: 'write',
@@ -64,7 +64,7 @@ function scope(config: string, calls: readonly Call[]) {
       shards: shardsOf(['y'], [1, 1]),
       clients: calls.map(({ node }) => node),
       clock: { timeServers: ['t1'], errorTicks: 0 },
-      attemptsMax: 1,
+      attemptsMax,
       timeoutTicks: laterTicks / 2,
     },
   };
@@ -84,7 +84,7 @@ function scope(config: string, calls: readonly Call[]) {
 
 const transfer = transaction('a', read('y'), write('x', 'a'), write('y', 'a'));
 
-export const twoShards = scope('MCNewSqlRefine.cfg', [transfer]);
+export const twoShards = scope('MCNewSqlRefine.cfg', [transfer], 2);
 
 export const furtherScopes = [
   {
@@ -93,28 +93,20 @@ export const furtherScopes = [
     crashesMax: 1,
     crashable: ['a1', 'b1'],
   },
-  {
-    ...scope('MCNewSqlRefineReader.cfg', [
-      transaction('a', write('x', 'a')),
-      transaction('b', read('x')),
-    ]),
-  },
-  {
-    ...scope('MCNewSqlRefineConflict.cfg', [
-      transaction('a', read('x'), write('x', 'a')),
-      transaction('b', read('x'), write('x', 'b')),
-    ]),
-  },
-  {
-    ...scope('MCNewSqlRefineConflictLarge.cfg', [
-      transaction('a', read('y'), write('y', 'a')),
-      transaction('b', write('x', 'b'), write('y', 'b')),
-    ]),
-  },
-  {
-    ...scope('MCNewSqlRefineReaderLarge.cfg', [
-      transaction('a', write('x', 'a'), write('y', 'a')),
-      transaction('b', read('x'), read('y')),
-    ]),
-  },
+  scope('MCNewSqlRefineReader.cfg', [
+    transaction('a', write('x', 'a')),
+    transaction('b', read('x')),
+  ]),
+  scope('MCNewSqlRefineConflict.cfg', [
+    transaction('a', read('x'), write('x', 'a')),
+    transaction('b', read('x'), write('x', 'b')),
+  ]),
+  scope('MCNewSqlRefineConflictLarge.cfg', [
+    transaction('a', read('y'), write('y', 'a')),
+    transaction('b', write('x', 'b'), write('y', 'b')),
+  ]),
+  scope('MCNewSqlRefineReaderLarge.cfg', [
+    transaction('a', write('x', 'a'), write('y', 'a')),
+    transaction('b', read('x'), read('y')),
+  ]),
 ];

@@ -78,9 +78,7 @@ export const model = defineModel({
     calm('MCOutboxInboxRefineTail.cfg', refinedTail, 'o1'),
     calm('MCOutboxInboxRefineTailLarge.cfg', refinedTailLarge, 'o1', 'o2'),
     calm('MCOutboxInboxRefineOutbox.cfg', refinedOutbox, 'o1', 'o2'),
-    {
-      ...calm('MCOutboxInboxRefineInbox.cfg', refinedInbox, 'o1'),
-    },
+    calm('MCOutboxInboxRefineInbox.cfg', refinedInbox, 'o1'),
     {
       ...refine,
       config: 'MCOutboxInboxRefineOutboxLarge.cfg',

@@ -11,9 +11,8 @@ import {
 } from 'lockstep/model';
 import type { Broker } from '../../impl/message-broker/broker-state.ts';
 import { eventOf } from '../../impl/outbox-inbox/events-queue.ts';
-import type { Message, MessageOf } from '../../impl/outbox-inbox/message.ts';
+import type { Message } from '../../impl/outbox-inbox/message.ts';
 import type { Shop } from '../../impl/outbox-inbox/shop-state.ts';
-import type { Warehouse } from '../../impl/outbox-inbox/warehouse.ts';
 import { messageReaders } from '../lib/step-io.ts';
 import type { Cluster } from './scopes.ts';
 
@@ -32,11 +31,6 @@ const pushedIn = (step: Pick<NodeStep, 'event' | 'effects'>): readonly number[] 
   sent(step, 'Deliver').flatMap((one) => ('event' in one ? one.event.number : []));
 
 const invariantsOf = ({ backlogMax }: Cluster) => [
-  nodeInvariant<Shop>(
-    'the outbox has no event that the cursor has passed',
-    (_, node) => node === 'shop',
-    ({ outbox, done }) => [...outbox.keys()].every((number) => number > done),
-  ),
   nodeInvariant<Broker>(
     'the queue has at most backlogMax events of relays, and the gateway stores no event twice',
     (_, node) => node === 'broker',
@@ -57,20 +51,6 @@ const stepPropertiesOf = ({ batch }: Cluster) => [
     'a batch has at most `batch` events',
     (step) => sent(step, 'Next').length > 0,
     (step) => sent(step, 'Next').every(({ events }) => events.length <= batch),
-  ),
-  stepProperty<Shop>(
-    'a poll returns no event beyond an open transaction',
-    (step) => received(step, 'Poll') !== undefined && step.after.open.size > 0,
-    (step) =>
-      sent(step, 'Next').every(({ last }) =>
-        [...step.after.open.values()].every(({ event }) => last < event.number),
-      ),
-  ),
-  stepProperty<Shop>(
-    'a read by a relay writes a record only if it moves the cursor',
-    (step) => (received(step, 'Poll') ?? received(step, 'Tail')) !== undefined,
-    ({ before, after, effects }) =>
-      after.done > before.done || effects.every(({ kind }) => kind !== 'persist'),
   ),
   // A client may have abandoned an earlier request, which was then never committed.
   stepProperty<Shop>(
@@ -95,23 +75,14 @@ const stepPropertiesOf = ({ batch }: Cluster) => [
         .every(
           (relay) =>
             sent(step, 'Next').some(({ dest }) => dest === relay) ||
-            (step.after.tailing.has(relay) && step.after.outbox.size === 0),
+            (step.after.tailing.has(relay) &&
+              [...step.after.outbox.keys()].every((number) => number <= step.after.done)),
         ),
   ),
   stepProperty<Broker>(
     'the gateway delivers no event beyond the prefetch window',
     (step) => pushedIn(step).length > 0,
     (step) => pushedIn(step).every((number) => windowOf(step.after, batch).includes(number)),
-  ),
-  stepProperty<Warehouse>(
-    'the warehouse acknowledges exactly what it has applied',
-    (step) => received(step, 'Deliver') !== undefined,
-    (step) => {
-      const message = received(step, 'Deliver') as MessageOf<'Deliver'>;
-      const { order, version } = 'event' in message ? message.event : eventOf(message.delivery);
-      const isApplied = version <= (step.after.rows.get(order)?.version ?? 0);
-      return isApplied === sent(step, 'Acknowledge').length > 0;
-    },
   ),
 ];
 

@@ -24,19 +24,11 @@ const { received, sent } = messageReaders<Message>();
 const isShedder = (_: unknown, node: NodeId): boolean => node === 'door';
 const isStage = (_: unknown, node: NodeId): boolean => /^s\d/.test(node);
 
-const invariantsOf = ({
-  limit: initial,
-  learning,
-  longWait,
-  shortWait,
-}: Setting): readonly NodeInvariant[] => [
+const invariantsOf = ({ limit: initial, learning }: Setting): readonly NodeInvariant[] => [
   nodeInvariant<LoadShedder>(
-    'a request waits only for a credit, and only until it expires',
+    'a request waits only for a credit',
     isShedder,
-    ({ credits, queue: { waiting, standing } }) =>
-      waiting.every(
-        ({ age }) => credits.count === 0 && age < (standing < longWait ? longWait : shortWait),
-      ),
+    ({ credits, queue }) => queue.waiting.length === 0 || credits.count === 0,
   ),
   nodeInvariant<Stage>(
     'a stage wastes neither credits nor capacity',

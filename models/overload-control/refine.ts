@@ -29,6 +29,16 @@ export const refineAlso: readonly RefineScopeDefinition[] = [
   { ...shared, config: 'MCLoadSheddingRefineAlike.cfg', protocol: withoutTimeouts({}) },
   {
     ...shared,
+    config: 'MCLoadSheddingRefineLimit.cfg',
+    protocol: withoutTimeouts({
+      limit: 2,
+      lineMax: 1,
+      clients: ['alice', 'bob', 'carol'],
+      requests: ['o1', 'o2', 'o3'],
+    }),
+  },
+  {
+    ...shared,
     config: 'MCLoadSheddingRefineCrash.cfg',
     protocol: clusterOf({ ...smallest, clients: ['alice'], requests: ['o1'] }, false),
     faults: ['loss', 'crash', 'crash in the middle of a step'],

@@ -45,6 +45,14 @@ const refinedQuorum: Transaction = {
   ballotMax: 0,
 };
 
+/** Two leaders whose ballots compete. */
+const refinedDuel: Transaction = {
+  ...refined,
+  acceptors: ['acc1'],
+  leaders: ['leader1', 'leader2'],
+  ballotMax: 2,
+};
+
 const exhaustive = (config: string, transaction: Transaction, crashable: readonly string[]) =>
   ({
     config,
@@ -67,7 +75,7 @@ export const model = defineModel({
     { change: 'acceptors reject low ballots, and leaders back off' },
   ],
   recorded,
-  mapping: mappingFor([replayed, refined, refinedPair, refinedQuorum]),
+  mapping: mappingFor([replayed, refined, refinedPair, refinedQuorum, refinedDuel]),
   stepProperties,
   messageChecks: {},
   fairness: { retransmits: true },
@@ -89,6 +97,7 @@ export const model = defineModel({
   refineAlso: [
     exhaustive('MCPaxosCommitRefinePair.cfg', refinedPair, ['rm1', 'acc1']),
     exhaustive('MCPaxosCommitRefineQuorum.cfg', refinedQuorum, ['acc1']),
+    { ...exhaustive('MCPaxosCommitRefineDuelLarge.cfg', refinedDuel, []), crashesMax: 0 },
   ],
   soak,
   object: decision,

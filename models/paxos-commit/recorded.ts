@@ -8,6 +8,7 @@ export const recorded = {
     "MCPaxosCommitLivenessLarge.cfg": [42529, 190605, 21],
   },
   costs: {
+    "messagesPerOperation": 58.9,
     "messagesPerOperationWithFault": 26.2,
     "bytesPerOperation": 3910,
     "bytesPerOperationWithFault": 1810,

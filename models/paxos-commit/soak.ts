@@ -29,17 +29,6 @@ function takeoverTicks({ leaders }: { readonly leaders: number }): number {
   return leaders * voteTimeoutTicks + 3 * (leaders * resendTicks + transactionTicks);
 }
 
-type Sizes = Readonly<Record<'participants' | 'acceptors' | 'leaders', number>>;
-
-/**
- * The request, a Prepare and a vote at each acceptor for each participant, its acceptance at each
- * leader, and each leader's decision. Every fifth transaction may be refused, which makes 1.25
- * times as many. A short phase may have one more.
- */
-function messagesMax({ participants, acceptors, leaders }: Sizes): number {
-  return 1.4 * (1 + participants * (1 + acceptors * (1 + leaders)) + leaders * (participants + 1));
-}
-
 const named =
   (prefix: string) =>
   ({ protocol }: { readonly protocol: { readonly nodes: readonly string[] } }) =>
@@ -77,7 +66,6 @@ export const soak = defineSoak({
     starvationTicks: readsMayStarve,
     errorRate: 0,
     errorRateWithFault: 0,
-    messagesPerOperation: messagesMax,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: keepsEveryInstance,

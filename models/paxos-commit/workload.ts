@@ -8,6 +8,7 @@ import {
   callsOf,
   type Event,
   type FinishedRun,
+  idleTimer,
   input,
   lastOperation,
   type NodeId,
@@ -97,16 +98,13 @@ function stateOf<State>({ nodes }: World, node: NodeId): State | undefined {
 
 /** The reason why the run has not settled after the faults have stopped, or undefined. */
 export function settledAs({ participants }: Transaction) {
-  return (world: World, { steps }: FinishedRun): string | undefined => {
+  return (world: World, run: FinishedRun): string | undefined => {
     const phases = new Set(participants.map((rm) => stateOf<Participant>(world, rm)?.phase));
     if (phases.has('prepared') || (phases.has('committed') && phases.size > 1)) {
       return `the participants are ${[...phases].join(' and ')}: EventuallyDecidedProp`;
     }
     const open = openOperations(world)[0];
     if (open !== undefined) return `${open.process} waits for an answer: EventuallyAnsweredProp`;
-    const idle = steps.find(({ event, ignored }) => event.type === 'timer' && ignored);
-    return idle?.event.type === 'timer'
-      ? `the timer ${idle.event.timer} of ${idle.node} fired for nothing: NoIdleTimer`
-      : undefined;
+    return idleTimer(run);
   };
 }

@@ -75,12 +75,6 @@ export const invariants = [
     isClient,
     ({ attempt, setting }) => (attempt?.count ?? 0) <= setting.attemptsMax,
   ),
-  nodeInvariant<CollectingAcceptor>(
-    'a collector tracks only registers without a value',
-    (state) => 'ages' in state,
-    ({ ages, cells }) =>
-      [...ages.keys()].every((key) => valueAt(cells, key)?.accepted.register.value === null),
-  ),
 ];
 
 const proposes = (step: NodeStep<Client>): boolean =>

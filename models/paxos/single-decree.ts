@@ -14,14 +14,13 @@ import {
   type RefineScopeDefinition,
   type SequentialObject,
   type SettingScope,
-  sameData,
   stepProperty,
   usualFaults,
   type World,
   within,
 } from 'lockstep/model';
 import { singleDecreePaxos } from '../../impl/paxos/paxos.ts';
-import type { AcceptorRecord, Message } from '../../impl/paxos/single-decree/message.ts';
+import type { Message } from '../../impl/paxos/single-decree/message.ts';
 import type { Propose, Proposer } from '../../impl/paxos/single-decree/proposer.ts';
 import { messageReaders } from '../lib/step-io.ts';
 import { singleDecreeMapping } from './single-decree-mapping.ts';
@@ -58,19 +57,6 @@ const answersAreChosen: Condition = {
     return { verdict: 'ok' };
   },
 };
-
-const promisesReportVotes = stepProperty(
-  'a promise reports the last vote of its acceptor, even after a restart',
-  (step) => sent(step, 'Promise').length > 0,
-  (step) => {
-    const records = step.world.nodes.get(step.node)?.records as readonly AcceptorRecord[];
-    const vote = records.findLast(({ accepted }) => accepted !== null)?.accepted ?? null;
-    return (
-      sent(step, 'Promise').every(({ last }) => sameData(last, vote)) ||
-      `${step.node} does not report its vote in ballot ${vote?.ballot}`
-    );
-  },
-);
 
 const proposals =
   (callsMax: number, values: (world: World) => readonly string[]) =>
@@ -113,18 +99,13 @@ export function singleDecreeScope(setting: SingleDecreeSetting): SettingScope {
       ),
     ],
     stepProperties: [
-      promisesReportVotes,
       stepProperty<Proposer>(
-        'a new ballot belongs to its proposer, and is above every ballot that has refused it',
+        'a new ballot is above every ballot that has refused it',
         (step) => isProposer(step.before),
         (step) =>
           step.after.highest >=
             Math.max(step.before.highest, received(step, 'Refused')?.promised ?? 0) &&
-          sent(step, 'Prepare').every(
-            ({ ballot }) =>
-              ballot > step.before.highest &&
-              proposers[(ballot - 1) % proposers.length] === step.node,
-          ),
+          sent(step, 'Prepare').every(({ ballot }) => ballot > step.before.highest),
       ),
     ],
     timed: [

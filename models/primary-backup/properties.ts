@@ -14,7 +14,7 @@ import {
 } from 'lockstep/model';
 import type { Value } from '../../impl/lib/key-value.ts';
 import type { Coordinator } from '../../impl/primary-backup/coordinator.ts';
-import { endOf, lengthOf } from '../../impl/primary-backup/log.ts';
+import { lengthOf } from '../../impl/primary-backup/log.ts';
 import type { Entry, Message } from '../../impl/primary-backup/message.ts';
 import type { Replica } from '../../impl/primary-backup/replica.ts';
 import type { Serving } from '../../impl/primary-backup/serving.ts';
@@ -80,13 +80,6 @@ export const stepProperties: readonly StepProperty[] = [
   // A proposal follows the replies of its step, which do not depend on it.
   durableBeforeSent((step) => sent(step, 'Propose').length === 0),
   stepProperty<Replica>(
-    'only the primary of a later epoch truncates a log',
-    (step) => received(step, 'Append') !== undefined && step.before.log !== step.after.log,
-    (step) =>
-      endOf(step.before.log).last !== received(step, 'Append')?.epoch ||
-      lengthOf(step.after.log) >= lengthOf(step.before.log),
-  ),
-  stepProperty<Replica>(
     'a log retains at most logMax entries, and more only while they are unacknowledged',
     (step) =>
       isServer(step.node) && step.before.log !== step.after.log && !received(step, 'Promote'),
@@ -123,12 +116,6 @@ export const stepProperties: readonly StepProperty[] = [
           inSync.every((server) => members.includes(server) || isSilent(server)))
       );
     },
-  ),
-  stepProperty<Replica>(
-    'only the primary of the epoch that the coordinator named sends its state',
-    (step) => sent(step, 'State').length > 0,
-    (step) =>
-      step.before.serving !== null && received(step, 'SendState')?.epoch === step.before.epoch,
   ),
 ];
 

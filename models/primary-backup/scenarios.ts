@@ -67,14 +67,14 @@ const replication: readonly Scenario[] = [
     .expect(summary, 'alice put ok, bob get v1'),
   scenario('a deposed primary is fenced, and acknowledges nothing')
     .from('GitHub, October 21 post-incident analysis, 2018')
-    .play(loseAll, failover(['n3', 'n2'], 'n2'), loseAll)
+    .play(written, failover(['n3', 'n2'], 'n2'), loseAll)
     .play(put('alice', 'old'), work('alice', 'n1', 'n3'), loseAll, readAtN2('bob'))
-    .expect(summary, 'alice put open, bob get null'),
+    .expect(summary, 'alice put ok, alice put open, bob get v1'),
   scenario('a write that no backup has is neither acknowledged nor read')
     .from('MySQL: rpl_semi_sync_source_timeout, and AFTER_COMMIT in 5.6')
-    .play(loseAll, put('alice', 'v1'), work('alice', 'n1'), get('bob'), work('bob', 'n1'), loseAll)
+    .play(written, put('alice', 'v2'), work('alice', 'n1'), get('bob'), work('bob', 'n1'), loseAll)
     .play(crash('n1'), failover(['n3', 'n2'], 'n2'), retry('bob'), work('bob', 'n2', 'n3'))
-    .expect(summary, 'alice put open, bob get null'),
+    .expect(summary, 'alice put ok, alice put open, bob get v1'),
   scenario('a replica catches up before it joins the in-sync set')
     .from('Kafka: partition reassignment')
     .play(withoutN3, write('alice', 'v1'), assign('n1', 'n2', 'n3'), arrive('Membership'))

@@ -39,14 +39,14 @@ function actionOf({ node, event, before, after }: MappingContext): MappedOf<type
   const old = canariesOf(before);
   const next = canariesOf(after);
   if (old.size === 0) return next.size > 0 ? ['Open', next] : stutter;
-  if (next.size === 0) {
-    if (planOf(after)?.phase !== 'back') return ['Pass'];
-    return event.type === 'timer' && event.timer === 'beat' ? ['Fail'] : ['Abort'];
-  }
   const report = event.type === 'deliver' ? (event.message as Message) : undefined;
-  if (report === undefined || !('served' in report) || report.step !== planOf(before)?.step)
-    return stutter;
-  return ['Record', report.source, report.served, report.failed];
+  const recorded =
+    report !== undefined && 'served' in report && report.step === planOf(before)?.step
+      ? [['Record', report.source, report.served, report.failed] as const]
+      : [];
+  if (next.size > 0) return recorded;
+  if (planOf(after)?.phase !== 'back') return [...recorded, ['Pass']];
+  return event.type === 'timer' && event.timer === 'beat' ? ['Fail'] : ['Abort'];
 }
 
 const noPages = { served: 0, failed: 0 };

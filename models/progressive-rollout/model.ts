@@ -14,10 +14,10 @@ import { mutants } from './mutants.ts';
 import { checks, stepProperties } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
-import { fleet, protocolFor, replayed } from './scopes.ts';
+import { fleet, protocolFor, replayed, withoutTimeouts } from './scopes.ts';
 import { settings, survives } from './settings.ts';
 import { soak } from './soak.ts';
-import { anything, load, once, releaseAgain, showTo, turnOff } from './workload.ts';
+import { anything, load, once, releaseAgain, rollBack, showTo, turnOff } from './workload.ts';
 
 const oneHost = protocolFor({ ...replayed, clients: [], waves: [['h1']] });
 const percentages = Array.from({ length: 101 }, (_, percent) => percent);
@@ -89,6 +89,12 @@ export const model = defineModel({
   refineAlso: [
     { ...refine, config: 'MCRolloutRefineFails.cfg', workload: once('v fails at h1') },
     { ...refine, config: 'MCRolloutRefineLarge.cfg', workload: once('fine') },
+    {
+      ...refine,
+      config: 'MCRolloutRefineSpare.cfg',
+      protocol: withoutTimeouts({ ...replayed, clients: [], waves: [['h1', 'h2']], spare: 2 }),
+      workload: (world) => once('fine')(world).filter((event) => event !== rollBack),
+    },
     {
       ...refine,
       config: 'MCFeatureFlagRefineLarge.cfg',

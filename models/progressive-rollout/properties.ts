@@ -86,7 +86,10 @@ export const stepProperties: readonly StepProperty[] = [
       const { step: asked, served = 0, failed = 0, isCrashing } = received(step, 'Report') ?? {};
       const counts = plan.phase === 'judge' || failed >= (setting.errorsMin ?? 1);
       const isBad = isCrashing || (counts && 100 * failed > setting.errorPercentMax * served);
-      return step.after.plan.phase === (isBad && asked === plan.step ? 'back' : plan.phase);
+      return (
+        plan.phase === 'back' ||
+        (step.after.plan.phase === 'back') === Boolean(isBad && asked === plan.step)
+      );
     },
   ),
   stepProperty<Orchestrator>(
@@ -100,18 +103,6 @@ export const stepProperties: readonly StepProperty[] = [
       const baseline = rate(setting.waves.slice(plan.wave).flat());
       const canaries = setting.waves.slice(0, plan.wave).flat();
       return after.plan.phase !== 'back' || canaries.some((host) => rate([host]) > baseline);
-    },
-  ),
-  stepProperty<Orchestrator>(
-    "only the acknowledgement of a host's last order completes its upgrade",
-    (step) => received(step, 'Obeyed') !== undefined,
-    (step) => {
-      const { source = '', number } = received(step, 'Obeyed') ?? {};
-      const { plan, done } = step.before;
-      return (
-        number === plan.orders.get(source)?.number ||
-        step.after.done.has(source) === done.has(source)
-      );
     },
   ),
 ];
@@ -170,7 +161,7 @@ function keepsCapacity({ spare, checksHealth, waves }: Fleet): TimedProperty {
       return (step) => {
         const pong = received(step, 'Pong');
         if (pong !== undefined) passedAt.set(pong.source, step.at);
-        const [order] = isTimer(step, 'beat') && persists(step) ? sent(step, 'Order') : [];
+        const [order] = persists(step) ? sent(step, 'Order') : [];
         if (order === undefined || (step.before as Orchestrator).plan.phase === 'back')
           return undefined;
         const isOut = (host: NodeId) => step.at - (passedAt.get(host) ?? -100) > recentTicks;

@@ -40,24 +40,26 @@ function variants({ world }: FinishedRun): string {
 const deliver = work('orchestrator', 'share', 'switch', 'h1', 'h2', 'h3', 'alice', 'bob');
 const tick = timer('orchestrator', 'beat');
 const beat: Moves = [tick, deliver];
-const upgrade = (host: string): Moves => [...beat, timer(host, 'install'), deliver];
-/** Every host that is installing a version finishes. */
-const installs: Move = ({ nodes }) =>
-  [...nodes].flatMap(([node, { timers }]) => (timers.has('install') ? timer(node, 'install') : []));
+/** The timer fires on whichever hosts have set it. */
+const due =
+  (name: string): Move =>
+  ({ nodes }) =>
+    [...nodes].flatMap(([node, { timers }]) => (timers.has(name) ? timer(node, name) : []));
+const installs = due('install');
+const upgrade: Moves = [...beat, installs, deliver];
 const phaseEnds: Moves = [timer('orchestrator', 'phase'), deliver];
-const firstWave: Moves = [release('fine'), ...upgrade('h1'), ...beat, ...phaseEnds, ...beat];
-const served = (host: string, user = 'alice'): Moves => [
+const firstWave: Moves = [release('fine'), ...upgrade, ...beat, ...phaseEnds, ...beat];
+const served = (user = 'alice'): Moves => [
   open('alice', user),
   deliver,
-  timer(host, 'work alice'),
+  due('work alice'),
   deliver,
 ];
 /** A client's requests go to the hosts in turn. */
-const onePageEach = (user: string): Moves =>
-  ['h2', 'h3', 'h1'].flatMap((host) => served(host, user));
+const onePageEach = (user: string): Moves => fleet.waves.flat().flatMap(() => served(user));
 const analysed = (build: string, user: string): Moves => [
   release(build, fleet.canary),
-  ...upgrade('h1'),
+  ...upgrade,
   ...beat,
   ...onePageEach(user),
   ...phaseEnds,
@@ -70,11 +72,11 @@ const workbook = 'The Site Reliability Workbook, chapter 16';
 export const scenarios: readonly Scenario[] = [
   scenario('a good version passes the canary, and reaches all hosts')
     .from(liguori)
-    .play(firstWave, upgrade('h2'), upgrade('h3'), beat, phaseEnds, beat)
+    .play(firstWave, upgrade, upgrade, beat, phaseEnds, beat)
     .expect(versions, 'steady, v1 v1 v1'),
   scenario('a bad version is rolled back after the canary')
     .from('CrowdStrike, 19 July 2024; Cloudflare, 2 July 2019')
-    .play(release('v fails at h1'), upgrade('h1'), upgrade('h1'), beat)
+    .play(release('v fails at h1'), upgrade, upgrade, beat)
     .expect(versions, 'steady, v0 v0 v0'),
   scenario('a regression below the error limit fails the comparison with the baseline')
     .from(workbook)
@@ -89,11 +91,11 @@ export const scenarios: readonly Scenario[] = [
     .expect(versions, 'steady, v0 v0 v0'),
   scenario('a flag that changes during a request does not split the page')
     .from('Hodgson, Feature Toggles, 2017')
-    .play(open('alice'), deliver, showTo(100), deliver, timer('h2', 'work alice'), deliver)
+    .play(open('alice'), deliver, showTo(100), deliver, due('work alice'), deliver)
     .expect(variants, 'hidden at 0%'),
   scenario('the kill switch works while the rest of the control plane is down')
     .from('Google Cloud, 12 June 2025')
-    .play(showTo(100), deliver, served('h2'), crash('orchestrator'), crash('share'))
-    .play(turnOff(), lose('Board h3'), deliver, timer('switch', 'retry'), deliver, served('h3'))
+    .play(showTo(100), deliver, served(), crash('orchestrator'), crash('share'))
+    .play(turnOff(), lose('Board h3'), deliver, timer('switch', 'retry'), deliver, served())
     .expect(variants, 'shown at 100%; hidden at 100%'),
 ];

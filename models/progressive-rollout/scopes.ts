@@ -1,7 +1,13 @@
 /**
  * The fleets in which the protocol is checked, and their builds. A build's name says how it fails.
  */
-import { type NodeId, type Protocol, setupOf, withSetup } from 'lockstep/model';
+import {
+  type NodeId,
+  type Protocol,
+  setupOf,
+  withRewrittenEffects,
+  withSetup,
+} from 'lockstep/model';
 import type { CanaryOptions } from '../../impl/progressive-rollout/canary.ts';
 import type { Application } from '../../impl/progressive-rollout/page.ts';
 import {
@@ -52,6 +58,14 @@ export const replayed: Fleet = { ...fleet, checksHealth: false };
 export function protocolFor(options: Fleet): Protocol {
   const { canary: _, ...rest } = options;
   return withSetup(progressiveRollout(rest), options);
+}
+
+/** The bake time ends, but no other phase times out. Rollbacks would multiply the worlds. */
+export function withoutTimeouts(options: Fleet): Protocol {
+  const protocol = withRewrittenEffects(protocolFor(options), (effect) =>
+    effect.kind === 'setTimer' && effect.ticks === options.patienceTicks ? [] : [effect],
+  );
+  return withSetup(protocol, options);
 }
 
 export const fleetOf = setupOf<Fleet>;

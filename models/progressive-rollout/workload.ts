@@ -19,7 +19,7 @@ export const open = (client: NodeId, user: string = client, flag = 'cart'): Even
   call(client, { user, flag } satisfies Operation);
 export const release = (build: string, canary?: CanaryOptions): Event =>
   input('orchestrator', { type: 'release', build, ...(canary && { canary }) });
-const rollBack: Event = input('orchestrator', { type: 'roll back' });
+export const rollBack: Event = input('orchestrator', { type: 'roll back' });
 export const showTo = (percent: number, flag = 'cart'): Event =>
   input('share', { type: 'raise', flag, to: percent });
 export const turnOff = (flag = 'cart'): Event => input('switch', { type: 'raise', flag, to: 1 });

@@ -7,7 +7,7 @@ export const recorded = {
     "MCRangeMoveLiveness.cfg": [130, 812, 12],
     "MCSplitMerge.cfg": [836, 2854, 11],
     "MCRangeScan.cfg": [3322, 44841, 15],
-    "MCCatchUp.cfg": [265, 2064, 8],
+    "MCCatchUp.cfg": [265, 2126, 8],
   },
   costs: {
     "messagesPerOperation": 3.9,

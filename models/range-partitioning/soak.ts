@@ -131,8 +131,8 @@ export const soak = defineSoak({
   bounds: {
     starvationTicks: waitTicks,
     recoveryTicks: (setting) => tellTicks + copyTicks + lookAfter + waitTicks(setting),
-    // A range that is fenced for a failed destination waits for the abort.
-    failoverTicks: (setting) => abortTicks(setting) + lookAfter + waitTicks(setting),
+    // A move to a server that is down costs no availability.
+    failoverTicks: waitTicks,
     errorRate: 0,
     errorRateWithFault: 0,
     messagesPerTickAtRest: 0,

@@ -164,12 +164,13 @@ Land ==
     /\ landing' = TRUE
     /\ UNCHANGED <<main, known, pulls, serial, queue, builds, up, crashes>>
 
+\* Any cut is safe.  Halves find the culprit in the fewest builds.
 Bisect ==
     /\ Undecided /\ Failed(builds[1]) /\ Len(Head(queue)) > 1
     /\ LET b == Head(queue)
-           half == (Len(b) + 1) \div 2
-       IN Requeue(<<SubSeq(b, 1, half), SubSeq(b, half + 1, Len(b))>>
-                  \o Tail(queue))
+       IN \E cut \in 1..(Len(b) - 1) :
+            Requeue(<<SubSeq(b, 1, cut), SubSeq(b, cut + 1, Len(b))>>
+                      \o Tail(queue))
     /\ UNCHANGED <<main, known, pulls, serial, landing, up, crashes>>
 
 Eject ==

@@ -7,12 +7,6 @@ EXTENDS ConsumerGroup, TLC
 
 Symmetric == Permutations(Member)
 
-\* The code's assignor, for the two members "grace" and "heidi".
-RoundRobin(owner) ==
-    \A p \in Partition :
-        Cardinality(members) = 2
-            => owner[p] = IF p % 2 = 0 THEN "grace" ELSE "heidi"
-
 \* Only the session of the first generation's member expires.
 FirstOwner(m) == generation = 1 /\ m \notin ready
 

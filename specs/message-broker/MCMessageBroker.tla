@@ -25,27 +25,6 @@ ManyGroups == {
 
 NoDiscard(m) == FALSE
 
-\* Without crashes a consumer either does the work or gives it back.
-GiveBackUndone(m, receipt) ==
-    /\ messages[m].place = "taken"
-    /\ receipt = messages[m].receipt
-    /\ <<m, receipt>> \notin processed
-    /\ messages' = [messages EXCEPT ![m].place = AfterFailure(m)]
-    /\ UNCHANGED processed
-
-\* The code picks the next message by turns.  With one tenant that is the oldest
-\* message that is not blocked.
-ReceiveOldest(m) ==
-    /\ messages[m].place = "waiting"
-    /\ ~IsBlocked(m)
-    /\ \A other \in 1..(m - 1) :
-        messages[other].place = "waiting" => IsBlocked(other)
-    /\ messages' = [messages EXCEPT
-        ![m].place = "taken",
-        ![m].receives = @ + 1,
-        ![m].receipt = @ + 1]
-    /\ UNCHANGED processed
-
 ----------------------------------------------------------------------------
 (***************************************************************************)
 (* Bugs.                                                                   *)

@@ -19,9 +19,18 @@ Increments == {Txn("a#1", {1}, {1}), Txn("b#1", {1}, {1})}
 Transfer == {Txn("a#1", {2}, {1, 2})}
 TwoWritersAndReader == {Txn("a#1", {}, {1}), Reader, Txn("c#1", {}, {2})}
 OneKey == {Txn("a#1", {}, {1}), Txn("b#1", {1}, {})}
+Contended == {Txn("a#1", {2}, {2}), Txn("b#1", {}, {1, 2})}
+TwoAttempts == {Txn(id, {2}, {1, 2}) : id \in {"a#1", "a#2"}}
 
 AnyRequest ==
     [id : STRING, reads : SUBSET Key, writes : SUBSET Key, stale : Nat]
+
+\* For refinement, where time ends: the last commit wait is never over, so the
+\* code need not decide.
+RefineSpec ==
+    /\ Spec
+    /\ WF_vars(\E t \in txns, h \in Shard : Resolve(t, h))
+    /\ WF_vars(\E t \in txns, h \in Shard : t.began < now /\ Release(t, h))
 
 \* Reachable: a commit is decided, and a shard has not applied it yet.
 DebugInDoubt == ~(committed # {} /\ resolved # {} /\ prepared # {})

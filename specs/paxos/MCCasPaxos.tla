@@ -7,21 +7,6 @@ EXTENDS CasPaxos, TLC
 
 Symmetric == Permutations(Acceptor)
 
-\* For bounds: a request begins its rounds one after the other.
-BeginNextRound(b) ==
-    /\ b \notin begun
-    /\ IsCurrent(b)
-    /\ b < 2 * Requests \/ b - Requests \in begun
-    /\ begun' = begun \cup {b}
-    /\ UNCHANGED <<promised, proposed, accepted, ended>>
-
-\* For bounds: a client gives up only after its last possible ballot.
-GiveUpAfterLastBallot(r) ==
-    /\ r \notin ended
-    /\ \E b \in begun : Owner(b) = r /\ b + Requests > MaxBallot
-    /\ ended' = ended \cup {r}
-    /\ UNCHANGED <<begun, promised, proposed, accepted>>
-
 \* Expected to fail: a ballot that is outbid may never complete.
 WaitFreeProp == \A b \in Ballot : b \in begun ~> Owner(b) \in ended
 

@@ -9,6 +9,7 @@ CONSTANTS h1, h2, h3
 
 OneAlone == <<{h1}>>
 OneByOne == <<{h1}, {h2}>>
+TwoAtOnce == <<{h1, h2}>>
 OneThenTwo == <<{h1}, {h2, h3}>>
 ThreeWaves == <<{h1}, {h2}, {h3}>>
 

@@ -19,7 +19,7 @@ VARIABLES
     pass,     \* the number of entries in this pass
     cursor,   \* how many of them are acknowledged
     written,  \* the number of entries for the next pass
-    stalled   \* some pass had more than half the entries of the one before
+    stalled   \* the owner no longer expects the copy to catch up
 
 vars == <<open, pass, cursor, written, stalled>>
 
@@ -47,7 +47,9 @@ Close ==
     /\ open' = FALSE /\ pass' = 0 /\ cursor' = 0 /\ written' = 0
     /\ stalled' = FALSE
 
-IsStalled(next) == stalled \/ 2 * next > pass
+\* The owner may give up on passes that shrink slowly. It must if one does not
+\* shrink at all.
+IsStalled(next) == stalled \/ next >= pass
 
 \* A batch has the newest versions, so it may cover written entries too, and
 \* `left' of those remain. An empty backlog fences the range at once.
@@ -58,7 +60,7 @@ Acknowledge(left) ==
             /\ UNCHANGED <<open, pass, stalled>>
        ELSE IF left = 0 THEN Close
        ELSE /\ pass' = left /\ cursor' = 0 /\ written' = 0
-            /\ stalled' = IsStalled(left)
+            /\ stalled' \in {IsStalled(left), TRUE}
             /\ UNCHANGED open
 
 \* The rest of the pass and the written entries may be the same ones.

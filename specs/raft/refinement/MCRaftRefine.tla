@@ -1,16 +1,13 @@
 ---------------------------- MODULE MCRaftRefine ----------------------------
 (***************************************************************************)
-(* The models that `refine` compares with the code in both directions.     *)
-(*                                                                         *)
-(* PolicySpec is Raft with the choices that this implementation makes.     *)
-(* The state constraints bound the search, but excuse no step: the code    *)
-(* must take every step out of a state within them, also one that leaves   *)
-(* them.                                                                   *)
+(* The models that `refine` compares with the code. The state constraints  *)
+(* bound every search. The action constraint only keeps model checking     *)
+(* small, and the code is not held to it.                                  *)
 (***************************************************************************)
 EXTENDS MCRaft
 
 (***************************************************************************)
-(* The implementation's policy: impl/raft/sending.ts and transfer.ts.      *)
+(* The action constraint, which follows impl/raft/sending.ts.              *)
 (***************************************************************************)
 BatchMax == 2
 
@@ -49,28 +46,6 @@ Ends(s, p) ==
   IN  (IF IsHeartbeatDue(s, p) THEN {sent} ELSE {}) \cup
       (IF HasBatch(s, p) THEN {Smaller(LastIndex(s), sent + BatchMax)} ELSE {})
 
-\* The leader answers all open requests before it transfers leadership.
-IsCaughtUpAndIdle(s, p) ==
-  /\ matchIndex[s][p] = LastIndex(s)
-  /\ applied[s] = LastIndex(s)
-  /\ reads[s] = {}
-
-\* Next with these choices, and without snapshots. The configurations replace
-\* IsCaughtUp by IsCaughtUpAndIdle.
-PolicyNext ==
-  \/ Elect \/ Serve \/ Fail
-  \/ \E s \in Server :
-       \/ AdvanceCommit(s)
-       \/ \E p \in Server : \E last \in Ends(s, p) : AppendEntries(s, p, last)
-       \/ \E m \in OfType("AppendEntriesRequest") :
-            HandleAppendEntriesRequest(s, m)
-       \/ \E m \in OfType("AppendEntriesResponse") :
-            HandleAppendEntriesResponse(s, m)
-
-PolicySpec == Init /\ [][PolicyNext]_vars
-
-RefinesRaft == Spec
-
 \* The code takes these steps in the event that enables them.
 HasFollowUp(s) ==
   \/ role[s] \in {"PreCandidate", "Candidate"} /\ IsQuorum(votes[s])
@@ -81,8 +56,8 @@ MustSend(s) ==
   /\ role[s] = "Leader"
   /\ \E p \in Others(s) : SentLately(s, p) = {} \/ HasBatch(s, p)
 
-\* An action constraint, for model checking alone: no other step comes between
-\* those of one event. A leader sends last, and prefers a batch to a heartbeat.
+\* No other step comes between those of one event. A leader sends last, and
+\* prefers a batch to a heartbeat.
 EventsAreAtomic ==
   \A s \in {q \in Server : HasFollowUp(q) \/ MustSend(q)} :
     /\ UNCHANGED <<clientVars, matchIndex, round>>
@@ -94,6 +69,13 @@ EventsAreAtomic ==
          /\ "source" \in DOMAIN m => m.source = s
          /\ m.type = "AppendEntriesRequest" =>
               ~HasFollowUp(s) /\ (m.entries = << >> => ~HasBatch(s, m.dest))
+
+LikeTheCode ==
+  /\ EventsAreAtomic
+  /\ \A m \in messages' \ messages :
+       /\ m.type = "AppendEntriesRequest" => EndOf(m) \in Ends(m.source, m.dest)
+       /\ m.type = "TimeoutNowRequest" =>
+            applied[m.source] = LastIndex(m.source) /\ reads[m.source] = {}
 
 (***************************************************************************)
 (* State constraints. Each optional message doubles the number of states,  *)

@@ -68,6 +68,8 @@ export interface Plan {
   /** The length of a phase. */
   readonly ticks: number;
   readonly bounds: ReadonlyMap<BoundName, number | Growth | Waiver>;
+  /** The recorded figure of each cost whose bound follows from that, and is no requirement. */
+  readonly recordedCosts: ReadonlyMap<string, number>;
   readonly transient: readonly Fault[];
   readonly lasting: PlannedFault | undefined;
   /** Whether the lasting fault strikes the busiest node, or another. */
@@ -138,7 +140,7 @@ export function planOf(model: SoakedModel, which: Pick<Plan, 'seed' | 'run' | 's
     servers: resolved(soak.servers, setting) ?? (others.length > 0 ? others : protocol.nodes),
     crashable: resolved(soak.faults?.crashable, setting) ?? crashableAsInReplay(model, protocol),
     ticks: phaseTicks,
-    bounds: boundsOf(soak, setting, phaseTicks, isRecordedRun ? model.recorded : undefined),
+    ...boundsOf(soak, setting, phaseTicks, isRecordedRun ? model.recorded : undefined),
     transient: run === 0 ? [] : transientFaultsOf(model),
     lasting: run === 0 ? undefined : lasting[(run - 1) % lasting.length],
     strikesBusiest: Math.floor((run - 1) / lasting.length) % 2 === 0,
@@ -177,10 +179,13 @@ function boundsOf(
   setting: unknown,
   phaseTicks: number,
   recorded: Recorded | undefined,
-): Plan['bounds'] {
+): Pick<Plan, 'bounds' | 'recordedCosts'> {
   const stated = new Map<BoundName, number | Growth | Waiver>();
+  const recordedCosts = new Map(Object.entries(recorded?.costs ?? {}));
   for (const name of boundNames) {
-    const bound = resolved(bounds[name], setting, phaseTicks) ?? recordedBound(recorded, name);
+    const own = resolved(bounds[name], setting, phaseTicks);
+    const bound = own ?? recordedBound(recorded, name);
+    if (bound === own) recordedCosts.delete(name);
     if (bound === undefined) continue;
     stated.set(name, bound);
     if (isWaiver(bound) && bound.waived) continue;
@@ -194,5 +199,5 @@ function boundsOf(
         `soak.bounds.${name} is ${limit}, but a factor above ${growthFactorMax} lets linear growth pass; use slackBytes or except`,
       );
   }
-  return stated;
+  return { bounds: stated, recordedCosts };
 }

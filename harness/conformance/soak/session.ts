@@ -140,7 +140,13 @@ export class Session {
     if (limit === undefined || measured <= limit) return;
     this.violate(name, () => {
       const { text, details = [] } = explain();
-      return { text: `${rounded(measured)} is above the bound of ${limit}: ${text}`, details };
+      const record = this.plan.recordedCosts.get(name);
+      if (record === undefined)
+        return { text: `${rounded(measured)} is above the bound of ${limit}: ${text}`, details };
+      return {
+        text: `${rounded(measured)} is above ${limit}, the tolerance around the recorded cost of ${record}: ${text}. The model states no bound for it. If the new cost is intended, record it with soak --update`,
+        details,
+      };
     });
   }
 

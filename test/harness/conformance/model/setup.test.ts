@@ -61,7 +61,13 @@ test('a soak gets the checks of its setup, and never runs without them', () => {
 test('a recorded cost limits the runs of the default seed, unless a bound is stated', () => {
   const recorded = { costs: { messagesPerOperation: 0.5 } };
   const model = { ...registerModel(undefined, { bounds: {} }), recorded };
-  expect(soakModel(model, { run: 0 }).failures[0]?.name).toBe('messagesPerOperation');
+  expect(soakModel(model, { run: 0 }).failures[0]?.summary).toMatch(
+    /^messagesPerOperation: .* the recorded cost of 0.5: .* soak --update$/,
+  );
+  const bounded = registerModel(undefined, { bounds: { messagesPerOperation: 1 } });
+  expect(soakModel({ ...bounded, recorded }, { run: 0 }).failures[0]?.summary).toMatch(
+    /is above the bound of 1: .* without faults$/,
+  );
   expect(soakModel(model, { run: 0, seed: 3 }).failures).toEqual([]);
   expect(soakModel({ ...registerModel(), recorded }, { run: 0 }).failures).toEqual([]);
 });

@@ -51,7 +51,8 @@ function callRules(step: NodeStep<Link>): boolean {
   const { node, before, event } = step;
   const { dest } = (event as { readonly operation: Send }).operation;
   const { nodes, window } = before.setting;
-  const hasRoom = (before.outboxes.get(dest)?.unacked.length ?? 0) < window;
+  const { last = 0, unacked: [first] = [] } = before.outboxes.get(dest) ?? {};
+  const hasRoom = first === undefined || last + 1 < first.number + window;
   return (
     outcomeIn(step)?.type === (hasRoom && dest !== node && nodes.includes(dest) ? 'ok' : 'fail')
   );

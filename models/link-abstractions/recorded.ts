@@ -3,10 +3,10 @@ export const recorded = {
   states: {
     "MCFairLossLink.cfg": [16, 65, 7],
     "MCStubbornLink.cfg": [64, 401, 8],
-    "MCPerfectLink.cfg": [631, 1554, 12],
-    "MCPerfectLinkLiveness.cfg": [444, 937, 9],
-    "MCPerfectLinkLivenessNoCrash.cfg": [71, 101, 7],
-    "MCAuthenticatedLink.cfg": [117, 253, 9],
+    "MCPerfectLink.cfg": [855, 2324, 12],
+    "MCPerfectLinkLiveness.cfg": [492, 1081, 9],
+    "MCPerfectLinkLivenessNoCrash.cfg": [83, 125, 7],
+    "MCAuthenticatedLink.cfg": [129, 289, 9],
   },
   costs: {
     "messagesPerOperation": 2.01,

@@ -7,7 +7,7 @@ export const recorded = {
     "MCFreshnessBack.cfg": [275, 700, 10],
     "MCFreshnessTime.cfg": [1242, 4111, 13],
     "MCFreshnessLru.cfg": [298, 1156, 10],
-    "MCFreshnessJitter.cfg": [340, 1030, 12],
+    "MCFreshnessJitter.cfg": [340, 1070, 11],
     "MCLocalCache.cfg": [679, 3703, 11],
   },
   costs: {

@@ -139,17 +139,16 @@ BeginExport(t) ==
   /\ Becomes(move[t].from, t, [Source(t) EXCEPT !.status = "exporting",
                                                 !.mark = Source(t).version])
 
-\* The versions that a batch may end with.  A pull at the mark fences first.
+\* The versions that a batch may end with.
 Exported(t) ==
-  IF /\ IsImporting(t)
-     /\ Source(t).status = "fenced" \/ Target(t).version < Source(t).mark
+  IF IsImporting(t) /\ Source(t).status \in {"exporting", "fenced"}
   THEN 1..Source(t).version ELSE {}
 
 Copy(t, version) ==
   /\ version \in Exported(t) /\ version > Target(t).version
   /\ Becomes(move[t].to, t, [Target(t) EXCEPT !.version = version])
 
-\* The tenant is served during the first pass, and then waits for the rest.
+\* The tenant is served at least during the first pass, and waits for the rest.
 Fence(t) ==
   /\ IsImporting(t) /\ Source(t).status = "exporting"
   /\ Target(t).version >= Source(t).mark

@@ -134,11 +134,12 @@ Store(l, entries, queue) ==
     /\ tracked' = [tracked EXCEPT ![l] = entries]
     /\ halfOpen' = [halfOpen EXCEPT ![l] = queue]
 
-\* A SYN evicts only another half-open flow.
+\* A SYN evicts only another half-open flow, and any of them.
 TrackSyn(l, e) ==
     LET queue == Append(OtherHalfOpen(l, e.flow), e)
-    IN Store(l, tracked[l],
-             IF Len(queue) > HalfOpenMax THEN Tail(queue) ELSE queue)
+    IN IF Len(queue) <= HalfOpenMax THEN Store(l, tracked[l], queue)
+       ELSE \E i \in 1..HalfOpenMax :
+              Store(l, tracked[l], SelectSeq(queue, LAMBDA x : x # queue[i]))
 
 Track(l, kind, e) ==
     LET others == OtherTracked(l, e.flow)

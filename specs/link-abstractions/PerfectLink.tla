@@ -79,15 +79,9 @@ Accept(m) ==
 
 Deliver(m) == m \in sent /\ Accept(m)
 
-IsOldest(m) ==
-    \A other \in kept :
-        other.source = m.source /\ other.dest = m.dest
-            => other.number >= m.number
-
-\* Acknowledgements are cumulative, so the oldest message goes first.
+\* The acknowledgement may be cumulative or selective.
 Forget(m) ==
     /\ m \in kept
-    /\ IsOldest(m)
     /\ Name(m) \in seen[m.dest]
     /\ kept' = kept \ {m}
     /\ UNCHANGED <<epoch, last, sent, seen, delivered>>

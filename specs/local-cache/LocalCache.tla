@@ -197,13 +197,12 @@ Commit(id) ==
     /\ UNCHANGED <<others, rows, now, cache, loads, dirty, batch, requests,
                    counters>>
 
-\* The entries of a batch are inserted in the order of their keys.
+\* The caches that result from inserting the entries of a batch, in any order.
 RECURSIVE Filled(_, _, _)
 Filled(entries, writes, since) ==
-    IF writes = {} THEN entries
-    ELSE LET w == CHOOSE x \in writes : \A y \in writes : x.key <= y.key
-         IN Filled(Inserted(entries, Entry(w.key, w.value, since)),
-                   writes \ {w}, since)
+    IF writes = {} THEN {entries}
+    ELSE UNION {Filled(Inserted(entries, Entry(w.key, w.value, since)),
+                       writes \ {w}, since) : w \in writes}
 
 IsDurable(b) == committed = b.id
 
@@ -211,7 +210,7 @@ FinishBatch ==
     /\ \E b \in batch :
          /\ IsDurable(b)
          /\ LET kept == IF Policy = "cache-aside" THEN {} ELSE Intact(b)
-            IN cache' = Filled(Without(cache, KeysOf(InBatch)), kept, b.at)
+            IN cache' \in Filled(Without(cache, KeysOf(InBatch)), kept, b.at)
     /\ loads' = Detached(KeysOf(InBatch))
     /\ batch' = {}
     /\ UNCHANGED <<database, now, dirty, requests, counters>>

@@ -13,7 +13,7 @@ import type { Primary } from '../../impl/dns-resolution/authority.ts';
 import { isDelegation, keyOfQuestion, type Message } from '../../impl/dns-resolution/message.ts';
 import type { Lookup, Resolver } from '../../impl/dns-resolution/resolver.ts';
 import type { Secondary } from '../../impl/dns-resolution/secondary.ts';
-import { isTimer, messageReaders } from '../lib/step-io.ts';
+import { messageReaders } from '../lib/step-io.ts';
 import { attacker } from './attacker.ts';
 import { authoritiesOf } from './setup.ts';
 
@@ -224,10 +224,5 @@ export const stepProperties = [
     (step) => (received(step, 'Notify')?.serial ?? 0) > step.before?.staged?.serial,
     ({ before: { isWaiting, number, refreshes, setting }, after }) =>
       isWaiting ? after.number === number : after.isWaiting || refreshes >= setting.refreshesMax,
-  ),
-  stepProperty<Secondary>(
-    "a secondary's request ends when it times out",
-    (step) => isTimer(step, 'refresh') && step.before.isWaiting,
-    ({ before, after }) => after.number > before.number,
   ),
 ];

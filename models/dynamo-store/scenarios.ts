@@ -16,7 +16,7 @@ const onlyAtN2 = [
   ...make('alice', 'n2'),
 ];
 
-/** A replica compares with one peer at a time, in any order. */
+/** A replica may compare with one peer in each period, in any order. */
 const compareWithN2: Move = ({ network }) =>
   network.inFlight.some(({ type, dest }) => type === 'Compare' && dest === 'n2')
     ? []

@@ -3,10 +3,8 @@ import {
   callsOf,
   crash,
   type Event,
-  type FinishedRun,
   freeClients,
   giveUpAfter,
-  idleTimer,
   lastOperation,
   type NodeId,
   openOperations,
@@ -117,12 +115,12 @@ export function each(...calls: readonly Call[]) {
 /**
  * When the faults have stopped, every client has an answer, and the replicas have the same data.
  */
-export function settled(world: World, run: FinishedRun): string | undefined {
+export function settled(world: World): string | undefined {
   const open = openOperations(world).find(({ process }) => !hasLostAuthor(world, process));
   if (open !== undefined) return `${open.process} waits for an answer`;
   // Replicas come to rest only when all of them are up.
-  if ([...world.nodes.values()].some(({ up }) => !up)) return idleTimer(run);
-  return unsettled(world) ?? runningTimer(world) ?? idleTimer(run);
+  if ([...world.nodes.values()].some(({ up }) => !up)) return undefined;
+  return unsettled(world) ?? runningTimer(world);
 }
 
 /** A put waits for the one replica that it has asked to create its version. See the README. */

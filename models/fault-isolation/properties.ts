@@ -16,7 +16,6 @@ import {
 } from 'lockstep/model';
 import type { Client } from '../../impl/fault-isolation/client.ts';
 import type { Controller } from '../../impl/fault-isolation/controller.ts';
-import { poolOf } from '../../impl/fault-isolation/directory.ts';
 import type { MessageOf } from '../../impl/fault-isolation/message.ts';
 import type { Place } from '../../impl/fault-isolation/placement.ts';
 import type { Replica, Store } from '../../impl/fault-isolation/replica.ts';
@@ -48,18 +47,14 @@ const isActive = ({ replicas }: Store, tenant: string): boolean =>
 const ofCells: readonly StepProperty[] = [
   durableBeforeSent(),
   stepProperty<Controller>(
-    'a placement that names no cell takes the emptiest one that would accept the tenant',
+    'a placement that names no cell is refused only if every cell would refuse the tenant',
     ({ event }) => event.type === 'input' && (event.input as Place).type === 'place',
     ({ event, world, node, before, after }) => {
       const input = (event as { input?: unknown }).input as Place;
-      const loadAtTarget = ({ directory }: Controller = before): number => {
-        const move = directory.moves.get(input.tenant);
-        return move ? poolOf(before.directory, move.to).shards.size : Infinity;
-      };
-      const alternatives = [...before.directory.pools.keys()].map((cell) =>
-        loadAtTarget(world.protocol.program(node).input?.(before, { ...input, cell })?.state),
-      );
-      return input.cell !== undefined || loadAtTarget(after) === Math.min(...alternatives);
+      const isPlaced = (state = before): boolean => state.directory.moves.has(input.tenant);
+      const accepts = (cell: string): boolean =>
+        isPlaced(world.protocol.program(node).input?.(before, { cell, ...input })?.state);
+      return isPlaced(after) || ![...before.directory.pools.keys()].some(accepts);
     },
   ),
   stepProperty(

@@ -86,7 +86,9 @@ export const soak = defineSoak({
     }),
   cluster: (setting) => protocolFor(clusterFor(setting)),
   thinkTicks: [1, 4],
-  load({ client: tenant, faulty, random, sequence }) {
+  load({ client, faulty, random, sequence }) {
+    // The further clients of the growth check belong to Alice's tenant.
+    const tenant = homes.has(client) ? client : 'alice';
     if (faulty.includes('mallory') && tenant === 'mallory')
       return { type: 'get', tenant, key: 'x', isPoison: true };
     const key = random.pick(keys);
@@ -134,9 +136,6 @@ export const soak = defineSoak({
   stress: {
     extended: true,
     build: (options, setting) => withSetup(faultIsolation(options), clusterFor(setting)),
-  },
-  growth: {
-    clients: { waived: 'each client is a tenant, and only the listed tenants have a cell' },
   },
   bounds: {
     starvationTicks,

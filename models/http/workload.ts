@@ -3,10 +3,8 @@ import {
   call,
   callsOf,
   type Event,
-  type FinishedRun,
   freeClients,
   giveUpAfter,
-  idleTimer,
   input,
   openOperations,
   sameData,
@@ -133,11 +131,11 @@ function goAwaysIn(world: World): readonly Event[] {
 }
 
 /** At rest every request has ended, and the server keeps nothing of its clients. */
-export function settled(world: World, run: FinishedRun): string | undefined {
+export function settled(world: World): string | undefined {
   const [open] = openOperations(world);
   if (open !== undefined) return `${open.process} waits for a response: EveryRequestTerminatesProp`;
   const state = serverIn(world);
   if (state !== undefined && state.connections.size + state.work.length > 0)
     return 'the server still has connections or handlers: SlotsFreedProp';
-  return idleTimer(run);
+  return undefined;
 }

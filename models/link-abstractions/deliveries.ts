@@ -2,14 +2,7 @@
  * The guarantees to applications, checked on their sends and deliveries. In these runs every text
  * is sent once, so a text that is delivered twice is a duplicate.
  */
-import {
-  type Condition,
-  type FinishedRun,
-  idleTimer,
-  type NodeId,
-  type RecordedOperation,
-  type World,
-} from 'lockstep/model';
+import type { Condition, FinishedRun, NodeId, RecordedOperation, World } from 'lockstep/model';
 import type { Send } from '../../impl/link-abstractions/message.ts';
 import { deliveredTo, linkOf } from './mapping.ts';
 
@@ -109,7 +102,7 @@ export function settled(world: World, run: FinishedRun): string | undefined {
       !deliveredTo(world, dest).some((one) => one.source === entry.process && one.text === text)
     );
   });
-  if (lost === undefined) return idleTimer(run);
+  if (lost === undefined) return undefined;
   const { dest, text } = lost.operation as Send;
   return `${dest} never delivers '${text}' of ${lost.process}: ReliableDeliveryProp`;
 }

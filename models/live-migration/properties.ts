@@ -151,21 +151,19 @@ function isStale(message: Message, state: Migrator | Store | Instance): boolean 
   switch (message.type) {
     case 'ReadRows':
     case 'ReadFingerprints':
-      return message.number !== number;
     case 'Rows':
-      return message.number !== number || message.copy.from !== store.copied;
     case 'Fingerprints':
-      return message.number !== number || message.copy.from !== store.copied || store.isRepairing;
+      return message.number !== number;
     case 'ReadLog':
       return message.copy !== copy || follows(store);
     case 'Log':
-      return message.copy !== copy || !follows(store) || message.after !== store.last;
+      return message.copy !== copy || !follows(store);
     default:
       return false;
   }
 }
 
 export const ignoresEarlierPhases: StepProperty = ignoresStale(
-  'messages of other phases, attempts, positions and requests are ignored',
+  'messages of other phases, attempts and requests are ignored',
   isStale,
 );

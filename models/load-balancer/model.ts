@@ -100,7 +100,7 @@ export const model = defineModel({
       ...refined,
       config: 'MCLoadBalancerRefineLeave.cfg',
       protocol: leaving.protocol,
-      workload: asking(1),
+      workload: asking(3),
     },
     {
       ...refined,

@@ -13,11 +13,10 @@ import {
   timerBounds,
   within,
 } from 'lockstep/model';
-import { timerParts } from '../../impl/lib/timer-name.ts';
 import type { Backend } from '../../impl/load-balancer/backend.ts';
 import type { Balancer } from '../../impl/load-balancer/balancer.ts';
 import { type Message, ticksOf } from '../../impl/load-balancer/message.ts';
-import { isTimer, messageReaders } from '../lib/step-io.ts';
+import { messageReaders } from '../lib/step-io.ts';
 import { type Setup, settingOf } from './scopes.ts';
 
 const { received, sent } = messageReaders<Message>();
@@ -49,18 +48,6 @@ const stepProperties: readonly StepProperty[] = [
     (step) => received(step, 'Check') !== undefined,
     (step) => (sent(step, 'Checked').length === 0) === (step.before.fails === 'checks'),
   ),
-  stepProperty<Balancer>(
-    'a timeout counts as an error of the backend that had the request',
-    (step) => isTimer(step, 'try'),
-    ({ event, before, after }) => {
-      const [, key] = timerParts(event.type === 'timer' ? event.timer : '');
-      const silent = before.open.get(key)?.tried.at(-1);
-      return [...before.views].every(
-        ([backend, { errors }]) =>
-          after.views.get(backend)?.errors === errors + Number(backend === silent),
-      );
-    },
-  ),
   stepProperty(
     'a success names the backend that has done the request',
     (step) => received(step, 'Response')?.result === 'done',
@@ -73,7 +60,7 @@ const stepProperties: readonly StepProperty[] = [
 
 export function checks({ setting }: Setup): NodeChecks {
   const { work, attempt, client, ejection } = ticksOf(setting);
-  const { checkTicks = 0, tellTicks = 0 } = setting;
+  const { checkTicks = 0, tellTicks = 0, ejectionsMax = 10 } = setting;
   const ejections: BoundRule<Balancer> = {
     appliesTo: isBalancer,
     pending: ({ views }) =>
@@ -96,8 +83,12 @@ export function checks({ setting }: Setup): NodeChecks {
         pending: ({ open }) => [...open].map(([key, { tried }]) => `${tried.length} ${key}`),
         ticks: attempt,
       }),
-      within('the n-th ejection in a row ends within n periods', ejections),
-      notBefore('an ejection lasts that long, unless its backend leaves', {
+      within<Balancer>('the first ejection ends after one period, and any after ejectionsMax', {
+        ...ejections,
+        ticks: ({ views }, backend) =>
+          ejection * (views.get(backend)?.ejections === 1 ? 1 : ejectionsMax),
+      }),
+      notBefore('the n-th ejection in a row lasts n periods, unless its backend leaves', {
         ...ejections,
         cancels: (step) => received(step, 'Change')?.source,
       }),

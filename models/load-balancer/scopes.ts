@@ -77,7 +77,11 @@ export const ejecting = scope(
 export const leaving = scope({ clients: ['alice'], l: 1, b: 1 }, { once: 1, again: 0 }, quiet);
 export const leavingTwo = scope({ clients: ['alice'], l: 2, b: 1 }, { once: 1, again: 0 }, quiet);
 export const threeBalancers = scope({ clients: [], l: 3, b: 1 }, { once: 0, again: 0 }, quiet);
-export const checked = scope({ clients: [], l: 1, b: 2 }, { once: 0, again: 0 }, { coldMax: 0 });
+export const checked = scope(
+  { clients: [], l: 1, b: 2 },
+  { once: 0, again: 0 },
+  { missesMax: 2, coldMax: 2 },
+);
 
 export const requestsOf = (world: World): readonly string[] => setupOf<Setup>(world).requests;
 export const settingOf = (world: World): Setting => setupOf<Setup>(world).setting;

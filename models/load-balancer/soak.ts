@@ -77,11 +77,11 @@ const deadBalancer: LastingFault<Setting, Memory> = {
 const ejectionsMax = 3;
 const optionsOf = (drawn: Setting) => ({
   ...limits,
+  queueMax: 2 * clients.length,
   ...drawn,
   clients,
   balancers,
   backends: nodeNames('b', drawn.backends),
-  queueMax: 2 * clients.length,
   ejectionsMax,
   seed: 'soak',
 });
@@ -153,7 +153,13 @@ export const soak = defineSoak<Setting, Memory>({
     },
   ],
   stress: { extended: true, build: loadBalancer },
-  growth: { clients: { waived: 'further clients exceed the capacity of the backends' } },
+  growth: {
+    clients: {
+      ticks: 1,
+      why: 'the clients share the capacity of the same backends',
+      setting: (drawn) => ({ ...drawn, queueMax: 100 }),
+    },
+  },
   bounds: {
     // The open call times out at the client.
     recoveryTicks: ticks.client + 2 * callTicks,

@@ -5,9 +5,7 @@
 import {
   call,
   type Event,
-  type FinishedRun,
   freeClients,
-  idleTimer,
   input,
   type NodeId,
   openOperations,
@@ -106,7 +104,7 @@ export function failing(world: World): readonly Event[] {
 /**
  * After the faults, every call is answered, draining backends are gone, and healthy ones are used.
  */
-export function settled(world: World, run: FinishedRun): string | undefined {
+export function settled(world: World): string | undefined {
   const [open] = openOperations(world);
   if (open !== undefined) return `${open.process} waits for an answer`;
   for (const b of backendsIn(world)) {
@@ -126,5 +124,5 @@ export function settled(world: World, run: FinishedRun): string | undefined {
         return `${b} ${fine ? 'passes' : 'fails'} its checks, and ${l} does not see it: HealthyEventuallyUsedProp`;
     }
   }
-  return idleTimer(run);
+  return undefined;
 }

@@ -118,8 +118,8 @@ export const soak = defineSoak({
   runs: 10,
   // A table takes longer until all of its items have been written.
   ticks: ({ thinkTicks, factor }) => Math.max(factor === undefined ? 120 : 240, 8 * thinkTicks),
-  // A replica compares with at least one other in each period. Entries, then floors, must each spread and be
-  // confirmed.
+  // A replica compares with at least one other in each period. Entries, then floors, must each
+  // spread and be confirmed.
   settleTicks: ({ replicas }) => 4 * replicas * ticks.compare,
   stress: { build: dynamoStore, extended: true, convergence },
   bounds: {

@@ -16,7 +16,7 @@ import { shrinkAndReport } from '../explain/shrink-and-report.ts';
 import { bindWhole, type Session } from '../mapping/session.ts';
 import type { Model } from '../model/model.ts';
 import type { Edge } from '../refine/edges.ts';
-import { optionalCounts, requiredEdges } from '../refine/required-edges.ts';
+import { requiredEdges } from '../refine/required-edges.ts';
 import type {
   CoverResult,
   DriveResult,
@@ -105,7 +105,7 @@ function cover(model: Model, spec: Spec, options: DriveOptions): Covered {
     onProgress: (done, total) =>
       options.onProgress?.({ done, total, unit: 'edges', detail: 'edge cover' }),
   });
-  const required = requiredEdges(session, model, found.untaken);
+  const { required, counts } = requiredEdges(session, model, found.untaken);
   const open = required.filter(({ action }) => waivers[action] === undefined);
   const edges = [...graph.edges.values()].reduce((sum, { size }) => sum + size, 0);
   const result: CoverResult = {
@@ -113,7 +113,7 @@ function cover(model: Model, spec: Spec, options: DriveOptions): Covered {
     edges,
     taken: edges - found.untaken.length - found.unreached,
     excused: found.untaken.length - open.length,
-    ...optionalCounts(found.untaken, required),
+    ...counts,
     unreached: found.unreached,
     worlds: found.worlds,
     steps: found.steps,

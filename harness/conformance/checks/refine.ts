@@ -17,7 +17,7 @@ import { withChecksOf } from '../model/setup-checks.ts';
 import { ArgumentEdges } from '../refine/argument-edges.ts';
 import type { Edge } from '../refine/edges.ts';
 import { type Forward, walkForward } from '../refine/forward.ts';
-import { optionalCounts, requiredEdges } from '../refine/required-edges.ts';
+import { requiredEdges } from '../refine/required-edges.ts';
 import { stepCounter } from '../refine/step-accounts.ts';
 import { symmetryOf } from '../refine/symmetry.ts';
 import { sumAccounts } from '../result/accounts.ts';
@@ -94,7 +94,7 @@ export function refine(stated: Model, spec: Spec, options: RefineOptions = {}): 
   // reported.
   const sawAll = forward.walk.complete && forward.wrong === undefined;
   const uncovered = sawAll ? backward.missing : [];
-  const missing = requiredEdges(session, model, uncovered);
+  const { required: missing, counts } = requiredEdges(session, model, uncovered);
   const open = missing.filter(({ action }) => waivers[action] === undefined);
   const failure =
     forwardFailure(session, model, forward, options) ??
@@ -112,7 +112,7 @@ export function refine(stated: Model, spec: Spec, options: RefineOptions = {}): 
     edges: backward.edges,
     realised: backward.covered,
     excused: uncovered.length - open.length,
-    ...optionalCounts(uncovered, missing),
+    ...counts,
     accounts: ledger.total(),
     missing: fewOfEach(open).map((edge) => describe(session, forward, edge)),
     ...(failure === undefined ? {} : { failure }),

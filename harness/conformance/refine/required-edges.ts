@@ -9,6 +9,7 @@ import type { State, Successor } from '../../tla/spec.ts';
 import type { Session } from '../mapping/session.ts';
 import { edgeKey } from '../mapping/state-table.ts';
 import type { Model } from '../model/model.ts';
+import type { OptionalEdges } from '../result/result.ts';
 import { enabledFairSteps } from '../run/at-rest.ts';
 import { type Edge, edgesFrom } from './edges.ts';
 
@@ -24,17 +25,20 @@ export function requiredEdges(
   session: Session,
   { requiredSteps, fairness }: Model,
   uncovered: readonly Edge[],
-): readonly Edge[] {
-  if (requiredSteps !== 'fair') return uncovered;
+): { readonly required: readonly Edge[]; readonly counts: OptionalEdges } {
+  if (requiredSteps !== 'fair') return { required: uncovered, counts: {} };
   // A configuration without liveness properties usually leaves the fairness out.
   const conjuncts = fairnessOr(session.spec, 'FairSpec');
-  if (conjuncts.length === 0) return [];
+  if (conjuncts.length === 0)
+    return { required: [], counts: optionalCounts(uncovered, uncovered.length) };
   const bySource = new Map<State, Edge[]>();
   for (const edge of uncovered)
     bySource.set(edge.source, [...(bySource.get(edge.source) ?? []), edge]);
   const stalled = new Map<State, Idle>();
+  let undecided = 0;
   for (const [state, edges] of bySource) {
     const fair = enabledFairSteps(session.spec, state, fairness?.waived ?? {}, conjuncts);
+    if (fair === undefined) undecided += edges.length;
     const idle = idleIn(session, state, edges, fair ?? []);
     if (idle !== undefined) stalled.set(state, idle);
   }
@@ -43,7 +47,9 @@ export function requiredEdges(
     for (const [state, { next }] of stalled)
       if (next.some((target) => !stalled.has(target))) stalled.delete(state);
   }
-  return [...stalled.values()].flatMap(({ fair }) => fair);
+  const required = new Set([...stalled.values()].flatMap(({ fair }) => fair));
+  const optional = uncovered.filter((edge) => !required.has(edge));
+  return { required: [...required], counts: optionalCounts(optional, undecided) };
 }
 
 function idleIn(
@@ -65,14 +71,11 @@ function idleIn(
   };
 }
 
-/** The number of uncovered edges that are not required, by action. Empty if there are none. */
-export function optionalCounts(
-  uncovered: readonly Edge[],
-  required: readonly Edge[],
-): { readonly optional?: Readonly<Record<string, number>> } {
-  const needed = new Set(required);
+function optionalCounts(optional: readonly Edge[], undecided: number): OptionalEdges {
   const counts = new Map<string, number>();
-  for (const edge of uncovered)
-    if (!needed.has(edge)) counts.set(edge.action, (counts.get(edge.action) ?? 0) + 1);
-  return counts.size === 0 ? {} : { optional: Object.fromEntries(counts) };
+  for (const { action } of optional) counts.set(action, (counts.get(action) ?? 0) + 1);
+  return {
+    ...(counts.size === 0 ? {} : { optional: Object.fromEntries(counts) }),
+    ...(undecided === 0 ? {} : { stallUnchecked: undecided }),
+  };
 }

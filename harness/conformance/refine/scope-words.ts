@@ -18,17 +18,18 @@ export function scopeWords({ scope, specStates }: RefineResult): readonly string
  * `12 optional (Fence, Hear)`.
  */
 export function uncoveredWords(
-  result: Pick<RefineResult, 'excused' | 'optional' | 'scopes'>,
+  result: Pick<RefineResult, 'excused' | 'optional' | 'stallUnchecked' | 'scopes'>,
   count: (value: number) => string,
 ): readonly string[] {
-  const entries = (result.scopes ?? [result]).flatMap(({ optional = {} }) =>
-    Object.entries(optional),
-  );
+  const scopes = result.scopes ?? [result];
+  const entries = scopes.flatMap(({ optional = {} }) => Object.entries(optional));
+  const unchecked = scopes.reduce((sum, { stallUnchecked = 0 }) => sum + stallUnchecked, 0);
   const optional = entries.reduce((sum, [, edges]) => sum + edges, 0);
   const actions = [...new Set(entries.map(([action]) => action))].join(', ');
   const waived = result.excused - optional;
   return [
     ...(waived === 0 ? [] : [`${count(waived)} waived`]),
     ...(optional === 0 ? [] : [`${count(optional)} optional (${actions})`]),
+    ...(unchecked === 0 ? [] : [`${count(unchecked)} not checked for a stall`]),
   ];
 }

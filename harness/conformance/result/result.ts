@@ -285,7 +285,7 @@ export interface MissingEdge {
  * The result of refine: the exhaustive comparison of code and specification at small bounds, in
  * both directions.
  */
-export interface RefineResult extends Accounted {
+export interface RefineResult extends Accounted, OptionalEdges {
   readonly verdict: Verdict;
   readonly seconds: number;
   /** The configuration of the first scope. */
@@ -307,16 +307,19 @@ export interface RefineResult extends Accounted {
   readonly edges: number;
   readonly realised: number;
   readonly excused: number;
-  /**
-   * The uncovered edges that `requiredSteps` does not require, by action. With several scopes, each
-   * has its own.
-   */
-  readonly optional?: Readonly<Record<string, number>>;
   /** The edges that are neither covered nor waived; at most a few for each action. */
   readonly missing: readonly MissingEdge[];
   /** Warnings that do not change the verdict, such as `@spec` tags that name no definition. */
   readonly remarks?: readonly string[];
   readonly failure?: Failure;
+}
+
+/** The uncovered edges that `requiredSteps` does not require. Each scope has its own. */
+export interface OptionalEdges {
+  /** Their number, by action. */
+  readonly optional?: Readonly<Record<string, number>>;
+  /** Those that were not checked for a stall: the fairness is missing, or cannot be evaluated. */
+  readonly stallUnchecked?: number;
 }
 
 /** An edge that drive requested and the code could not take. */
@@ -342,7 +345,7 @@ export interface DriveResult extends Accounted {
   readonly failure?: Failure;
 }
 
-export interface CoverResult {
+export interface CoverResult extends OptionalEdges {
   /** States and edges of the specification's graph. */
   readonly states: number;
   readonly edges: number;
@@ -352,7 +355,6 @@ export interface CoverResult {
    * reached.
    */
   readonly excused: number;
-  readonly optional?: Readonly<Record<string, number>>;
   readonly unreached: number;
   /** The number of worlds explored, and of events tried in them. */
   readonly worlds: number;

@@ -90,7 +90,7 @@ export function refineAgain(
   const waivers = model.refine.waived ?? {};
   const { missing } = book.compare(spec, reached.keys(), symmetryOf(session, model.refine)?.twins);
   const [nearest] = requiredEdges(session, model, missing)
-    .filter(({ action }) => waivers[action] === undefined)
+    .required.filter(({ action }) => waivers[action] === undefined)
     .sort((a, b) => (reached.get(a.source) as number) - (reached.get(b.source) as number));
   if (nearest === undefined) return undefined;
   const events = walk.eventsTo(reached.get(nearest.source) as number);

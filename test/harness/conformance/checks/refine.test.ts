@@ -276,6 +276,14 @@ describe('if only fair steps are required', () => {
     expect(uncoveredWords(result, String)).toEqual([`${result.excused} optional (Call)`]);
   });
 
+  it('a scope without fairness says that it has not looked for a stall', () => {
+    const result = run({ model: { ...onlyFirst.model, requiredSteps: 'fair' } });
+    expect(uncoveredWords(result, String)).toEqual([
+      `${result.excused} optional (Call)`,
+      `${result.excused} not checked for a stall`,
+    ]);
+  });
+
   it('a fair step that the code never takes is a violation, unless its action is waived', () => {
     expect(fairly(onlyFirst, 'Call(c)').failure?.summary).toContain(
       'the code stalls: the fair action Call(c2) stays enabled',

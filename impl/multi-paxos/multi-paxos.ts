@@ -39,6 +39,8 @@ export interface MultiPaxosOptions {
    * A follower that lacks a chosen command stops voting when it holds this many votes; default 512.
    */
   readonly votesMax?: number;
+  /** A larger message or record is split into pieces; default and at most 16 MiB. */
+  readonly frameBytes?: number;
   /** For models: no server campaigns with a higher ballot. */
   readonly ballotMax?: number;
 }
@@ -68,7 +70,7 @@ export function multiPaxos(options: MultiPaxosOptions): Protocol {
     program: (node) => (servers.includes(node) ? server : client),
   };
   const shapes = { operations: operationShape, inputs: giveUp } satisfies Shapes;
-  const checked = inPieces(validated(protocol, shapes));
+  const checked = inPieces(validated(protocol, shapes), options.frameBytes);
   return withOptions(
     checked,
     { ...options, ...setting, retryTicks },
@@ -81,6 +83,7 @@ export function multiPaxos(options: MultiPaxosOptions): Protocol {
         'retryTicks',
         'retained',
         'votesMax',
+        'frameBytes',
         'ballotMax',
       ],
     },

@@ -12,13 +12,19 @@ import { createWorld } from '../../harness/simulation/start.ts';
 import type { World } from '../../harness/simulation/world.ts';
 import { cancelTimer, setTimer } from '../../impl/lib/effects.ts';
 import { inPieces } from '../../impl/lib/pieces/in-pieces.ts';
-import { join, split } from '../../impl/lib/pieces/pieces.ts';
+import { frameBytesMax, join, sizesFor, split } from '../../impl/lib/pieces/pieces.ts';
 import type { Effect, Envelope, Program, Protocol } from '../../impl/protocol.ts';
 
-property.prop([fc.anything({ withMap: true, withSet: true, withUnicodeString: true })], {
-  seed: 40,
-})('joined pieces are the value that was split', (value) => {
-  expect(join(split(value))).toEqual(value);
+property.prop(
+  [
+    fc.anything({ withMap: true, withSet: true, withUnicodeString: true }),
+    fc.constantFrom(64, 1024, 2 ** 24),
+  ],
+  {
+    seed: 40,
+  },
+)('joined pieces are the value that was split', (value, frameBytes) => {
+  expect(join(split(value, sizesFor(frameBytes)))).toEqual(value);
 });
 
 type Note = Envelope & { readonly text: string };
@@ -187,7 +193,7 @@ describe('the pieces of a record', () => {
 
   test('open as arrays of tokens too, as older data folders hold them', () => {
     const type = 'piece of a record';
-    const pieces = split([text]).map((piece, index, all) => ({
+    const pieces = split([text], sizesFor(frameBytesMax)).map((piece, index, all) => ({
       type,
       index,
       count: all.length,

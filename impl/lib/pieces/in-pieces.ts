@@ -16,11 +16,33 @@ import {
   sendInOrder,
   type Transfers,
 } from './piece-transfer.ts';
-import { exceedsPiece, isTooLarge, join, type Piece, split } from './pieces.ts';
+import {
+  exceedsPiece,
+  frameBytesMax,
+  isTooLarge,
+  join,
+  type Piece,
+  type PieceSizes,
+  sizesFor,
+  split,
+} from './pieces.ts';
 import { escaped, needsEscape, transferTimerOf, unescaped } from './timer-names.ts';
 
-export function inPieces<P extends Protocol>(protocol: P): P {
-  const programs = new Map(protocol.nodes.map((node) => [node, wrapped(protocol.program(node))]));
+const frameBytesMin = 1024;
+
+/**
+ * With a smaller frame than the runtime's, a small store reaches the pieces. Throws RangeError if
+ * `frameBytes` is out of range.
+ */
+export function inPieces<P extends Protocol>(protocol: P, frameBytes = frameBytesMax): P {
+  if (!(Number.isInteger(frameBytes) && frameBytes >= frameBytesMin && frameBytes <= frameBytesMax))
+    throw new RangeError(
+      `frameBytes must be a whole number from ${frameBytesMin} to ${frameBytesMax}`,
+    );
+  const sizes = sizesFor(frameBytes);
+  const programs = new Map(
+    protocol.nodes.map((node) => [node, wrapped(protocol.program(node), sizes)]),
+  );
   return { ...protocol, program: (node) => programs.get(node) ?? protocol.program(node) };
 }
 
@@ -33,18 +55,23 @@ type Answer = Step<State> | undefined;
 
 const noTransfers: Transfers = { outgoing: new Map(), incoming: new Map() };
 
-function wrapped(program: Program<State>): Program<State> {
+function wrapped(program: Program<State>, sizes: PieceSizes): Program<State> {
+  const step = (state: State, handler: (own: State) => Answer): Answer => {
+    const { own, transfers } = partsOf(state);
+    const answer = handler(own);
+    return answer && afterStep(answer, transfers, sizes);
+  };
   const result: Program<State> = {
     ...program,
     start: (self, records, files, now) =>
-      afterStep(program.start(self, joinRecords(records).whole, files, now), noTransfers),
+      afterStep(program.start(self, joinRecords(records).whole, files, now), noTransfers, sizes),
     receive(state, message, now) {
       if (!isTransferMessage(message))
         return step(state, (own) => program.receive(own, message, now));
       const { own, transfers } = partsOf(state);
-      const received = receiveTransfer(transfers, message);
+      const received = receiveTransfer(transfers, message, sizes);
       const answer = received.whole && program.receive(own, received.whole, now);
-      const after = afterStep(answer ?? { state: own, effects: [] }, received.transfers);
+      const after = afterStep(answer ?? { state: own, effects: [] }, received.transfers, sizes);
       return { state: after.state, effects: [...received.effects, ...after.effects] };
     },
     timeout(state, timer, now) {
@@ -67,15 +94,10 @@ function wrapped(program: Program<State>): Program<State> {
     result.compacted = (self, records) => {
       // The runtime may compact between two pieces of a record. The rest of it is still to come.
       const { whole, unfinished } = joinRecords(records);
-      return [...(program.compacted?.(self, whole) ?? whole).flatMap(splitRecord), ...unfinished];
+      const kept = program.compacted?.(self, whole) ?? whole;
+      return [...kept.flatMap((record) => splitRecord(record, sizes)), ...unfinished];
     };
   return result;
-}
-
-function step(state: State, handler: (own: State) => Answer): Answer {
-  const { own, transfers } = partsOf(state);
-  const answer = handler(own);
-  return answer && afterStep(answer, transfers);
 }
 
 function partsOf(state: State): { readonly own: State; readonly transfers: Transfers } {
@@ -89,15 +111,19 @@ function stateOf(own: State, transfers: Transfers): State {
   return isIdle ? own : { ...own, pieceTransfers: transfers };
 }
 
-function afterStep(answer: Step<State>, before: Transfers): Step<State> {
-  if (before === noTransfers && !isTooLarge(answer.effects) && !answer.effects.some(needsEscape))
+function afterStep(answer: Step<State>, before: Transfers, sizes: PieceSizes): Step<State> {
+  if (
+    before === noTransfers &&
+    !isTooLarge(answer.effects, sizes) &&
+    !answer.effects.some(needsEscape)
+  )
     return answer;
   let transfers = before;
   const effects = answer.effects.flatMap((effect): readonly Effect[] => {
     if (effect.kind === 'persist')
-      return splitRecord(effect.record).map((record) => ({ kind: 'persist', record }));
+      return splitRecord(effect.record, sizes).map((record) => ({ kind: 'persist', record }));
     if (effect.kind !== 'send') return [escaped(effect)];
-    const sent = sendInOrder(transfers, effect.message);
+    const sent = sendInOrder(transfers, effect.message, sizes);
     transfers = sent.transfers;
     return sent.effects;
   });
@@ -116,10 +142,10 @@ interface PieceRecord {
  * A record is split well before it fills a frame, because flat pieces encode much faster than a
  * large nested snapshot.
  */
-function splitRecord(record: unknown): readonly unknown[] {
-  if (!exceedsPiece(record)) return [record];
+function splitRecord(record: unknown, sizes: PieceSizes): readonly unknown[] {
+  if (!exceedsPiece(record, sizes)) return [record];
   const type = 'piece of a record';
-  return split(record).map(
+  return split(record, sizes).map(
     (piece, index, all): PieceRecord => ({ type, index, count: all.length, piece: packed(piece) }),
   );
 }

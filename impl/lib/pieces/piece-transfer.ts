@@ -9,7 +9,7 @@
  */
 
 import type { Effect, Envelope, NodeId } from '../../protocol.ts';
-import { checksumOf, isTooLarge, join, type Piece, split } from './pieces.ts';
+import { checksumOf, isTooLarge, join, type Piece, type PieceSizes, split } from './pieces.ts';
 import { transferTimer } from './timer-names.ts';
 
 /** `id` is the checksum of the whole message. A probe is an empty piece with the index `count`. */
@@ -67,13 +67,17 @@ export function isTransferMessage(message: Envelope): message is PieceMessage | 
 }
 
 /** Sends any message, behind those that wait for its destination. */
-export function sendInOrder(transfers: Transfers, message: Envelope): TransferStep {
+export function sendInOrder(
+  transfers: Transfers,
+  message: Envelope,
+  sizes: PieceSizes,
+): TransferStep {
   const { source, dest } = message;
   const current = transfers.outgoing.get(dest);
-  const isLarge = isTooLarge(message);
+  const isLarge = isTooLarge(message, sizes);
   if (current === undefined) {
     if (!isLarge) return { transfers, effects: [{ kind: 'send', message }] };
-    const pieces = split(message);
+    const pieces = split(message, sizes);
     const first = { source, id: checksumOf(pieces), pieces, index: 0, probes: 0 };
     return sendPiece(transfers, dest, { ...first, waiting: [], hasLargeWaiting: false });
   }
@@ -120,10 +124,11 @@ function abandon(transfers: Transfers, dest: NodeId): Transfers {
 export function receiveTransfer(
   transfers: Transfers,
   message: PieceMessage | PieceAck,
+  sizes: PieceSizes,
 ): TransferStep {
   return message.type === 'MessagePiece'
     ? receivePiece(transfers, message)
-    : receiveAck(transfers, message);
+    : receiveAck(transfers, message, sizes);
 }
 
 function receivePiece(transfers: Transfers, message: PieceMessage): TransferStep {
@@ -145,7 +150,11 @@ function receivePiece(transfers: Transfers, message: PieceMessage): TransferStep
   return { ...step, whole: join(pieces) as Envelope };
 }
 
-function receiveAck(transfers: Transfers, { source: peer, id, held }: PieceAck): TransferStep {
+function receiveAck(
+  transfers: Transfers,
+  { source: peer, id, held }: PieceAck,
+  sizes: PieceSizes,
+): TransferStep {
   const current = transfers.outgoing.get(peer);
   if (current?.id !== id) return { transfers, effects: [] };
   // A late acknowledgement changes nothing, and neither does a late 0 while the first piece is
@@ -158,7 +167,7 @@ function receiveAck(transfers: Transfers, { source: peer, id, held }: PieceAck):
   let after = abandon(transfers, peer);
   const effects: Effect[] = [{ kind: 'cancelTimer', timer: transferTimer(peer) }];
   for (const message of isLost ? [] : current.waiting) {
-    const sent = sendInOrder(after, message);
+    const sent = sendInOrder(after, message, sizes);
     after = sent.transfers;
     effects.push(...sent.effects);
   }

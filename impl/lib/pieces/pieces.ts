@@ -18,17 +18,27 @@ export type Piece = readonly Token[];
  * much for a header.
  */
 const tokenBytes = 24;
-/** A larger value is split. The runtime's frame carries 16 MiB. */
-const wholeBytesMax = 15 << 20;
-const pieceBytesMax = 4 << 20;
-const textLengthMax = 1 << 20;
+/** The runtime's frame. */
+export const frameBytesMax = 16 << 20;
 
-export function isTooLarge(value: unknown): boolean {
+export interface PieceSizes {
+  /** A larger message is split. */
+  readonly wholeBytesMax: number;
+  readonly pieceBytesMax: number;
+  readonly textLengthMax: number;
+}
+
+export function sizesFor(frameBytes: number): PieceSizes {
+  const unit = frameBytes >> 4;
+  return { wholeBytesMax: 15 * unit, pieceBytesMax: 4 * unit, textLengthMax: unit };
+}
+
+export function isTooLarge(value: unknown, { wholeBytesMax }: PieceSizes): boolean {
   return roomAfter(value, wholeBytesMax) < 0;
 }
 
 /** Whether `split` would make several pieces of the value. */
-export function exceedsPiece(value: unknown): boolean {
+export function exceedsPiece(value: unknown, { pieceBytesMax }: PieceSizes): boolean {
   return roomAfter(value, pieceBytesMax) < 0;
 }
 
@@ -51,10 +61,13 @@ function sizeOf(token: unknown): number {
   return tokenBytes + (typeof token === 'string' ? 3 * token.length : 0);
 }
 
-export function split(value: unknown): readonly Piece[] {
+export function split(
+  value: unknown,
+  { pieceBytesMax, textLengthMax }: PieceSizes,
+): readonly Piece[] {
   const pieces: Token[][] = [];
   let room = 0;
-  flatten(value, (token) => {
+  flatten(value, textLengthMax, (token) => {
     if (sizeOf(token) > room) {
       pieces.push([]);
       room = pieceBytesMax;
@@ -65,16 +78,20 @@ export function split(value: unknown): readonly Piece[] {
   return pieces;
 }
 
-function flatten(value: unknown, emit: (token: Token) => void): void {
-  const container = containerOf(value);
+function flatten(value: unknown, textLengthMax: number, emit: (token: Token) => void): void {
+  const container = containerOf(value, textLengthMax);
   if (container === undefined) return emit(value as Token);
   const [kind, parts] = container;
   emit([kind, parts.length]);
-  for (const part of parts) flatten(part, emit);
+  for (const part of parts) flatten(part, textLengthMax, emit);
 }
 
-function containerOf(value: unknown): readonly [Kind, readonly unknown[]] | undefined {
-  if (typeof value === 'string' && value.length > textLengthMax) return ['text', slicesOf(value)];
+function containerOf(
+  value: unknown,
+  textLengthMax: number,
+): readonly [Kind, readonly unknown[]] | undefined {
+  if (typeof value === 'string' && value.length > textLengthMax)
+    return ['text', slicesOf(value, textLengthMax)];
   if (typeof value !== 'object' || value === null) return undefined;
   if (Array.isArray(value)) return ['array', value];
   if (value instanceof Set) return ['set', [...value]];
@@ -83,7 +100,7 @@ function containerOf(value: unknown): readonly [Kind, readonly unknown[]] | unde
 }
 
 /** Surrogate pairs stay together: the runtime encodes half of one slowly. */
-function slicesOf(text: string): readonly string[] {
+function slicesOf(text: string, textLengthMax: number): readonly string[] {
   const slices: string[] = [];
   for (let from = 0; from < text.length; ) {
     const end = from + textLengthMax;

@@ -26,6 +26,8 @@ interface Setting {
    * period of whole states.
    */
   readonly labels: number;
+  /** After those labels, each replica only types two letters and deletes them again. */
+  readonly isTyping?: boolean;
 }
 
 /** The period of every timer of a small store. */
@@ -43,15 +45,22 @@ function load({
   state,
   random,
   sequence,
+  calls,
   now,
 }: SoakClientView<Setting>): Operation | undefined {
   const replica = state<Replica>(client);
   if (replica?.incarnation === undefined) return undefined;
   if (sequence < setting.labels)
     return { type: 'update', object: 'labels', update: { type: 'add', elem: `label ${sequence}` } };
-  if (random.chance(0.2)) return { type: 'read', object: random.pick(Object.keys(schema)) };
   const text = replica.store.objects.get('text') as Rga;
   const dots = visibleDots(text);
+  if (setting.isTyping) {
+    const last = dots.findLast((dot) => dot.startsWith(`${client}#`));
+    const insert = { type: 'insert', after: last ?? root, elem: 'x' };
+    const update = last && calls % 4 >= 2 ? { type: 'delete', target: last } : insert;
+    return { type: 'update', object: 'text', update };
+  }
+  if (random.chance(0.2)) return { type: 'read', object: random.pick(Object.keys(schema)) };
   // A deleted element stays while it has descendants, so the tree is kept two levels deep.
   const parents = [root, ...dots.filter((dot) => text.get(dot)?.parent === root)];
   const amount = 1 + random.below(3);
@@ -130,7 +139,12 @@ export const soak = defineSoak({
     extended: true,
     build: ({ schema: types, replicas, ...options }) => crdts(types, replicas, options),
   },
-  growth: { servers: { bytes: 2, why: 'every message to a peer has a version vector' } },
+  growth: {
+    servers: { bytes: 2, why: 'every message to a peer has a version vector' },
+    'stored data': {
+      setting: (drawn, factor) => ({ ...drawn, labels: 60 * factor, isTyping: true }),
+    },
+  },
   bounds: {
     // A replica answers at once, as soon as it has an incarnation.
     recoveryTicks: thinkTicks + 2,

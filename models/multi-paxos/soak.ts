@@ -13,6 +13,7 @@ interface Setting {
   readonly servers: number;
   readonly keys: number;
   readonly retained: number;
+  readonly frameBytes?: number;
 }
 
 interface Memory {
@@ -44,8 +45,8 @@ export const soak = defineSoak<Setting, Memory>({
       retained: fc.constantFrom(2, 16),
     }),
   memory: () => ({}),
-  cluster: (setting) =>
-    multiPaxos({ servers: serversOf(setting), clients, retained: setting.retained, votesMax: 16 }),
+  cluster: ({ servers, keys: _, ...limits }) =>
+    multiPaxos({ servers: nodeNames('s', servers), clients, votesMax: 16, ...limits }),
   load({ setting, random, sequence, last }) {
     const key = random.pick(keysOf(setting));
     const seen = last?.outcome?.type === 'ok' ? last.outcome.output : null;
@@ -75,6 +76,8 @@ export const soak = defineSoak<Setting, Memory>({
       return (later) => statesOf(later).every(({ applied }) => applied >= slot);
     },
   },
+  // The small store fits into a frame, and the large one needs pieces.
+  growth: { 'stored data': { setting: (drawn) => ({ ...drawn, keys: 1, frameBytes: 8192 }) } },
   bounds: {
     recoveryTicks: failoverTicks,
     failoverTicks,

@@ -18,7 +18,6 @@ export const replayedSetting: Setting = {
   servers: ['s1', 's2', 's3', 's4', 's5'],
   voters: ['s1', 's2', 's3'],
   clients: ['c1', 'c2'],
-  attemptsMax: 6,
   segments: 2,
   segmentFrames: 8,
   frameBytes: 512,

@@ -28,7 +28,7 @@ export const limits = (fc: FastCheck) => ({
 
 /** One name is a prefix of another, and their order is not alphabetical. */
 export function settingFor({ voters, servers, isLarge, ...rest }: Drawn): Setting {
-  const names = ['s10', ...nodeNames('s', servers - 1)];
+  const names = [...new Set(['s10', ...nodeNames('s', servers)])].slice(0, servers);
   const large = isLarge
     ? { frameBytes: 128, segmentFrames: 24, pieceBytes: 8, chunkBytes: 120 }
     : {};

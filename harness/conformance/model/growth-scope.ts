@@ -21,6 +21,9 @@ export const growthCosts = [
   'state',
   'recovery',
   'timeout',
+  'silence',
+  'loss',
+  'unanswered',
 ] as const;
 
 export type GrowthCost = (typeof growthCosts)[number];
@@ -52,6 +55,18 @@ export interface GrowthRule<Setting = unknown> {
   readonly recovery?: number;
   /** The longest timer that is set without a fault. */
   readonly timeout?: number;
+  /**
+   * The mean wait of the median server for the next message from another node's timer, such as a
+   * probe or a heartbeat. Its crash can stay unnoticed for that long.
+   */
+  readonly silence?: number;
+  /**
+   * The time that one lost message of each type adds when a server catches up. Less than
+   * `recoveryTicks` counts as that bound. It needs `stress.convergence`.
+   */
+  readonly loss?: number;
+  /** The share of restarted clients whose first call ends as `info`, without a fault. */
+  readonly unanswered?: number;
   /** The reason for these exponents. */
   readonly why?: string;
   /** The setting for the factor 1 or 8. If the two differ, the check enlarges nothing else. */

@@ -15,6 +15,7 @@ import type { SoakFailure, SoakGrowth } from '../../result/soak-result.ts';
 import { grownParts, rounded } from '../explain.ts';
 import { sampleSizes } from '../measures.ts';
 import { isWaiver, lastingFaultsOf, type Plan } from '../plan.ts';
+import { experiments } from './experiments.ts';
 import {
   type Enlarged,
   largeFactor,
@@ -31,10 +32,19 @@ import { type Measurement, Trial } from './trial.ts';
  * The default exponents. A step may loop over all nodes. A cost that is left out is not compared.
  */
 const defaults: Readonly<Record<GrowthSize, GrowthRule>> = {
-  clients: { ticks: 0, steps: 0, bytes: 0, reads: 1, state: 1, recovery: 1 },
-  servers: { ticks: 0, steps: 1, bytes: 1, reads: 1, state: 2, recovery: 1 },
+  clients: { ticks: 0, steps: 0, bytes: 0, reads: 1, state: 1, recovery: 1, unanswered: 0 },
+  servers: {
+    ticks: 0,
+    steps: 1,
+    bytes: 1,
+    reads: 1,
+    state: 2,
+    recovery: 1,
+    silence: 0,
+    unanswered: 0,
+  },
   'operation size': { ticks: 1, steps: 1, bytes: 1, reads: 0, state: 1 },
-  'stored data': { ticks: 0, steps: 0, bytes: 0, reads: 0, state: 1, recovery: 1 },
+  'stored data': { ticks: 0, steps: 0, bytes: 0, reads: 0, state: 1, recovery: 1, loss: 0 },
   'past outages': { ticks: 0, steps: 0, bytes: 0, reads: 0, state: 0, recovery: 0, timeout: 0 },
   'outage length': { state: 0 },
 };
@@ -50,7 +60,13 @@ const enlargers: Partial<Record<GrowthSize, (plan: Plan, factor: number) => Enla
 const storingSuccesses = 60;
 const outages = 3;
 /** Smaller costs count as these, since a factor on next to nothing is no growth. */
-const floors: Partial<Record<GrowthCost, number>> = { bytes: 20, reads: 5, state: 200 };
+const floors: Partial<Record<GrowthCost, number>> = {
+  bytes: 20,
+  reads: 5,
+  state: 200,
+  silence: 1,
+  unanswered: 0.1,
+};
 
 const overBudget = 'a run used up its budget of events';
 
@@ -81,7 +97,10 @@ export class GrowthCheck {
   #check(size: GrowthSize, rule: GrowthRule): void {
     try {
       if (size === 'outage length') this.#duringFaults(rule);
-      else this.#compare(size, rule, this.#at(size, rule, 1), this.#at(size, rule, largeFactor));
+      else {
+        const small = this.#at(size, rule);
+        this.#compare(size, rule, small, this.#at(size, rule, small));
+      }
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
       if (error instanceof ProgramError) this.#fail(size, reason, []);
@@ -109,7 +128,9 @@ export class GrowthCheck {
     return { ...enlarged, trial };
   }
 
-  #at(size: GrowthSize, rule: GrowthRule, factor: number): Measurement {
+  /** Measures the small run, or with its result the same costs of the large one. */
+  #at(size: GrowthSize, rule: GrowthRule, small?: Measurement): Measurement {
+    const factor = small === undefined ? 1 : largeFactor;
     const { trial, plan, problem } = this.#start(size, rule, factor);
     if (size === 'stored data' && !trial.serve(storingSuccesses * factor))
       throw new NoSuchSize('too few calls succeed');
@@ -120,12 +141,14 @@ export class GrowthCheck {
     const measured = trial.measure();
     const lack = problem?.() ?? (factor === 1 && measured.successes === 0 && 'no call succeeds');
     if (lack) throw new NoSuchSize(lack);
-    const recovery = rule.recovery === undefined ? 0 : trial.outage(Math.ceil(plan.ticks / 4));
+    const costs = { ...measured.costs };
+    for (const [cost, experiment] of experiments)
+      if ((small?.costs ?? rule)[cost] !== undefined) costs[cost] = experiment(trial, this.#plan);
     if (trial.session.isExhausted) {
       if (factor > 1) this.#exhausted(size);
       throw new NoSuchSize(overBudget);
     }
-    return { ...measured, costs: { ...measured.costs, recovery } };
+    return { ...measured, costs };
   }
 
   /**

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../../../../impl/protocol.ts';
 import type { SoakClientView, SoakScope } from '../../model/soak-scope.ts';
-import { type Plan, planOf } from '../plan.ts';
+import { type Plan, planOf, resolved } from '../plan.ts';
 import { isRecord, optionsOf } from '../stress/options.ts';
 import { builderOf } from '../stress/stress-plan.ts';
 
@@ -108,7 +108,17 @@ export function withServers(plan: Plan, factor: number): Enlarged {
   const [largest] = larger.sort((a, b) => b.servers.length - a.servers.length);
   if (largest === undefined || largest.servers.length <= plan.servers.length)
     throw new NoSuchSize('no number in the setting adds servers');
-  return { plan: factor === 1 ? plan : largest };
+  return { plan: withoutJitter(factor === 1 ? plan : largest) };
+}
+
+/** Jitter pulls apart nodes that act in step, which a fast and even network does not. */
+function withoutJitter(plan: Plan): Plan {
+  const { delayTicks = [0.5, 1] } = plan.model.soak;
+  const ticksOf: SoakScope['delayTicks'] = (message, setting) => {
+    const ticks = resolved(delayTicks, message, setting);
+    return typeof ticks === 'number' ? ticks : (ticks[0] + ticks[1]) / 2;
+  };
+  return withSoak(plan, { delayTicks: ticksOf });
 }
 
 const copiesInOperation = 16;

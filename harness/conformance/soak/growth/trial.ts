@@ -2,7 +2,7 @@
  * One run of a growth check. It checks no property: it counts events, bytes and reads on the
  * simulated clock.
  */
-import type { Program, Step } from '../../../../impl/protocol.ts';
+import type { Effect, Program, Step } from '../../../../impl/protocol.ts';
 import type { GrowthCost } from '../../model/growth-scope.ts';
 import { frequentMessages } from '../explain.ts';
 import { beginLastingFault } from '../lasting-fault.ts';
@@ -14,7 +14,7 @@ import { isRecord } from '../stress/options.ts';
 import { withoutChecks } from '../stress/stress-plan.ts';
 
 export interface Measurement {
-  readonly costs: Partial<Record<GrowthCost, number>>;
+  readonly costs: Partial<Record<GrowthCost, number | undefined>>;
   readonly successes: number;
   readonly sizes: Sizes;
   /** The most frequent messages, in lines of a report. */
@@ -32,6 +32,8 @@ const lagTicks = 5;
 
 export class Trial {
   readonly session: Session;
+  /** Sees the effects of each timer. */
+  onTimeout: ((effects: readonly Effect[]) => void) | undefined;
   /** Undefined outside a measurement. */
   #reads: number | undefined;
 
@@ -46,7 +48,7 @@ export class Trial {
   /** Runs until there have been so many further successes. Returns whether there were. */
   serve(successes: number): boolean {
     const phase = this.session.meter.begin('calm');
-    this.#until(() => phase.successes >= successes, Math.max(1, successes / successesMin));
+    this.until(() => phase.successes >= successes, Math.max(1, successes / successesMin));
     return phase.successes >= successes;
   }
 
@@ -59,7 +61,7 @@ export class Trial {
     driver.timerTicksMax = 0;
     const isLong = (): boolean =>
       session.now - phase.from >= plan.ticks || driver.events - first >= eventsEnough;
-    this.#until(() => phase.successes >= successesMin && isLong());
+    this.until(() => phase.successes >= successesMin && isLong());
     const each = (total: number): number => total / Math.max(1, phase.successes);
     const sizes = sampleSizes(session).stateGrowth;
     const costs = {
@@ -84,7 +86,7 @@ export class Trial {
     session.advance(ticks);
     driver.network.heal();
     const phase = meter.begin('recovery');
-    this.#until(() => phase.successes > 0);
+    this.until(() => phase.successes > 0);
     return Math.max(session.now - phase.from, limitOf(plan, 'recoveryTicks') ?? plan.ticks);
   }
 
@@ -104,7 +106,8 @@ export class Trial {
     network.release();
   }
 
-  #until(isDone: () => boolean, patience = 1): void {
+  /** Waits for the condition, within a budget of events and of time. */
+  until(isDone: () => boolean, patience = 1): void {
     const { session } = this;
     const limit = session.driver.events + Math.min(patience, 3) * eventsMax;
     const ticks = patience * phasesMax * session.plan.ticks;
@@ -122,10 +125,11 @@ export class Trial {
     const counted = (name: 'receive' | 'timeout' | 'call' | 'input' | 'synced') => {
       const handler = program[name]?.bind(program) as Handler | undefined;
       const wrapped: Handler = (state, ...rest) => {
-        if (this.#reads === undefined || !isRecord(state)) return handler?.(state, ...rest);
-        const proxy = new Proxy(state, { get });
-        const step = handler?.(proxy, ...rest);
-        return step?.state === proxy ? { ...step, state } : step;
+        const isCounted = this.#reads !== undefined && isRecord(state);
+        const given = isCounted ? new Proxy(state, { get }) : state;
+        const step = handler?.(given, ...rest);
+        if (name === 'timeout') this.onTimeout?.(step?.effects ?? []);
+        return step && isCounted && step.state === given ? { ...step, state } : step;
       };
       return [name, { value: wrapped }] as const;
     };

@@ -10,7 +10,7 @@ import { mutants } from './mutants.ts';
 import { swimSteps, swimTimed } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
-import { probingIndirectly, returning, watching } from './scopes.ts';
+import { leaving, probingIndirectly, returning, watching } from './scopes.ts';
 import { clock, clockFaults, incarnationBound, settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { anything, goodbye, settled } from './workload.ts';
@@ -58,8 +58,8 @@ export const model = defineModel({
     eventsMax: 500,
     settled,
   },
-  // One node watches the other, which refutes it once, ...
   requiredSteps: 'fair',
+  // One node watches the other, which refutes it once, ...
   refine: {
     ...small,
     config: 'MCSwimCodeRefine.cfg',
@@ -72,7 +72,7 @@ export const model = defineModel({
     {
       ...small,
       config: 'MCSwimCodeRefineLeave.cfg',
-      protocol: returning,
+      protocol: leaving,
       workload: goodbye,
       faults: [],
       crashesMax: 0,

@@ -3,7 +3,7 @@
 import type { Effect, Protocol } from 'lockstep/model';
 import { failureDetector } from '../../impl/failure-detector/failure-detector.ts';
 
-const group = (nodes: readonly string[], incarnationMax: number) =>
+const group = (nodes: readonly string[], incarnationMax: number, limits = {}) =>
   failureDetector({
     nodes,
     seeds: ['a'],
@@ -12,6 +12,7 @@ const group = (nodes: readonly string[], incarnationMax: number) =>
     numbers: 1,
     copies: 0,
     incarnationMax,
+    ...limits,
   });
 
 /** One node probes, and the others only answer. */
@@ -46,5 +47,9 @@ function withCutLink(protocol: Protocol): Protocol {
 }
 
 export const watching = watchedBy('a', group(['a', 'b'], 2));
+export const leaving = watchedBy(
+  'a',
+  group(['a', 'b'], 1, { windowBeats: 2, doubtMax: 2, numbers: 2, copies: 2 }),
+);
 export const returning = watchedBy('a', group(['a', 'b'], 1));
 export const probingIndirectly = withCutLink(watchedBy('a', group(['a', 'b', 'c'], 2)));

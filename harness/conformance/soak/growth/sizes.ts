@@ -113,7 +113,7 @@ export function withServers(plan: Plan, factor: number): Enlarged {
 
 /** Jitter pulls apart nodes that act in step, which a fast and even network does not. */
 function withoutJitter(plan: Plan): Plan {
-  const { delayTicks = [0.5, 1] } = plan.model.soak;
+  const { delayTicks = [0.5, 1] as const } = plan.model.soak;
   const ticksOf: SoakScope['delayTicks'] = (message, setting) => {
     const ticks = resolved(delayTicks, message, setting);
     return typeof ticks === 'number' ? ticks : (ticks[0] + ticks[1]) / 2;

@@ -78,7 +78,10 @@ function client(flaw: Flaw, servers: readonly string[]): Program<Node, Message, 
     timeout: (state) =>
       state.attempts < attemptsMax
         ? ask({ ...state, turn: state.turn + 1 })
-        : { state: { ...state, attempts: 0 }, effects: [complete({ type: 'info' })] },
+        : {
+            state: { ...state, attempts: 0 },
+            effects: [complete({ type: 'info', reason: 'no answer' })],
+          },
     receive: (state) =>
       state.attempts === 0
         ? undefined

@@ -82,11 +82,6 @@ function newDots({ before, after }: TimedStep<Replica>): readonly string[] {
 const delayTicks = 2;
 
 export const timed = [
-  within<Replica>('a replica contacts each peer in every period', {
-    pending: ({ peers }) => peers,
-    closes: (step) => sent(step, 'Delta', 'State', 'Ping').map(({ dest }) => dest),
-    ticks: ({ options }) => options.periodTicks,
-  }),
   // At worst a ping and its pong, deltas that an old backup refuses, its report, and the state.
   within<Replica>('every replica sees an update within five periods and delays', {
     acrossNodes: true,

@@ -197,7 +197,8 @@ export function timed({ heartbeatTicks, electionTicks }: Timeouts): readonly Tim
     within<Server>('a leader that hears no follower steps down within twice electionTicks', {
       ...rule,
       pending: isLeader,
-      closes: (step) => received(step, 'Alive') !== undefined,
+      closes: ({ event, before }) =>
+        event.type === 'deliver' && before?.setting.servers.includes(event.message.source) === true,
       ticks: 2 * electionTicks,
     }),
     within<Server>('a server without a leader campaigns, whatever its rivals do', {

@@ -181,7 +181,10 @@ async function compareOne(
   const result =
     verdict === undefined ? found : { ...found, verdict, exitCode: exitCodes[verdict] };
   const remarks = [...new Set(caveats.map(({ remark }) => remark)), ...kept];
-  return { target, tlc: { ...result, ...withExpectation(result, expected) }, ...compared, remarks };
+  // A checkpoint of TLC does not have the number of generated states.
+  const isResumed = typed.words.includes('-recover') && expected && 'generated' in expected;
+  const wanted = isResumed ? { ...expected, generated: result.generated } : expected;
+  return { target, tlc: { ...result, ...withExpectation(result, wanted) }, ...compared, remarks };
 }
 
 async function compareWithEngine(

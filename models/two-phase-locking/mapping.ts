@@ -138,13 +138,17 @@ function accessed({ before, after }: MappingContext, tx: Tx, access: Access): Ma
   const { keys } = settingOf(before);
   const isRead = access.type === 'read' || access.type === 'scan';
   const wanted = new Set(access.type === 'scan' ? keysIn(keys, access) : [access.key]);
-  const { locks } = storeNode(before).state as Store;
+  const { locks, transactions } = storeNode(before).state as Store;
   const isNew = (key: Key): boolean => isMissing(lockOn(locks, tx, key), isRead ? 'read' : 'write');
   if (![...wanted].some(isNew)) return stutter;
-  const transaction = store.transactions.get(tx);
-  if (transaction === undefined) return ['BreakDeadlock', tx, isRead ? 'read' : 'write', wanted];
-  if (transaction.waits !== null) return ['Wait', tx, isRead ? 'read' : 'write', wanted];
-  return isRead ? ['Read', tx, wanted] : ['Write', tx, access.key];
+  const mode = isRead ? 'read' : 'write';
+  const aborts = [...transactions.keys()]
+    .filter((one) => !store.transactions.has(one))
+    .map(() => ['BreakDeadlock', tx, mode, wanted] as const);
+  const waits = store.transactions.get(tx)?.waits;
+  if (waits === undefined) return aborts;
+  if (waits !== null) return [...aborts, ['Wait', tx, mode, wanted]];
+  return [...aborts, isRead ? ['Read', tx, wanted] : ['Write', tx, access.key]];
 }
 
 export function storeNode({ nodes }: World): NodeWorld {

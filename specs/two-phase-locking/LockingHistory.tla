@@ -41,10 +41,8 @@ HistoryNext ==
             /\ UNCHANGED done
        \/ (\E k \in Key : Write(t, k)) /\ UNCHANGED history
        \/ (\E a \in Access : Wait(t, a[1], a[2])) /\ UNCHANGED history
-       \/ /\ \/ \E a \in Access : BreakDeadlock(t, a[1], a[2])
-             \/ Abort(t)
-          /\ reads' = ReadsAfter(t, {})
-          /\ UNCHANGED done
+       \* Every step of BreakDeadlock or Expire is also one of Abort.
+       \/ Abort(t) /\ reads' = ReadsAfter(t, {}) /\ UNCHANGED done
        \/ Commit(t) /\ reads' = ReadsAfter(t, reads[t]) /\ done' = done \cup {t}
   \/ /\ Crash
      /\ reads' = [t \in Tx |-> IF t \in done THEN reads[t] ELSE {}]

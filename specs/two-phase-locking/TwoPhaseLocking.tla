@@ -10,9 +10,9 @@
 (* gaps between the keys that it finds, and no transaction can insert a    *)
 (* phantom.                                                                *)
 (*                                                                         *)
-(* A transaction that would close a cycle in the wait-for graph is aborted *)
-(* instead; WoundWait.tla has the alternative.  A client may fail at any   *)
-(* time, so the store has an idle timeout (Expire).                        *)
+(* A request that would close a cycle in the wait-for graph aborts one of  *)
+(* its members; WoundWait.tla has the alternative.  A client may fail at   *)
+(* any time, so the store has an idle timeout (Expire).                    *)
 (*                                                                         *)
 (* Not here: values, and what is read (LockingHistory.tla has it), and the *)
 (* messages between clients and the store.  A transaction that was aborted *)
@@ -107,10 +107,16 @@ Ahead(q, r) ==
 
 WaitsFor(q, r) == Holders(r) \cup Ahead(q, r)
 
-\* There are transactions that each wait for another one among them.
-Deadlocked(q) ==
-  \E D \in SUBSET {r.tx : r \in Elements(q)} \ {{}} :
-    \A r \in Elements(q) : r.tx \in D => WaitsFor(q, r) \cap D # {}
+\* Each transaction in D waits for another one in D, and is waited for by one.
+IsCycle(q, D) ==
+  LET members == {r \in Elements(q) : r.tx \in D}
+  IN  /\ \A r \in members : WaitsFor(q, r) \cap D # {}
+      /\ D \subseteq UNION {WaitsFor(q, r) : r \in members}
+
+Cycles(q) ==
+  {D \in SUBSET {r.tx : r \in Elements(q)} \ {{}} : IsCycle(q, D)}
+
+Deadlocked(q) == Cycles(q) # {}
 
 ClosesCycle(r) == Deadlocked(Queued(r))
 
@@ -171,14 +177,16 @@ Wait(t, mode, keys) ==
   /\ queue' = Queued(r)
   /\ UNCHANGED <<up, log, shared, exclusive, crashes>>
 
-\* The request would close a cycle, so its transaction is aborted.
+\* The request would close a cycle, so some transaction on it is aborted.  If
+\* that is not t, then t makes its request again.
 BreakDeadlock(t, mode, keys) ==
   LET r == LockRequest(t, mode, keys) IN
   /\ CanStep(t)
   /\ ClosesCycle(r)
-  /\ shared' = SharedAfter(t)
-  /\ exclusive' = ExclusiveAfter(t)
-  /\ queue' = QueueAfter(t)
+  /\ \E victim \in UNION Cycles(Queued(r)) :
+       /\ shared' = SharedAfter(victim)
+       /\ exclusive' = ExclusiveAfter(victim)
+       /\ queue' = QueueAfter(victim)
   /\ UNCHANGED <<up, log, crashes>>
 
 (***************************************************************************)

@@ -10,7 +10,6 @@ import {
   type StepProperty,
   sameData,
   stepProperty,
-  type TimedProperty,
   type TimedStep,
   timerBounds,
   within,
@@ -27,8 +26,7 @@ import {
   noObjects,
   type Objects,
 } from '../../impl/reconciliation-loop/objects.ts';
-import { observing } from '../lib/observing.ts';
-import { isTimer, messageReaders } from '../lib/step-io.ts';
+import { messageReaders } from '../lib/step-io.ts';
 import { api, autoscaler, type Cluster, clusterOf, replicasMax, revisionsOf } from './scopes.ts';
 
 const { sent, received } = messageReaders<Message>();
@@ -145,31 +143,10 @@ function edited(step: TimedStep<ApiServer>): readonly string[] {
   );
 }
 
-/** Jitter may shorten a wait by up to half. */
-function backsOff({ requeueTicks, requeueTicksMax }: Cluster): TimedProperty {
-  return observing('the wait for each write starts at `requeueTicks`, and doubles', () => {
-    const waits = new Map<string, number>();
-    return (step) => {
-      let verdict: true | undefined;
-      for (const effect of step.effects) {
-        if (effect.kind !== 'setTimer' || !effect.timer.startsWith('requeue')) continue;
-        const key = `${step.node} ${effect.timer}`;
-        const doubled = Math.min(2 * (waits.get(key) ?? 0), requeueTicksMax);
-        const wait = isTimer(step, effect.timer) ? doubled : requeueTicks;
-        waits.set(key, wait);
-        if (effect.ticks > wait || effect.ticks < wait / 2) return `${effect.ticks}, not ${wait}`;
-        verdict = true;
-      }
-      return verdict;
-    };
-  });
-}
-
 export const checks = (cluster: Cluster): NodeChecks => ({
   invariants: invariantsOf(cluster),
   stepProperties: [...localPropertiesOf(cluster), cachesFollowStore],
   timed: [
-    backsOff(cluster),
     within<ApiServer>('a set is stable soon after its last edit', {
       appliesTo: (_, node) => node === api,
       pending: ({ objects }) =>

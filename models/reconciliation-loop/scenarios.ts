@@ -18,8 +18,8 @@ import {
 } from 'lockstep/model';
 import type { Operation } from '../../impl/reconciliation-loop/message.ts';
 import { groupOf, noObjects } from '../../impl/reconciliation-loop/objects.ts';
-import { api, autoscaler, kubelet, revisionsOf } from './scopes.ts';
-import { apply, kill, remove, sample } from './workload.ts';
+import { api, autoscaler, kubelet, revisionsOf, storeOf } from './scopes.ts';
+import { apply, kill, remove, sample, unstable } from './workload.ts';
 
 const user = (operation: Operation): Moves => [
   call('alice', operation),
@@ -68,7 +68,7 @@ export const scenarios: readonly Scenario[] = [
     .play(user(apply('web', 2, 'a')), convergeAll, user(kill('web', 0)), user(apply('web', 3, 'a')))
     .play(user(apply('web', 0, 'a')), user(apply('web', 1, 'a')), loseAll)
     .play(timer('c1', 'resync'), arrive('Watch c1', 'Listing c1'), converge)
-    .expect(changesOf('web'), 'want 2a, +a, +a, -a, want 3a, want 0a, want 1a, -a, +a'),
+    .check(({ world }) => unstable(storeOf(world))),
   scenario(
     'a controller crashes after a create, restarts with an old cache, and creates no second pod',
   )

@@ -59,26 +59,24 @@ Status(g) == [kind |-> "status", observedGeneration |-> g.set.generation]
 \* A pod of a bad image never becomes ready, so a rollback cannot wait for it.
 Unready(pods) == {p \in pods : ~p.ready}
 
-ManageSet(g) ==
-    LET surplus == {p \in g.pods : p.ordinal \notin Wanted(g)}
-        missing == Wanted(g) \ {p.ordinal : p \in g.pods}
-        outdated == {p \in g.pods : p.image # g.set.image}
-    IN IF surplus # {} THEN Removals("delete", surplus)
-       ELSE IF g.set.deleting THEN {[kind |-> "finalize"]}
-       ELSE IF missing # {}
-            THEN [kind : {"create"}, image : {g.set.image}, ordinal : missing]
-       ELSE IF Unready(outdated) # {} THEN Removals("evict", Unready(outdated))
-       ELSE IF ~IsAvailable(g) THEN {}
-       ELSE IF outdated # {} THEN Removals("evict", outdated)
-       ELSE IF g.set.observedGeneration # g.set.generation THEN {Status(g)}
-       ELSE {}
-
 Orphans(g) == {p \in g.pods : ~IsOwned(g, p)}
-GarbageCollect(g) == Removals("delete", Orphans(g))
+
+\* These corrections are independent, so they may be made in any order.
+ManageSet(g) ==
+    LET owned == g.pods \ Orphans(g)
+        surplus == {p \in owned : p.ordinal \notin Wanted(g)}
+        missing == Wanted(g) \ {p.ordinal : p \in g.pods}
+        outdated == {p \in owned \ surplus : p.image # g.set.image}
+    IN Removals("delete", surplus)
+       \cup [kind : {"create"}, image : {g.set.image}, ordinal : missing]
+       \cup Removals("evict", IF IsAvailable(g) /\ owned = g.pods
+                              THEN outdated ELSE Unready(outdated))
+       \cup (IF ~IsRolledOut(g) \/ IsStable(g) THEN {}
+             ELSE IF g.set.deleting THEN {[kind |-> "finalize"]}
+             ELSE {Status(g)})
 
 Decisions(g) ==
-    IF Orphans(g) # {} THEN GarbageCollect(g)
-    ELSE IF g.set = None THEN {}
-    ELSE ManageSet(g)
+    Removals("delete", Orphans(g))
+    \cup (IF g.set = None THEN {} ELSE ManageSet(g))
 
 =============================================================================

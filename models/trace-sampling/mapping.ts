@@ -11,6 +11,7 @@ import {
   type World,
 } from 'lockstep/model';
 import type { Collector } from '../../impl/trace-sampling/collector.ts';
+import { oldestFirst } from '../../impl/trace-sampling/fifo-map.ts';
 import { type Message, type Span, storeNode } from '../../impl/trace-sampling/message.ts';
 import { namesIn } from './context-mapping.ts';
 import { matches, numberOf } from './requests.ts';
@@ -34,24 +35,20 @@ const spanOf = (world: World, span: Span) => ({
   matches: matches(settingOf(world), span),
 });
 
-const byAge = <T>({
-  entries,
-}: {
-  readonly entries: ReadonlyMap<string, { position: number; value: T }>;
-}) => [...entries].sort(([, a], [, b]) => a.position - b.position);
-
 function stateOf(world: World, { buffer, decisions, outboxes }: Collector) {
   return {
-    buffer: byAge(buffer).map(([id, { value }]) => ({
+    buffer: oldestFirst(buffer).map(([id, spans]) => ({
       trace: traceOf(world, id),
-      spans: value.map((span) => spanOf(world, span)),
+      spans: spans.map((span) => spanOf(world, span)),
     })),
-    cache: byAge(decisions).map(([id, { value }]) => ({ trace: traceOf(world, id), keep: value })),
+    cache: new Set(
+      oldestFirst(decisions).map(([id, keep]) => ({ trace: traceOf(world, id), keep })),
+    ),
     outbox: (outboxes.get(storeNode)?.items ?? []).map((span) => spanOf(world, span)),
   };
 }
 
-const empty = { buffer: [], cache: [], outbox: [] };
+const empty = { buffer: [], cache: new Set<never>(), outbox: [] };
 const known = new WeakMap<Collector, ReturnType<typeof stateOf>>();
 
 export const mapping = spec.mapping({

@@ -33,6 +33,7 @@ export const model = defineModel({
   revisions: [
     timeoutTimerRenamed,
     { change: 'by default a collector waits longer than a call, and outboxes hold a whole trace' },
+    { change: 'the cache of decisions is a set', specification: 'changed' },
   ],
   recorded,
   mapping,

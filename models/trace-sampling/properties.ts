@@ -48,8 +48,15 @@ const fired = ({ event }: NodeStep, timer: string): boolean =>
 const ended = ({ before, after }: NodeStep<Tracer>) =>
   [...before.active.values()].filter(({ span }) => !after.active.has(span.id));
 
-function ofSpans({ outboxMax }: Limits): readonly StepProperty[] {
+function ofSpans({ outboxMax, activeMax }: Limits): readonly StepProperty[] {
   return [
+    stepProperty<Tracer>(
+      'a service acknowledges a queued job only if it has room to run it',
+      (step) => received(step, 'Deliver') !== undefined && sent(step, 'Ack').length > 0,
+      (step) =>
+        step.before.active.size < activeMax ||
+        step.before.active.has(received(step, 'Deliver')?.items[0]?.id ?? ''),
+    ),
     stepProperty<Tracer>(
       'a span ends when all its calls have returned, or times out with an error, and is exported with its duration',
       (step) => has('active')(step) && ended(step).length > 0,

@@ -3,8 +3,8 @@ export const recorded = {
   states: {
     "MCTraceContext.cfg": [771, 6790, 12],
     "MCTraceContextTwoTraces.cfg": [3675, 30208, 12],
-    "MCTailSampling.cfg": [100, 609, 10],
-    "MCSamplingHistory.cfg": [3060, 25799, 14],
+    "MCTailSampling.cfg": [100, 615, 10],
+    "MCSamplingHistory.cfg": [3060, 27059, 14],
     "MCSamplingHistoryTwoCollectors.cfg": [731, 5549, 14],
   },
   costs: {

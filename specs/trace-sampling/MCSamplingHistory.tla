@@ -17,13 +17,13 @@ ByTrace(c, s) == c = IF s.trace = 1 THEN "c1" ELSE "c2"
 DebugNeverPartial == kept \cap dropped = {}
 
 \* Reachable: a trace is dropped, and then its error arrives.
-DebugLateError == [trace |-> 1, keep |-> FALSE] \notin Range(cache["c1"])
+DebugLateError == [trace |-> 1, keep |-> FALSE] \notin cache["c1"]
 
 -----------------------------------------------------------------------------
 \* The policy is evaluated again for a late span.
 Reevaluated(k, s) == s.matches
 
 \* A full buffer drops its oldest trace, and remembers nothing.
-Discarded(k) == Unbuffered(k, Head(k.buffer).trace)
+Discarded(k) == {Unbuffered(k, Head(k.buffer).trace)}
 
 =============================================================================

@@ -17,8 +17,8 @@ SpansIn(entries) == UNION {Range(e.spans) : e \in Range(entries)}
 
 \* Only the lack of room excuses the loss of a decision.
 Displaced(c) ==
-    IF Len(cache'[c]) < CacheMax THEN {}
-    ELSE TracesIn(cache[c]) \ TracesIn(cache'[c])
+    IF Cardinality(cache'[c]) < CacheMax THEN {}
+    ELSE Remembered(cache[c]) \ Remembered(cache'[c])
 
 \* Collector c takes a step in which these spans arrive.
 Record(c, arrived) ==
@@ -28,7 +28,8 @@ Record(c, arrived) ==
        /\ forgotten' = forgotten \cup Displaced(c)
 
 RecordCrash(c) ==
-    /\ forgotten' = forgotten \cup TracesIn(buffer[c]) \cup TracesIn(cache[c])
+    /\ forgotten' =
+          forgotten \cup TracesIn(buffer[c]) \cup Remembered(cache[c])
     /\ UNCHANGED <<kept, dropped>>
 
 HistoryInit == Init /\ kept = {} /\ dropped = {} /\ forgotten = {}

@@ -9,7 +9,7 @@
 (* wait before a decision is not counted here; timed properties check it.  *)
 (* TraceContext shows that all spans of a trace go to one collector.       *)
 (***************************************************************************)
-EXTENDS Naturals, Sequences
+EXTENDS Naturals, Sequences, FiniteSets
 
 CONSTANTS
     Collector,  \* the collectors
@@ -23,7 +23,7 @@ ASSUME BufferMax >= 1 /\ CacheMax >= 1 /\ OutboxMax >= 1 /\ BatchMax >= 1
 
 VARIABLES
     buffer,     \* each collector's undecided traces and their spans, by age
-    cache,      \* its last decisions, by age
+    cache,      \* the decisions that it remembers
     outbox      \* its kept spans that the store has not acknowledged
 
 vars == <<buffer, cache, outbox>>
@@ -32,6 +32,7 @@ Range(s) == {s[i] : i \in DOMAIN s}
 Min(a, b) == IF a < b THEN a ELSE b
 Trace == {s.trace : s \in Span}
 TracesIn(entries) == {e.trace : e \in Range(entries)}
+Remembered(decisions) == {d.trace : d \in decisions}
 IndexOf(entries, t) == CHOOSE i \in DOMAIN entries : entries[i].trace = t
 Has(spans, s) == \E x \in Range(spans) : x.trace = s.trace /\ x.id = s.id
 
@@ -43,14 +44,14 @@ TypeOK ==
     \A c \in Collector :
         /\ \A e \in Range(buffer[c]) :
               e.spans # <<>> /\ \A s \in Range(e.spans) : s.trace = e.trace
-        /\ \A d \in Range(cache[c]) : d.keep \in BOOLEAN
+        /\ \A d \in cache[c] : d.keep \in BOOLEAN
         /\ Range(outbox[c]) \subseteq Span
 
 Empty == [c \in Collector |-> <<>>]
-Init == buffer = Empty /\ cache = Empty /\ outbox = Empty
+Init == buffer = Empty /\ cache = [c \in Collector |-> {}] /\ outbox = Empty
 
 (***************************************************************************)
-(* Functions from one collector's state k to its next state                *)
+(* Functions from one collector's state k to its next states               *)
 (***************************************************************************)
 StateOf(c) == [buffer |-> buffer[c], cache |-> cache[c], outbox |-> outbox[c]]
 
@@ -67,15 +68,18 @@ Policy(spans) == \E s \in Range(spans) : s.matches
 Unbuffered(k, t) ==
     LET Stays(e) == e.trace # t IN [k EXCEPT !.buffer = SelectSeq(@, Stays)]
 
+\* The possible states after a decision.  A full cache forgets any other one.
 Decided(k, t) ==
     LET spans == k.buffer[IndexOf(k.buffer, t)].spans
-        room == IF Len(k.cache) < CacheMax THEN k.cache ELSE Tail(k.cache)
-        next == [Unbuffered(k, t) EXCEPT !.cache =
-                    Append(room, [trace |-> t, keep |-> Policy(spans)])]
-    IN IF Policy(spans) THEN Forwarded(next, spans) ELSE next
+        next == IF Policy(spans) THEN Forwarded(Unbuffered(k, t), spans)
+                ELSE Unbuffered(k, t)
+        rests == IF Cardinality(k.cache) < CacheMax THEN {k.cache}
+                 ELSE {k.cache \ {d} : d \in k.cache}
+        decision == [trace |-> t, keep |-> Policy(spans)]
+    IN {[next EXCEPT !.cache = rest \cup {decision}] : rest \in rests}
 
-\* A full buffer decides its oldest trace early.
-Evicted(k) == Decided(k, Head(k.buffer).trace)
+\* A full buffer decides any one of its traces early.
+Evicted(k) == UNION {Decided(k, t) : t \in TracesIn(k.buffer)}
 
 Buffered(k, s) ==
     IF s.trace \notin TracesIn(k.buffer)
@@ -85,13 +89,13 @@ Buffered(k, s) ==
             ELSE [k EXCEPT !.buffer[i].spans = Append(@, s)]
 
 \* A late span follows the decision for its trace.
-KeepsLate(k, s) == k.cache[IndexOf(k.cache, s.trace)].keep
+KeepsLate(k, s) == [trace |-> s.trace, keep |-> TRUE] \in k.cache
 
 Received(k, s) ==
-    IF s.trace \in TracesIn(k.cache)
-    THEN IF KeepsLate(k, s) THEN Forwarded(k, <<s>>) ELSE k
+    IF s.trace \in Remembered(k.cache)
+    THEN {IF KeepsLate(k, s) THEN Forwarded(k, <<s>>) ELSE k}
     ELSE LET next == Buffered(k, s)
-         IN IF Size(next.buffer) > BufferMax THEN Evicted(next) ELSE next
+         IN IF Size(next.buffer) > BufferMax THEN Evicted(next) ELSE {next}
 
 (***************************************************************************)
 (* Actions                                                                 *)
@@ -106,12 +110,12 @@ IsRouted(c, s) == TRUE
 
 Receive(c, s) ==
     /\ IsRouted(c, s)
-    /\ Become(c, Received(StateOf(c), s))
+    /\ \E k \in Received(StateOf(c), s) : Become(c, k)
 
 \* The wait for more spans is over.
 Decide(c, t) ==
     /\ t \in TracesIn(buffer[c])
-    /\ Become(c, Decided(StateOf(c), t))
+    /\ \E k \in Decided(StateOf(c), t) : Become(c, k)
 
 \* The store acknowledges a batch, or its last attempt times out.
 Release(c, n) ==
@@ -120,7 +124,7 @@ Release(c, n) ==
     /\ UNCHANGED <<buffer, cache>>
 
 Crash(c) ==
-    /\ Become(c, [buffer |-> <<>>, cache |-> <<>>, outbox |-> <<>>])
+    /\ Become(c, [buffer |-> <<>>, cache |-> {}, outbox |-> <<>>])
 
 Releases(c) == \E n \in DOMAIN outbox[c] : Release(c, n)
 
@@ -147,23 +151,22 @@ FairSpec == Spec /\ Fairness
 BoundedInv ==
     \A c \in Collector :
         /\ Size(buffer[c]) <= BufferMax
-        /\ Len(cache[c]) <= CacheMax
+        /\ Cardinality(cache[c]) <= CacheMax
         /\ Len(outbox[c]) <= OutboxMax
 
 \* A trace is not decided again while its decision is remembered.
 DecisionOnceInv ==
     \A c \in Collector :
-        /\ TracesIn(buffer[c]) \cap TracesIn(cache[c]) = {}
-        /\ \A i, j \in DOMAIN cache[c] :
-              cache[c][i].trace = cache[c][j].trace => i = j
+        /\ TracesIn(buffer[c]) \cap Remembered(cache[c]) = {}
+        /\ Cardinality(Remembered(cache[c])) = Cardinality(cache[c])
 
 \* A trace with a matching span in the buffer is kept, unless by a crash.
 ErrorTracesKeptProp ==
     [][\A c \in Collector : \A e \in Range(buffer[c]) :
           (\E s \in Range(e.spans) : s.matches) =>
               \/ e.trace \in TracesIn(buffer'[c])
-              \/ [trace |-> e.trace, keep |-> TRUE] \in Range(cache'[c])
-              \/ buffer'[c] = <<>> /\ cache'[c] = <<>>]_vars
+              \/ [trace |-> e.trace, keep |-> TRUE] \in cache'[c]
+              \/ buffer'[c] = <<>> /\ cache'[c] = {}]_vars
 
 \* Every buffered trace is eventually decided, or lost in a crash.
 EveryTraceDecidedProp ==

@@ -11,6 +11,7 @@ import {
   type World,
 } from 'lockstep/model';
 import type { Counted, Message, Take, Tokens } from '../../impl/rate-limiter/message.ts';
+import { answerIn } from './exact.ts';
 import { limiterIn, type Setup, storeIn } from './scopes.ts';
 
 const spec = defineSignature({
@@ -60,14 +61,17 @@ export const mapping = spec.mapping({
   },
 
   actions: {
-    call: ({ node, event, before, after }) => {
-      if (!isShared(before, node)) return stutter;
+    call: ({ node, event, before, after, effects }) => {
       const { key, tokens } = event.operation as Take;
-      const old = limiterIn(before, node);
-      const next = limiterIn(after, node);
-      // Tokens that are spent in a step with a crash are lost with the rest of the state.
-      if (key !== watchedIn(before) || old === next || next === undefined) return stutter;
-      return [old?.fallback === next.fallback ? 'Take' : 'TakeAlone', node, tokens];
+      if (!isShared(before, node)) return stutter;
+      // A limiter may report before its period ends.
+      const reports = effects.some(({ kind }) => kind === 'send')
+        ? [['Report', node] as const]
+        : [];
+      if (key !== watchedIn(before) || answerIn(effects) !== 'passed') return reports;
+      const spent = limiterIn(before, node)?.spent.get(key) ?? 0;
+      const isAlone = spent + tokens > setupOf<Setup>(after).share;
+      return [[isAlone ? 'TakeAlone' : 'Take', node, tokens], ...reports];
     },
     deliver: delivered,
     timer: ({ node, before, after, effects }) => {

@@ -82,8 +82,8 @@ export function checks(setup: Setup): NodeChecks {
         (step) => received(step, 'Report') !== undefined,
         (step) => chargesEachKey(step, setup),
       ),
-      // A short period for the fallback quota would raise the limit.
-      timerBounds({ tick: [1, 1], report: [reportTicks, reportTicks] }),
+      // A short wait for the reply would raise the fallback quota.
+      timerBounds({ report: [reportTicks, Infinity] }, (step) => sent(step, 'Report').length > 0),
       durableBeforeSent(),
     ],
     timed: [

@@ -43,6 +43,15 @@ export const refineAlso: readonly RefineScopeDefinition[] = [
   },
   {
     ...refine,
+    config: 'MCSharedLimitRefineRestart.cfg',
+    protocol: byTimers({ ...small, numbersAtOnce: 2 }),
+    workload: singleTokens(2),
+    faults: ['crash'],
+    crashesMax: 1,
+    crashable: ['l1'],
+  },
+  {
+    ...refine,
     config: 'MCSharedLimitRefineShare.cfg',
     protocol: byTimers({ ...small, share: 2, alone: 2, rate: { ...small.rate, burst: 2 } }),
   },

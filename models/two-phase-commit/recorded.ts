@@ -15,10 +15,10 @@ export const recorded = {
     "MCTwoPhaseCommitRefinesTextbook.cfg": [11787, 81536, 31],
   },
   costs: {
-    "messagesPerOperationWithFault": 11,
+    "messagesPerOperationWithFault": 22.7,
     "bytesPerOperation": 923,
-    "bytesPerOperationWithFault": 457,
-    "messagesPerTickInOutage": 0.63,
+    "bytesPerOperationWithFault": 932,
+    "messagesPerTickInOutage": 0.47,
   },
   mutants: {
     "the coordinator announces a commit before it has logged it": 8,

@@ -62,7 +62,12 @@ export const soak = defineSoak({
   },
   // Two-phase commit needs every node.
   survives: ['packet loss'],
-  recoversFrom: ['node down', 'node isolated', 'all down'],
+  recoversFrom: [
+    'node down',
+    'node isolated',
+    'all down',
+    { name: 'all stay in doubt', blocks: ({ type }) => ['Yes', 'Abort', 'Inquiry'].includes(type) },
+  ],
   settleTicks: 200,
   stress: { extended: true, build },
   growth: {

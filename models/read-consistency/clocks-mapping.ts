@@ -169,11 +169,11 @@ function reads(step: MappingContext): readonly Action[] {
   return actions;
 }
 
-/** A replica that is down has promised in full, since its restart will. */
+/** A promise may last longer than it must. A replica that is down promises at its restart. */
 function promiseAt(world: World, node: NodeId): number {
   const { leaseTicks } = settings.of(world) ?? replayedOptions;
   const { up, timers } = world.nodes.get(node) ?? {};
-  return up ? (timers?.get('promise') ?? 0) : leaseTicks + marginOf(leaseTicks);
+  return Math.min(up ? (timers?.get('promise') ?? 0) : Infinity, leaseTicks + marginOf(leaseTicks));
 }
 
 function leaseAt(world: World, node: NodeId): typeof noLease | undefined {
@@ -191,9 +191,11 @@ function boundAt(world: World, node: NodeId): typeof noBound | undefined {
   return { request: bound.number % requests, revision: bound.revision ?? 0, left };
 }
 
-/** The ticks with which the timer was set; 0 once it is due. */
-function durationOf(world: World, node: NodeId, timer: string): number {
+/** The timer's duration, of which a replica may use less than its option allows; 0 once due. */
+function durationOf(world: World, node: NodeId, timer: 'lease' | 'bound'): number {
   const { timers, clock } = world.nodes.get(node) ?? {};
   const due = world.protocol.readsClock ? clock?.due.get(timer) : undefined;
-  return due !== undefined && due <= timeOf(world, node).monotonic ? 0 : (timers?.get(timer) ?? 0);
+  const ticks = timers?.get(timer);
+  if (ticks === undefined || (due ?? Infinity) <= timeOf(world, node).monotonic) return 0;
+  return Math.max(ticks, (settings.of(world) ?? replayedOptions)[`${timer}Ticks`]);
 }

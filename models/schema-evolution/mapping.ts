@@ -81,13 +81,15 @@ function delivered(
     const stage = message.version === version ? newest : older;
     return ['Change', levelOf(stage), message.key, named(message.value)];
   }
-  if (message.type === 'Fill' && batch !== undefined)
-    return coveredBy(message, keys).map((key) => ['Fill', key, valueIn(message, key)] as const);
-  if (message.type !== 'Next') return stutter;
-  if (batch?.schema !== undefined) return ['Publish'];
-  const swept = keys.filter((key) => new Map(batch?.drop).has(key));
+  const isFill = message.type === 'Fill' && batch !== undefined;
+  const filled = isFill
+    ? coveredBy(message, keys).map((key) => ['Fill', key, valueIn(message, key)] as const)
+    : [];
+  if (message.type === 'Next' && batch?.schema !== undefined) return ['Publish'];
+  const swept = message.type === 'Next' ? keys.filter((key) => new Map(batch?.drop).has(key)) : [];
   const scanned = sent(context, 'Rows').flatMap((rows) => coveredBy(rows, keys));
   return [
+    ...filled,
     ...swept.map((key) => ['Sweep', key] as const),
     ...scanned.map((key) => ['Scan', key] as const),
   ];

@@ -1,7 +1,4 @@
-/**
- * What the specification omits: version numbers, batch sizes, how servers learn the schema, and the
- * lease.
- */
+/** What the specification omits: version numbers, how servers learn the schema, and the lease. */
 import {
   durableBeforeSent,
   type NodeStep,
@@ -12,11 +9,10 @@ import {
   type TimedProperty,
   within,
 } from 'lockstep/model';
-import { pieceOf } from '../../impl/lib/collections/large-map.ts';
 import type { Message } from '../../impl/schema-evolution/message.ts';
 import { ticks } from '../../impl/schema-evolution/message.ts';
 import type { Server } from '../../impl/schema-evolution/server.ts';
-import type { Batch, Table } from '../../impl/schema-evolution/table.ts';
+import type { Table } from '../../impl/schema-evolution/table.ts';
 import { messageReaders, outcomeIn } from '../lib/step-io.ts';
 
 const { sent, received } = messageReaders<Message>();
@@ -63,17 +59,6 @@ export const stepProperties: readonly StepProperty[] = [
       (schema.newest === old.newest
         ? schema.version === old.version && schema.filled >= old.filled
         : schema.version === old.version + 1),
-  ),
-  stepProperty<Table>(
-    'a step of the backfill or the cleanup handles one piece, and makes progress',
-    (step) => received(step, 'Next') !== undefined && step.effects.length > 0,
-    (step) => {
-      const [scan] = sent(step, 'Rows');
-      const { drop = [] } = (step.effects.find((effect) => effect.kind === 'persist')?.record ??
-        {}) as Batch;
-      const hashed = scan?.rows.map(([key]) => key) ?? drop.map(([, value]) => value);
-      return new Set(hashed.map(pieceOf)).size <= 1 && (scan === undefined || scan.to > scan.from);
-    },
   ),
   stepProperty<Server>(
     "a server learns the version from its request's reply, and no other reply completes a call",

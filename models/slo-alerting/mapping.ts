@@ -49,7 +49,7 @@ export const mapping = spec.mapping({
     call(context) {
       const { node, before, after } = context;
       const more = countedBy(after, node) - countedBy(before, node);
-      return more > 0 ? Array<Action>(more).fill(['Count', node]) : pushed(context);
+      return [...Array<Action>(more).fill(['Count', node]), ...pushed(context)];
     },
     deliver(context) {
       const message = context.event.message as Message;

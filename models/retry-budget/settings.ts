@@ -56,7 +56,7 @@ export const settings = defineSettings({
         Server: new Set(servers),
         RetryCost: budget.retryCost,
         MaxBudget: budget.budgetMax,
-        Replica: new Set(group.map((s, index) => [s, group[(index + 1) % group.length]])),
+        Replica: new Set(group.flatMap((s) => group.filter((r) => r !== s).map((r) => [s, r]))),
       },
     };
   },

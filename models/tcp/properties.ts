@@ -131,8 +131,9 @@ function segmentRules(
     'an acknowledgement has a number that the peer accepts': sent.every(
       ({ type, seq }) => type !== 'Ack' || gap(seq, to.edge) >= 0,
     ),
-    'a read that frees room updates the window':
-      to.unread === from.unread ||
+    // RFC 9293, section 3.8.6.2.2, lets a receiver withhold a smaller update.
+    'a read that frees a segment, or half of the buffer, updates the window':
+      gap(from.unread, to.unread) < Math.min(segmentBytes, bufferBytes / 2) ||
       to.hasEnded ||
       isOpening(from) ||
       sent.some(({ window }) => window === room),

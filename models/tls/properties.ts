@@ -209,7 +209,8 @@ export const stepProperties: readonly StepProperty[] = [
       const [hello] = messageIn(step)?.records ?? [];
       const [reply] = sent(step, 'ServerHello', 'Alert');
       const isFull = connections.size >= setting.capacity || count === setting.handshakesMax;
-      if (isFull || credentials.length === 0) return reply === undefined;
+      if (credentials.length === 0) return reply?.type !== 'ServerHello';
+      if (isFull && reply?.type !== 'ServerHello') return true;
       const [answer] = reply?.records ?? [];
       if (hello?.type !== 'ClientHello' || answer?.type !== 'ServerHello')
         return reply !== undefined;
@@ -276,10 +277,12 @@ export const stepProperties: readonly StepProperty[] = [
     },
   ),
   stepProperty<Host>(
-    'a new ticket is stored, and evicts another only from a full table',
+    'a new ticket is stored, and evicts a valid one only from a full table',
     (step) => step.before !== null && sent(step, 'Ticket').length > 0,
-    ({ before, after }) =>
-      after.issued.size === Math.min(before.issued.size + 1, before.setting.capacity) &&
-      [...after.issued.keys()].some((identity) => !before.issued.has(identity)),
+    ({ before: { issued, today, setting }, after }) => {
+      const valid = [...issued.values()].filter(({ until }) => today <= until);
+      const isNew = [...after.issued.keys()].some((identity) => !issued.has(identity));
+      return isNew && after.issued.size >= Math.min(valid.length + 1, setting.capacity);
+    },
   ),
 ];

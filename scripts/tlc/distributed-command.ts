@@ -14,7 +14,6 @@ import {
   isAsExpected,
 } from '../../harness/conformance/api.ts';
 import { check, loadSpec, type Specification } from '../../harness/tla/api.ts';
-import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import {
   bracket,
@@ -34,11 +33,11 @@ import type { Target } from '../engine/target.ts';
 import { readSpecText, shortPath } from '../repository.ts';
 import {
   configCopy,
+  type DistributedOptions,
   defaultPort,
-  remoteWorkerArguments,
   runDistributed,
-  type ServerAddress,
   serverArguments,
+  workerArguments,
 } from './distributed.ts';
 import { withCause } from './distributed-outcome.ts';
 import { interruption } from './interruption.ts';
@@ -65,18 +64,12 @@ interface Tools {
   readonly modules: { readonly libraries: readonly string[]; readonly jars: readonly string[] };
 }
 
-/** Returns the exit code of the first unexpected result. Throws CommandError without a JDK. */
+/** Returns the exit code of the first unexpected result. */
 export async function distributed(
   targets: readonly Target[],
   tools: Tools,
   options: DistributedCommandOptions,
 ): Promise<number> {
-  if (options.dryRun !== true && !hasCompiler(tools.java))
-    throw new CommandError(
-      exitCodes.unavailable,
-      `--distributed needs a JDK, and ${tools.java} has no compiler, so TLC was not run`,
-      'With a JRE, TLC would listen on all interfaces, without authentication. Install a JDK (11 or later), or name one with --java or JAVA_HOME.',
-    );
   const results: CheckResult[] = [];
   for (const target of targets) {
     const found = await runOne(target, tools, options);
@@ -118,8 +111,21 @@ async function runOne(
   const { host, port = defaultPort, workers = 2 } = options;
   const checks = options.deadlock !== false && ('diagnostics' in loaded || loaded.checkDeadlock);
   const flags = checks ? [] : ['-deadlock'];
+  const isUnbound = !hasCompiler(java);
+  if (isUnbound) process.stderr.write(`warning: ${unboundWarning}\n`);
   const words = { flags, javaFlags: typed.javaWords };
-  const run = { java, jar: jar.path, spec, config, host, port, workers, ...words, ...modules };
+  const run = {
+    java,
+    jar: jar.path,
+    spec,
+    config,
+    host,
+    port,
+    workers,
+    isUnbound,
+    ...words,
+    ...modules,
+  };
   if (options.dryRun === true) {
     const folder = '/tmp/lockstep-tlc';
     print(`${command('mkdir', '-p', folder)} && ${command('cp', config, configCopy(folder))}`);
@@ -135,6 +141,9 @@ async function runOne(
   if (result.verdict !== 'violation') return result;
   return withCause(result, loadSpec(filesOfInput(input, [])), checks);
 }
+
+const unboundWarning =
+  'TLC listens on all interfaces, without authentication. Listening only on --host needs a JDK, and this Java has no compiler.';
 
 /**
  * A result for a false assumption, a stale translation, or a property that TLC would skip.
@@ -184,8 +193,12 @@ function report(result: CheckResult): void {
     if (text !== undefined) print(plain(text).replaceAll(/^(?=.)/gm, '  '));
 }
 
-function elsewhere(server: ServerAddress): string {
-  return ['java', ...remoteWorkerArguments(server)].join(' ');
+function elsewhere(run: Pick<DistributedOptions, 'port' | 'host'>): string {
+  const words = workerArguments(
+    { ...run, jar: 'tla2tools.jar', isUnbound: true },
+    { address: '<its address>', threads: '<cores>' },
+  );
+  return ['java', ...words].join(' ');
 }
 
 function reproduce({ spec, config }: Target, { repeated }: Tools): string {

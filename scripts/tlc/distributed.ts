@@ -23,9 +23,9 @@ export interface DistributedOptions extends TlcOptions {
   readonly port: number;
   /** How many workers to start on this machine. */
   readonly workers: number;
+  /** Listen on all interfaces, because this Java cannot run bin/BoundToHost.java. */
+  readonly isUnbound?: boolean;
 }
-
-export type ServerAddress = Pick<DistributedOptions, 'host' | 'port'>;
 
 /** TLC's default port. */
 export const defaultPort = 10997;
@@ -42,10 +42,8 @@ export function configCopy(folder: string): string {
   return join(folder, `${basename(folder)}.cfg`);
 }
 
-/** Starts a program of the jar so that it listens on one address. A JRE cannot run this. */
-function boundProgram(main: string, options: TlcOptions): readonly string[] {
-  const launcher = join(root, 'bin', 'BoundToHost.java');
-  return ['-cp', classPath(options), `-Dlockstep.main=${main}`, launcher];
+function mainArguments(main: string, isUnbound = false): readonly string[] {
+  return isUnbound ? [main] : [`-Dlockstep.main=${main}`, join(root, 'bin', 'BoundToHost.java')];
 }
 
 /** The arguments of `java` for the server, which keeps its files in `folder`. */
@@ -56,7 +54,9 @@ export function serverArguments(options: DistributedOptions, folder: string): re
     `-Djava.rmi.server.hostname=${host}`,
     `-D${server}.port=${port}`,
     `-D${server}.report=${reportMilliseconds}`,
-    ...boundProgram(server, options),
+    '-cp',
+    classPath(options),
+    ...mainArguments(server, options.isUnbound),
     '-tool',
     '-metadir',
     join(folder, 'states'),
@@ -67,23 +67,24 @@ export function serverArguments(options: DistributedOptions, folder: string): re
   ];
 }
 
-/** The arguments of `java` for a worker on another machine, which has only TLC's jar. */
-export function remoteWorkerArguments({ host, port }: ServerAddress): readonly string[] {
-  return [
-    ...workerProperties(port, '<its address>', '<cores>'),
-    '-cp',
-    'tla2tools.jar',
-    worker,
+/** The arguments of `java` for a worker; it gets the specification from the server. */
+export function workerArguments(
+  {
+    port,
     host,
-  ];
-}
-
-function workerProperties(port: number, address: string, threads: string): readonly string[] {
+    ...files
+  }: Pick<DistributedOptions, 'port' | 'jar' | 'jars' | 'host' | 'isUnbound'>,
+  { address, threads }: { readonly address: string; readonly threads: number | string },
+): readonly string[] {
   return [
     `-Djava.rmi.server.hostname=${address}`,
     // The worker asks the server's class for the port.
     `-D${server}.port=${port}`,
     `-D${worker}.threadCount=${threads}`,
+    '-cp',
+    classPath(files),
+    ...mainArguments(worker, files.isUnbound),
+    host,
   ];
 }
 
@@ -159,9 +160,7 @@ class DistributedRun {
     let output = '';
     const words = [
       ...jvmArguments({ ...options, libraries: [] }, folder),
-      ...workerProperties(options.port, options.host, '1'),
-      ...boundProgram(worker, options),
-      options.host,
+      ...workerArguments(options, { address: options.host, threads: 1 }),
     ];
     const { ended } = this.start(words, (text) => {
       output += text;

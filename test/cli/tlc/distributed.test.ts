@@ -89,14 +89,6 @@ describe('with a fake Java', () => {
     );
   });
 
-  test('a JRE is refused, because it could not keep TLC to --host', async () => {
-    const jre = join(folder, 'jre');
-    writeFileSync(jre, '#!/bin/sh\n[ "$*" = -version ]\n', { mode: 0o755 });
-    const { status, stderr } = await distributed('Walk.cfg', jre);
-    expect(status).toBe(69);
-    expect(stderr).toContain('--distributed needs a JDK');
-  });
-
   test('exit code 0 without it is no ok', async () => {
     const { status, stdout } = await distributed('Walk.cfg', fakeJava(`${ready} exit 0`, goodbye));
     expect(status).toBe(2);

@@ -64,7 +64,8 @@ const sentOf = cached(
 );
 
 const halvesOf = cached((endpoint: Endpoint) => {
-  const { next, flight, pending, outgoing, totalLimit, published, arrived, incoming } = endpoint;
+  const { next, flight, pending, outgoing, totalLimit, turn, published, arrived, incoming } =
+    endpoint;
   const buffered = incoming.flatMap((one, stream) =>
     [...one.buffered].map(([offset, data]) => frameOf({ type: 'Stream', stream, offset, data })),
   );
@@ -77,6 +78,7 @@ const halvesOf = cached((endpoint: Endpoint) => {
       sent: outgoing.map(({ sent }) => sent),
       limit: outgoing.map(({ limit }) => limit),
       totalLimit,
+      turn: turn + 1,
       published,
     },
     receiver: {

@@ -12,7 +12,6 @@ import {
   sameData,
   stepProperty,
   type TimedProperty,
-  type TimedStep,
   timeOf,
   within,
 } from 'lockstep/model';
@@ -21,7 +20,6 @@ import type { Settings } from '../../impl/datagram-transport/options.ts';
 import { bytesOf, type Message, type Packet } from '../../impl/datagram-transport/packet.ts';
 import type { Endpoint, InFlight } from '../../impl/datagram-transport/state.ts';
 import { afterRoundTrip } from '../../impl/lib/retransmission-time.ts';
-import { observing } from '../lib/observing.ts';
 import { messageReaders, outcomeIn } from '../lib/step-io.ts';
 import { numbersIn, triggerOf } from './observations.ts';
 
@@ -210,34 +208,10 @@ export function stepPropertiesOf(settings: Settings): readonly StepProperty[] {
 const oldest = ({ connection, path, flight: [first] }: Endpoint): Keys =>
   first && `${connection} ${path} ${first.number}`;
 
-/** Rounds may have any order, so a stream can be first in one and last in the next. */
-function takingTurns(streams: number): TimedProperty {
-  return observing('a stream with data and credit waits for less than two rounds', () => {
-    const waits = new Map<string, number>();
-    return (step) => {
-      const { node, before, after } = step as TimedStep<Endpoint>;
-      const fresh = sent(step, 'Packet').flatMap(({ frame }) =>
-        frame.type === 'Stream' && frame.offset >= (before?.outgoing[frame.stream]?.sent ?? 0)
-          ? frame.stream
-          : [],
-      );
-      for (const [stream, one] of after?.outgoing.entries() ?? []) {
-        const isPassed = one.unsent !== '' && one.sent < one.limit && !fresh.includes(stream);
-        const key = `${node} ${stream}`;
-        waits.set(key, isPassed ? (waits.get(key) ?? 0) + fresh.length : 0);
-      }
-      if (fresh.length === 0) return undefined;
-      const longest = Math.max(...waits.values());
-      return longest <= 2 * (streams - 1) || `a stream of ${node} has waited for ${longest} frames`;
-    };
-  });
-}
-
-export function timedOf({ challengeTicks, streams }: Settings): readonly TimedProperty[] {
+export function timedOf({ challengeTicks }: Settings): readonly TimedProperty[] {
   const challengeBytes = bytesOf({ type: 'PathChallenge', token: 1 });
   const ticks = ({ congestion }: Endpoint): number => Math.ceil(congestion.time.timeout);
   return [
-    takingTurns(streams),
     within<Endpoint>('a packet is acknowledged, or a probe is sent, within the probe timeout', {
       pending: oldest,
       closes: ({ before, after }) =>

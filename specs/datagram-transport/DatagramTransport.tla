@@ -52,6 +52,7 @@ NewSender ==
      written |-> Zeros, sent |-> Zeros,
      limit |-> [s \in Stream |-> StreamWindow],
      totalLimit |-> ConnectionWindow,
+     turn |-> 1,            \* the next stream of the round robin
      published |-> 0]
 
 NewReceiver ==
@@ -106,14 +107,16 @@ Sendable(snd, s) ==
     Min({snd.written[s] - snd.sent[s], snd.limit[s] - snd.sent[s],
          snd.totalLimit - Sum(snd.sent), FrameBytes})
 
-\* Any stream may be next. Lost frames and credit go before new data.
 SendNew(n) ==
     LET snd == sender[n]
-    IN /\ \A f \in snd.pending : f.type = "Snapshot"
-       /\ \E s \in {t \in Stream : Sendable(snd, t) > 0} :
-            Transmit(n, [snd EXCEPT !.sent[s] = @ + Sendable(snd, s)],
-                     [type |-> "Stream", stream |-> s, offset |-> snd.sent[s],
-                      length |-> Sendable(snd, s)])
+        ready == {s \in Stream : Sendable(snd, s) > 0}
+        later == {s \in ready : s >= snd.turn}
+        s == Min(IF later = {} THEN ready ELSE later)
+    IN /\ ready # {} /\ \A f \in snd.pending : f.type = "Snapshot"
+       /\ Transmit(n, [snd EXCEPT !.sent[s] = @ + Sendable(snd, s),
+                                  !.turn = (s % Streams) + 1],
+                   [type |-> "Stream", stream |-> s, offset |-> snd.sent[s],
+                    length |-> Sendable(snd, s)])
 
 SendPending(n, f) ==
     /\ f \in sender[n].pending

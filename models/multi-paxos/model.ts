@@ -22,16 +22,16 @@ import { allOperations, oneWrite, run } from './workload.ts';
 const servers = nodeNames('s', 3);
 const pair = nodeNames('s', 2);
 const disabled = Number.POSITIVE_INFINITY;
-const noHeartbeats =
-  'followers learn from heartbeats, which would multiply the worlds of this scope; the first scope has them';
+const oneLeader = { ballotMax: 1, heartbeatTicks: disabled, retryTicks: disabled };
 
 function refineScope(
   config: string,
   options: Omit<MultiPaxosOptions, 'clients'>,
+  writers = ['alice'],
 ): RefineScopeDefinition {
   return {
     config,
-    protocol: multiPaxos({ ...options, clients: ['alice'] }),
+    protocol: multiPaxos({ ...options, clients: writers }),
     options: { network: 'set' },
     workload: oneWrite,
     faults: [],
@@ -75,23 +75,13 @@ export const model = defineModel({
     retryTicks: disabled,
   }),
   refineAlso: [
-    {
-      ...refineScope('MCMultiPaxosRefineQuorum.cfg', {
-        servers,
-        ballotMax: 1,
-        heartbeatTicks: disabled,
-        retryTicks: disabled,
-      }),
-      waived: { Learn: { edges: 10, why: noHeartbeats } },
-    },
-    {
-      ...refineScope('MCMultiPaxosRefineFailover.cfg', {
-        servers: pair,
-        ballotMax: 2,
-        heartbeatTicks: disabled,
-      }),
-      waived: { Learn: { edges: 4, why: noHeartbeats } },
-    },
+    refineScope('MCMultiPaxosRefineQuorum.cfg', { ...oneLeader, servers }),
+    refineScope('MCMultiPaxosRefineSlots.cfg', { ...oneLeader, servers: pair }, ['alice', 'bob']),
+    refineScope('MCMultiPaxosRefineFailover.cfg', {
+      servers: pair,
+      ballotMax: 2,
+      heartbeatTicks: disabled,
+    }),
   ],
   run,
   soak,

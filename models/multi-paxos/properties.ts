@@ -18,7 +18,7 @@ import {
 import type { Answer, Value } from '../../impl/lib/key-value.ts';
 import type { Message } from '../../impl/multi-paxos/message.ts';
 import type { MultiPaxosOptions } from '../../impl/multi-paxos/multi-paxos.ts';
-import type { Server } from '../../impl/multi-paxos/server.ts';
+import { peersOf, type Server } from '../../impl/multi-paxos/server.ts';
 import { type Command, execute } from '../../impl/multi-paxos/store.ts';
 import { isTimer, messageReaders, persistsFirst } from '../lib/step-io.ts';
 import { durableOf } from './mapping.ts';
@@ -158,17 +158,16 @@ const isFollowing = (state: Server | undefined): boolean =>
 const receivesFromLeader = (step: TimedStep<Server>): boolean =>
   ((received(step, 'Accept') ?? received(step, 'Heartbeat'))?.ballot ?? -1) >=
   (step.before?.promised ?? 0);
-const sendsHeartbeat = (step: TimedStep<Server>): boolean => sent(step, 'Heartbeat').length > 0;
 const campaigns = (step: TimedStep<Server>): boolean => sent(step, 'Prepare').length > 0;
 
 export function timed({ heartbeatTicks, electionTicks }: Timeouts): readonly TimedProperty[] {
   const openSlots = (server: Server) => (isLeader(server) ? [...server.votes.keys()] : []);
   const rule = { appliesTo: isServer };
   return [
-    within<Server>('a leader sends a heartbeat in every interval', {
+    within<Server>('a leader sends each follower a heartbeat or a proposal in every interval', {
       ...rule,
-      pending: isLeader,
-      closes: sendsHeartbeat,
+      pending: (server) => (isLeader(server) ? peersOf(server) : []),
+      closes: (step) => sent(step, 'Heartbeat', 'Accept').map(({ dest }) => dest),
       ticks: heartbeatTicks,
     }),
     within<Server>('a proposal is accepted by a majority or sent again within two intervals', {

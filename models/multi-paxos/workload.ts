@@ -41,10 +41,11 @@ export function allOperations(keys: readonly string[]): (world: World) => readon
   };
 }
 
+/** The clients begin in turn, because the mapping numbers commands by their first request. */
 export function oneWrite(world: World): readonly Event[] {
-  return freeClients(world, 1).map((client) =>
-    call(client, { type: 'put', key: 'x', value: client }),
-  );
+  return freeClients(world, 1)
+    .slice(0, 1)
+    .map((client) => call(client, { type: 'put', key: 'x', value: client }));
 }
 
 function endless(world: World, client: NodeId): readonly Event[] {

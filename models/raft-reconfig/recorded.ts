@@ -8,9 +8,6 @@ export const recorded = {
     "MCRaftReconfigJoint.cfg": [501, 1527, 21],
     "MCRaftReconfigLarge.cfg": [6949, 67926, 18],
     "MCRaftReconfigLive.cfg": [601, 4186, 18],
-    "MCRaftReconfigRefine.cfg": [285, 752, 23],
-    "MCRaftReconfigRefineShrinkLarge.cfg": [186, 705, 18],
-    "MCRaftReconfigRefineJointLarge.cfg": [265, 936, 27],
   },
   costs: {
     "messagesPerOperation": 23.8,

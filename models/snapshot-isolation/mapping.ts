@@ -245,18 +245,24 @@ function decided(context: MappingContext, input: StoreInput): Mapped {
   }
 }
 
-function due({ before, node }: MappingContext, timer: string): Mapped {
+/** One timer may install several commits, or vacuum several keys. */
+function due({ before, after, node }: MappingContext, timer: string): Mapped {
   if (node !== storeName) return stutter;
+  const { pending, chains } = storeOf(before);
   const [what, name] = timerParts(timer);
   switch (what) {
     case 'install':
-      return ['Commit', storeOf(before).pending[0]?.tx];
+      return pending
+        .slice(0, pending.length - storeOf(after).pending.length)
+        .map(({ tx }): SpecAction => ['Commit', tx]);
     case 'safe':
       return ['SafeSnapshot', name];
     case 'expire':
       return ['Abort', name];
     case 'vacuum':
-      return ['Vacuum', name];
+      return [...chains]
+        .filter(([key, chain]) => storeOf(after).chains.get(key)?.length !== chain.length)
+        .map(([key]): SpecAction => ['Vacuum', key]);
     default:
       // No read lock may be old enough.
       return orStutter(['ForgetReaders']);

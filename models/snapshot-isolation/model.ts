@@ -63,14 +63,13 @@ export const model = defineModel({
     worldsMax: 100_000,
   },
   refineAlso: [
-    { config: 'MCSnapshotIsolationCodeRefineCrash.cfg', protocol: refinedOneKey },
-    { config: 'MCSnapshotIsolationCodeRefineLarge.cfg', protocol: refinedLarge },
+    { config: 'MCSnapshotIsolationCodeRefineCrash.cfg', protocol: refinedOneKey, crashesMax: 2 },
+    { config: 'MCSnapshotIsolationCodeRefineLarge.cfg', protocol: refinedLarge, crashesMax: 1 },
   ].map((scope) => ({
     ...scope,
     options: { network: 'set' },
     workload: owner,
     faults: ['crash', 'crash in the middle of a step'],
-    crashesMax: 1,
     worldsMax: 100_000,
   })),
   run: { protocol: () => unordered, operator: firstMode },

@@ -1,5 +1,5 @@
 /** The model of the CRDTs: the mapping, scopes and the required evidence. */
-import { defineModel, usualFaults } from 'lockstep/model';
+import { defineModel, usualFaults, type World } from 'lockstep/model';
 import { strongEventualConsistency } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -12,7 +12,11 @@ import { settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { beginnings, clients, owners, settled } from './workload.ts';
 
-const small = { options: { network: 'set' }, workload: owners, worldsMax: 20_000 } as const;
+const small = {
+  options: { network: 'set' },
+  workload: (world: World) => owners(world),
+  worldsMax: 20_000,
+} as const;
 const calm = { ...small, faults: [], crashesMax: 0 };
 const allTypes = { ...calm, protocol: refinedTypes, worldsMax: 50_000 };
 const backup = { faults: ['crash', 'old backup'], crashesMax: 1, diskFaultsMax: 1 } as const;
@@ -64,7 +68,7 @@ export const model = defineModel({
       config: 'MCCrdtCoreThreeRefine.cfg',
       protocol: refinedThree,
     },
-    { ...allTypes, config: 'MCCrdtCoreCodeRefineTypes.cfg' },
+    { ...allTypes, config: 'MCCrdtCoreCodeRefineTypes.cfg', workload: (world) => owners(world, 2) },
     { ...allTypes, config: 'MCCrdtCoreCodeRefineTypesLarge.cfg' },
   ],
   run: { protocol: () => replayed, operator: beginnings },

@@ -71,6 +71,3 @@ export const refinedThree = protocolOf(threeSetting);
 export const refinedTypes = protocolOf(typesSetting);
 
 export const settingOf = setupOf<Setting>;
-
-/** The updates of one incarnation, and of all replicas; as in MCCrdtCoreCodeRefine*.cfg. */
-export const refinedBounds = { updatesMax: 1, opsMax: 2 } as const;

@@ -19,7 +19,7 @@ import type { Operation } from '../../impl/crdts/replica-program.ts';
 import { type Rga, root, visibleDots } from '../../impl/crdts/rga.ts';
 import { readObject } from '../../impl/crdts/store.ts';
 import { dotsOf, durablesOf } from './abstraction.ts';
-import { refinedBounds, settingOf } from './scopes.ts';
+import { settingOf } from './scopes.ts';
 
 const callsMax = 8;
 
@@ -76,8 +76,8 @@ export function edits({ store }: Replica, elem: string, object = 'text'): readon
     .concat(dots.map((target) => ({ type: 'delete', target })));
 }
 
-/** Updates without a result, as many as the specification's bounds allow. */
-export function owners(world: World): readonly Event[] {
+/** Updates without a result: two in all, and `updatesMax` in one incarnation. */
+export function owners(world: World, updatesMax = 1): readonly Event[] {
   const seen = new Set<Dot>();
   for (const node of world.nodes.values()) {
     for (const dot of dotsOf(durable(world, node).store.context)) seen.add(dot);
@@ -90,7 +90,7 @@ export function owners(world: World): readonly Event[] {
     // A second incarnation without a restart is refused.
     const again = begins(node, crashes + 1);
     const next = nextOf(store.context, actorOf(node, incarnation));
-    const isFull = next > refinedBounds.updatesMax || seen.size >= refinedBounds.opsMax;
+    const isFull = next > updatesMax || seen.size >= 2;
     const updates = [...lateEdits(replica), ...(isFull ? [] : smallUpdates(replica))].map(
       (update): Event => ({ type: 'input', node, input: { type: 'update', ...update } }),
     );

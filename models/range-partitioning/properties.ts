@@ -178,6 +178,11 @@ export const stepProperties: readonly StepProperty[] = [
       return sent(step, 'Answer').length === 0 || isRecorded(step.after);
     },
   ),
+  stepProperty<{ readonly map: ShardMap }>(
+    'no node returns to an older map',
+    (step) => received(step, 'Map') !== undefined,
+    ({ before, after }) => after.map.version >= before.map.version,
+  ),
 ];
 
 export interface Timeouts {

@@ -78,8 +78,10 @@ const timersMax = 100_000;
  * @example
  * const { verdict, story } = await driveBySpec('Lamp.tla', (pass) => {
  *   const lamp = new Lamp({ offAfterMs: 100 });
- *   return { actions: { Press: () => lamp.press(), Expire: () => pass(100) }, state: () => ({ on:
- *   lamp.isOn }) };
+ *   return {
+ *     actions: { Press: () => lamp.press(), Expire: () => pass(100) },
+ *     state: () => ({ on: lamp.isOn }),
+ *   };
  * });
  */
 export async function driveBySpec(

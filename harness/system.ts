@@ -107,7 +107,9 @@ export type SystemSettings = { readonly workload: string } & Readonly<
  * `system`, or as its default.
  *
  * @param create Must read all its settings before it returns: a `--set` that it does not read is
- * refused as a misspelling. @example export const system = defineSystem(({ sync = 'on' }) => ({
+ * refused as a misspelling.
+ * @example
+ * export const system = defineSystem(({ sync = 'on' }) => ({
  *   nodes: ['n1'],
  *   start: (node, site) => ['my-store', '--port', site.port(node), '--sync', sync],
  *   connect: (node, site) => openClient(site.port(node)),

@@ -9,8 +9,10 @@ import type { Bytes, Envelope, NamedValues, NodeId, Outcome, Protocol } from './
  * The field `run.listen` of a model: how outside programs reach its cluster.
  *
  * @example
- * const listen: ListenScope = { adapter, protocol: ({ clients }) => shop({ clients: ['alice',
- * ...clients] }) };
+ * const listen: ListenScope = {
+ *   adapter,
+ *   protocol: ({ clients }) => shop({ clients: ['alice', ...clients] }),
+ * };
  */
 export interface ListenScope {
   readonly adapter: HttpAdapter | DnsAdapter;
@@ -39,8 +41,8 @@ export interface ListenScope {
  * What the runtime gives to `run.listen.protocol`. It is the same in every node's process.
  *
  * @example
- * const protocol = ({ clients, tickMillis }: ListenContext) => shop({ clients, secondTicks: 1000 /
- * tickMillis });
+ * const protocol = ({ clients, tickMillis }: ListenContext) =>
+ *   shop({ clients, secondTicks: 1000 / tickMillis });
  */
 export interface ListenContext {
   /**
@@ -65,8 +67,8 @@ export interface ListenContext {
  *
  * @example
  * const seed = cryptography.hmac(secret, 'signing key 1');
- * cryptography.verify(cryptography.publicKey(seed), 'text', cryptography.sign(seed, 'text')); //
- * true
+ * const signature = cryptography.sign(seed, 'text');
+ * cryptography.verify(cryptography.publicKey(seed), 'text', signature); // true
  */
 export interface Cryptography {
   /** HMAC-SHA-256. */
@@ -84,8 +86,10 @@ export interface Cryptography {
  * An adapter's request for one client operation, and the mapping of its result to a response.
  *
  * @example
- * const call: AdapterCall<HttpResponse> = { operation: { type: 'get', key }, ok: (value) => ({
- * status: 200, json: value }) };
+ * const call: AdapterCall<HttpResponse> = {
+ *   operation: { type: 'get', key },
+ *   ok: (value) => ({ status: 200, json: value }),
+ * };
  */
 export interface AdapterCall<Response> {
   readonly operation: unknown;
@@ -106,8 +110,10 @@ type Headers = readonly (readonly [name: string, value: string])[];
  * A complete HTTP request, as a route receives it.
  *
  * @example
- * const handle = ({ parameters, header }: HttpRequest) => ({ status: 200, json: [parameters.key,
- * header('accept')] });
+ * const handle = ({ parameters, header }: HttpRequest) => ({
+ *   status: 200,
+ *   json: [parameters.key, header('accept')],
+ * });
  */
 export interface HttpRequest {
   readonly method: string;
@@ -132,8 +138,11 @@ export interface HttpRequest {
  * An HTTP response with at most one of `json`, `problem` and `body`. The listener adds the framing.
  *
  * @example
- * const response: HttpResponse = { status: 429, headers: [['Retry-After', '3']], problem: 'too many
- * requests' };
+ * const response: HttpResponse = {
+ *   status: 429,
+ *   headers: [['Retry-After', '3']],
+ *   problem: 'too many requests',
+ * };
  */
 export interface HttpResponse {
   readonly status: number;
@@ -152,8 +161,13 @@ type Schema = NamedValues<unknown>;
  * against the schemas.
  *
  * @example
- * const route: HttpRoute = { method: 'GET', path: '/ping', summary: 'Ping', responses: { 204: {
- * description: 'Up' } }, handle: () => ({ status: 204 }) };
+ * const route: HttpRoute = {
+ *   method: 'GET',
+ *   path: '/ping',
+ *   summary: 'Ping',
+ *   responses: { 204: { description: 'Up' } },
+ *   handle: () => ({ status: 204 }),
+ * };
  */
 export interface HttpRoute {
   /** `*` matches every method. A `GET` route also serves `HEAD`. */
@@ -260,8 +274,12 @@ export interface DnsResponse {
  * A DNS service.
  *
  * @example
- * const adapter: DnsAdapter = { type: 'dns', role: 'authoritative', examples: [['www.example']],
- * handle: () => response };
+ * const adapter: DnsAdapter = {
+ *   type: 'dns',
+ *   role: 'authoritative',
+ *   examples: [['www.example']],
+ *   handle: () => response,
+ * };
  */
 export interface DnsAdapter {
   readonly type: 'dns';

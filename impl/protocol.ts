@@ -108,8 +108,8 @@ export interface Step<State, E extends Effect = Effect> {
  * and may be read only if the protocol declares `readsClock`.
  *
  * @example
- * const receive = (state: Cache, message: Get, now: Time) => (now.monotonic < state.expires ?
- * hit(state) : miss(state));
+ * const receive = (state: Cache, message: Get, now: Time) =>
+ *   now.monotonic < state.expires ? hit(state) : miss(state);
  */
 export interface Time {
   /**
@@ -269,8 +269,8 @@ export interface Protocol<P extends AnyProgram = AnyProgram> {
  * compiler reports a missing or misspelled action.
  *
  * @example
- * const actions = { switchOn, switchOff } satisfies Actions<{ SwitchOn: void; SwitchOff: void },
- * Lamp>;
+ * type Inputs = { SwitchOn: void; SwitchOff: void };
+ * const actions = { switchOn, switchOff } satisfies Actions<Inputs, Lamp>;
  */
 export type Actions<Inputs, State, E extends Effect = Effect> = {
   readonly [Name in keyof Inputs & string as Uncapitalize<Name>]: (

@@ -32,7 +32,9 @@ export interface Origin {
  * time. The operations of one `process` must not overlap.
  *
  * @example
- * { process: 'c1', input: { type: 'get', key: 'x' }, invoke: 3, return: 7, outcome: 'ok', output: 1
+ * {
+ *   process: 'c1', input: { type: 'get', key: 'x' },
+ *   invoke: 3, return: 7, outcome: 'ok', output: 1
  * }
  */
 export interface Operation<Input = unknown, Output = unknown> extends Origin {

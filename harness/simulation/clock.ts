@@ -36,7 +36,9 @@ export function readingAt({ since, reading, rate }: NodeClock, now: number): num
  *
  * @param world The current world.
  * @param node The node's name. The monotonic clock of a node that is down shows 0, as it will at
- * the restart. @example const isExpired = timeOf(world, 's1').monotonic >= lease.expires;
+ * the restart.
+ * @example
+ * const isExpired = timeOf(world, 's1').monotonic >= lease.expires;
  */
 export function timeOf(world: World, node: NodeId): Time {
   const { up = false, clock = newClock } = world.nodes.get(node) ?? {};

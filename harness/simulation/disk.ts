@@ -216,7 +216,9 @@ function covered(disk: Disk, inode: InodeId | null): Disk {
  *
  * @param disk The disk before the crash.
  * @param kept The unsynced writes that survive, by their indices in `unsynced(disk)`. Default:
- * none. @example const durableFiles = filesOf(crashDisk(disk));
+ * none.
+ * @example
+ * const durableFiles = filesOf(crashDisk(disk));
  */
 export function crashDisk(disk: Disk, kept: Kept = { writes: [] }): Disk {
   if (kept.writes === 'cache') {

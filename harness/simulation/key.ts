@@ -17,11 +17,10 @@ const texts = new WeakMap<object, string>();
  * content.
  *
  * @param value JSON data, `undefined`, a bigint, a Map or a Set. A property whose value is
- * `undefined` counts as
- *   absent, as in JSON. Keys are cached by object, so the value must not be modified afterwards.
+ * `undefined` counts as absent, as in JSON. Keys are cached by object, so the value must not be
+ * modified afterwards.
  * @throws TypeError for a function, a symbol or a class instance. Their content is opaque, and
- * treating them as equal
- *   would merge different worlds.
+ * treating them as equal would merge different worlds.
  * @example
  * keyOf({ a: 1, b: 2 }) === keyOf({ b: 2, a: 1 }); // true
  */

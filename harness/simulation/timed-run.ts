@@ -66,8 +66,9 @@ const connection: LinkAssumption = { order: 'fifo', lossy: true, duplicating: fa
  * Runs a protocol on one exact clock. Throws RangeError for a time that is not a whole number, and
  * Error if one of `events` is not enabled at its time.
  *
- * @example timedRun(protocol, { until: 100, events: [{ at: 5, event: { type: 'call', operation } }]
- * }).operations
+ * @example
+ * const events = [{ at: 5, event: { type: 'call', operation } }];
+ * const { operations } = timedRun(protocol, { until: 100, events });
  */
 export function timedRun(protocol: Protocol, options: TimedOptions): TimedRun {
   const { link = () => connection } = options;

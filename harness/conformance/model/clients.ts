@@ -16,8 +16,8 @@ export function isFree(world: World, client: NodeId): boolean {
  * The clients that may call now: they are up and have no open operation.
  *
  * @param callsMax Leaves out clients that have made this many calls.
- * @example workload: (world) => freeClients(world, 3).map((client) => call(client, { type: 'get'
- * }))
+ * @example
+ * workload: (world) => freeClients(world, 3).map((client) => call(client, { type: 'get' }))
  */
 export function freeClients(world: World, callsMax = Number.POSITIVE_INFINITY): readonly NodeId[] {
   return world.protocol.clients.filter(

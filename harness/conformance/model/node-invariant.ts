@@ -55,8 +55,7 @@ export function nodeInvariant<State>(
  *
  * @param name The property, as a statement. Reports print it.
  * @param holds Gets the states of the nodes that are up, by name, and the world. Returns true, or
- * else false or a
- *   description of what is wrong.
+ * else false or a description of what is wrong.
  * @example
  * clusterInvariant<Member>('at most one node holds the token', (states) =>
  *   [...states.values()].filter(({ hasToken }) => hasToken).length <= 1);

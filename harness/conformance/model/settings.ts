@@ -39,8 +39,10 @@ export const settingKey = Symbol.for('lockstep.setting');
  * @param fc The argument of `draw`.
  * @param count The number of names, at most 10.
  * @param options `stem` (default `key`) is the name that the others resemble. `separators` defaults
- * to `./-:`. @example draw: (fc) => fc.record({ keys: similarNames(fc, 3) }) // ['key', 'key9',
- * 'key10'], ['key', 'key.a', 'akey'], ...
+ * to `./-:`.
+ * @example
+ * draw: (fc) => fc.record({ keys: similarNames(fc, 3) })
+ * // ['key', 'key9', 'key10'], ['key', 'key.a', 'akey'], ...
  */
 export function similarNames(
   fc: FastCheck,

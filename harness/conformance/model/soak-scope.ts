@@ -357,12 +357,16 @@ export interface SoakScope<Setting = Any, Memory = Any> {
  * bounds that they must meet.
  *
  * @param scope The cluster, the load, the faults and the bounds. The type of the setting is
- * inferred from `draw`. @example const soak = defineSoak({
+ * inferred from `draw`.
+ * @example
+ * const soak = defineSoak({
  *   draw: (fc) => fc.record({ servers: fc.constantFrom(3, 5) }),
- *   cluster: ({ servers }) => store({ servers: nodeNames('s', servers), clients: ['alice', 'bob']
- *   }), load: ({ random, sequence }) => ({ type: 'put', key: `k${random.below(4)}`, value:
- *   `v${sequence}` }), survives: ['minority down'], bounds: { recoveryTicks: 200, failoverTicks:
- *   150, stateGrowth: 1.5 },
+ *   cluster: ({ servers }) =>
+ *     store({ servers: nodeNames('s', servers), clients: ['alice', 'bob'] }),
+ *   load: ({ random, sequence }) =>
+ *     ({ type: 'put', key: `k${random.below(4)}`, value: `v${sequence}` }),
+ *   survives: ['minority down'],
+ *   bounds: { recoveryTicks: 200, failoverTicks: 150, stateGrowth: 1.5 },
  * });
  */
 export function defineSoak<Setting = undefined, Memory = undefined>(

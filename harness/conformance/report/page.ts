@@ -41,8 +41,8 @@ export interface PageAbout {
  * @returns The content of the HTML file.
  * @example
  * const about = { date: new Date().toISOString(), command: 'npm test', reproduce: new Map() };
- * writeFileSync('report.html', reportPage({ verdict: result.verdict, protocols: [result] },
- * about));
+ * const page = reportPage({ verdict: result.verdict, protocols: [result] }, about);
+ * writeFileSync('report.html', page);
  */
 export function reportPage(result: VerifyResult, about: PageAbout): string {
   const { verdict } = result;

@@ -38,9 +38,8 @@ interface Locator {
  *
  * @param result The overall verdict, and the results of `verify` for each protocol.
  * @param version The tool version to record in the log.
- * @param placeOf Locates findings that have no line in the specification. Default:
- * `models/<protocol>/model.ts`, line
- *   1.
+ * @param placeOf Locates findings that have no line in the specification. Default: the first line
+ *   of `models/<protocol>/model.ts`.
  * @param sourceOf Gives paths from the repository's root, as GitHub needs them. Default: the paths
  *   in `result`.
  * @returns The content of the SARIF file.

@@ -29,9 +29,8 @@ const levels = new WeakMap<
  * to a key only once.
  *
  * @param accessesOf The reads and writes of a call, in order. `output` is undefined unless the call
- * returned `ok`. By
- *   default, the operation is that list, and the output is the same list with the value of each
- *   read. A key that was never written reads as `null`.
+ * returned `ok`. By default, the operation is that list, and the output is the same list with the
+ * value of each read. A key that was never written reads as `null`.
  * @throws TypeError if there is no such level.
  * @example condition: isolationLevel('snapshot-isolation')
  */

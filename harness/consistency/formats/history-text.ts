@@ -33,8 +33,8 @@ export interface HistoryTextOptions {
  *
  * @throws HistoryFormatError if the text is malformed, and TypeError for an unknown object.
  * @example
- * const { history, faults } = parseHistory(readFileSync('history.edn', 'utf8'), { object:
- * 'cas-register' });
+ * const text = readFileSync('history.edn', 'utf8');
+ * const { history, faults } = parseHistory(text, { object: 'cas-register' });
  */
 export function parseHistory(text: string, options: HistoryTextOptions = {}): Recording {
   const format = formatOf(text, options);
@@ -63,8 +63,8 @@ export function parseTransactions(
  *
  * @throws TypeError if the format cannot represent the history.
  * @example
- * writeFileSync('history.edn', formatHistory(history, { format: 'jepsen-edn', object: 'register'
- * }));
+ * const text = formatHistory(history, { format: 'jepsen-edn', object: 'register' });
+ * writeFileSync('history.edn', text);
  */
 export function formatHistory(history: History, options: HistoryTextOptions = {}): string {
   const { format = 'ndjson', faults } = options;

@@ -62,13 +62,14 @@ export type Verdict = Ok | Violation | Unknown;
  * @param object The sequential specification, such as `register()` or `kv`.
  * @param options Limits (`stepsMax`, `millisMax`) and the choice of algorithm.
  * @returns `ok` with a linearization, `violation`, or `unknown` if the history is malformed or a
- * limit was reached
- *   first.
+ * limit was reached first.
  * @throws Whatever the object's methods throw, and TypeError if the object contradicts its own
- * `isRead`. @example const history: History = [
- *   { process: 'a', input: { type: 'write', value: 1 }, invoke: 0, return: 1, outcome: 'ok',
- *   output: null }, { process: 'b', input: { type: 'read' }, invoke: 2, return: 3, outcome: 'ok',
- *   output: null },
+ * `isRead`.
+ * @example
+ * const history: History = [
+ *   { process: 'a', input: { type: 'write', value: 1 },
+ *     invoke: 0, return: 1, outcome: 'ok', output: null },
+ *   { process: 'b', input: { type: 'read' }, invoke: 2, return: 3, outcome: 'ok', output: null },
  * ];
  * checkLinearizable(history, register()).verdict; // 'violation': a stale read
  */

@@ -54,9 +54,8 @@ export interface FencingLockState {
  * whether they succeeded), and `{ type: 'read' }`.
  *
  * @param tokens The only tokens that may be granted. By default any larger integer may be, because
- * etcd's revisions and
- *   ZooKeeper's zxids have gaps; `apply` then lists the observed token, or the next one if none was
- *   observed.
+ * etcd's revisions and ZooKeeper's zxids have gaps; `apply` then lists the observed token, or the
+ * next one if none was observed.
  */
 export function fencingLock(
   tokens?: readonly number[],

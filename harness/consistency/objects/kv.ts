@@ -43,7 +43,9 @@ type Store = SequentialObject<KvState, KvInput, KvOutput>;
  * `delete` return `null`; `cas` (`from`, `to`) returns whether it succeeded.
  *
  * @param initial One initial value for all keys (`null` for an empty store), or the initial values
- * by key. @example checkLinearizable(history, keyValueStore({ x: 0, y: 0 }));
+ * by key.
+ * @example
+ * checkLinearizable(history, keyValueStore({ x: 0, y: 0 }));
  */
 export function keyValueStore(initial: KvInitial): Store {
   const first = (key: string): Value => {

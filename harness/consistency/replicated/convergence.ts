@@ -65,7 +65,9 @@ interface Part {
  * `key` are checked key by key.
  * @param options `initial` is a list of elements or a count; `faults` are shown in the explanation.
  * @returns `unknown` if no successful read began after the last update, or the history has other
- * operations. @example const { verdict, lost, late } = checkConvergence(history, 'set');
+ * operations.
+ * @example
+ * const { verdict, lost, late } = checkConvergence(history, 'set');
  */
 export function checkConvergence(
   history: History,

@@ -74,14 +74,15 @@ const names = Object.keys(transactionalLevels) as LevelName[];
  * Checks a transactional history against every isolation and consistency level.
  *
  * @param history List-append or rw-register transactions in invocation order. Each value must be
- * written to a key only
- *   once.
+ * written to a key only once.
  * @param options Limits (`stepsMax`, `millisMax`), the levels to check (`only`), and the one to
  * check first (`wanted`).
  * @returns A verdict per level. For a malformed history or repeated values, every level is
- * `unknown`, with the reason. @example const { levels } = judgeTransactions({ model: 'list-append',
- * transactions }); if (levels.serializable.verdict === 'violation')
- * console.log(levels.serializable.witness?.anomaly);
+ * `unknown`, with the reason.
+ * @example
+ * const { levels } = judgeTransactions({ model: 'list-append', transactions });
+ * const { verdict, witness } = levels.serializable;
+ * if (verdict === 'violation') console.log(witness?.anomaly);
  */
 export function judgeTransactions(
   history: TransactionalHistory,

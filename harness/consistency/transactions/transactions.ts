@@ -30,8 +30,10 @@ export type Access =
  * its outcome.
  *
  * @example
- * { process: '0', accesses: [{ type: 'append', key: 'x', value: 1 }], invoke: 0, return: 1,
- * outcome: 'ok' }
+ * {
+ *   process: '0', accesses: [{ type: 'append', key: 'x', value: 1 }],
+ *   invoke: 0, return: 1, outcome: 'ok'
+ * }
  */
 export interface Transaction extends Origin {
   readonly process: string;

@@ -57,8 +57,7 @@ const timeIsUp = Symbol('time is up');
  * @param trace The trace, from `readTrace`.
  * @param options The limits on matching states and time, and progress reporting.
  * @returns The verdict and counts. A rejected trace or an evaluation error is a result with
- * `failure`, not an
- *   exception.
+ * `failure`, not an exception.
  * @example
  * const spec = await loadFor({ specs: 'specs/lamp' }, 'MCLamp.cfg');
  * const result = validate(spec, readTrace(readFileSync('run.ndjson', 'utf8'), spec));

@@ -9,7 +9,15 @@ import { checks } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { run } from './run.ts';
 import { scenarios } from './scenarios.ts';
-import { refined, refinedPair, refinedRing, replayed, sectorBytes, settings } from './scopes.ts';
+import {
+  refined,
+  refinedPair,
+  refinedRing,
+  refinedUpdates,
+  replayed,
+  sectorBytes,
+  settings,
+} from './scopes.ts';
 import { soak } from './soak.ts';
 import { atomicMap, owner, sessions, settled } from './workload.ts';
 
@@ -84,6 +92,16 @@ export const model = defineModel({
       protocol: refinedPair,
       faults: ['crash', 'torn write', 'failed sync'],
     },
+    // A transaction of two updates, which commits or undoes the second.
+    {
+      ...exhaustive,
+      config: 'MCWriteAheadLogRefineUpdates.cfg',
+      protocol: refinedUpdates(3),
+      faults: [],
+      crashesMax: 0,
+    },
+    // It may undo both, also in recovery.
+    { ...crashing, config: 'MCWriteAheadLogRefineUpdatesLarge.cfg', protocol: refinedUpdates(4) },
   ],
   run,
   object: atomicMap,

@@ -54,6 +54,8 @@ export const replayed = protocolFor(replayedWal);
 export const refined = protocolFor({ ...pairWal, txs: ['a1'] });
 export const refinedRing = protocolFor({ ...pairWal, txs: ['a1'], segments: 2, segmentFrames: 2 });
 export const refinedPair = protocolFor(pairWal);
+export const refinedUpdates = (lsnMax: number) =>
+  protocolFor({ ...pairWal, txs: ['a1'], pages: ['p', 'q'], segmentFrames: 5, lsnMax });
 
 const similarSessions = ['a', 'ac', 'c'];
 const similarTxs = txsOf(similarSessions, operationsMax);

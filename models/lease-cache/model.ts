@@ -95,6 +95,21 @@ export const model = defineModel({
       crashable: [database],
       crashesMax: 1,
     },
+    {
+      ...refined,
+      config: 'MCInvalidationDaemonRefineKeys.cfg',
+      mapping: daemonMapping(() => ['x', 'y']),
+      protocol: build(pair),
+      workload: each(put('alice', 'new'), put('bob', 'new', 'y')),
+    },
+    {
+      ...refined,
+      config: 'MCLeaseCacheRefineCapacity.cfg',
+      // The third key displaces one of the others.
+      protocol: build({ ...pair, clients: ['alice'], capacity: 2, leasesMax: 3 }),
+      workload: (world) =>
+        freeClients(world, 3).map((one) => get(one, ['x', 'y', 'z'][world.history.length])),
+    },
   ],
   run: {
     protocol: () => build({ ...trio, capacity: 10_000 }),

@@ -1,6 +1,6 @@
 /** The model of the Dynamo store: mappings, scopes and the required evidence. */
 
-import { defineModel, usualFaults, type World } from 'lockstep/model';
+import { defineModel, freeClients, usualFaults, type World } from 'lockstep/model';
 import { mapsSorted } from '../lib/revisions.ts';
 import { antiEntropy } from './anti-entropy-mapping.ts';
 import { strongAndRegular } from './condition.ts';
@@ -20,6 +20,7 @@ import {
   replayed,
   strongRead,
   threeReplicas,
+  twoWrites,
   withReplicas,
 } from './scopes.ts';
 import { settings, table } from './settings.ts';
@@ -96,6 +97,12 @@ export const model = defineModel({
       config: 'MCDynamoQuorumCodeRefineHint.cfg',
       protocol: oneHint,
       workload: each(put('alice', 'new')),
+    },
+    {
+      ...refined,
+      config: 'MCDynamoQuorumCodeRefineSiblingsLarge.cfg',
+      protocol: twoWrites,
+      workload: (world) => freeClients(world, 2).map((one) => put(one, `${world.history.length}`)),
     },
     {
       ...refined,

@@ -35,6 +35,7 @@ const small = { replicas: ['n1', 'n2'], readQuorum: 1, writeQuorum: 2, compares:
 export const oneRead = dynamoStore({ ...small, clients: ['alice', 'bob'] });
 export const strongRead = dynamoStore({ ...small, clients: ['alice', 'bob'] });
 export const oneHint = dynamoStore({ ...small, spares: ['spare'], clients: ['alice'] });
+export const twoWrites = dynamoStore({ ...small, clients: ['alice'] });
 export const oneCrash = dynamoStore({ ...small, clients: ['alice'] });
 
 /** Three replicas with majority quorums. */
@@ -50,6 +51,7 @@ const names = new Map<readonly NodeId[], readonly string[]>([
   [strongRead.clients, ['strongPut1', 'strongGet1']],
   [threeReplicas.clients, ['strongPut1', 'strongGet1']],
   [oneHint.clients, ['weakPut1']],
+  [twoWrites.clients, ['weakPut1', 'weakPut2']],
   [oneCrash.clients, ['strongPut1']],
 ]);
 

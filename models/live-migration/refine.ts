@@ -1,6 +1,7 @@
 /** The scopes in which code and specification are compared exhaustively. */
 import {
   type Event,
+  openOperations,
   type Protocol,
   type RefineScopeDefinition,
   tryInput,
@@ -12,6 +13,7 @@ import {
   type LiveMigrationOptions,
   liveMigration,
 } from '../../impl/live-migration/live-migration.ts';
+import type { Message } from '../../impl/live-migration/message.ts';
 import type { MigratorProgram } from '../../impl/live-migration/migrator.ts';
 import { type Phase, type PhaseName, rulesOf } from '../../impl/live-migration/phase.ts';
 import { crashing, reliable } from '../lib/refine-faults.ts';
@@ -56,6 +58,14 @@ function withoutRetries(protocol: Protocol): Protocol {
   return withRewrittenEffects(protocol, (effect) => (effect.kind === 'setTimer' ? [] : [effect]));
 }
 
+/** The first phase is not announced, so Y asks for the log only in the cutover. */
+function lagging(protocol: Protocol): Protocol {
+  const isLost = (message: Message) => message.type === 'Phase' && message.phase.number === 1;
+  return withRewrittenEffects(protocol, (effect) =>
+    effect.kind === 'send' && isLost(effect.message as Message) ? [] : [effect],
+  );
+}
+
 /**
  * The operator may ask for these phases, and the instance writes once while the store `logging`
  * keeps a log.
@@ -76,6 +86,15 @@ function copyAndMeddle(world: World): readonly Event[] {
   const y = storeOf(world, 'y');
   const mayMeddle = planOf(world).at(-1)?.name === 'copy' && y.copied > 0 && rowsOf(y).length === 0;
   return [...workload(['copy'])(world), ...(mayMeddle ? [meddle('v1')] : [])];
+}
+
+/** The writes happen in turn, and then the operator asks for the phase. */
+function afterWrites(writes: readonly Event[], wanted: PhaseName) {
+  return (world: World): readonly Event[] => {
+    if (openOperations(world).length > 0) return [];
+    const write = writes[world.history.length];
+    return write === undefined ? workload([wanted])(world) : [write];
+  };
 }
 
 const instances = ['i1'];
@@ -125,5 +144,19 @@ export const refineAlso: readonly RefineScopeDefinition[] = [
     config: 'MCOrderedMigrationRefineReverse.cfg',
     protocol: bounded(3, { first: 'ready', instances }),
     workload: workload(['cutover'], 'y'),
+  },
+  {
+    ...reliable,
+    config: 'MCOrderedMigrationRefineLag.cfg',
+    protocol: lagging(
+      withoutRetries(bounded(2, { first: 'ready', instances, batch: 2, lagMax: 2 })),
+    ),
+    workload: afterWrites([put('i1', 'v1'), put('i1', 'v2'), put('i1', 'v3')], 'cutover'),
+  },
+  {
+    ...reliable,
+    config: 'MCOrderedMigrationRefineKeys.cfg',
+    protocol: withoutRetries(bounded(4, { instances: ['i1', 'i2'], batch: 2 })),
+    workload: afterWrites([put('i1', 'v1'), put('i2', 'v1', 'k2')], 'copy'),
   },
 ];

@@ -35,7 +35,8 @@ export const settings = defineSettings({
   },
 });
 
-/** The exhaustive scopes, whose network keeps every message, have one key. */
+/** The exhaustive scopes, whose network keeps every message, have one key, or one per instance. */
 export function keysOf(world: World): readonly string[] {
-  return settings.of(world)?.keys ?? (world.options.network === 'set' ? ['k1'] : fixedKeys);
+  const few = world.protocol.clients.length < 2 ? ['k1'] : ['k1', 'k2'];
+  return settings.of(world)?.keys ?? (world.options.network === 'set' ? few : fixedKeys);
 }

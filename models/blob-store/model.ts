@@ -9,7 +9,7 @@ import { lesson } from './lesson.ts';
 import { mutants } from './mutants.ts';
 import { checks, invariants } from './properties.ts';
 import { recorded } from './recorded.ts';
-import { failureScope, indexScope, repairScope, sealScope } from './refinement.ts';
+import { blocksScope, failureScope, indexScope, repairScope, sealScope } from './refinement.ts';
 import { scenarios } from './scenarios.ts';
 import { settings } from './settings.ts';
 import { settled } from './settled.ts';
@@ -55,7 +55,7 @@ export const model = defineModel({
   },
   requiredSteps: 'fair',
   refine: sealScope,
-  refineAlso: [repairScope, indexScope, failureScope],
+  refineAlso: [repairScope, indexScope, failureScope, blocksScope],
   run: {
     // Extent nodes beyond the fourth count as added.
     protocol(count?: number) {

@@ -1,5 +1,5 @@
 /**
- * The scopes of exhaustive refinement: three for one extent, and one for the manager's state
+ * The scopes of exhaustive refinement: four for one extent, and one for the manager's state
  * machine.
  */
 import {
@@ -38,6 +38,7 @@ interface ExtentScope {
    */
   readonly reportsMin: readonly number[];
   readonly copies?: number;
+  readonly blocks?: number;
   /**
    * This node gets no survey until the extent is sealed, so the custodian takes it for dead. No
    * block is then copied.
@@ -73,11 +74,12 @@ function reduced(protocol: Protocol, scope: ExtentScope): Protocol {
   return withStoppedClocks({ ...protocol, program });
 }
 
-/** One put of one block. */
+/** One put, by default of one block. */
 function extentScope(config: string, scope: ExtentScope) {
-  const { inputs, reportsMin, copies = 2, failed } = scope;
+  const { inputs, reportsMin, copies = 2, blocks = 1, failed } = scope;
+  const value = 'a'.padEnd(1 + (blocks - 1) * fixed.blockBytes, 'b');
   const workload = (world: World): readonly Event[] => {
-    if (callsOf(world, 'alice') === 0) return [put('alice', 'a')];
+    if (callsOf(world, 'alice') === 0) return [put('alice', value)];
     const { state } = world.nodes.get('custodian') as NodeWorld;
     const { manager, reports } = state as Custodian;
     const isWaiting =
@@ -99,6 +101,13 @@ function extentScope(config: string, scope: ExtentScope) {
 export const sealScope = extentScope('MCExtentStreamRefine.cfg', {
   inputs: [close, scan, scan],
   reportsMin: [1],
+});
+
+/** The second append races with the seal, and a short replica copies the block. */
+export const blocksScope = extentScope('MCExtentStreamRefineBlocksLarge.cfg', {
+  inputs: [close, scan],
+  reportsMin: [1],
+  blocks: 2,
 });
 
 /**

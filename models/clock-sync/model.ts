@@ -77,6 +77,12 @@ export const model = defineModel({
       crashesMax: 1,
       crashable: [watched],
     },
+    {
+      ...refined({ timeServers: nodeNames('t', 5), falsetickersMax: 2 }),
+      config: 'MCClockSyncRefineFalsetickers.cfg',
+      workload: exhaustive({ timeMax: 0, pollsMax: 1 }, [9]),
+      symmetric: [['t1', 't2', 't3']],
+    },
   ],
   run: {
     protocol(servers?: number) {

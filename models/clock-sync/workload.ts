@@ -36,7 +36,10 @@ export function workload(callsMax: number): (world: World) => readonly Event[] {
  * For refinement: time passes, the client polls and the falseticker changes its offset, all at any
  * moment.
  */
-export function exhaustive(bounds: { readonly timeMax: number; readonly pollsMax: number }) {
+export function exhaustive(
+  bounds: { readonly timeMax: number; readonly pollsMax: number },
+  offsets = [0, 3, 9],
+) {
   return (world: World): readonly Event[] => {
     const clock = world.nodes.get(watched)?.state as Clock | undefined;
     const polls = (world.network.everSent as readonly Message[]).filter(
@@ -46,7 +49,7 @@ export function exhaustive(bounds: { readonly timeMax: number; readonly pollsMax
     return [
       ...Array.from({ length }, (_, index): Event => ({ type: 'elapse', ticks: index + 1 })),
       ...(clock !== undefined && polls.length < bounds.pollsMax ? [fire(watched, pollTimer)] : []),
-      ...lying(world, [0, 3, 9]),
+      ...lying(world, offsets),
     ];
   };
 }

@@ -102,6 +102,16 @@ export const model = defineModel({
       crashable: ['g1', 'auth'],
       crashesMax: 1,
     },
+    // The third login finds the server full, until a session has expired.
+    sessionScope('MCGatewaySessionsRefineCapacity.cfg', {
+      kinds: ['signed'],
+      sessionTicks: 1,
+      serialMax: 1,
+      keyMax: 1,
+      timeMax: 1,
+      loginsMax: 3,
+    }),
+    compositionScope(options, 'Calls'),
     compositionScope(options, 'Retry'),
     compositionScope(options, 'Versions'),
   ],

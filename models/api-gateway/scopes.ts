@@ -93,24 +93,28 @@ interface SessionBounds {
   readonly serialMax: number;
   readonly keyMax: number;
   readonly timeMax: number;
+  /** By default 1. */
+  readonly loginsMax?: number;
 }
 
-/** One session. */
+/** Sessions of one user. */
 export function sessionScope(config: string, bounds: SessionBounds) {
-  const { kinds, sessionTicks, serialMax, keyMax, timeMax } = bounds;
+  const { kinds, sessionTicks, serialMax, keyMax, timeMax, loginsMax = 1 } = bounds;
   const workload = (world: World): readonly Event[] => {
     const elapse: Event[] = realTime(world) < timeMax ? [{ type: 'elapse', ticks: 1 }] : [];
     const server = stateOf<Sessions>(world, 'auth');
     if (server === undefined) return elapse;
     // A revocation that changes nothing would still add a record.
-    const hasEffect = server.sessions.size > 0 || server.time < realTime(world);
-    const operations = (hasEffect ? tokensIn(world) : []).flatMap((tokens): Operation[] => [
+    const affected = tokensIn(world).filter(
+      (tokens) => server.sessions.has(grantOf(tokens).session) || server.time < realTime(world),
+    );
+    const operations = affected.flatMap((tokens): Operation[] => [
       { type: 'revoke', token: tokens.refreshToken },
       ...(grantOf(tokens).serial < serialMax
         ? [{ type: 'refresh', token: tokens.refreshToken } as const]
         : []),
     ]);
-    const logins = server.opened === 0 ? kinds.map((kind) => login('ann', kind)) : [];
+    const logins = server.opened < loginsMax ? kinds.map((kind) => login('ann', kind)) : [];
     const inputs = [...logins, ...operations].map((operation) => input('auth', operation));
     return [...elapse, ...inputs, ...(server.key < keyMax ? [rotateKey] : [])];
   };
@@ -126,20 +130,27 @@ export function sessionScope(config: string, bounds: SessionBounds) {
 }
 
 /**
- * One call with an API key, which needs no view. It has either two rounds and a crash, or two
- * versions.
+ * Calls with an API key, which needs no view: one with two rounds and a crash, one with two
+ * versions, or two at once.
  */
-export function compositionScope(options: World['options'], variant: 'Retry' | 'Versions') {
-  const own = { ...small, triesMax: variant === 'Retry' ? 2 : 1 };
+export function compositionScope(
+  options: World['options'],
+  variant: 'Retry' | 'Versions' | 'Calls',
+) {
+  const clients = variant === 'Calls' ? ['alice', 'bob'] : ['alice'];
+  const own = { ...small, clients, callsMax: 2, triesMax: variant === 'Retry' ? 2 : 1 };
   const protocol = build(own);
   const client = withoutEffects(protocol.program('alice'), ({ kind }) => kind === 'setTimer');
   const gateway = withoutEffects(
     protocol.program('g1'),
     (effect) => messageIn(effect)?.type === 'FetchView',
   );
+  const lines = ['GET /me', 'POST /orders'];
+  const linesOf = (client: string) =>
+    lines.filter((_, at) => variant !== 'Calls' || client === clients[at]);
   const workload = (world: World): readonly Event[] => [
     ...freeClients(world, 1).flatMap((client) =>
-      ['GET /me', 'POST /orders'].map((line) => call(client, signed('ann', 0, target(line)))),
+      linesOf(client).map((line) => call(client, signed('ann', 0, target(line)))),
     ),
     ...(variant === 'Versions' ? ['users1', 'orders1'] : []).map((node) => deploy(node, 2)),
   ];
@@ -148,7 +159,8 @@ export function compositionScope(options: World['options'], variant: 'Retry' | '
     mapping: compositionMapping,
     protocol: {
       ...protocol,
-      program: (node: string) => ({ g1: gateway, alice: client })[node] ?? protocol.program(node),
+      program: (node: string) =>
+        ({ g1: gateway, alice: client, bob: client })[node] ?? protocol.program(node),
     },
     options,
     workload,

@@ -43,7 +43,7 @@ const operate = (node: NodeId, id: string, request: Request): Event =>
 
 /** The answers to the operator are dropped, unless `answers` is set. */
 function cluster(changes: Partial<CdnSettings>, answers = false): Protocol {
-  const settings = { ...replayed.settings, attemptsMax: 1, ...changes };
+  const settings = { ...replayed.settings, ...changes };
   const plain = withManualTimers(cdn({ ...settings, site: siteOf(replayed) }));
   const isKept = (effect: Effect): boolean =>
     answers ||
@@ -76,13 +76,22 @@ interface Bounds {
   readonly edges: readonly NodeId[];
   readonly variants: readonly string[];
   readonly requests: number;
+  /** The edges that a client tries for its request; by default 1. */
+  readonly attemptsMax?: number;
   readonly hasPurge?: boolean;
   readonly hasFaults?: boolean;
 }
 
 /** Each request has a client of its own, which is closest to the request's edge. */
 function hierarchy(config: string, bounds: Bounds): RefineScopeDefinition {
-  const { edges, variants, requests, hasPurge = false, hasFaults = false } = bounds;
+  const {
+    edges,
+    variants,
+    requests,
+    attemptsMax = 1,
+    hasPurge = false,
+    hasFaults = false,
+  } = bounds;
   const clients = Array.from({ length: requests }, (_, at) => edges.map((edge) => `${edge} ${at}`));
   const caches = [shield, ...edges];
   const workload = (world: World): readonly Event[] => {
@@ -108,7 +117,7 @@ function hierarchy(config: string, bounds: Bounds): RefineScopeDefinition {
   };
   return {
     config,
-    protocol: cluster({ pops: edges.map((edge) => [edge]), clients: clients.flat() }),
+    protocol: cluster({ pops: edges.map((edge) => [edge]), clients: clients.flat(), attemptsMax }),
     options: { network: 'copies', link },
     workload,
     faults: hasFaults ? ['reordering', 'loss', 'crash'] : ['reordering'],
@@ -239,6 +248,17 @@ export const refineAlso: readonly RefineScopeDefinition[] = [
     requests: 2,
   }),
   hierarchy('CdnHierarchyRefineFaults.cfg', { ...oneEdge, requests: 1, hasFaults: true }),
+  {
+    ...hierarchy('CdnHierarchyRefineFailover.cfg', {
+      edges: ['e1', 'e2'],
+      variants: ['en'],
+      requests: 1,
+      attemptsMax: 2,
+      hasFaults: true,
+    }),
+    faults: ['reordering'],
+    crashesMax: 0,
+  },
   purgeLog('MCPurgeLogRefine.cfg', ['e1'], 2),
   purgeLog('MCPurgeLogRefineBatch.cfg', ['e1'], 2, 2),
   purgeLog('MCPurgeLogRefineEdges.cfg', ['e1', 'e2'], 1),

@@ -175,6 +175,22 @@ export const refineCrashLarge: RefineScopeDefinition = {
   config: 'MCDnsResolutionRefineCrashLarge.cfg',
 };
 
+/** The resolver gives up after its second try of a zone. */
+export const refineTries: RefineScopeDefinition = {
+  ...refine,
+  config: 'MCDnsResolutionRefineTries.cfg',
+  protocol: finite({ ...small, triesMax: 2 }),
+  workload: each(resolve('alice')),
+};
+
+/** The lookups of two names share a referral. */
+export const refineNames: RefineScopeDefinition = {
+  ...refine,
+  config: 'MCDnsResolutionRefineNamesLarge.cfg',
+  protocol: finite({ ...small, stubs: ['alice', 'bob'], triesMax: 1, questionsMax: 3 }),
+  workload: each(resolve('alice'), resolve('bob', 'y.example')),
+};
+
 /** Three changes move to a secondary in batches of two, while it retries and its copy expires. */
 export const refineTransfer: RefineScopeDefinition = {
   config: 'MCZoneTransferRefine.cfg',

@@ -68,6 +68,8 @@ export const model = defineModel({
       crashesMax: 1,
       crashable: ['e1', 'ns'],
     },
+    refineScope('MCDnsPlanEnactorRefineNamesLarge.cfg', { names: replayed.names }),
+    refineScope('MCDnsPlanEnactorRefineKept.cfg', { plansKept: 2 }, 3),
     refineScope('MCDnsPlanEnactorRefineClient.cfg', { clients: ['alice'] }, 1),
     refineScope('MCDnsPlanEnactorRefineClientLarge.cfg', { clients: ['alice'], plansKept: 2 }),
   ],

@@ -62,7 +62,7 @@ function withGivenHealth(own: Settings): Protocol {
 
 /** The health results of `Alternating` in the specification, and two calls of each client. */
 function exhaustive(plansMax: number): (world: World) => readonly Event[] {
-  const results = [[], ['192.0.2.1']].slice(0, plansMax);
+  const results = [[], ['192.0.2.1'], []].slice(0, plansMax);
   return (world) => {
     const healthy = results[stateOf<Planner>(world, 'planner')?.plan.generation ?? plansMax];
     const plans = healthy === undefined ? [] : [input('planner', { type: 'health', healthy })];

@@ -29,7 +29,7 @@ VARIABLES
     recover,    \* the last packet sent before the last loss or mark
     cwnd,       \* the congestion window
     ssthresh,   \* the slow start threshold
-    credit,     \* packets acknowledged in congestion avoidance since it grew
+    credit,     \* packets acknowledged towards its next increase
     data,       \* packets on their way to the queue
     queue,      \* packets in the queue, or on their way to the receiver
     acks,       \* acknowledgements on their way back
@@ -59,13 +59,17 @@ Init ==
 \* Each duplicate ACK shows that a packet has left the network.
 Inflight == sent - acked - dups
 
+\* The packets that an ACK covers beyond the window may count for the next.
+Surplus(count) == IF cwnd < ssthresh THEN 0 ELSE credit + count - cwnd
+
 \* Slow start adds a packet for each ACK, and congestion avoidance one for
 \* each RTT.  A window that is not full is untested, and does not grow.
 Grow(count) ==
     IF Inflight < cwnd THEN UNCHANGED window
     ELSE IF cwnd >= ssthresh /\ credit + count < cwnd
     THEN credit' = credit + count /\ UNCHANGED <<cwnd, ssthresh>>
-    ELSE cwnd' = Min(cwnd + 1, MaxWindow) /\ credit' = 0 /\ UNCHANGED ssthresh
+    ELSE /\ cwnd' = Min(cwnd + 1, MaxWindow) /\ UNCHANGED ssthresh
+         /\ credit' \in {0, Min(Surplus(count), cwnd)}
 
 \* Packets that duplicate ACKs admitted beyond the window do not count.
 Half == Max(Min(cwnd, sent - acked) \div 2, 2)

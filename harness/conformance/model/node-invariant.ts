@@ -5,8 +5,7 @@
 
 import type { NodeId } from '../../../impl/protocol.ts';
 import type { World } from '../../simulation/world.ts';
-import { failureOf, problemOf, synchronous } from './check-results.ts';
-import { forgetComparison } from './compared.ts';
+import { failureOf, synchronous } from './check-results.ts';
 
 /** A property of one node's state, checked after each of its steps. See `nodeInvariant`. */
 export interface NodeInvariant {
@@ -69,18 +68,4 @@ export function clusterInvariant<State>(
     return holds(new Map(running.map(([node, { state }]) => [node, state as State])), world);
   };
   return { ...nodeInvariant(name, () => true, holdsIn), ofCluster: true };
-}
-
-/** The first invariant that this state violates, with the description. */
-export function violatedNodeInvariant(
-  invariants: readonly NodeInvariant[],
-  state: unknown,
-  node: NodeId,
-): { readonly name: string; readonly problem: string } | undefined {
-  for (const { name, violation } of invariants) {
-    forgetComparison();
-    const problem = problemOf(violation(state, node), name);
-    if (problem !== undefined) return { name, problem };
-  }
-  return undefined;
 }

@@ -5,10 +5,11 @@
 
 import type { NodeId } from '../../../impl/protocol.ts';
 import { filesOf } from '../../simulation/disk.ts';
+import { wrapped } from '../mapping/dictionary.ts';
 import { failureOf, problemOf } from '../model/check-results.ts';
 import { compactionProblem } from '../model/compaction.ts';
 import { comparisonLines, forgetComparison } from '../model/compared.ts';
-import { type NodeInvariant, violatedNodeInvariant } from '../model/node-invariant.ts';
+import type { NodeInvariant } from '../model/node-invariant.ts';
 import type { NodeStep, StepProperty } from '../model/step-property.ts';
 import type { TimedObserver, TimedProperty, TimedStep } from '../model/timed/timed-property.ts';
 import type { Driver } from './driver.ts';
@@ -127,31 +128,49 @@ export class StepChecks {
   }
 
   #checkState(node: NodeId, state: unknown): void {
-    if (state === undefined) return;
-    for (const { name, appliesTo } of this.#invariants)
-      if (!this.#applied.has(name) && appliesTo?.(state, node) !== false) this.#applied.add(name);
-    const violated = violatedNodeInvariant(this.#invariants, state, node);
-    if (violated !== undefined)
-      this.#onViolation(violated.name, withValues(violated.problem), node);
+    if (state !== undefined) this.#checkInvariants(this.#invariants, state, node);
   }
 
   #checkCluster(): void {
-    if (this.#ofCluster.length === 0) return;
-    for (const { name } of this.#ofCluster) this.#applied.add(name);
-    const violated = violatedNodeInvariant(this.#ofCluster, this.#driver.world(), '');
-    if (violated !== undefined) this.#onViolation(violated.name, withValues(violated.problem));
+    if (this.#ofCluster.length > 0) this.#checkInvariants(this.#ofCluster, this.#driver.world());
+  }
+
+  /** Reports the first violation. Without a node, the state is the world. */
+  #checkInvariants(invariants: readonly NodeInvariant[], state: unknown, node?: NodeId): void {
+    let violated: readonly [name: string, problem: string] | undefined;
+    for (const { name, appliesTo, violation } of invariants) {
+      try {
+        if (!this.#applied.has(name) && appliesTo?.(state, node ?? '') !== false)
+          this.#applied.add(name);
+        if (violated !== undefined) continue;
+        forgetComparison();
+        const problem = problemOf(violation(state, node ?? ''), name);
+        if (problem !== undefined) violated = [name, withValues(problem)];
+      } catch (error) {
+        throw wrapped(error, `the invariant '${name}'`);
+      }
+    }
+    if (violated !== undefined) this.#onViolation(...violated, node);
   }
 
   #checkStep(given: TimedStep): void {
     const { node, event } = given;
     if (!handled.includes(event.type)) return;
     const step = new SoakStep(given, this.#driver);
-    for (const { name, appliesTo, holds } of this.#stepProperties) {
-      if (!appliesTo(step)) continue;
+    for (const property of this.#stepProperties) {
+      const problem = this.#problemIn(step, property);
+      if (problem !== undefined) this.#onViolation(property.name, withValues(problem), node);
+    }
+  }
+
+  #problemIn(step: NodeStep, { name, appliesTo, holds }: StepProperty): string | undefined {
+    try {
+      if (!appliesTo(step)) return undefined;
       this.#applied.add(name);
       forgetComparison();
-      const problem = failureOf(holds(step), name);
-      if (problem !== undefined) this.#onViolation(name, withValues(problem), node);
+      return failureOf(holds(step), name);
+    } catch (error) {
+      throw wrapped(error, `the step property '${name}'`);
     }
   }
 }

@@ -211,6 +211,19 @@ test('a deadline allows for a hung node, and for faults if it needs the network'
   expect(result).toMatchObject({ verdict: 'ok', checked: expect.arrayContaining(['answered']) });
 });
 
+test('an exception in a property is blamed on the model, by the name of the property', () => {
+  const applies = () => true;
+  const fails = (): never => {
+    throw new RangeError('no such key');
+  };
+  expect(() => soaked(undefined, { invariants: [nodeInvariant('a', applies, fails)] })).toThrow(
+    /^the invariant 'a' threw RangeError.*no such key/,
+  );
+  expect(() => soaked(undefined, { stepProperties: [stepProperty('b', applies, fails)] })).toThrow(
+    /^the step property 'b' threw RangeError.*no such key/,
+  );
+});
+
 test('a property that never applies is listed as not checked', () => {
   const invariants = [
     nodeInvariant(

@@ -300,6 +300,9 @@ export function codeFor(verdict: string, codes: Codes): ReasonCode | undefined {
   return verdict === 'unknown' || verdict === 'vacuous' ? codes[verdict] : undefined;
 }
 
+/** The exit codes that tell why a search is `unknown`. Any other means that it had no result. */
+export const undecidedExitCodes = { unknown: 2, interrupted: 130 } as const;
+
 /** The line of a report. */
 export function reasonLine(code: ReasonCode): string {
   return `Reason: ${code}. ${reasons[code].advice}`;

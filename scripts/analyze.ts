@@ -1,12 +1,11 @@
 /** `lockstep analyze`: single points of failure, error paths, leaks and scaling of a protocol. */
 
-import type { AnalyzeOptions } from '../harness/conformance/api.ts';
+import { type AnalyzeOptions, reasonOfPart } from '../harness/conformance/api.ts';
 import { analysisLines } from './analyze/analysis-report.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodes } from './command/exit-codes.ts';
 import { bracket, print, printJson, printReason } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
-import { reasonOfPart } from './command/reason-codes.ts';
 import { exitCodeOf } from './command/verdict-codes.ts';
 import { runAlone } from './verify/part-command.ts';
 import { reproduceFailure } from './verify/reproduce.ts';

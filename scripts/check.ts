@@ -8,6 +8,7 @@ import { dirname, resolve } from 'node:path';
 import {
   type CheckResult,
   isAsExpected,
+  reasonOfChecks,
   verdictOfChecks,
   withExpectation,
 } from '../harness/conformance/api.ts';
@@ -22,7 +23,6 @@ import { exitCodes } from './command/exit-codes.ts';
 import { refuseIgnored } from './command/ignored-flags.ts';
 import { colors, command, plain, plural, print, printJson, printReason } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
-import { reasonOfChecks } from './command/reason-codes.ts';
 import { searchLine } from './command/search-line.ts';
 import { exitCodeOfCheck, reported, verdictOf } from './command/verdict-codes.ts';
 import { runEngine } from './engine/engine.ts';

@@ -10,6 +10,7 @@ import {
   type FuzzRound,
   FuzzTally,
   isStoredCorpus,
+  reasonOfPart,
   type StoredCorpus,
 } from '../harness/conformance/api.ts';
 import { CommandError } from './command/command-error.ts';
@@ -17,7 +18,6 @@ import { exitCodes } from './command/exit-codes.ts';
 import { refuseIgnored } from './command/ignored-flags.ts';
 import { bracket, plain, plural, print, printJson, printReason } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
-import { reasonOfPart } from './command/reason-codes.ts';
 import { locateTest } from './fuzz/async-test.ts';
 import {
   codeHash,

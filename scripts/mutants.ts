@@ -3,10 +3,9 @@
  * it is killed.
  */
 
-import { strictly } from '../harness/conformance/api.ts';
+import { reasonOfPart, strictly } from '../harness/conformance/api.ts';
 import { bracket, print, printJson, printReason } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
-import { reasonOfPart } from './command/reason-codes.ts';
 import { exitCodeOf } from './command/verdict-codes.ts';
 import { locateModel } from './models/located-model.ts';
 import { recorderOf } from './models/recorded-file.ts';

@@ -20,7 +20,6 @@ import {
   table,
 } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
-import { reasonOfTestDrive } from './command/reason-codes.ts';
 import { exitCodeOf } from './command/verdict-codes.ts';
 import { type LocatedModel, locateModel } from './models/located-model.ts';
 import { blamed } from './models/model-error.ts';
@@ -28,7 +27,7 @@ import { fileNameOf } from './replay/failure-file.ts';
 import { outFolder, root, shortPath } from './repository.ts';
 import { clearRounds } from './test-drive/drive-folder.ts';
 import { createNemesis, type Nemesis } from './test-drive/nemesis.ts';
-import { type Figures, figureRows, figuresOf } from './test-drive/report.ts';
+import { type Figures, figureRows, figuresOf, reasonOfTestDrive } from './test-drive/report.ts';
 import { driveRound, type Round } from './test-drive/round.ts';
 import { faultFreeFraction } from './test-drive/schedule.ts';
 import { untilInterrupted } from './verify/interruption.ts';

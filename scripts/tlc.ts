@@ -10,6 +10,7 @@ import {
   type CheckResult,
   checkResult,
   isAsExpected,
+  reasonOfChecks,
   withExpectation,
 } from '../harness/conformance/api.ts';
 import { refuseOutputsOfTlc } from './check/check-flags.ts';
@@ -27,7 +28,6 @@ import {
   table,
 } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
-import { reasonOfChecks } from './command/reason-codes.ts';
 import { searchLine } from './command/search-line.ts';
 import { exitCodeOfCheck, reported, verdictOf } from './command/verdict-codes.ts';
 import { type EngineInput, inputOfFiles, runFile } from './engine/engine.ts';

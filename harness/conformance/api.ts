@@ -79,7 +79,19 @@ export { junit, junitOf } from './report/junit.ts';
 export { markup } from './report/markup.ts';
 export { mermaid } from './report/mermaid.ts';
 export { reportPage } from './report/page.ts';
-export { noMutants, survivingSides, type Flags, partTable } from './report/part-table.ts';
+export {
+  noMutants,
+  survivingSides,
+  type Flags,
+  type Problem,
+  partTable,
+} from './report/part-table.ts';
+export {
+  reasonOfChecks,
+  reasonOfPart,
+  reasonOfProtocol,
+  reasonOfSearch,
+} from './report/reason-codes.ts';
 export { type PlaceInModel, type SourceOf, sarif, sarifOf } from './report/sarif.ts';
 export { spaceTime } from './report/space-time.ts';
 export { theme } from './report/theme.ts';

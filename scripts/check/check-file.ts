@@ -4,6 +4,7 @@
  */
 
 import { resolve } from 'node:path';
+import { reasonOfSearch } from '../../harness/conformance/api.ts';
 import { grammarFiles } from '../../harness/files.ts';
 import {
   type CheckOutcome,
@@ -25,7 +26,6 @@ import {
   printReason,
 } from '../command/output.ts';
 import { progressUnless } from '../command/progress.ts';
-import { reasonOfSearch } from '../command/reason-codes.ts';
 import { searchLine } from '../command/search-line.ts';
 import type { AdjustedConfig } from '../engine/adjusted-config.ts';
 import {

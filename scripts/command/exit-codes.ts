@@ -1,13 +1,14 @@
 /**
  * The exit codes of all commands. Codes 10 to 153 are TLC's (tlc2.output.EC.ExitStatus of release
  * 1.7.4), so that scripts written for TLC keep working. 64 to 70 are BSD's sysexits, 130 is the
- * shell's, and 2 to 4 are Lockstep's own. No other file defines an exit code.
+ * shell's, and 2 to 4 are Lockstep's own.
  */
+import { undecidedExitCodes } from '../../harness/reasons.ts';
 
 export const exitCodes = {
   ok: 0,
   /** A budget ran out before there was a verdict. */
-  unknown: 2,
+  unknown: undecidedExitCodes.unknown,
   /** No violation was found, but too little was tested for that to be evidence. */
   vacuous: 3,
   /** Two results differ: TLC's and the engine's, or a result and the one recorded in the model. */
@@ -27,7 +28,7 @@ export const exitCodes = {
   invariantEvaluation: 76,
   livenessEvaluation: 77,
   /** Ctrl-C, by shell convention. */
-  interrupted: 130,
+  interrupted: undecidedExitCodes.interrupted,
   parse: 150,
   config: 151,
   stateSpaceTooLarge: 152,

@@ -4,10 +4,14 @@
  */
 
 import { availableParallelism } from 'node:os';
-import { type AutomaticMutant, combineAutomatic, worst } from '../../harness/conformance/api.ts';
+import {
+  type AutomaticMutant,
+  combineAutomatic,
+  reasonOfPart,
+  worst,
+} from '../../harness/conformance/api.ts';
 import { bracket, print, printJson, printReason } from '../command/output.ts';
 import { progressUnless } from '../command/progress.ts';
-import { reasonOfPart } from '../command/reason-codes.ts';
 import { exitCodeOf } from '../command/verdict-codes.ts';
 import { runInParallel } from '../verify/part-command.ts';
 import { lockstep, reproduceFailure } from '../verify/reproduce.ts';

@@ -5,6 +5,7 @@ import type { Race } from '../../concurrent/race/describe-race.ts';
 import type { Racer } from '../../concurrent/race/racer.ts';
 import { showAddress } from '../../concurrent/services/network.ts';
 import type { Verdict } from '../../harness/conformance/api.ts';
+import { codeFor, type ReasonCode } from '../../harness/reasons.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { exitCodeOf } from '../command/verdict-codes.ts';
 import type { RaceOptions } from './race-options.ts';
@@ -120,4 +121,8 @@ export function resultOf(racer: Racer, circumstances: Circumstances): RaceResult
     problems,
     remarks: unused.map((name) => `${name} is accepted, but no race of that name was found.`),
   };
+}
+
+export function reasonOfRace(verdict: Verdict): ReasonCode | undefined {
+  return codeFor(verdict, { unknown: 'undecided-race', vacuous: 'nothing-raced' });
 }

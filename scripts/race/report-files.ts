@@ -2,14 +2,14 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { PairAccount } from '../../concurrent/race/coverage.ts';
-import { junitOf, sarifOf } from '../../harness/conformance/api.ts';
+import { junitOf, type Problem, sarifOf } from '../../harness/conformance/api.ts';
 import { pathFrom, textOf } from '../../harness/files.ts';
 import { fileStarting } from '../command/evidence.ts';
 import { plain } from '../command/output.ts';
 import { writeOwned } from '../command/owned-path.ts';
 import { outFolder, repositoryRoot, version } from '../repository.ts';
 import { detailLines, letterOf, summaryOf } from './race-report.ts';
-import type { RaceResult, ReportedRace } from './race-result.ts';
+import { type RaceResult, type ReportedRace, reasonOfRace } from './race-result.ts';
 
 const rule = { id: 'race', claim: 'Two concurrent requests leave the rows of some serial order.' };
 const ownFile = fileStarting(
@@ -18,6 +18,10 @@ const ownFile = fileStarting(
 );
 
 const reportOf = (race: ReportedRace): string => [summaryOf(race), ...detailLines(race)].join('\n');
+
+function undecided(verdict: 'unknown' | 'vacuous', summary: string): Problem {
+  return { verdict, summary, reasonCode: reasonOfRace(verdict) };
+}
 
 function junitText({ verdict, pairs, races, problems }: RaceResult): string {
   const caseOf = ({ name, outcome, reason = outcome, seconds }: PairAccount) => {
@@ -35,12 +39,12 @@ function junitText({ verdict, pairs, races, problems }: RaceResult): string {
           summary: summaryOf(race),
           report: reportOf(race),
         })),
-        ...(outcome === 'unknown' ? [{ verdict: outcome, summary: reason }] : []),
+        ...(outcome === 'unknown' ? [undecided(outcome, reason)] : []),
       ],
     };
   };
   const kind = verdict === 'vacuous' ? verdict : ('unknown' as const);
-  const whole = problems.map((summary) => ({ verdict: kind, summary }));
+  const whole = problems.map((summary) => undecided(kind, summary));
   const cases = [...pairs.map(caseOf), { name: 'the command', seconds: 0, problems: whole }];
   return junitOf('race', [{ name: 'race', cases }]);
 }

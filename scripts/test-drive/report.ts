@@ -1,7 +1,9 @@
 /**
  * The figures that every test drive reports: operations by outcome, latency, and injected faults.
  */
+import type { Verdict } from '../../harness/conformance/api.ts';
 import type { OutcomeType } from '../../harness/consistency/api.ts';
+import { codeFor, type ReasonCode } from '../../harness/reasons.ts';
 import { count, plural } from '../command/output.ts';
 import type { FaultKind, NemesisFault } from './schedule.ts';
 
@@ -46,4 +48,8 @@ export function figureRows({ operations, latency, faults }: Figures, moreFaults 
       `${plural(faults.killed, 'node')} killed, ${count(faults.paused)} paused, ${count(faults.cutOff)} partitioned${moreFaults}`,
     ],
   ];
+}
+
+export function reasonOfTestDrive(verdict: Verdict): ReasonCode | undefined {
+  return codeFor(verdict, { unknown: 'undecided-drive', vacuous: 'weak-history' });
 }

@@ -12,6 +12,7 @@ import {
   differencesFrom,
   type Expected,
   isAsExpected,
+  reasonOfChecks,
 } from '../../harness/conformance/api.ts';
 import { check, loadSpec, type Specification } from '../../harness/tla/api.ts';
 import { exitCodes } from '../command/exit-codes.ts';
@@ -26,7 +27,6 @@ import {
   printReason,
 } from '../command/output.ts';
 import { progressUnless } from '../command/progress.ts';
-import { reasonOfChecks } from '../command/reason-codes.ts';
 import { exitCodeOfCheck, reported, verdictOf } from '../command/verdict-codes.ts';
 import { type EngineRun, engineHost, filesOfInput, loadFile } from '../engine/engine.ts';
 import type { Target } from '../engine/target.ts';

@@ -26,6 +26,7 @@ import {
   type ProtocolResult,
   type RefineResult,
   type ReplayResult,
+  reasonOfPart,
   scopeWords,
   secondsOf,
   strictly,
@@ -53,7 +54,6 @@ import {
   printReason,
   table,
 } from '../command/output.ts';
-import { reasonOfPart } from '../command/reason-codes.ts';
 import { exitCodeOf } from '../command/verdict-codes.ts';
 import { fuzzLines } from '../fuzz/fuzz-report.ts';
 import { automaticLines } from '../mutants/automatic-report.ts';

@@ -1,10 +1,12 @@
 /** The list of findings that every report is made from. A part that is not `ok` always has one. */
 
 import { printable, printableLines } from '../../printable.ts';
+import { type ReasonCode, reasonLine } from '../../reasons.ts';
 import { verdictOfChecks } from '../result/expectation.ts';
 import { type Verdict, verdicts } from '../result/result.ts';
 import type { CheckingPart, PartResult, ProtocolResult } from '../result/verify-result.ts';
 import { type Case, type Problem, partTable } from './part-table.ts';
+import { reasonOfChecks, reasonOfPart } from './reason-codes.ts';
 
 export type PartFinding = Problem & { readonly part: CheckingPart };
 export type PartFailure = PartFinding & Required<Pick<Problem, 'failure'>>;
@@ -21,7 +23,15 @@ export function outcomesOf(protocol: Partial<ProtocolResult>): readonly PartOutc
     const result = protocol[part];
     if (result === undefined || protocol.omitted?.includes(part)) return [];
     const seconds = [result].flat().reduce((sum, each) => sum + each.seconds, 0);
-    return [{ part, seconds, cases: casesOf(part, result) }];
+    const explained = (problem: Problem): Problem => ({
+      ...problem,
+      reasonCode: reasonOf(part, result, problem.verdict),
+    });
+    const cases = casesOf(part, result).map((each) => ({
+      ...each,
+      problems: each.problems.map(explained),
+    }));
+    return [{ part, seconds, cases }];
   });
 }
 
@@ -41,6 +51,21 @@ function casesOf<P extends CheckingPart>(part: P, result: PartResult<P>): readon
   const whole = cases.find(({ name }) => name === undefined);
   const problems = [{ verdict, summary: `the verdict of ${part} is ${verdict}` }];
   return [...cases.filter((each) => each !== whole), { seconds: 0, ...whole, problems }];
+}
+
+function reasonOf(
+  part: CheckingPart,
+  result: PartResult,
+  verdict: Verdict,
+): ReasonCode | undefined {
+  return part === 'check'
+    ? reasonOfChecks(verdict, result as PartResult<'check'>)
+    : reasonOfPart(part, { ...result, verdict });
+}
+
+/** A line with the advice for each distinct reason. */
+export function reasonLines(problems: readonly Problem[]): readonly string[] {
+  return [...new Set(problems.flatMap(({ reasonCode }) => reasonCode ?? []))].map(reasonLine);
 }
 
 /** False for a warning. */
@@ -65,7 +90,8 @@ export function failuresOf(protocol: Partial<ProtocolResult>): readonly PartFail
  * minimums and surviving mutants.
  *
  * @param result The result of `verify`.
- * @returns The problems, separated by blank lines. Empty if and only if the verdict is `ok`.
+ * @returns The problems and then their reasons, separated by blank lines. Empty if and only if the
+ *   verdict is `ok`.
  * @example
  * expect(problemsOf(await verify(model, project))).toBe('');
  */
@@ -74,7 +100,6 @@ export function problemsOf(result: ProtocolResult): string {
 }
 
 export function textOfProblems(problems: readonly Problem[]): string {
-  return problems
-    .map(({ summary, report = printable(summary) }) => printableLines(report))
-    .join('\n\n');
+  const texts = problems.map(({ summary, report = printable(summary) }) => printableLines(report));
+  return [...texts, ...reasonLines(problems)].join('\n\n');
 }

@@ -12,7 +12,7 @@ import type { SoakFailure } from '../result/soak-result.ts';
 import { checkingParts, type ProtocolResult, type VerifyResult } from '../result/verify-result.ts';
 import { briefReport, causeOf, furtherFailure } from './brief.ts';
 import { byTopic } from './by-topic.ts';
-import { fails, failuresOf, findingsOf, secondsOf } from './findings.ts';
+import { fails, failuresOf, findingsOf, reasonLines, secondsOf } from './findings.ts';
 import { foldedText } from './folded-text.ts';
 import { type Markup, markup } from './markup.ts';
 import { badge, filtered, filterScript, overview } from './overview.ts';
@@ -70,7 +70,8 @@ function section(
   const stage = about.stages?.get(name);
   const next = markup`${again === undefined ? '' : markup`<p class="again">Reproduce with: <code>${again}</code></p>`}
 ${stage === undefined ? '' : markup`<p><a href="${stage}">Step through the failure, with specification and code side by side</a></p>`}`;
-  const withoutRun = findingsOf(protocol).filter((each) => fails(each) && !each.failure);
+  const findings = findingsOf(protocol);
+  const withoutRun = findings.filter((each) => fails(each) && !each.failure);
   const notChecked = verdict === 'ok' ? notCheckedRemark(protocol) : '';
   const parts = checkingParts.map((part) => {
     const result = protocol[part];
@@ -81,7 +82,7 @@ ${stage === undefined ? '' : markup`<p><a href="${stage}">Step through the failu
 ${part === 'replay' && samplePart(protocol, `${diagram}-sample`)}`;
   });
   return markup`<section id="${name}" ${filtered(protocol)}><h2>${name} ${badge(verdict)} <small>${topic}</small></h2>${!protocol.omitted?.includes('check') ? '' : markup`<p>${noSpecificationRemark}</p>`}
-${notChecked && markup`<p>${sentence(notChecked)}</p>`}<p class="links">${Object.entries(about.links?.get(name) ?? {}).map(([text, href]) => markup`<a href="${href}">${text}</a>`)}</p>
+${notChecked && markup`<p>${sentence(notChecked)}</p>`}${reasonLines(findings).map((line) => markup`<p>${line}</p>`)}<p class="links">${Object.entries(about.links?.get(name) ?? {}).map(([text, href]) => markup`<a href="${href}">${text}</a>`)}</p>
 ${first === undefined ? next : failurePart(first.failure, `${diagram}-0`, next)}
 ${first && others.map((other, i) => markup`<details><summary>${furtherFailure(other, first)}</summary>${failurePart(other.failure, `${diagram}-${i + 1}`)}</details>`)}
 ${parts}</section>`;

@@ -3,7 +3,7 @@
  * page, and the command that repeats it.
  */
 
-import type { Codes } from '../../reasons.ts';
+import type { Codes, ReasonCode } from '../../reasons.ts';
 import { outdatedPatches, survives } from '../mutants/outdated.ts';
 import { describeFinding, isAsExpected, verdictOfChecks } from '../result/expectation.ts';
 import type { AutomaticResult, MutantResult } from '../result/mutants-result.ts';
@@ -28,6 +28,8 @@ export interface Problem {
   /** Default: the verdict. */
   readonly kind?: string;
   readonly summary: string;
+  /** Why the verdict is `unknown` or `vacuous`. */
+  readonly reasonCode?: ReasonCode | undefined;
   /** The whole text, if there is more than the summary. */
   readonly report?: string;
   /** A location, or a text to look for in the model. */

@@ -8,7 +8,7 @@ import type { Location, Log, Message, ReportingDescriptor, Result } from 'sarif'
 import type { Failure } from '../result/result.ts';
 import type { Place, SceneStep } from '../result/scene.ts';
 import type { VerifyResult } from '../result/verify-result.ts';
-import { findingsOf, type PartFinding } from './findings.ts';
+import { findingsOf, type PartFinding, reasonLines } from './findings.ts';
 import { partTable } from './part-table.ts';
 
 /**
@@ -64,7 +64,9 @@ export function sarif(
       inModel: (text) => placeOf(name, text),
       location: (place) => locationOf(place, sourceOf(name, place.file)),
     };
-    return findingsOf(protocol).map((finding) => resultOf(name, finding, locator));
+    return findingsOf(protocol).map((finding) =>
+      withReason(resultOf(name, finding, locator), finding),
+    );
   });
   return logOf(version, rules, results);
 }
@@ -130,6 +132,12 @@ function resultOf(name: string, finding: PartFinding, locator: Locator): Result 
     ),
     properties: { protocol: name, story: report },
   };
+}
+
+function withReason(result: Result, finding: PartFinding): Result {
+  const text = [result.message.text, ...reasonLines([finding])].join('\n');
+  const { reasonCode } = finding;
+  return { ...result, message: { text }, properties: { ...result.properties, reasonCode } };
 }
 
 /** The rule does not depend on the search that found the run. */

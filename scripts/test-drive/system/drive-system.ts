@@ -19,7 +19,6 @@ import {
 } from '../../command/output.ts';
 import { removeOwned, writeOwned } from '../../command/owned-path.ts';
 import { progressUnless } from '../../command/progress.ts';
-import { reasonOfTestDrive } from '../../command/reason-codes.ts';
 import { exitCodeOf } from '../../command/verdict-codes.ts';
 import { checkHistory } from '../../judge/check-history.ts';
 import type { HistoryReport } from '../../judge/history-report.ts';
@@ -27,7 +26,7 @@ import { openHistory } from '../../judge/history-source.ts';
 import { shortPath } from '../../repository.ts';
 import { clearSystemFolder, driveHistory } from '../drive-folder.ts';
 import { differencesFromMaelstrom } from '../maelstrom/differences.ts';
-import { figureRows, figuresOf } from '../report.ts';
+import { figureRows, figuresOf, reasonOfTestDrive } from '../report.ts';
 import { errorCounts, objectionsTo, secondsWithoutAnswers } from './assessment.ts';
 import { type NamedPlan, planOf, type SystemOptions } from './plan.ts';
 import { runSystem, type SystemRun } from './run.ts';

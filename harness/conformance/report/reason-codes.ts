@@ -1,18 +1,16 @@
 /**
  * The codes for the `unknown` and `vacuous` results of the model checkers and of a model's parts.
  */
+import { codeFor, type ReasonCode, undecidedExitCodes } from '../../reasons.ts';
+import { isAsExpected } from '../result/expectation.ts';
+import type { CheckResult, Verdict } from '../result/result.ts';
 import {
   type CheckingPart,
-  type CheckResult,
   checkingParts,
-  isAsExpected,
   type PartResult,
   type ProtocolResult,
-  partTable,
-  type Verdict,
-} from '../../harness/conformance/api.ts';
-import { codeFor, type ReasonCode } from '../../harness/reasons.ts';
-import { exitCodes } from './exit-codes.ts';
+} from '../result/verify-result.ts';
+import { partTable } from './part-table.ts';
 
 interface Search {
   readonly verdict: Verdict | 'error';
@@ -21,8 +19,9 @@ interface Search {
 }
 
 export function reasonOfSearch({ verdict, exitCode, overBudget }: Search): ReasonCode | undefined {
-  const stop = exitCode === exitCodes.interrupted ? 'interrupted' : overBudget && 'search-limit';
-  const other = exitCode === exitCodes.unknown ? 'undecided-spec' : 'no-result';
+  const { interrupted, unknown } = undecidedExitCodes;
+  const stop = exitCode === interrupted ? 'interrupted' : overBudget && 'search-limit';
+  const other = exitCode === unknown ? 'undecided-spec' : 'no-result';
   return codeFor(verdict, { unknown: stop || other, vacuous: 'holds-vacuously' });
 }
 
@@ -55,8 +54,4 @@ export function reasonOfProtocol(result: ProtocolResult): ReasonCode | undefined
   return part === undefined
     ? reasonOfChecks(result.verdict, result.check)
     : reasonOfPart(part, result[part] as PartResult<SearchingPart>);
-}
-
-export function reasonOfTestDrive(verdict: Verdict): ReasonCode | undefined {
-  return codeFor(verdict, { unknown: 'undecided-drive', vacuous: 'weak-history' });
 }

@@ -14,6 +14,7 @@ import {
   binaries,
   columnsMax,
   commentWidth,
+  examplesParse,
   exportStyle,
   fileNames,
   fileSizes,
@@ -53,6 +54,15 @@ const cases: readonly Case[] = [
     planted: { 'models/lamp/model.ts': `f();\n  // ${'a'.repeat(96)}` },
     findings: ['models/lamp/model.ts:2: wrap this comment at 100 columns'],
     clean: { 'models/lamp/model.ts': `  // ${'a'.repeat(95)}\n *     ${'a'.repeat(99)}` },
+  },
+  {
+    title: 'the examples of comments are code',
+    rule: examplesParse,
+    planted: {
+      'impl/lamp/lamp.ts': '/**\n * @example\n * set(1); // on const lamp = {\n * };\n */',
+    },
+    findings: ['impl/lamp/lamp.ts:2: this example is not TypeScript'],
+    clean: { 'impl/lamp/lamp.ts': '/**\n * @example\n * { lit: true, watts: 5 }\n */' },
   },
   {
     title: 'a statement declares one variable',

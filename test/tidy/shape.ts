@@ -129,6 +129,21 @@ export function commentWidth(tree: Tree): readonly Finding[] {
   return matchesOf(tree, wide, 'wrap this comment at 100 columns');
 }
 
+/** Editors show these as code. An example is statements, or one object. */
+export function examplesParse(tree: Tree): readonly Finding[] {
+  const parses = (code: string): boolean =>
+    ts.transpileModule(code, { reportDiagnostics: true }).diagnostics?.length === 0;
+  return filesLike(tree, sources).flatMap(([path, text]) =>
+    [...text.matchAll(/^ *\* @example\b([\s\S]*?)(?=\* @\w|\*\/)/gm)].flatMap(
+      ({ 1: body = '', index }) => {
+        const code = body.replace(/^ *\*/gm, '');
+        if (parses(code) || parses(`(${code})`)) return [];
+        return { path, line: lineAt(text, index), message: 'this example is not TypeScript' };
+      },
+    ),
+  );
+}
+
 /** An array that is built only to be taken apart. A spread or a rest element has a purpose. */
 export function oneDeclaration(tree: Tree): readonly Finding[] {
   const packed = /^ *(export )?(const|let) \[\w+(, \w+)+\] = \[(?!.*(\.\.\.| as \[)).*\];$/gm;

@@ -60,7 +60,8 @@ class Coverer {
   readonly #session: Session;
   readonly #options: CoverOptions;
   readonly #keyOf = numberedWorldKeys();
-  readonly #seen = new Set<string>();
+  /** By state, because a mapping may read the order of calls, which the keys leave out. */
+  readonly #seen = new Map<State, Set<string>>();
   /** The edges that are not covered yet. */
   readonly #open: Map<State, Map<string, Edge>>;
   readonly #total: number;
@@ -144,8 +145,9 @@ class Coverer {
 
   #arrive(visit: Visit): void {
     const key = this.#keyOf(visit.world);
-    if (this.#seen.has(key)) return;
-    this.#seen.add(key);
+    const seen = this.#seen.get(visit.state) ?? new Set();
+    if (seen.has(key)) return;
+    this.#seen.set(visit.state, seen.add(key));
     const known = this.#visits.get(visit.state);
     if (known === undefined) {
       this.#visits.set(visit.state, [visit]);

@@ -50,27 +50,11 @@ export interface ForwardOptions extends WalkOptions {
   readonly onStep?: OnStep;
 }
 
-/**
- * The key of a world leaves out `time` and the order between the calls of different clients. A
- * mapping that reads those gives equal worlds different states, so a step can fail only because it
- * was checked against the other one. The search is then repeated with such worlds kept apart.
- */
 export function walkForward(session: Session, options: ForwardOptions): Forward {
   const checker = new StepChecker(session, options);
   const walk = walkWorlds(session.scope, session.initial, checker, options);
-  if (checker.failsByMerging)
-    return walkForward(session, { ...options, variantOf: stateIds(session) });
   const { coverage, reached, expanded, explained, wrong, named } = checker;
   return { walk, coverage, reached, expanded, explained, wrong, named };
-}
-
-function stateIds(session: Session): (world: World) => number {
-  const ids = new Map<State | undefined, number>();
-  return (world) => {
-    const state = guarded(() => session.stateOf(world));
-    if (!ids.has(state)) ids.set(state, ids.size);
-    return ids.get(state) as number;
-  };
 }
 
 /**
@@ -85,14 +69,10 @@ class StepChecker implements Visitor {
   readonly named = new Map<State, Set<string>>();
   explained = 0;
   wrong: Forward['wrong'];
-  /** Whether the first failing step was checked against another state than its own. */
-  failsByMerging = false;
   /** The states within the constraints, however they were reached. */
   readonly #within = new Set<State>();
   readonly #session: Session;
   readonly #failFast: boolean;
-  /** Whether a step is checked against the state of the first world with its result's key. */
-  readonly #mayMerge: boolean;
   /** The state of each world, by world ID. */
   readonly #states: State[] = [];
 
@@ -100,9 +80,7 @@ class StepChecker implements Visitor {
   readonly #properties: ForwardOptions['properties'];
   readonly #onStep: OnStep | undefined;
 
-  constructor(session: Session, options: ForwardOptions) {
-    const { failFast, symmetry, variantOf, properties = {}, onStep } = options;
-    this.#mayMerge = symmetry === undefined && variantOf === undefined;
+  constructor(session: Session, { failFast, symmetry, properties = {}, onStep }: ForwardOptions) {
     this.#onStep = onStep;
     this.#properties = hasNodeProperties(properties) ? properties : undefined;
     this.#session = session;
@@ -129,14 +107,6 @@ class StepChecker implements Visitor {
   }
 
   step(from: number, step: Applied, to: number): Answer {
-    const isFirst = this.wrong === undefined;
-    const answer = this.#check(from, step, to);
-    if (!isFirst || this.wrong === undefined || !this.#mayMerge) return answer;
-    this.failsByMerging = guarded(() => this.#session.stateOf(step.after)) !== this.#states[to];
-    return this.failsByMerging ? 'stop' : answer;
-  }
-
-  #check(from: number, step: Applied, to: number): Answer {
     const source = this.#states[from] as State;
     // With symmetry, `to` may be a permutation of the world that the step really leads to.
     const target =

@@ -36,8 +36,6 @@ export interface WalkOptions {
   readonly worldsMax: number;
   /** The worlds that are equivalent to this one by symmetry. Default: none. */
   readonly twinsOf?: ((world: World) => readonly World[]) | undefined;
-  /** Worlds for which this differs are kept apart, although their keys are equal. */
-  readonly variantOf?: (world: World) => number;
   readonly onProgress?: ((worlds: number, queued: number) => void) | undefined;
 }
 
@@ -48,11 +46,8 @@ export function walkWorlds(
   options: WalkOptions,
 ): Walk {
   const numbering = new WorldNumbering();
-  const { twinsOf, variantOf } = options;
-  const ownKey = (world: World): string =>
-    variantOf === undefined
-      ? numbering.keyOf(world)
-      : `${variantOf(world)} ${numbering.keyOf(world)}`;
+  const ownKey = (world: World): string => numbering.keyOf(world);
+  const { twinsOf } = options;
   // The smallest key of all permutations is the same for each of them.
   const keyOf = (world: World): string =>
     twinsOf === undefined ? ownKey(world) : leastOf([world, ...twinsOf(world)].map(ownKey));

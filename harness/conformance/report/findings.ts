@@ -23,14 +23,15 @@ export function outcomesOf(protocol: Partial<ProtocolResult>): readonly PartOutc
     const result = protocol[part];
     if (result === undefined || protocol.omitted?.includes(part)) return [];
     const seconds = [result].flat().reduce((sum, each) => sum + each.seconds, 0);
-    const explained = (problem: Problem): Problem => ({
-      ...problem,
-      reasonCode: reasonOf(part, result, problem.verdict),
+    const cases = casesOf(part, result).map((each, index) => {
+      // Each configuration is a case, and has a reason of its own.
+      const own = Array.isArray(result) ? result.slice(index, index + 1) : result;
+      const problems = each.problems.map((one) => ({
+        ...one,
+        reasonCode: reasonOf(part, own, one.verdict),
+      }));
+      return { ...each, problems };
     });
-    const cases = casesOf(part, result).map((each) => ({
-      ...each,
-      problems: each.problems.map(explained),
-    }));
     return [{ part, seconds, cases }];
   });
 }

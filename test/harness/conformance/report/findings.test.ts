@@ -43,3 +43,15 @@ test('the shortfalls of any search are findings, and follow a violation', () => 
   expect(protocolLines(one, false).join()).toContain('no crash');
   expect(reproduce(one)).toContain('lockstep fuzz');
 });
+
+test('each configuration has its own reason', () => {
+  const undecided = {
+    ...passing,
+    verdict: 'unknown',
+    exitCode: 2,
+    differences: ['no verdict'],
+  } as const;
+  const check = [{ ...undecided, overBudget: true }, passing, undecided] as const;
+  const codes = findingsOf({ check }).map(({ reasonCode }) => reasonCode);
+  expect(codes).toEqual(['search-limit', 'undecided-spec']);
+});

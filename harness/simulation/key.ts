@@ -288,3 +288,20 @@ function historyKey(history: readonly RecordedOperation[]): string {
   }
   return text;
 }
+
+const orderKeys = new WeakMap<readonly RecordedOperation[], string>();
+
+/** What `worldKey` leaves out of a history: which client invoked or returned after which. */
+export function orderKey(history: readonly RecordedOperation[]): string {
+  let text = orderKeys.get(history);
+  if (text === undefined) {
+    const clients: string[] = [];
+    for (const operation of history) {
+      clients[operation.invoke] = operation.process;
+      if (operation.return !== undefined) clients[operation.return] = operation.process;
+    }
+    text = keyOf(clients.flat());
+    orderKeys.set(history, text);
+  }
+  return text;
+}

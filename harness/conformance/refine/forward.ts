@@ -6,6 +6,7 @@
 
 import type { Applied } from '../../simulation/apply.ts';
 import type { Event } from '../../simulation/event.ts';
+import { orderKey } from '../../simulation/key.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
 import type { World } from '../../simulation/world.ts';
 import { EvaluationError } from '../../tla/diagnostic.ts';
@@ -75,6 +76,9 @@ class StepChecker implements Visitor {
   readonly #failFast: boolean;
   /** The state of each world, by world ID. */
   readonly #states: State[] = [];
+  /** The order of each world's invocations and returns, by world ID. */
+  readonly #orders: string[] = [];
+  readonly #variants = new Map<State | undefined, number>();
 
   readonly #symmetry: Symmetry | undefined;
   readonly #properties: ForwardOptions['properties'];
@@ -91,6 +95,7 @@ class StepChecker implements Visitor {
 
   world(id: number, world: World): Answer {
     if (id < triedMax || id % triedMax === 0) this.#symmetry?.tryOn(world);
+    this.#orders[id] = orderKey(world.history);
     const state = guarded(() => this.#session.stateOf(world));
     // The step that led here is checked next, and fails with the same error.
     if (state === undefined) return id === 0 ? this.#fail(0) : 'turn back';
@@ -104,6 +109,16 @@ class StepChecker implements Visitor {
     if (id === 0 && !this.#holds((model) => checkNodes(model, world))) return this.#fail(0);
     if (id === 0 && this.#within.has(state)) this.expanded.add(state);
     return this.#within.has(state) ? 'go on' : 'turn back';
+  }
+
+  /** A mapping may read the order between clients, which the key of a world leaves out. */
+  variantOf(id: number, world: World): number | undefined {
+    if (this.#symmetry !== undefined || orderKey(world.history) === this.#orders[id])
+      return undefined;
+    const state = guarded(() => this.#session.stateOf(world));
+    if (state === this.#states[id]) return undefined;
+    if (!this.#variants.has(state)) this.#variants.set(state, this.#variants.size);
+    return this.#variants.get(state);
   }
 
   step(from: number, step: Applied, to: number): Answer {

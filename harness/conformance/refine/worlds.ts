@@ -17,6 +17,8 @@ export type Answer = 'go on' | 'turn back' | 'stop';
 export interface Visitor {
   /** Called for each new world, before the step that led to it. */
   world(id: number, world: World): Answer;
+  /** For a world with the key of the world `id`: a number if it must be kept apart from that. */
+  variantOf(id: number, world: World): number | undefined;
   /** Called for every step, including one that leads to a known world. */
   step(from: number, step: Applied, to: number): Answer;
   /** The program threw at this event. */
@@ -60,8 +62,11 @@ export function walkWorlds(
   let complete = true;
 
   const visit = (from: number, step: Applied): Answer => {
-    const key = keyOf(step.after);
-    const known = ids.get(key);
+    const common = keyOf(step.after);
+    const first = ids.get(common);
+    const variant = first === undefined ? undefined : visitor.variantOf(first, step.after);
+    const key = variant === undefined ? common : `${variant}\n${common}`;
+    const known = variant === undefined ? first : ids.get(key);
     if (known !== undefined) return visitor.step(from, step, known);
     const id = waiting.length;
     ids.set(key, id);

@@ -10,12 +10,12 @@ import { loadGrammar } from '../../../../harness/tla/syntax/grammar.ts';
 
 beforeAll(() => loadGrammar(grammarFiles));
 
-function specOf(guard: string) {
+function specOf(guard: string, joined = 'Append(line, c)') {
   const text = String.raw`---- MODULE Line ----
 EXTENDS Sequences
 VARIABLE line
 Init == line = <<>>
-Join(c) == (\A i \in DOMAIN line : line[i] # c) /\ ${guard} /\ line' = Append(line, c)
+Join(c) == (\A i \in DOMAIN line : line[i] # c) /\ ${guard} /\ line' = ${joined}
 Next == \E c \in {"a", "b", "c"} : Join(c)
 ====`;
   const config = { text: 'INIT Init NEXT Next', file: 'Line.cfg' };
@@ -58,4 +58,9 @@ it('refine finds a step that is wrong after only one order of calls', () => {
   const { verdict, failure } = refine(model, specOf('line # <<"c", "b">>'));
   expect(verdict).toBe('violation');
   expect(failure?.events).toMatchObject([{ node: 'c' }, { node: 'b' }, { node: 'a' }]);
+});
+
+it('refine finds a step whose result would fit the other order', () => {
+  const sorted = `SelectSeq(<<"a", "b", "c">>, LAMBDA d : d = c \\/ \\E i \\in DOMAIN line : line[i] = d)`;
+  expect(refine(model, specOf('TRUE', sorted)).failure?.events).toHaveLength(2);
 });

@@ -15,7 +15,7 @@ import type { Gateway } from '../../impl/api-gateway/gateway.ts';
 import type { Message, MessageOf, Part } from '../../impl/api-gateway/message.ts';
 import type { Route } from '../../impl/api-gateway/routes.ts';
 import { cached } from '../lib/cached.ts';
-import { messageReaders } from '../lib/step-io.ts';
+import { messageIn, messageReaders } from '../lib/step-io.ts';
 import { expectedRoute, settingsIn, stateOf } from './cluster.ts';
 
 const spec = defineSignature({
@@ -115,7 +115,7 @@ export const compositionMapping = spec.mapping({
 /** A step that a crash interrupts counts only if a message got out. */
 function done(context: MappingContext): Actions {
   const { node, event, before, after } = context;
-  const message = event.type === 'deliver' ? (event.message as Message) : undefined;
+  const message = messageIn<Message>(event);
   const [forward] = sent(context, 'Forward');
   const [part] = sent(context, 'Part');
   const [response] = sent(context, 'Response');

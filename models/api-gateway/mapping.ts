@@ -22,6 +22,7 @@ import {
   type Sessions,
 } from '../../impl/api-gateway/sessions.ts';
 import { cached } from '../lib/cached.ts';
+import { mapOf } from '../lib/collections.ts';
 import { settingsIn, stateOf } from './cluster.ts';
 import { forgeriesOf, grantOf } from './symbolic.ts';
 
@@ -124,16 +125,14 @@ export const mapping = spec.mapping({
     };
     return {
       now,
-      skew: new Map(
-        ['auth', ...gateways].map((node) => [
-          node,
-          (world.clock && world.nodes.get(node)?.clock?.offset) ?? 0,
-        ]),
+      skew: mapOf(
+        ['auth', ...gateways],
+        (node) => (world.clock && world.nodes.get(node)?.clock?.offset) ?? 0,
       ),
       server: serverOf(server),
       issued,
       views,
-      view: new Map(gateways.map((gateway) => [gateway, knownTo(gateway)])),
+      view: mapOf(gateways, (gateway) => knownTo(gateway)),
       accepted: new Map([
         ['auth', new Set(active.map((one) => [grantOf(one), 'genuine']))],
         ...gateways.map((gateway) => [gateway, acceptedBy(world, gateway)] as const),

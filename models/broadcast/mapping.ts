@@ -16,6 +16,7 @@ import {
 } from 'lockstep/model';
 import { isRemoved, type Member, withRecord } from '../../impl/broadcast/member.ts';
 import type { AppMessage, Delivery, DiskRecord, Message } from '../../impl/broadcast/message.ts';
+import { mapOf } from '../lib/collections.ts';
 
 const spec = defineSignature({
   module: 'CausalBroadcast',
@@ -35,8 +36,7 @@ export const mapping = spec.mapping({
   strict: true,
   abstraction: (world) => {
     const { nodes } = world.protocol;
-    const ofEach = <T>(value: (node: NodeId) => T) =>
-      new Map(nodes.map((node) => [node, value(node)]));
+    const ofEach = <T>(value: (node: NodeId) => T) => mapOf(nodes, (node) => value(node));
     const counted = (type: 'forgotten' | 'held') =>
       ofEach((node) => {
         const origins = recordsOf(world, node, type).map(originOf);
@@ -46,7 +46,7 @@ export const mapping = spec.mapping({
       sent: ofEach((node) =>
         postsOf(world, node)
           .filter(({ origin }) => origin === node)
-          .map(({ past }) => new Map(nodes.map((other, i) => [other, past[i]]))),
+          .map(({ past }) => mapOf(nodes, (_, i) => past[i])),
       ),
       have: counted('held'),
       forgotten: counted('forgotten'),
@@ -152,7 +152,7 @@ export const removal = removalSpec.mapping({
       new Map(members.map((member) => [member.self, value(member)]));
     const sent = world.network.everSent as readonly Message[];
     return {
-      known: ofEach(({ known }) => new Map(nodes.map((node, i) => [node, known[i]?.[0]]))),
+      known: ofEach(({ known }) => mapOf(nodes, (_, i) => known[i]?.[0])),
       removed: ofEach((member) => new Set(nodes.filter((node) => isRemoved(member, node)))),
       announced: sent.reduce((most, { stable }) => Math.max(most, stable[0] ?? 0), 0),
       delivered: ofEach(({ delivered }) => delivered[0]),

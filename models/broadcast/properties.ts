@@ -29,7 +29,7 @@ import type {
   MessageOf,
 } from '../../impl/broadcast/message.ts';
 import { operationBytesMax, sizeOf } from '../../impl/lib/validation/shape.ts';
-import { messageReaders, outcomeIn } from '../lib/step-io.ts';
+import { messageIn, messageReaders, operationIn, outcomeIn, recordsIn } from '../lib/step-io.ts';
 
 type Step = NodeStep<Member>;
 const { sent } = messageReaders<Message>();
@@ -62,17 +62,15 @@ function laggingIn(state: Member): readonly NodeId[] {
 }
 
 function writtenIn({ effects }: Step): readonly DiskRecord[] {
-  return effects.flatMap((one) => (one.kind === 'persist' ? (one.record as DiskRecord) : []));
+  return recordsIn<DiskRecord>(effects);
 }
 
 function storedIn(step: Step): readonly AppMessage[] {
   return writtenIn(step).flatMap((record) => (record.type === 'held' ? record.post : []));
 }
 
-const messageOf = ({ event }: Step): Message | undefined =>
-  event.type === 'deliver' ? (event.message as Message) : undefined;
-const operationOf = ({ event }: Step): Operation | undefined =>
-  event.type === 'call' ? (event.operation as Operation) : undefined;
+const messageOf = ({ event }: Step): Message | undefined => messageIn<Message>(event);
+const operationOf = ({ event }: Step): Operation | undefined => operationIn<Operation>(event);
 
 const bytesOf = (deliveries: readonly Delivery[]): number =>
   deliveries.reduce((sum, delivery) => sum + sizeOf(delivery), 0);

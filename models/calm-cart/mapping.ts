@@ -11,6 +11,7 @@ import type { Fact } from '../../impl/calm-cart/cart.ts';
 import type { ClientRecord } from '../../impl/calm-cart/client.ts';
 import type { Entry, Message } from '../../impl/calm-cart/message.ts';
 import type { Replica, ReplicaRecord } from '../../impl/calm-cart/replica.ts';
+import { everSent, recordsOf, stateOf } from '../lib/world.ts';
 import { isReplica } from './properties.ts';
 import { clients, namesOf } from './settings.ts';
 
@@ -59,13 +60,13 @@ export function mappingFor(cartCount: number, itemCount: number): Mapping {
       const carts = cartsOf(world).slice(0, cartCount);
       const items = namesOf(world).items.slice(0, itemCount);
       const entries = (node: string, cart: string): readonly Entry[] =>
-        (world.nodes.get(node)?.records ?? [])
+        recordsOf(world, node)
           .flatMap(entryOf)
           .filter((entry) => entry.cart === cart);
       const durable = (replica: string, cart: string) =>
         new Set(entries(replica, cart).map(({ position }) => position));
       const inMemory = (replica: string, cart: string) => {
-        const state = world.nodes.get(replica)?.state as Replica | undefined;
+        const state = stateOf<Replica>(world, replica);
         return state ? new Set(state.carts.get(cart)?.keys()) : durable(replica, cart);
       };
       const perReplica = (positions: typeof durable) =>
@@ -74,7 +75,7 @@ export function mappingFor(cartCount: number, itemCount: number): Mapping {
             .filter(isReplica)
             .map((r) => [r, carts.map((cart) => positions(r, cart))]),
         );
-      const answers = (world.network.everSent as readonly Message[]).flatMap((message) => {
+      const answers = everSent<Message>(world).flatMap((message) => {
         if (message.type !== 'Response' || message.query === null) return [];
         const quantities = new Map(message.contents);
         const contents = items.map((item) => quantities.get(item) ?? 0);

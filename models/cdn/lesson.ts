@@ -9,6 +9,7 @@ import { serversOf } from '../../impl/cdn/options.ts';
 import type { Server } from '../../impl/cdn/server.ts';
 import type { Request, Response, Written } from '../../impl/http-cache/message.ts';
 import { withOutput } from '../lib/picture.ts';
+import { recordsOf, stateOf } from '../lib/world.ts';
 import { firstPage } from './pages.ts';
 import { purgeRecords } from './projection.ts';
 import { origin, type Setup, shield } from './scopes.ts';
@@ -17,7 +18,7 @@ type Row = Extract<Widget, { kind: 'table' }>['rows'][number];
 
 const short = (text: string): string => (text.length > 12 ? `…${text.slice(-11)}` : text);
 
-const serverAt = (world: World, node: string) => world.nodes.get(node)?.state as Server | undefined;
+const serverAt = (world: World, node: string) => stateOf<Server>(world, node);
 
 /** The route to the shield is mentioned only if it is not the direct one. */
 function noteOf(server: Server | undefined): string {
@@ -30,7 +31,7 @@ function noteOf(server: Server | undefined): string {
 const versionOf = (body: string | null | undefined): string => short(body?.split(' ')[0] ?? '');
 
 function copiesOf(world: World): Widget {
-  const writes = (world.nodes.get(origin)?.records ?? []) as readonly Written[];
+  const writes = recordsOf<Written>(world, origin);
   const { uris: all, settings } = setupOf<Setup>(world);
   const uris = all.filter((uri, index) => index === 0 || writes.some((one) => one.uri === uri));
   const current = (uri: string): string =>

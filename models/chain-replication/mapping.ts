@@ -27,6 +27,7 @@ import type {
 import { emptyServer, type Server } from '../../impl/chain-replication/server.ts';
 import { isQuery } from '../../impl/chain-replication/store.ts';
 import { cached } from '../lib/cached.ts';
+import { mapOf } from '../lib/collections.ts';
 import { outcomeIn } from '../lib/step-io.ts';
 
 const masterName = 'master';
@@ -37,11 +38,9 @@ export const mapping = defineMapping({
 
   abstraction: (world) => {
     const ofServer = <T>(pick: (server: Server, node: NodeWorld) => T) =>
-      new Map(
-        serversOf(world).map((name) => [name, pick(serverOf(world, name), nodeOf(world, name))]),
-      );
+      mapOf(serversOf(world), (name) => pick(serverOf(world, name), nodeOf(world, name)));
     const ofClient = <T>(pick: (client: Client) => T) =>
-      new Map(world.protocol.clients.map((name) => [name, pick(clientOf(world, name))]));
+      mapOf(world.protocol.clients, (name) => pick(clientOf(world, name)));
     const { config, leaving } = stateOf<Master>(world, masterName);
     return {
       role: ofServer(({ role }, { up }) => (up ? role : 'Crashed')),
@@ -168,9 +167,7 @@ function due(context: MappingContext): Mapped {
 /** channel[s][t]: what is in flight on the connection from s to t, oldest first. */
 function channels(world: World): ReadonlyMap<NodeId, ReadonlyMap<NodeId, readonly unknown[]>> {
   const servers = serversOf(world);
-  const queues = new Map(
-    servers.map((s) => [s, new Map(servers.map((t) => [t, [] as unknown[]]))]),
-  );
+  const queues = mapOf(servers, () => mapOf(servers, () => [] as unknown[]));
   for (const message of world.network.inFlight) {
     if (isDatagram(message.type)) continue;
     queues

@@ -13,6 +13,7 @@ import {
 import type { Started } from '../../impl/clock-sync/client.ts';
 import { type Clock, read } from '../../impl/clock-sync/clock.ts';
 import type { Message, TimeReply } from '../../impl/clock-sync/message.ts';
+import { messagesIn } from '../lib/step-io.ts';
 import { settingsOf, watched } from './scopes.ts';
 
 const spec = defineSignature({
@@ -115,7 +116,7 @@ function messagesOf(everSent: readonly Message[]): { requests: unknown; replies:
 
 /** The actions whose effects were carried out. */
 function done({ node, effects, after }: MappingContext): readonly ActionOf<typeof spec>[] {
-  const sent = effects.flatMap((one) => (one.kind === 'send' ? [one.message as Message] : []));
+  const sent = messagesIn<Message>(effects);
   const [first] = sent;
   if (first?.type === 'TimeReply') {
     const { epoch, origin, time } = first;

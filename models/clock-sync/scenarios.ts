@@ -4,6 +4,7 @@
  */
 import {
   arrive,
+  crash,
   cut,
   type Event,
   type FinishedRun,
@@ -20,10 +21,7 @@ import { calibrate, now } from './workload.ts';
 const servers = ['t1', 't2', 't3'];
 const requests = arrive(...servers.map((server) => `TimeRequest alice ${server}`));
 const replies = arrive(...servers.map((server) => `TimeReply ${server} alice`));
-const start: readonly Event[] = [
-  { type: 'startClock', delay: 3 },
-  { type: 'crash', node: 'bob' },
-];
+const start: readonly Event[] = [{ type: 'startClock', delay: 3 }, crash('bob')];
 const elapse = (ticks: number): Event => ({ type: 'elapse', ticks });
 
 /** Time passes up to Alice's next poll. */

@@ -16,6 +16,7 @@ import type { Config } from '../../impl/config-distribution/config.ts';
 import type { Message, StoredObject } from '../../impl/config-distribution/message.ts';
 import type { ProxyState } from '../../impl/config-distribution/proxy.ts';
 import type { Store } from '../../impl/config-distribution/store.ts';
+import { mapOf, sumOf } from '../lib/collections.ts';
 import { bytesOf, clusterOf, control, recordsOf, stateOf } from './scopes.ts';
 
 const spec = defineSignature({
@@ -124,19 +125,19 @@ export const mapping = spec.mapping({
     const { stores, proxies, mode } = clusterOf(world);
     const records = recordsOf<Config>(world, control);
     const byProxy = (pick: (proxy: string) => Config | undefined) =>
-      new Map(proxies.map((proxy) => [proxy, versionOf(pick(proxy) ?? nothing, world)]));
+      mapOf(proxies, (proxy) => versionOf(pick(proxy) ?? nothing, world));
     const nodes = [...world.nodes];
     const pushed = mode === 'deltas' ? records : sentIn(world).filter((m) => m.type === 'Delta');
     return {
       published: publishedOf(records, world),
       deltas: new Set(pushed.map(({ version }) => version)),
       ...messagesOf(sentIn(world), world),
-      stored: new Map(stores.map((store) => [store, storedOf(world, store)])),
+      stored: mapOf(stores, (store) => storedOf(world, store)),
       seen: byProxy((proxy) => stateOf<ProxyState>(world, proxy)?.seen),
       applied: byProxy((proxy) => stateOf<ProxyState>(world, proxy)?.applied),
       lkg: byProxy((proxy) => recordsOf<Config>(world, proxy).at(-1)),
       up: new Set(nodes.flatMap(([node, { up }]) => (up ? node : []))),
-      crashes: nodes.reduce((sum, [, { crashes }]) => sum + crashes, 0),
+      crashes: sumOf(nodes, ([, { crashes }]) => crashes),
       corruptions: corruptionsIn(world),
     };
   },

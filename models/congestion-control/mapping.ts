@@ -18,6 +18,7 @@ import type { Ack, Message, Packet } from '../../impl/congestion-control/message
 import type { Gateway } from '../../impl/congestion-control/queue.ts';
 import type { Server } from '../../impl/congestion-control/receiver.ts';
 import type { Flow } from '../../impl/congestion-control/sender.ts';
+import { upTo } from '../lib/collections.ts';
 
 const spec = defineSignature({
   module: 'CongestionControl',
@@ -69,7 +70,7 @@ export const mapping = spec.mapping({
     const server = world.nodes.get('server')?.state as Server | undefined;
     const inbox = server?.inboxes.get(watched);
     const isKnown = flow.written > 0 && inbox?.connection === connection;
-    const inOrder = Array.from({ length: isKnown ? inbox.acked : 0 }, (_, index) => index + 1);
+    const inOrder = upTo(isKnown ? inbox.acked : 0);
     return {
       ...numbers,
       ...window,

@@ -2,12 +2,13 @@
  * Senders that share a link on one exact clock: 100 packets a second, an RTT of 100 ms, and a queue
  * of ten packets by default.
  */
-import { type Chart, type TimedRun, timedRun } from 'lockstep/model';
+import { type Chart, call, type TimedRun, timedRun } from 'lockstep/model';
 import type { Client, Transfer } from '../../impl/congestion-control/client.ts';
 import { congestionControl } from '../../impl/congestion-control/congestion-control.ts';
 import type { Controller } from '../../impl/congestion-control/controller.ts';
 import { cubic } from '../../impl/congestion-control/cubic.ts';
 import { newReno } from '../../impl/congestion-control/new-reno.ts';
+import { mapOf, sumOf } from '../lib/collections.ts';
 
 const names = ['alice', 'bob', 'carol', 'dave'];
 /** A tick is a millisecond. */
@@ -26,7 +27,7 @@ interface Contest {
 export function contest({ senders, controller, apart, until, queueMax = 10 }: Contest): TimedRun {
   const clients = names.slice(0, senders);
   const protocol = congestionControl({
-    clients: new Map(clients.map((name) => [name, controller])),
+    clients: mapOf(clients, () => controller),
     initialWindow: 2,
     windowMax: 100,
     duplicateThreshold: 3,
@@ -44,7 +45,7 @@ export function contest({ senders, controller, apart, until, queueMax = 10 }: Co
     until,
     events: clients.map((node, index) => ({
       at: index * apart,
-      event: { type: 'call', node, operation: endless },
+      event: call(node, endless),
     })),
     delay: ({ type, source }) => (source === 'gateway' ? 10 : delays[type as keyof typeof delays]),
   });
@@ -65,13 +66,13 @@ export function received(run: TimedRun, from: number, to: number): readonly numb
 
 /** The share of the link that was in use. */
 export function usedShare(packets: readonly number[], millis: number): number {
-  return (packets.reduce((sum, one) => sum + one, 0) * serviceTicks) / millis;
+  return (sumOf(packets, (one) => one) * serviceTicks) / millis;
 }
 
 /** Jain's fairness index: 1 if all shares are equal, and 1/n if one sender has everything. */
 export function fairness(packets: readonly number[]): number {
-  const sum = packets.reduce((total, one) => total + one, 0);
-  return sum ** 2 / (packets.length * packets.reduce((total, one) => total + one ** 2, 0));
+  const sum = sumOf(packets, (one) => one);
+  return sum ** 2 / (packets.length * sumOf(packets, (one) => one ** 2));
 }
 
 /** The window of a sender at the end of each second. */

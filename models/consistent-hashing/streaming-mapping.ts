@@ -12,6 +12,7 @@ import {
 import type { Message, MessageOf, ServerRecord } from '../../impl/consistent-hashing/message.ts';
 import type { Server } from '../../impl/consistent-hashing/store.ts';
 import type { View } from '../../impl/consistent-hashing/view.ts';
+import { mapOf } from '../lib/collections.ts';
 import { serverOf, serversOf } from './projection.ts';
 
 const spec = defineSignature({
@@ -38,7 +39,7 @@ export const streamingMapping = spec.mapping({
   strict: true,
   abstraction: (world) => {
     const names = serversOf(world);
-    const servers = new Map(names.map((name) => [name, serverOf(world, name)]));
+    const servers = mapOf(names, (name) => serverOf(world, name));
     const each = <T>(value: (server: Server) => T): ReadonlyMap<string, T> =>
       new Map([...servers].map(([name, server]) => [name, value(server)]));
     const messages = world.network.everSent as readonly Message[];
@@ -47,7 +48,7 @@ export const streamingMapping = spec.mapping({
     return {
       known: each(({ view }) => view.version),
       sources: each(({ self, view }) => sourcesOf(self, view)),
-      cursor: each(({ copied }) => new Map(names.map((name) => [name, copied.get(name) ?? 0]))),
+      cursor: each(({ copied }) => mapOf(names, (name) => copied.get(name) ?? 0)),
       batches: new Set(
         messages.flatMap((m) =>
           m.type === 'Copy' && isCurrent(m.dest, m.view) ? [batchOf(m)] : [],

@@ -21,6 +21,7 @@ import type {
   Output,
 } from '../../impl/cops-causal/message.ts';
 import { blockSize } from '../../impl/lib/client/request-numbers.ts';
+import { mapOf } from '../lib/collections.ts';
 import { layoutOf, shardsOf } from './settings.ts';
 
 const spec = defineSignature({
@@ -46,8 +47,8 @@ export const mapping = spec.mapping({
   abstraction(world) {
     const layout = layoutOf(world);
     const clients = <T>(read: (client: string) => T) =>
-      new Map(world.protocol.clients.map((client) => [client, read(client)]));
-    const requests = new Map(putsIn(world).map((put) => [put, requestOf(world, put)]));
+      mapOf(world.protocol.clients, (client) => read(client));
+    const requests = mapOf(putsIn(world), (put) => requestOf(world, put));
     const accepted = shardsOf(layout).flatMap((shard) =>
       recordsOf(world, shard).flatMap((record) => ('put' in record ? [record.put as LastPut] : [])),
     );

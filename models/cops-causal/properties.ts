@@ -24,6 +24,7 @@ import type {
 } from '../../impl/cops-causal/message.ts';
 import type { Shard } from '../../impl/cops-causal/shard.ts';
 import { messageReaders, outcomeIn } from '../lib/step-io.ts';
+import { recordsOf } from '../lib/world.ts';
 
 export type Timing = Omit<Config, 'sites' | 'shards'>;
 
@@ -32,7 +33,7 @@ const isShard = (node: string): boolean => /\d$/.test(node);
 
 /** All writes that a shard ever made durable. The simulator does not compact its records. */
 function writesAt(world: World, shard: string): readonly Write[] {
-  const records = (world.nodes.get(shard)?.records ?? []) as readonly LogRecord[];
+  const records = recordsOf<LogRecord>(world, shard);
   return records.flatMap((record) => (record.type === 'write' ? [record.write] : []));
 }
 
@@ -138,7 +139,7 @@ export const stepProperties: readonly StepProperty[] = [
     'the store in memory is the one that a restart would recover',
     ({ node, before, after }) => isShard(node) && before.store !== after.store,
     ({ node, after, world }) => {
-      const records = world.nodes.get(node)?.records ?? [];
+      const records = recordsOf(world, node);
       const recovered = world.protocol.program(node).start(node, records, new Map()).state as Shard;
       return sameData(recovered.store, after.store);
     },

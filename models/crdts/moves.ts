@@ -1,25 +1,25 @@
 /** The moves of the scenarios of replicas. */
-import type { Move } from 'lockstep/model';
+import { call, input, type Move, timer } from 'lockstep/model';
 
 export const begin =
   (node: string): Move =>
   ({ nodes }) => {
     const incarnation = (nodes.get(node)?.crashes ?? 0) + 1;
-    return [{ type: 'input', node, input: { type: 'begin', incarnation } }];
+    return [input(node, { type: 'begin', incarnation })];
   };
 export const update =
   (node: string, object: string, content: unknown, clock?: number): Move =>
   () => {
     const timed = clock === undefined ? {} : { clock };
     const operation = { type: 'update', object, update: content, ...timed };
-    return [{ type: 'call', node, operation }];
+    return [call(node, operation)];
   };
 export const read =
   (node: string, object: string): Move =>
-  () => [{ type: 'call', node, operation: { type: 'read', object } }];
+  () => [call(node, { type: 'read', object })];
 export const sync =
   (source: string, dest: string): Move =>
-  () => [{ type: 'timer', node: source, timer: `sync ${dest}` }];
+  () => [timer(source, `sync ${dest}`)];
 /** Delivers the newest message from one to the other. */
 export const hear =
   (dest: string, source: string): Move =>
@@ -35,7 +35,7 @@ export const syncTo = (source: string, dest: string): readonly Move[] => [
 ];
 export const collect =
   (node: string): Move =>
-  () => [{ type: 'timer', node, timer: 'gc' }];
+  () => [timer(node, 'gc')];
 export const rollBack =
   (node: string, records: number): Move =>
   () => [{ type: 'rollBack', node, records }];

@@ -21,7 +21,8 @@ import type { Planner } from '../../impl/dns-load-balancing/planner.ts';
 import { recoverZone, type Zone, type ZoneRecord } from '../../impl/dns-load-balancing/zone.ts';
 import type { DnsRecord } from '../../impl/dns-resolution/message.ts';
 import { cached } from '../lib/cached.ts';
-import { messageReaders } from '../lib/step-io.ts';
+import { mapOf, sumOf } from '../lib/collections.ts';
+import { inputIn, messageReaders } from '../lib/step-io.ts';
 import { settingsIn, stateOf } from './cluster.ts';
 
 const spec = defineSignature({
@@ -105,9 +106,6 @@ function queried(world: World, client: string): string | undefined {
   return settingsIn(world).names.includes(open.name) ? open.name : undefined;
 }
 
-const mapOf = <Value>(keys: readonly string[], value: (key: string) => Value) =>
-  new Map(keys.map((key) => [key, value(key)]));
-
 export const mapping = spec.mapping({
   strict: true,
   abstraction(world) {
@@ -133,10 +131,7 @@ export const mapping = spec.mapping({
       cache: mapOf(clients, (client) =>
         mapOf(names, (name) => planOf(stateOf<Client>(world, client)?.cache.get(name) ?? noPlan)),
       ),
-      crashes: [...enactors, ...clients].reduce(
-        (sum, node) => sum + (world.nodes.get(node)?.crashes ?? 0),
-        0,
-      ),
+      crashes: sumOf([...enactors, ...clients], (node) => world.nodes.get(node)?.crashes ?? 0),
     };
   },
   actions: {
@@ -193,7 +188,7 @@ function delivered(context: MappingContext): Actions {
 function expired({ node, event, effects, before, after }: MappingContext): Actions {
   const made = effects.find((effect) => effect.kind === 'persist')?.record as Plan | undefined;
   if (node === 'planner' && made !== undefined) {
-    const given = event.type === 'input' ? (event.input as { healthy: string[] }) : undefined;
+    const given = inputIn<{ healthy: string[] }>(event);
     return [['MakePlan', new Set(given?.healthy ?? made.addresses)]];
   }
   if (event.type === 'timer' && event.timer.startsWith('expire '))

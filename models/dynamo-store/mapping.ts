@@ -16,6 +16,7 @@ import type { Client } from '../../impl/dynamo-store/client.ts';
 import type { Found, Known } from '../../impl/dynamo-store/entry.ts';
 import type { Message } from '../../impl/dynamo-store/message.ts';
 import { withEntry } from '../../impl/lib/collections/sorted-map.ts';
+import { mapOf } from '../lib/collections.ts';
 import { isWeakPut, type Named, replicasOf, watched } from './operations.ts';
 import { type Projection, projectionOf } from './projection.ts';
 import { namesIn } from './scopes.ts';
@@ -50,7 +51,7 @@ export const mapping = spec.mapping({
     const ended = operations.filter(({ recorded }) => recorded.outcome?.type === 'ok');
     const ofEach = (value: (operation: Named) => unknown) => {
       const values = new Map(operations.map((operation) => [operation.name, value(operation)]));
-      return new Map(namesIn(world).map((name) => [name, values.get(name) ?? 'None']));
+      return mapOf(namesIn(world), (name) => values.get(name) ?? 'None');
     };
     return {
       begun: new Set(operations.map(({ name }) => name)),
@@ -64,9 +65,9 @@ export const mapping = spec.mapping({
         }),
       ),
       view: ofEach((operation) => viewOf(projection, operation)),
-      store: new Map(replicas.map((replica) => [replica, projection.stored(replica)])),
+      store: mapOf(replicas, (replica) => projection.stored(replica)),
       sent: new Set(projection.sentEntries().map((known) => projection.knowledge(known))),
-      hint: new Map(replicas.map((replica) => [replica, projection.hint(replica)])),
+      hint: mapOf(replicas, (replica) => projection.hint(replica)),
     };
   },
 

@@ -1,5 +1,12 @@
 /** Short names for the moves of scenarios with quorums, and the outcome of a run in one line. */
-import type { Envelope, Event, FinishedRun, Move, Moves } from 'lockstep/model';
+import {
+  call,
+  type Envelope,
+  type Event,
+  type FinishedRun,
+  type Move,
+  type Moves,
+} from 'lockstep/model';
 import type { Found } from '../../impl/dynamo-store/entry.ts';
 import type { Operation } from '../../impl/dynamo-store/message.ts';
 
@@ -59,5 +66,5 @@ export const replace =
         : [],
     );
     const context = found.at(-1)?.context ?? {};
-    return [{ type: 'call', node: client, operation: { type: 'put', key, value, context } }];
+    return [call(client, { type: 'put', key, value, context })];
   };

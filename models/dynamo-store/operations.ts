@@ -10,6 +10,7 @@ import type {
   MessageOf,
   Operation,
 } from '../../impl/dynamo-store/message.ts';
+import { messageIn, messagesIn } from '../lib/step-io.ts';
 import { ownersOf, settingOf } from './layout.ts';
 
 /** The key that the specification looks at. */
@@ -38,11 +39,11 @@ export function replicasOf({ protocol }: World): readonly NodeId[] {
 const owners = new WeakMap<Protocol, readonly NodeId[]>();
 
 export function messageOf({ event }: Pick<NodeStep, 'event'>): Message | undefined {
-  return event.type === 'deliver' ? (event.message as Message) : undefined;
+  return messageIn<Message>(event);
 }
 
 export function sentBy(effects: readonly Effect[]): readonly Message[] {
-  return effects.flatMap((effect) => (effect.kind === 'send' ? (effect.message as Message) : []));
+  return messagesIn<Message>(effects);
 }
 
 /** The records of a replica that change an entry. */

@@ -12,6 +12,7 @@ import {
 import { isDeleted, type Known } from '../../impl/dynamo-store/entry.ts';
 import type { Message } from '../../impl/dynamo-store/message.ts';
 import { isWithin } from '../../impl/lib/version-vector.ts';
+import { mapOf } from '../lib/collections.ts';
 import { replicasOf, watched } from './operations.ts';
 import { type Projection, projectionOf } from './projection.ts';
 import { namesIn } from './scopes.ts';
@@ -34,11 +35,11 @@ export const tombstones = spec.mapping({
   abstraction(world) {
     const projection = projectionOf(world);
     const ofEach = (value: (replica: NodeId) => unknown) =>
-      new Map(replicasOf(world).map((replica) => [replica, value(replica)]));
+      mapOf(replicasOf(world), (replica) => value(replica));
     const replaced = replacedIn(projection);
     const writes = namesIn(world).filter((name) => !name.includes('Get'));
     return {
-      replaces: new Map(writes.map((name) => [name, replaced.get(name) ?? none])),
+      replaces: mapOf(writes, (name) => replaced.get(name) ?? none),
       context: ofEach((replica) => new Set(projection.writes(projection.knownAt(replica).context))),
       values: ofEach((replica) => projection.stored(replica).siblings),
       floor: ofEach((replica) => new Set(projection.writes(projection.knownAt(replica).floor))),

@@ -15,6 +15,7 @@ import {
 import type { Detector, Member } from '../../impl/failure-detector/membership.ts';
 import type { Claim, Message } from '../../impl/failure-detector/message.ts';
 import { cached } from '../lib/cached.ts';
+import { mapOf } from '../lib/collections.ts';
 
 const spec = defineSignature({
   module: 'Swim',
@@ -35,7 +36,7 @@ export const mapping = spec.mapping({
   strict: true,
   abstraction: (world) => {
     const nodes = [...world.nodes.keys()];
-    const perNode = <T>(pick: (node: NodeId) => T) => new Map(nodes.map((it) => [it, pick(it)]));
+    const perNode = <T>(pick: (node: NodeId) => T) => mapOf(nodes, (it) => pick(it));
     return {
       inc: perNode((node) => world.nodes.get(node)?.records.at(-1)),
       view: perNode((i) => perNode((j) => entryOf(detectorOf(world, i)?.members.get(j)))),
@@ -62,10 +63,10 @@ export const idleMapping = spec.mapping({ strict: true, abstraction: () => initi
 
 const group = ['a', 'b', 'c', 'd'];
 const entries = (i: NodeId) =>
-  new Map(group.map((j) => [j, { status: i === j ? 'alive' : 'unknown', inc: i === j ? 1 : 0 }]));
+  mapOf(group, (j) => ({ status: i === j ? 'alive' : 'unknown', inc: i === j ? 1 : 0 }));
 const initial = {
-  inc: new Map(group.map((node) => [node, 1])),
-  view: new Map(group.map((node) => [node, entries(node)])),
+  inc: mapOf(group, () => 1),
+  view: mapOf(group, (node) => entries(node)),
   told: new Set(),
 };
 

@@ -11,6 +11,7 @@ import {
 } from 'lockstep/model';
 import type { Route } from '../../impl/fault-isolation/message.ts';
 import { cached } from '../lib/cached.ts';
+import { mapOf } from '../lib/collections.ts';
 import { cellOf, cellsOf, clusterOf, isRouter, isStore, routersOf } from './cluster.ts';
 import { contentOf, directoryIn, replicasIn, routesIn, trafficIn } from './views.ts';
 
@@ -69,9 +70,7 @@ const abstraction = cached((world: World) => {
         new Map(own.map((route) => [`${route.cell} ${route.epoch}`, routeOf(route)])).values(),
       );
     }),
-    cached: new Map(
-      routersOf(cluster).map((router) => [router, each(contentOf(routesIn(world, router)))]),
-    ),
+    cached: mapOf(routersOf(cluster), (router) => each(contentOf(routesIn(world, router)))),
     reached: tenants.map(
       (tenant) =>
         new Set(
@@ -80,7 +79,7 @@ const abstraction = cached((world: World) => {
             .map(({ worker }) => cellOf(worker)),
         ),
     ),
-    replica: new Map(cellsOf(cluster).map((cell) => [cell, stages(cell)])),
+    replica: mapOf(cellsOf(cluster), (cell) => stages(cell)),
   };
 });
 type State = ReturnType<typeof abstraction>;

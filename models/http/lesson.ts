@@ -6,11 +6,12 @@ import type { Cell, Lesson, World } from 'lockstep/model';
 import type { Client } from '../../impl/http/client.ts';
 import type { Change } from '../../impl/http/message.ts';
 import { afterChange, type Resources } from '../../impl/http/resources.ts';
+import { recordsOf, stateOf } from '../lib/world.ts';
 import { server, serverIn } from './scope.ts';
 import { isAwaited } from './timed.ts';
 
 function endsOf(world: World, name: string): readonly Cell[] {
-  const client = world.nodes.get(name)?.state as Client | undefined;
+  const client = stateOf<Client>(world, name);
   const end = serverIn(world)?.connections.get(name);
   const phase = (text: string): Cell => ({ text, tone: text === 'open' ? 'solid' : 'faint' });
   const request =
@@ -25,7 +26,7 @@ function endsOf(world: World, name: string): readonly Cell[] {
 export const lesson: Lesson = {
   picture(world) {
     const state = serverIn(world);
-    const records = (world.nodes.get(server)?.records ?? []) as readonly Change[];
+    const records = recordsOf<Change>(world, server);
     const resources = state?.resources ?? records.reduce<Resources>(afterChange, new Map());
     const handlers = (state?.work ?? []).map(
       (work): Cell => ({

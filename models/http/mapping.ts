@@ -16,6 +16,7 @@ import {
 import type { Client } from '../../impl/http/client.ts';
 import type { Change, Message, Request, Response } from '../../impl/http/message.ts';
 import type { Connection, Server } from '../../impl/http/server.ts';
+import { isUp, recordsOf, stateOf } from '../lib/world.ts';
 import { isRead } from './resources.ts';
 import { server, serverIn } from './scope.ts';
 import { pathsOf } from './settings.ts';
@@ -55,9 +56,7 @@ export const mapping = spec.mapping({
         ...wishOf(world, process, operation as Request),
         answer: answerOf(outcome),
       })),
-      log: ((world.nodes.get(server)?.records ?? []) as readonly Change[]).map((change) =>
-        numberOf(world, causeOf(change)),
-      ),
+      log: recordsOf<Change>(world, server).map((change) => numberOf(world, causeOf(change))),
       client: each((name) => clientIn(world, name)),
       server: each((name) => endOf(serverIn(world)?.connections.get(name))),
       toServer: each((name) =>
@@ -99,13 +98,13 @@ export const mapping = spec.mapping({
  * the node.
  */
 function isCut({ node, after, effects }: MappingContext): boolean {
-  return after.nodes.get(node)?.up !== true && effects.every(({ kind }) => kind !== 'send');
+  return !isUp(after, node) && effects.every(({ kind }) => kind !== 'send');
 }
 
 /** A request to a server that is down is lost. */
 function lost({ after, effects }: MappingContext): readonly Action[] {
   const isSent = effects.some(({ kind }) => kind === 'send');
-  return isSent && after.nodes.get(server)?.up !== true ? [['CrashServer']] : [];
+  return isSent && !isUp(after, server) ? [['CrashServer']] : [];
 }
 
 function served(context: Context<'deliver'>): Mapped {
@@ -139,7 +138,7 @@ function timedOut(context: Context<'timer'>): Mapped {
 }
 
 function clientIn(world: World, name: NodeId): object {
-  const state = world.nodes.get(name)?.state as Client | undefined;
+  const state = stateOf<Client>(world, name);
   const { phase, sent, received, open } = state ?? { phase: 'closed', sent: 0, received: 0 };
   const last = world.history.findLastIndex(({ process }) => process === name) + 1;
   return {
@@ -163,7 +162,7 @@ function endOf(connection: Connection | undefined): object {
 
 /** The messages in flight on the client's current connection. */
 function pendingFor(world: World, name: NodeId): readonly object[] {
-  const client = world.nodes.get(name)?.state as Client | undefined;
+  const client = stateOf<Client>(world, name);
   if (client === undefined || client.phase === 'closed') return [];
   return (world.network.inFlight as readonly Message[])
     .filter(({ dest, connection }) => dest === name && connection === client.connection)

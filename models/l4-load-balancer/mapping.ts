@@ -16,6 +16,7 @@ import {
 import type { Settings } from '../../impl/l4-load-balancer/options.ts';
 import type { Router } from '../../impl/l4-load-balancer/router.ts';
 import { timerParts } from '../../impl/lib/timer-name.ts';
+import { messagesIn } from '../lib/step-io.ts';
 import { flowRecord, numberOf, settingsIn } from './scopes.ts';
 
 const spec = defineSignature({
@@ -171,7 +172,7 @@ function done({ event, node, effects, before, after }: MappingContext): Actions 
       .filter((backend) => statusOf(old, backend) !== statusOf(pool, backend))
       .map((backend) => ['ChangePool', numberOf(backend), statusOf(pool, backend)]);
   }
-  const [sent] = effects.flatMap((one) => (one.kind === 'send' ? [one.message as Message] : []));
+  const [sent] = messagesIn<Message>(effects);
   if (sent?.type === 'Inbound') {
     const { kind, flow, cookie } = packetOf(sent.packet, settings);
     return [kind === 'Syn' ? ['Connect', flow] : ['Send', flow, kind, cookie]];

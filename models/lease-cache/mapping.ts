@@ -12,6 +12,7 @@ import {
 } from 'lockstep/model';
 import type { Cache, Entry } from '../../impl/lease-cache/cache.ts';
 import type { LogRecord, Message, MessageOf, Value } from '../../impl/lease-cache/message.ts';
+import { messagesIn } from '../lib/step-io.ts';
 import { keysOf } from './settings.ts';
 
 const spec = defineSignature({
@@ -105,9 +106,7 @@ function lost(context: MappingContext): Mapped {
 
 /** The types of the messages about the key that the step has sent. */
 function typesSent({ effects, after }: MappingContext): readonly string[] {
-  return effects.flatMap((effect) => {
-    if (effect.kind !== 'send') return [];
-    const message = effect.message as Message;
+  return messagesIn<Message>(effects).flatMap((message) => {
     return message.key === watched(after) ? [message.type] : [];
   });
 }

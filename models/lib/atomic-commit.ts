@@ -2,14 +2,15 @@
  * What the models of the commit protocols share: a client that commits one transaction after
  * another, and the checks.
  */
-import type {
-  Event,
-  FinishedRun,
-  NodeId,
-  Outcome,
-  SoakCheck,
-  SoakClientView,
-  SoakView,
+import {
+  type Event,
+  type FinishedRun,
+  input,
+  type NodeId,
+  type Outcome,
+  type SoakCheck,
+  type SoakClientView,
+  type SoakView,
 } from 'lockstep/model';
 import type { Instances, Numbered } from './many-instances.ts';
 
@@ -60,7 +61,7 @@ export function isError(outcome: Outcome, { type, instance }: Operation): boolea
 export function refusals({ memory, isLoaded }: View, node: NodeId): readonly Event[] {
   const instance = memory.current + 1;
   if (!isLoaded || instance % 5 !== 0) return [];
-  return [{ type: 'input', node, input: { type: 'refuse', instance } }];
+  return [input(node, { type: 'refuse', instance })];
 }
 
 /** The phase of each transaction at a node. Empty while the node is down. */

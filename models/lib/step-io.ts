@@ -1,4 +1,4 @@
-/** The input and the output of one step, for step properties and timed properties. */
+/** The input and the output of one step, for mappings and properties. */
 import type { Effect, Event, NodeStep, Outcome } from 'lockstep/model';
 
 type Output = { readonly effects: readonly Effect[] };
@@ -48,4 +48,29 @@ export function isTimer({ event }: StepIo, prefix: string): boolean {
 /** Whether the step writes a record, and does so before it sends anything. */
 export function persistsFirst({ effects }: Pick<NodeStep, 'effects'>): boolean {
   return effects.find(({ kind }) => kind === 'persist' || kind === 'send')?.kind === 'persist';
+}
+
+/** The messages that these effects send. */
+export function messagesIn<Message>(effects: readonly Effect[]): readonly Message[] {
+  return effects.filter((one) => one.kind === 'send').map(({ message }) => message as Message);
+}
+
+/** The records that these effects write. */
+export function recordsIn<Durable>(effects: readonly Effect[]): readonly Durable[] {
+  return effects.filter((one) => one.kind === 'persist').map(({ record }) => record as Durable);
+}
+
+/** The message that the event delivers, if it is a delivery. */
+export function messageIn<Message>(event: Event): Message | undefined {
+  return event.type === 'deliver' ? (event.message as Message) : undefined;
+}
+
+/** The operation that the event calls, if it is a call. */
+export function operationIn<Operation>(event: Event): Operation | undefined {
+  return event.type === 'call' ? (event.operation as Operation) : undefined;
+}
+
+/** The input that the event gives, if it is an input. */
+export function inputIn<Input>(event: Event): Input | undefined {
+  return event.type === 'input' ? (event.input as Input) : undefined;
 }

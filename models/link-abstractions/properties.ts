@@ -19,7 +19,7 @@ import type { Tagged } from '../../impl/link-abstractions/authenticated-link.ts'
 import type { Data, DiskRecord, Message, Send } from '../../impl/link-abstractions/message.ts';
 import type { Link } from '../../impl/link-abstractions/perfect-link.ts';
 import { observing } from '../lib/observing.ts';
-import { messageReaders, outcomeIn } from '../lib/step-io.ts';
+import { messageReaders, outcomeIn, recordsIn } from '../lib/step-io.ts';
 import { symbolicKeys } from './attacker.ts';
 
 const { received, sent } = messageReaders<Tagged>();
@@ -32,9 +32,7 @@ const isGenuine = ({ tag, ...message }: Tagged): boolean => symbolicKeys.isTagOf
 const tagged = (message: Message): Tagged => ({ ...message, tag: symbolicKeys.tagOf(message) });
 
 const deliveriesIn = ({ effects }: Pick<NodeStep, 'effects'>) =>
-  effects
-    .flatMap((effect) => (effect.kind === 'persist' ? [effect.record as DiskRecord] : []))
-    .filter((record) => record.type === 'delivered');
+  recordsIn<DiskRecord>(effects).filter((record) => record.type === 'delivered');
 
 export const invariants: readonly NodeInvariant[] = [
   nodeInvariant<Link>(

@@ -14,6 +14,7 @@ import type { Message, MessageOf, Row, StoreRecord } from '../../impl/live-migra
 import { type Phase, rulesOf } from '../../impl/live-migration/phase.ts';
 import { keyName, keyOf } from '../../impl/range-partitioning/message.ts';
 import { cached } from '../lib/cached.ts';
+import { upTo } from '../lib/collections.ts';
 import { firstOf, planOf, recordsOf, sent, storeOf } from './projection.ts';
 import { fixedKeys, keysOf } from './settings.ts';
 
@@ -137,7 +138,7 @@ const valuesByFingerprint = cached((values: readonly Value[]) => {
     values.map((value) => [sha256(JSON.stringify(value)).slice(0, 32), value]),
   );
 });
-const allValues = ['v1', ...Array.from({ length: 200 }, (_, index) => index + 1)];
+const allValues = ['v1', ...upTo(200)];
 
 /** The batch's copies of the keys that Y still needs in its phase. */
 function copiesIn(world: World, { type, number, copy }: Pick<Batch, 'type' | 'number' | 'copy'>) {

@@ -18,7 +18,7 @@ import type { Command, Migrator } from '../../impl/live-migration/migrator.ts';
 import { rulesOf } from '../../impl/live-migration/phase.ts';
 import type { Store } from '../../impl/live-migration/store.ts';
 import { ignoresStale } from '../lib/stale-messages.ts';
-import { messageReaders, persistsFirst } from '../lib/step-io.ts';
+import { messageReaders, persistsFirst, recordsIn } from '../lib/step-io.ts';
 import { isStore, recordsOf, rowsOf } from './projection.ts';
 
 export const { received, sent } = messageReaders<Message>();
@@ -64,9 +64,7 @@ function isRightBatch(step: NodeStep<Store>): boolean {
 }
 
 const differingIn = ({ effects }: NodeStep): readonly string[] | undefined =>
-  effects
-    .flatMap((effect) => (effect.kind === 'persist' ? [effect.record as StoreRecord] : []))
-    .find((record) => record.type === 'compared')?.differing;
+  recordsIn<StoreRecord>(effects).find((record) => record.type === 'compared')?.differing;
 
 function reportsTruly(step: NodeStep<Store>): boolean | string {
   const { before, after, world } = step;

@@ -5,6 +5,7 @@
  */
 import type { Applied, Condition, RecordedOperation, World } from 'lockstep/model';
 import { leaves, type Message, type Request } from '../../impl/load-balancer/message.ts';
+import { messageIn } from '../lib/step-io.ts';
 import { backendOf, backendsIn, doneIn, heardBy, recordsOf, settingOf } from './scopes.ts';
 
 type Wrong = readonly [broken: string, words: string];
@@ -51,7 +52,7 @@ function workAfterRemoval(world: World, b: string): readonly Wrong[] {
 }
 
 function sentToRemoved({ event, before, node }: Applied): readonly Wrong[] {
-  const message = event.type === 'deliver' ? (event.message as Message) : undefined;
+  const message = messageIn<Message>(event);
   const isGone = recordsOf(before, node).at(-1)?.type === 'removed';
   return message?.type === 'Request' && isGone
     ? [['nothing after the removal', `${message.body} reached ${node} after its removal`]]
@@ -79,7 +80,7 @@ function withoutCause(
  * knows of none.
  */
 function isRefused({ event, before, node }: Applied, body: string): boolean {
-  const message = event.type === 'deliver' ? (event.message as Message) : undefined;
+  const message = messageIn<Message>(event);
   if (message?.type === 'Call' && message.body === body)
     return backendsIn(before).every((b) => leaves(heardBy(before, node, b)));
   const backend = backendOf(before, node);

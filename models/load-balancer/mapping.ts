@@ -16,6 +16,9 @@ import {
   type Message,
   type Request,
 } from '../../impl/load-balancer/message.ts';
+import { mapOf } from '../lib/collections.ts';
+import { messagesIn, recordsIn } from '../lib/step-io.ts';
+import { isUp } from '../lib/world.ts';
 import {
   backendOf,
   backendsIn,
@@ -72,26 +75,24 @@ export const mapping = spec.mapping({
   strict: true,
   abstraction: (world) => {
     const requests = requestsOf(world);
-    const ofEach = <T>(names: readonly string[], value: (name: string) => T) =>
-      new Map(names.map((name) => [name, value(name)]));
     const done = doneIn(world);
     const balancers = balancersIn(world);
     const backends = backendsIn(world);
     return {
-      via: ofEach(requests, (r) => (operationOf(world, r)?.operation as Request)?.via ?? 'nobody'),
-      phase: ofEach(requests, (r) => phaseOf(world, r)),
-      tried: ofEach(requests, (r) => new Set(openOf(world, r)?.tried)),
+      via: mapOf(requests, (r) => (operationOf(world, r)?.operation as Request)?.via ?? 'nobody'),
+      phase: mapOf(requests, (r) => phaseOf(world, r)),
+      tried: mapOf(requests, (r) => new Set(openOf(world, r)?.tried)),
       sent: sentIn(world),
       working: new Set(
         backends.flatMap((b) => (backendOf(world, b)?.queue ?? []).map(({ body }) => [body, b])),
       ),
-      done: ofEach(requests, (r) => done.filter(({ body }) => body === r).length),
-      told: ofEach(requests, (r) => outcomeOf(world, r)),
-      change: ofEach(backends, (b) => changeOf(world, b)),
-      heard: ofEach(balancers, (l) => ofEach(backends, (b) => heardBy(world, l, b))),
-      released: ofEach(backends, (b) => releasedOf(world, b)),
+      done: mapOf(requests, (r) => done.filter(({ body }) => body === r).length),
+      told: mapOf(requests, (r) => outcomeOf(world, r)),
+      change: mapOf(backends, (b) => changeOf(world, b)),
+      heard: mapOf(balancers, (l) => mapOf(backends, (b) => heardBy(world, l, b))),
+      released: mapOf(backends, (b) => releasedOf(world, b)),
       gone: new Set(backends.filter((b) => isGone(world, b))),
-      view: ofEach(balancers, (l) => ofEach(backends, (b) => viewOf(world, l, b))),
+      view: mapOf(balancers, (l) => mapOf(backends, (b) => viewOf(world, l, b))),
     };
   },
 
@@ -137,25 +138,24 @@ function seen({ node: l, before, after, effects }: MappingContext): readonly Act
     if (isEjected) return [['Eject', l, b]];
     const old = viewOf(before, l, b);
     const now = viewOf(after, l, b);
-    if (old === now || after.nodes.get(l)?.up !== true) return [];
+    if (old === now || !isUp(after, l)) return [];
     if (old === 'ejected') return [['Readmit', l, b]];
     return [[now === 'failing' ? 'TakeOut' : 'TakeBack', l, b]];
   });
 }
 
 function routed({ effects, after }: MappingContext): readonly Action[] {
-  return effects.flatMap((effect): readonly Action[] => {
-    const message = effect.kind === 'send' ? (effect.message as Message) : undefined;
-    if (message?.type !== 'Request') return [];
+  return messagesIn<Message>(effects).flatMap((message): readonly Action[] => {
+    if (message.type !== 'Request') return [];
     const { body, dest } = message;
     // There is no connection to a backend that is down.
-    const isLost = after.nodes.get(dest)?.up !== true;
+    const isLost = !isUp(after, dest);
     return [['Route', body, dest], ...(isLost ? [['Fail', body, dest] as const] : [])];
   });
 }
 
 function closed({ node, before, after }: MappingContext): readonly Action[] {
-  if (after.nodes.get(node)?.up !== true) return [];
+  if (!isUp(after, node)) return [];
   return requestsOf(after)
     .filter((r) => phaseOf(before, r) !== phaseOf(after, r) && phaseOf(after, r) === 'closed')
     .map((r) => ['Close', r]);
@@ -163,9 +163,7 @@ function closed({ node, before, after }: MappingContext): readonly Action[] {
 
 function worked(context: MappingContext, message?: Message): readonly Action[] {
   const { node: b, before, after, effects } = context;
-  const written = effects.flatMap((effect): readonly Action[] => {
-    if (effect.kind !== 'persist') return [];
-    const record = effect.record as BackendRecord;
+  const written = recordsIn<BackendRecord>(effects).flatMap((record): readonly Action[] => {
     if (record.type === 'done') return [['Finish', record.body, b]];
     if (record.type === 'removed') return [['Remove', b]];
     if (record.type === 'deregistered') return [];

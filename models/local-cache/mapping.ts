@@ -19,6 +19,7 @@ import type { Message, MessageOf, Value, Write } from '../../impl/local-cache/me
 import { failed, type Process } from '../../impl/local-cache/process-state.ts';
 import { messageReaders } from '../lib/step-io.ts';
 import { uninterrupted } from '../lib/whole-step.ts';
+import { recordsOf, stateOf } from '../lib/world.ts';
 import { type Counted, database, type Setup, watched } from './scopes.ts';
 
 const spec = defineSignature({
@@ -59,9 +60,8 @@ type Action = ActionOf<typeof spec>;
 
 const { sent } = messageReaders<Message>();
 
-export const processIn = (world: World) => world.nodes.get(watched)?.state as Process | undefined;
-const recordsIn = (world: World) =>
-  (world.nodes.get(database)?.records ?? []) as readonly Committed[];
+export const processIn = (world: World) => stateOf<Process>(world, watched);
+const recordsIn = (world: World) => recordsOf<Committed>(world, database);
 
 const keyOf = (world: World, key: string): number => setupOf<Setup>(world).keys.indexOf(key) + 1;
 const numberOf = (value: Value | typeof failed): Value => (value === failed ? -1 : (value ?? 0));

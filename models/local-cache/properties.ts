@@ -18,7 +18,7 @@ import type { Message, Value } from '../../impl/local-cache/message.ts';
 import type { CacheSettings } from '../../impl/local-cache/options.ts';
 import type { Process } from '../../impl/local-cache/process-state.ts';
 import { observing } from '../lib/observing.ts';
-import { messageReaders } from '../lib/step-io.ts';
+import { messageReaders, recordsIn } from '../lib/step-io.ts';
 import { database, type Setup } from './scopes.ts';
 
 const { sent, received } = messageReaders<Message>();
@@ -28,7 +28,7 @@ const isProcess = (state: object): boolean => 'cache' in state;
 /** The records that the database writes in this step. */
 function commitsIn({ node, effects }: TimedStep): readonly Committed[] {
   if (node !== database) return [];
-  return effects.flatMap((one) => (one.kind === 'persist' ? [one.record as Committed] : []));
+  return recordsIn<Committed>(effects);
 }
 
 function boundedStaleness({ ttlTicks, negativeTicks }: CacheSettings): TimedProperty {

@@ -3,6 +3,7 @@ import { type ActionOf, defineSignature, type MappingContext, type World } from 
 import type { LockNode } from '../../impl/logical-clocks/lock-program.ts';
 import type { Message, ProcessEvent } from '../../impl/logical-clocks/message.ts';
 import { linkTo } from '../../impl/logical-clocks/process.ts';
+import { messageIn, recordsIn } from '../lib/step-io.ts';
 import { processIn } from './mapping.ts';
 
 const spec = defineSignature({
@@ -53,13 +54,12 @@ function actionsOf({ node, event, before, after, effects }: MappingContext): rea
   const old = linkIn(before);
   const now = linkIn(after);
   const times = (length: number, action: Action) => Array.from({ length }, () => action);
-  const message = event.type === 'deliver' ? (event.message as Message) : undefined;
+  const message = messageIn<Message>(event);
   if (node === receiver && message?.source === sender && message.type !== 'Received')
     return [['Arrive', message.number], ...times(now.taken - old.taken, ['Deliver'])];
   if (node !== sender) return [];
-  const letters = effects.flatMap((effect) => {
-    const record = effect.kind === 'persist' ? (effect.record as ProcessEvent) : undefined;
-    return record?.type === 'take' ? [record.letter] : [];
+  const letters = recordsIn<ProcessEvent>(effects).flatMap((record) => {
+    return record.type === 'take' ? [record.letter] : [];
   });
   const acknowledgements = [...letters, ...(message?.type === 'Received' ? [message] : [])]
     .filter(({ source }) => source === receiver)

@@ -14,6 +14,7 @@ import {
 import { type LockNode, replay } from '../../impl/logical-clocks/lock-program.ts';
 import type { LinkMessage, ProcessEvent } from '../../impl/logical-clocks/message.ts';
 import { linkTo, newProcess, type Process } from '../../impl/logical-clocks/process.ts';
+import { mapOf } from '../lib/collections.ts';
 
 const spec = defineSignature({
   module: 'LamportMutex',
@@ -33,13 +34,13 @@ export const mapping = spec.mapping({
   strict: true,
   abstraction: (world) => {
     const { nodes } = world.protocol;
-    const known = new Map(nodes.map((name) => [name, processIn(world, name)]));
+    const known = mapOf(nodes, (name) => processIn(world, name));
     const forAll = <T>(value: (process: Process, name: string) => T) =>
       new Map([...known].map(([name, process]) => [name, value(process, name)]));
     return {
       clock: forAll(({ stamp }) => stamp.time),
       queue: forAll(requestsOf),
-      heard: forAll(({ heard }) => new Map(nodes.map((name) => [name, heard.get(name) ?? 0]))),
+      heard: forAll(({ heard }) => mapOf(nodes, (name) => heard.get(name) ?? 0)),
       net: forAll((from) =>
         forAll((to, name) => {
           const { taken } = linkTo(to, from.self);

@@ -15,6 +15,7 @@ import type { Commit } from '../../impl/merge-queue/commit.ts';
 import { type Batch, type Entry, restored } from '../../impl/merge-queue/journal.ts';
 import { type Message, queueNode, repositoryNode } from '../../impl/merge-queue/message.ts';
 import type { RepositoryRecord } from '../../impl/merge-queue/repository.ts';
+import { recordsIn } from '../lib/step-io.ts';
 import { patchOf } from './project.ts';
 import { backlogOf, settingOf } from './settings.ts';
 
@@ -131,7 +132,7 @@ export const mapping = spec.mapping({
  * The actions whose records became durable. The arguments of a command are taken from its request.
  */
 function handled({ node, effects, before }: MappingContext, message: Message): readonly Action[] {
-  const records = effects.flatMap((effect) => (effect.kind === 'persist' ? [effect.record] : []));
+  const records = recordsIn(effects);
   if (node === repositoryNode) {
     if (!(records as RepositoryRecord[]).some(({ type }) => type === 'commit')) return [];
     const isDirect = message.type === 'Request' && message.operation.type === 'push';

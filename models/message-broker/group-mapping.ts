@@ -12,7 +12,9 @@ import {
 import type { Member } from '../../impl/message-broker/member.ts';
 import type { BrokerRecord, MemberRecord } from '../../impl/message-broker/message.ts';
 import { cached } from '../lib/cached.ts';
+import { mapOf } from '../lib/collections.ts';
 import { foldRecords } from '../lib/fold-records.ts';
+import { recordsIn } from '../lib/step-io.ts';
 import { consumedBy, logOf, recordsOf } from './log.ts';
 import { billing, type Cluster } from './scopes.ts';
 
@@ -112,8 +114,7 @@ function actionsOf(record: BrokerRecord): Action[] {
   return [['Commit', record.member, record.partition, record.offset]];
 }
 
-const persistedIn = ({ effects }: MappingContext): readonly unknown[] =>
-  effects.flatMap((effect) => (effect.kind === 'persist' ? [effect.record] : []));
+const persistedIn = ({ effects }: MappingContext): readonly unknown[] => recordsIn(effects);
 
 function memberActions(context: MappingContext): Action[] {
   const { node, event, before, after } = context;
@@ -130,7 +131,7 @@ function memberActions(context: MappingContext): Action[] {
 /** `names` is the constant `Member`. */
 export function groupMapping(clusterOf: (world: World) => Cluster, names = billing): Mapping {
   const foldFor = cached((cluster: Cluster) => {
-    const zeros = new Map([...Array(cluster.partitions).keys()].map((partition) => [partition, 0]));
+    const zeros = mapOf([...Array(cluster.partitions).keys()], () => 0);
     const initial: Coordinator = {
       end: zeros,
       committed: zeros,
@@ -138,7 +139,7 @@ export function groupMapping(clusterOf: (world: World) => Cluster, names = billi
       members: new Set(),
       rebalancing: true,
       ready: new Set(),
-      expelled: new Map(names.map((name) => [name, 0])),
+      expelled: mapOf(names, () => 0),
     };
     return foldRecords(initial, (before, record: BrokerRecord) =>
       isMapped(record, cluster) ? coordinatorAfter(before, record) : before,
@@ -158,7 +159,7 @@ export function groupMapping(clusterOf: (world: World) => Cluster, names = billi
     strict: true,
     abstraction: (world) => ({
       ...foldFor(clusterOf(world))(logOf(world)),
-      accepted: new Map(names.map((name) => [name, lastAccepted(world, name)])),
+      accepted: mapOf(names, (name) => lastAccepted(world, name)),
       active: new Set(names.filter((name) => isActive(world, name))),
       consumed: new Set(
         names.flatMap((member) =>

@@ -17,6 +17,7 @@ import type {
   QueueRecord,
   Receipt,
 } from '../../impl/message-broker/message.ts';
+import { messageIn, recordsIn } from '../lib/step-io.ts';
 import { type Logged, messagesIn, processedIn } from './log.ts';
 import type { Cluster } from './scopes.ts';
 import { clusterOf } from './settings.ts';
@@ -73,12 +74,12 @@ function ordinalOf(messages: readonly Logged[], { number, receipt }: Receipt): n
 }
 
 function written(context: MappingContext): MappedOf<typeof spec> {
-  return context.effects.flatMap((effect): readonly Action[] => {
-    if (effect.kind !== 'persist') return [];
-    const record = effect.record as QueueRecord | Processed;
-    const { queue } = record.type === 'sent' ? record.letter : record;
-    return queue === clusterOf(context.after).queues[0] ? [actionOf(record, context)] : [];
-  });
+  return recordsIn<QueueRecord | Processed>(context.effects).flatMap(
+    (record): readonly Action[] => {
+      const { queue } = record.type === 'sent' ? record.letter : record;
+      return queue === clusterOf(context.after).queues[0] ? [actionOf(record, context)] : [];
+    },
+  );
 }
 
 function actionOf(record: QueueRecord | Processed, { event, after }: MappingContext): Action {
@@ -96,7 +97,7 @@ function actionOf(record: QueueRecord | Processed, { event, after }: MappingCont
     case 'discarded':
       return ['Discard', record.number];
     default: {
-      const message = event.type === 'deliver' ? (event.message as Message) : undefined;
+      const message = messageIn<Message>(event);
       if (message?.type !== 'GiveBack') return ['Expire', record.number];
       return ['GiveBack', record.number, ordinalOf(firstQueue(after), message.held)];
     }

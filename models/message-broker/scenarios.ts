@@ -12,6 +12,7 @@ import {
   timer,
 } from 'lockstep/model';
 import type { Consumed, Processed, QueueMessage } from '../../impl/message-broker/message.ts';
+import { recordsIn } from '../lib/step-io.ts';
 import { logOf, messagesIn } from './log.ts';
 import { append, fail, redrive, send } from './workload.ts';
 
@@ -42,10 +43,8 @@ const reads = (who: string): Moves => arrive(`Fetch ${who}`, `Batch ${who}`);
  */
 function summary({ world, steps }: FinishedRun): string {
   const work = steps.flatMap(({ node, effects }) =>
-    effects.flatMap((effect) => {
-      const record =
-        effect.kind === 'persist' ? (effect.record as Processed | Consumed) : undefined;
-      const isWork = record?.type === 'processed' || record?.type === 'consumed';
+    recordsIn<Processed | Consumed>(effects).flatMap((record) => {
+      const isWork = record.type === 'processed' || record.type === 'consumed';
       return isWork ? [`${node} ${record.body}`] : [];
     }),
   );

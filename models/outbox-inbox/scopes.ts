@@ -3,6 +3,7 @@ import { type Effect, nodeNames, type Protocol, type Step, withSetup } from 'loc
 import type { Options, Ticks } from '../../impl/outbox-inbox/message.ts';
 import { outboxInbox, type Parties } from '../../impl/outbox-inbox/outbox-inbox.ts';
 import { withoutDefaults } from '../lib/documented-defaults.ts';
+import { recordsIn } from '../lib/step-io.ts';
 
 export interface Cluster extends Options {
   readonly ticks: Ticks;
@@ -37,8 +38,7 @@ export const tailing: Cluster = { ...fixed, capture: 'tailing', delivery: 'pull'
 
 const typesIn = (records: readonly unknown[]) =>
   records.map((record) => (record as { readonly type: string }).type);
-const writtenBy = (effects: readonly Effect[]) =>
-  typesIn(effects.flatMap((effect) => (effect.kind === 'persist' ? [effect.record] : [])));
+const writtenBy = (effects: readonly Effect[]) => typesIn(recordsIn(effects));
 
 /**
  * The shop changes orders by itself. The broker stores two events and makes two deliveries with a

@@ -11,7 +11,6 @@ import {
   type MappedOf,
   type MappingContext,
   type NodeId,
-  type NodeWorld,
   orStutter,
   stutter,
   type World,
@@ -26,6 +25,8 @@ import type {
 } from '../../impl/paxos-commit/message.ts';
 import { noProposal } from '../../impl/paxos-commit/message.ts';
 import { cached } from '../lib/cached.ts';
+import { mapOf } from '../lib/collections.ts';
+import { everSent, recordsOf } from '../lib/world.ts';
 
 /** PaxosCommit.tla, in its order. */
 const spec = defineSignature({
@@ -64,11 +65,11 @@ export function mappingFor(transactions: readonly Transaction[]) {
     abstraction: (world) => {
       const { participants, acceptors, client } = of(world);
       const ofAcceptor = <T>(pick: (records: readonly AcceptorRecord[], rm: NodeId) => T) =>
-        each(acceptors, (acceptor) =>
-          each(participants, (rm) => pick(recordsOf<AcceptorRecord>(world, acceptor), rm)),
+        mapOf(acceptors, (acceptor) =>
+          mapOf(participants, (rm) => pick(recordsOf<AcceptorRecord>(world, acceptor), rm)),
         );
       return {
-        phase: each(participants, (rm) => phaseOf(recordsOf<ParticipantRecord>(world, rm))),
+        phase: mapOf(participants, (rm) => phaseOf(recordsOf<ParticipantRecord>(world, rm))),
         answer: answerOf(recordsOf<Decision>(world, client)),
         promised: ofAcceptor(promised),
         accepted: ofAcceptor(accepted),
@@ -150,14 +151,6 @@ function nameOfRecord(node: NodeId, record: unknown): SpecAction | undefined {
   }
 }
 
-function each<T>(nodes: readonly NodeId[], pick: (node: NodeId) => T): ReadonlyMap<NodeId, T> {
-  return new Map(nodes.map((node) => [node, pick(node)]));
-}
-
-function recordsOf<T>({ nodes }: World, node: NodeId): readonly T[] {
-  return (nodes.get(node) as NodeWorld).records as readonly T[];
-}
-
 function phaseOf(records: readonly ParticipantRecord[]): string {
   const last = records.at(-1) ?? 'working';
   return last === 'refused' ? 'aborted' : last;
@@ -191,7 +184,7 @@ function messages({ participants, acceptors }: Transaction, world: World): Reado
       remembered(record, () => answerTo(source, record, records.slice(0, index))),
     ),
   );
-  const sentBodies = (world.network.everSent as readonly Message[]).flatMap(bodyOf);
+  const sentBodies = everSent<Message>(world).flatMap(bodyOf);
   return new Set([...votes, ...answers, ...sentBodies]);
 }
 

@@ -23,6 +23,7 @@ import type { Ballot } from '../../impl/paxos/ballot.ts';
 import type { Client } from '../../impl/paxos/client.ts';
 import type { Message } from '../../impl/paxos/message.ts';
 import type { Register } from '../../impl/paxos/register.ts';
+import { mapOf } from '../lib/collections.ts';
 import { outcomeIn } from '../lib/step-io.ts';
 
 /** The register of the specification. */
@@ -48,12 +49,7 @@ export const mapping = spec.mapping({
   abstraction: (world) => {
     const { begun, proposed, reported } = viewOf(world);
     const ofAcceptors = <T>(pick: (own: Reported) => T) =>
-      new Map(
-        acceptorsOf(world).map((acceptor) => [
-          acceptor,
-          pick(reported.get(acceptor) ?? nothingReported),
-        ]),
-      );
+      mapOf(acceptorsOf(world), (acceptor) => pick(reported.get(acceptor) ?? nothingReported));
     return {
       begun,
       promised: ofAcceptors(({ promised }) => promised),
@@ -179,7 +175,7 @@ const requestsMax = [0, 1, 1, 8];
 
 function viewOn(messages: readonly Message[], clients: readonly NodeId[]): View {
   const eachMax = requestsMax[clients.length] ?? 0;
-  const numbers = new Map(clients.map((client) => [client, [] as number[]]));
+  const numbers = mapOf(clients, () => [] as number[]);
   /** The clients in their order, and the requests of each in the order in which they were begun. */
   const requestNumber = ({ client, number }: Pick<Ballot, 'client' | 'number'>) =>
     clients.indexOf(client) * eachMax + (numbers.get(client)?.indexOf(number) ?? 0);

@@ -1,6 +1,13 @@
 /** The moves of the scenarios with registers, and a summary of their outcomes. */
 
-import { type Event, type FinishedRun, type Moves, type NodeId, overtake } from 'lockstep/model';
+import {
+  type Event,
+  type FinishedRun,
+  type Moves,
+  type NodeId,
+  overtake,
+  timer,
+} from 'lockstep/model';
 import type { Operation, Value } from '../../impl/lib/key-value.ts';
 import type { Acceptor } from '../../impl/paxos/acceptor.ts';
 import { key as x } from './mapping.ts';
@@ -46,7 +53,7 @@ export const complete = (request: Event, ...acceptors: readonly NodeId[]): Moves
   return [request, ...prepare(client, ...acceptors), ...accept(client, ...acceptors)];
 };
 
-export const retry = (node: NodeId): Event => ({ type: 'timer', node, timer: 'retry' });
+export const retry = (node: NodeId): Event => timer(node, 'retry');
 export const loseDisk = (node: NodeId): Event => ({ type: 'loseDisk', node });
 
 /**

@@ -21,7 +21,7 @@ import type { Client } from '../../impl/paxos/client.ts';
 import type { CollectingAcceptor } from '../../impl/paxos/collector.ts';
 import type { Message, MessageOf, Proposal } from '../../impl/paxos/message.ts';
 import type { Register } from '../../impl/paxos/register.ts';
-import { isTimer, messageReaders, outcomeIn } from '../lib/step-io.ts';
+import { isTimer, messageIn, messageReaders, outcomeIn } from '../lib/step-io.ts';
 
 const { sent } = messageReaders<Message>();
 
@@ -30,7 +30,7 @@ const isClient = (state: object): boolean => 'removals' in state;
 const sends = (type: Message['type']) => (step: NodeStep) => sent(step, type).length > 0;
 
 function received({ event }: Pick<NodeStep, 'event'>): Message | undefined {
-  return event.type === 'deliver' ? (event.message as Message) : undefined;
+  return messageIn<Message>(event);
 }
 
 /** The replies of one phase to the client's ballot, with the one of this step. */

@@ -14,6 +14,7 @@ import type {
   Request,
 } from '../../impl/primary-backup/message.ts';
 import { cached } from '../lib/cached.ts';
+import { mapOf, upTo } from '../lib/collections.ts';
 import type { DiskLost } from './replacement.ts';
 
 type Log = readonly Entry[];
@@ -50,7 +51,7 @@ export function epochMaxOf({ protocol }: World): number {
 }
 
 export function epochsOf(world: World): readonly number[] {
-  return Array.from({ length: epochMaxOf(world) }, (_, index) => index + 1);
+  return upTo(epochMaxOf(world));
 }
 
 const disks = new WeakMap<readonly unknown[], ReplicaDisk>();
@@ -159,7 +160,7 @@ export function nameOf(world: World, request: Request): string {
   let known = names.get(everSent);
   if (known === undefined) {
     const asked = new Set(sent(world, 'Request').map((message) => keyOf(message.request)));
-    known = new Map([...asked].map((key, index) => [key, `r${index + 1}`]));
+    known = mapOf([...asked], (_, index) => `r${index + 1}`);
     names.set(everSent, known);
   }
   return known.get(keyOf(request)) ?? 'r0';

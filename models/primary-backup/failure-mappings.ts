@@ -19,19 +19,17 @@ import type {
 } from '../../impl/primary-backup/message.ts';
 import type { Replica } from '../../impl/primary-backup/replica.ts';
 import { cached } from '../lib/cached.ts';
+import { mapOf } from '../lib/collections.ts';
+import { messagesIn, recordsIn } from '../lib/step-io.ts';
 import { coordinator, coordinatorRecords, isServer, recordsOf, replicasOf, sent } from './disk.ts';
 import { abstraction, actionsIn, variables } from './mapping.ts';
 import type { DiskLost } from './replacement.ts';
 
 const messagesOf = ({ effects }: MappingContext): readonly Message[] =>
-  effects.flatMap((effect) => (effect.kind === 'send' ? [effect.message as Message] : []));
+  messagesIn<Message>(effects);
 
 const writtenIn = ({ effects }: MappingContext) =>
-  effects.flatMap((effect) =>
-    effect.kind === 'persist'
-      ? [effect.record as ReplicaRecord | CoordinatorRecord | DiskLost]
-      : [],
-  );
+  recordsIn<ReplicaRecord | CoordinatorRecord | DiskLost>(effects);
 
 /** Both modules name the steps of PrimaryBackup by who takes them. */
 const baseSteps = (context: MappingContext) =>
@@ -119,9 +117,9 @@ const lostDiskMapping = lostDisk.mapping({
     const replicas = replicasOf(world);
     return {
       ...abstraction(world),
-      disk: new Map(replicas.map((name) => [name, diskNumber(world, name)])),
+      disk: mapOf(replicas, (name) => diskNumber(world, name)),
       ready: new Set(replicas.filter((name) => isReady(world, name))),
-      first: new Map(replicas.map((name) => [name, firstDisk(world, name)])),
+      first: mapOf(replicas, (name) => firstDisk(world, name)),
       requests: new Set(
         sent(world, 'SendState').map(({ replica, recoveryId, epoch }) => [
           replica,

@@ -16,6 +16,7 @@ import type {
   ReplicaRecord,
 } from '../../impl/primary-backup/message.ts';
 import { cached } from '../lib/cached.ts';
+import { messagesIn, recordsIn } from '../lib/step-io.ts';
 import {
   ackedIn,
   diskOf,
@@ -98,14 +99,11 @@ function named(world: World, log: readonly Entry[]) {
 /** A step is named by its records and its replies. */
 export function actionsIn(context: MappingContext): readonly ActionOf<typeof spec>[] {
   const { node, before, effects } = context;
-  const written = effects.flatMap((effect) =>
-    effect.kind === 'persist'
-      ? actionsOf(context, effect.record as ReplicaRecord | CoordinatorRecord)
-      : [],
+  const written = recordsIn<ReplicaRecord | CoordinatorRecord>(effects).flatMap((record) =>
+    actionsOf(context, record),
   );
-  const replies = effects.flatMap((effect) => {
-    const message = effect.kind === 'send' ? (effect.message as Message) : undefined;
-    return message?.type === 'Reply' ? [message] : [];
+  const replies = messagesIn<Message>(effects).flatMap((message) => {
+    return message.type === 'Reply' ? [message] : [];
   });
   const length = Math.max(0, ...replies.map(({ position }) => position));
   // A repeated reply acknowledges nothing new.

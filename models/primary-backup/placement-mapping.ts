@@ -22,6 +22,7 @@ import {
   zoneFail,
   zoneReturn,
 } from '../../impl/primary-backup/placement.ts';
+import { mapOf } from '../lib/collections.ts';
 
 const spec = defineSignature({
   module: 'PlacementZones',
@@ -42,7 +43,7 @@ export type Decision =
   | readonly ['ZoneFail' | 'ZoneReturn', zone: string];
 
 const zones = nodeNames('z', 3);
-const byZone = (counts: readonly number[]) => new Map(zones.map((z, at) => [z, counts[at] ?? 0]));
+const byZone = (counts: readonly number[]) => mapOf(zones, (_, at) => counts[at] ?? 0);
 
 function decide(placement: Placement, decision: Decision): Placement | undefined {
   switch (decision[0]) {
@@ -98,8 +99,8 @@ function mappingOf(options: Options): Mapping {
     abstraction({ nodes }) {
       const placement = nodes.get('placer')?.state as Placement | undefined;
       return {
-        place: new Map(shards.map((s) => [s, placement?.shards.get(s)?.copies ?? byZone([])])),
-        works: new Map(shards.map((s) => [s, placement?.shards.get(s)?.primary ?? 'None'])),
+        place: mapOf(shards, (s) => placement?.shards.get(s)?.copies ?? byZone([])),
+        works: mapOf(shards, (s) => placement?.shards.get(s)?.primary ?? 'None'),
         up: new Set(zones.filter((zone) => zone !== placement?.failed)),
       };
     },

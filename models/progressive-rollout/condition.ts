@@ -14,6 +14,7 @@ import type { Board } from '../../impl/progressive-rollout/board.ts';
 import type { Decision } from '../../impl/progressive-rollout/flag.ts';
 import { type Host, isServing } from '../../impl/progressive-rollout/host-state.ts';
 import type { Operation, Page } from '../../impl/progressive-rollout/message.ts';
+import { stateOf } from '../lib/world.ts';
 import { hostsOf, planOf } from './mapping.ts';
 import { failsAt, fleetOf } from './scopes.ts';
 
@@ -88,9 +89,6 @@ export const pageGuarantees: Condition = {
 
 const broken = (guarantee: string, words: string) =>
   ({ verdict: 'violation', broken: guarantee, words }) as const;
-
-/** Undefined while the node is down. */
-const stateOf = <T>({ nodes }: World, node: string) => nodes.get(node)?.state as T | undefined;
 
 /**
  * Every call is answered, the rollout has ended, and every host serves and has the current flags.

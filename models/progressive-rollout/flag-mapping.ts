@@ -26,6 +26,7 @@ import type {
   Notice,
   Operation,
 } from '../../impl/progressive-rollout/message.ts';
+import { mapOf } from '../lib/collections.ts';
 import { foldSent } from '../lib/fold-sent.ts';
 import { hostsOf } from './mapping.ts';
 
@@ -51,9 +52,6 @@ interface Scale {
   readonly shares: readonly number[];
 }
 
-const each = <T>(names: readonly NodeId[], of: (name: NodeId) => T) =>
-  new Map(names.map((name) => [name, of(name)]));
-
 export function flagMapping({ users, shares }: Scale): Model['mapping'] {
   const inShares = (percent = 0) => shares.indexOf(percent);
   const stands = (world: World, board: BoardName) => {
@@ -75,7 +73,7 @@ export function flagMapping({ users, shares }: Scale): Model['mapping'] {
     return isMapped(user, work) ? work : undefined;
   };
   const seenIn = foldSent(
-    new Map(users.map((user) => [user, new Set<unknown>()])),
+    mapOf(users, () => new Set<unknown>()),
     (seen, message: Message) => {
       if (message.type !== 'Page' || !isMapped(message.dest, message.page)) return seen;
       const page = { head: decided(message.page.head), body: decided(message.page.body) };
@@ -115,8 +113,8 @@ export function flagMapping({ users, shares }: Scale): Model['mapping'] {
     abstraction(world) {
       return {
         stands: { share: stands(world, 'share'), switch: stands(world, 'switch') },
-        knows: each(hostsOf(world), (host) => knows(world, host)),
-        open: each(hostsOf(world), (host) => each(users, (user) => opened(world, host, user))),
+        knows: mapOf(hostsOf(world), (host) => knows(world, host)),
+        open: mapOf(hostsOf(world), (host) => mapOf(users, (user) => opened(world, host, user))),
         seen: seenIn(world),
       };
     },

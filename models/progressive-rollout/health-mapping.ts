@@ -12,6 +12,7 @@ import {
 } from 'lockstep/model';
 import type { Message } from '../../impl/progressive-rollout/message.ts';
 import type { Orchestrator } from '../../impl/progressive-rollout/orchestrator-state.ts';
+import { mapOf } from '../lib/collections.ts';
 import {
   abstraction,
   currentReports,
@@ -70,8 +71,8 @@ export const healthMapping = spec.mapping({
     const hosts = hostsOf(world);
     return {
       ...abstraction(world),
-      valid: new Map(hosts.map((host) => [host, state?.serving.get(host) ?? 0])),
-      restarts: new Map(hosts.map((host) => [host, memoryOf(world, host)?.restarts ?? 0])),
+      valid: mapOf(hosts, (host) => state?.serving.get(host) ?? 0),
+      restarts: mapOf(hosts, (host) => memoryOf(world, host)?.restarts ?? 0),
       stable: stableIn(world),
     };
   },

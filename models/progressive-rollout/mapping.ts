@@ -19,6 +19,7 @@ import type {
   Plan,
 } from '../../impl/progressive-rollout/message.ts';
 import { cached } from '../lib/cached.ts';
+import { everSent, recordsOf } from '../lib/world.ts';
 import { failsAt, fleetOf } from './scopes.ts';
 
 export const variables = [
@@ -120,10 +121,6 @@ function decided({ before, event }: MappingContext, plan: Plan): Action {
   return decisions[`${from} ${plan.phase}`] ?? [hasErrors ? 'RollBack' : 'GiveUp'];
 }
 
-function recordsOf<T>({ nodes }: World, node: NodeId): readonly T[] {
-  return (nodes.get(node)?.records ?? []) as readonly T[];
-}
-
 /** Undefined before the first release. */
 export function planOf(world: World): Plan | undefined {
   return recordsOf<Plan>(world, 'orchestrator').at(-1);
@@ -156,7 +153,7 @@ function ordersOf(world: World, host: NodeId): readonly number[] {
 export function currentReports(world: World): readonly MessageOf<'Report'>[] {
   const plan = planOf(world);
   if (plan === undefined || plan.phase === 'steady' || plan.phase === 'back') return [];
-  return (world.network.everSent as readonly Message[]).filter(
+  return everSent<Message>(world).filter(
     (message): message is MessageOf<'Report'> =>
       message.type === 'Report' && message.step === plan.step,
   );

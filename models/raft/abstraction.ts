@@ -36,13 +36,14 @@ import {
   withChunk,
 } from '../../impl/raft/snapshots/chunks.ts';
 import { lastState, recover, statesOf } from '../../impl/raft/storage/storage.ts';
+import { mapOf } from '../lib/collections.ts';
 import { optionsOf, type Setting, settingOf } from './scopes.ts';
 
 export function abstraction(world: World): Readonly<Record<string, unknown>> {
   const { servers, clients } = settingOf(world);
   const shares = servers.map((name) => shareOf(world, viewOf(world, name)));
   const ofClient = (pick: (client: Pick<Client, 'number' | 'open'>) => unknown) =>
-    new Map(clients.map((name) => [name, pick(clientOf(nodeOf(world, name)))]));
+    mapOf(clients, (name) => pick(clientOf(nodeOf(world, name))));
   const ofServer = (pick: (share: Share) => unknown) => {
     const images = new Map<NodeId, unknown>();
     for (let i = 0; i < servers.length; i++)
@@ -88,7 +89,7 @@ function shareOf(world: World, { isUp, server }: View): Share {
     const copy = (name: string, original: object, convert: () => unknown) =>
       remembered(copiesIn(setting, name), original, convert);
     const ofPeer = (indexes: Server['nextIndex'], first: number) =>
-      new Map(servers.map((peer) => [peer, indexes[peer] ?? first]));
+      mapOf(servers, (peer) => indexes[peer] ?? first);
     return {
       currentTerm: server.currentTerm,
       votedFor: server.votedFor ?? 'Nil',
@@ -224,7 +225,7 @@ function copiesIn(setting: Setting, kind: string): WeakMap<object, unknown> {
 function machineOf(setting: Setting, machine: Machine): unknown {
   const { keys, clients } = setting;
   return remembered(copiesIn(setting, 'machine'), machine, () => ({
-    store: new Map(keys.map((key) => [key, machine.store.get(key) ?? 'Nil'])),
+    store: mapOf(keys, (key) => machine.store.get(key) ?? 'Nil'),
     sessions: new Map(
       clients.map((client) => {
         const { number, answer } = machine.sessions.get(client) ?? { number: 0, answer: null };

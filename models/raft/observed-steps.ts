@@ -7,6 +7,7 @@ import type { Effect, MappingContext } from 'lockstep/model';
 import type { Message } from '../../impl/raft/message.ts';
 import type { Node } from '../../impl/raft/node/node-state.ts';
 import { entryAt, lastIndex, type Read, type Server } from '../../impl/raft/server.ts';
+import { messagesIn } from '../lib/step-io.ts';
 import { uninterrupted } from '../lib/whole-step.ts';
 import { nodeOf } from './abstraction.ts';
 
@@ -25,8 +26,7 @@ export interface Observed {
   readonly entry?: ReturnType<typeof entryAt>;
 }
 
-const sendsIn = (effects: readonly Effect[]): readonly Message[] =>
-  effects.flatMap((effect) => (effect.kind === 'send' ? [effect.message as Message] : []));
+const sendsIn = (effects: readonly Effect[]): readonly Message[] => messagesIn<Message>(effects);
 
 /**
  * The waiting steps up to the last one whose message left before a crash. A broadcast counts from

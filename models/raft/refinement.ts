@@ -3,7 +3,14 @@
  * times, and any timer may fire. The larger ones are bounded by the state constraints of
  * specs/raft/refinement/MCRaftRefine.tla.
  */
-import { call, callsOf, type Event, type RefineScopeDefinition, type World } from 'lockstep/model';
+import {
+  call,
+  callsOf,
+  crash,
+  type Event,
+  type RefineScopeDefinition,
+  type World,
+} from 'lockstep/model';
 import type { Message } from '../../impl/raft/message.ts';
 import type { Node } from '../../impl/raft/node/node-state.ts';
 import { nodeOf } from './abstraction.ts';
@@ -18,7 +25,7 @@ function secondCrash(world: World): readonly Event[] {
   const { crashes, state } = nodeOf(world, 's1');
   const node = state as Node | undefined;
   const isDue = crashes === 1 && node?.mode === 'running' && node.server.currentTerm === 1;
-  return isDue && node.server.role === 'Follower' ? [{ type: 'crash', node: 's1' }] : [];
+  return isDue && node.server.role === 'Follower' ? [crash('s1')] : [];
 }
 
 /**

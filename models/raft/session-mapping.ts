@@ -10,6 +10,7 @@ import type { SessionRequest } from '../../impl/raft/command.ts';
 import type { Message } from '../../impl/raft/message.ts';
 import type { Server } from '../../impl/raft/server.ts';
 import type { Client } from '../../impl/raft/sessions/client.ts';
+import { mapOf } from '../lib/collections.ts';
 import { foldSent } from '../lib/fold-sent.ts';
 import { nodeOf, viewOf } from './abstraction.ts';
 import { observedSteps } from './observed-steps.ts';
@@ -38,8 +39,8 @@ export const sessionMapping = spec.mapping({
     const openedBy = (name: NodeId) =>
       (nodeOf(world, name).state as Client | undefined)?.opened ?? 0;
     return {
-      table: new Map(servers.map((name) => [name, tableOf(world, viewOf(world, name).server)])),
-      opened: new Map(clients.map((name) => [name, openedBy(name)])),
+      table: mapOf(servers, (name) => tableOf(world, viewOf(world, name).server)),
+      opened: mapOf(clients, (name) => openedBy(name)),
       commands: commandsIn(world),
       notices: noticesIn(world),
     };

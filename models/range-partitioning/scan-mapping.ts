@@ -13,6 +13,8 @@ import {
   type Row,
   type Scan,
 } from '../../impl/range-partitioning/message.ts';
+import { mapOf } from '../lib/collections.ts';
+import { messagesIn } from '../lib/step-io.ts';
 import { sent, serverOf, serversOf } from './projection.ts';
 import { keysOf } from './settings.ts';
 
@@ -90,8 +92,8 @@ export const scanMapping = spec.mapping({
       new Set(all.flatMap((page) => (page.dest === client ? pageOf(world, page) : [])));
     return {
       live: new Set(liveIn(world)),
-      scan: new Map(clients.map((client) => [client, stateOfScan(world, client)])),
-      pages: new Map(clients.map((client) => [client, pagesFor(client)])),
+      scan: mapOf(clients, (client) => stateOfScan(world, client)),
+      pages: mapOf(clients, (client) => pagesFor(client)),
     };
   },
   actions: {
@@ -113,9 +115,8 @@ function actionsOf(context: MappingContext): readonly Action[] {
       ...old.filter((key) => !next.includes(key)).map((key): Action => ['Delete', key]),
     ];
   }
-  return effects.flatMap((effect) => {
-    const message = effect.kind === 'send' ? (effect.message as Message) : undefined;
-    if (message?.type !== 'Page') return [];
+  return messagesIn<Message>(effects).flatMap((message) => {
+    if (message.type !== 'Page') return [];
     return pageOf(after, message).map(
       ({ from, next }): Action => ['ReadPage', message.dest, from, next],
     );

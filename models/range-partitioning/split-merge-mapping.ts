@@ -15,6 +15,7 @@ import { keyName, type ServerRecord } from '../../impl/range-partitioning/messag
 import { type Range, rangeOf, type ShardMap } from '../../impl/range-partitioning/shard-map.ts';
 import { versionOf } from '../../impl/range-partitioning/shards.ts';
 import { cached } from '../lib/cached.ts';
+import { mapOf } from '../lib/collections.ts';
 import { mapsOf, recordsOf, serverOf, serversOf, service } from './projection.ts';
 
 const spec = defineSignature({
@@ -96,9 +97,9 @@ export function splitMergeMapping(keysOf: (world: World) => Keys, loaded: Keys =
         .map(({ epoch }) => originOf(maps, epoch));
       return {
         maps: rangeSetsOf(maps)(keys),
-        known: new Map(names.map((name) => [name, versionIn(maps, serverOf(world, name).map)])),
+        known: mapOf(names, (name) => versionIn(maps, serverOf(world, name).map)),
         fenced: new Set(fenced.map(({ range, created }) => [numberOf(keys, range.from), created])),
-        has: new Map(names.map((name) => [name, numbers(keysAt(world, name, keys))])),
+        has: mapOf(names, (name) => numbers(keysAt(world, name, keys))),
         written: numbers(keys.filter(isWritten)),
       };
     },

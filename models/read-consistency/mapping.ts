@@ -16,6 +16,7 @@ import { applied, type Machine } from '../../impl/raft/sessions/machine.ts';
 import type { Client } from '../../impl/read-consistency/client.ts';
 import type { Message, Operation, Output } from '../../impl/read-consistency/message.ts';
 import { revisionOf } from '../../impl/read-consistency/store.ts';
+import { mapOf } from '../lib/collections.ts';
 import { committedCommands } from '../lib/raft-group.ts';
 import { messageReaders, outcomeIn } from '../lib/step-io.ts';
 import { replayedOptions, replicasOf } from './scopes.ts';
@@ -43,11 +44,11 @@ export const mapping = spec.mapping({
   strict: true,
   abstraction(world) {
     const ofClients = (pick: (client: NodeId) => unknown) =>
-      new Map(world.protocol.clients.map((client) => [client, pick(client)]));
+      mapOf(world.protocol.clients, (client) => pick(client));
     return {
       writes: world.history.filter((entry) => kindOf(world, entry) === 'write').length,
       revision: committedRevision(world),
-      applied: new Map(replicasOf(world).map((node) => [node, appliedAt(world, node)])),
+      applied: mapOf(replicasOf(world), (node) => appliedAt(world, node)),
       latest: seenBefore(world, Number.POSITIVE_INFINITY),
       token: ofClients((client) => clientOf(world, client)?.seen ?? 0),
       open: ofClients((client) => kindOf(world, openOperation(world, client))),

@@ -13,6 +13,7 @@ import {
   type World,
 } from 'lockstep/model';
 import type { Call, Message } from '../../impl/retry-budget/message.ts';
+import { mapOf } from '../lib/collections.ts';
 import {
   type Attempt,
   attemptsAt,
@@ -45,20 +46,18 @@ type Action = ActionOf<typeof spec>;
 export const mapping = spec.mapping({
   strict: true,
   abstraction: (world) => {
-    const ofEach = <T>(names: readonly string[], value: (name: string) => T) =>
-      new Map(names.map((name) => [name, value(name)]));
     const calls = setupOf<Setup>(world).calls;
     const servers = setupOf<Setup>(world).servers;
     const done = servers.flatMap((s) => doneBy(world, s));
     return {
-      to: ofEach(calls, (c) => (operationOf(world, c)?.operation as Call)?.to ?? 'nobody'),
-      phase: ofEach(calls, (c) => phaseOf(world, c)),
-      budget: ofEach(servers, (s) => frontOf(world)?.budgets.get(s) ?? 0),
+      to: mapOf(calls, (c) => (operationOf(world, c)?.operation as Call)?.to ?? 'nobody'),
+      phase: mapOf(calls, (c) => phaseOf(world, c)),
+      budget: mapOf(servers, (s) => frontOf(world)?.budgets.get(s) ?? 0),
       made: attemptsMadeIn(world),
       sent: new Set(sentIn(world)),
       working: new Set(servers.flatMap((s) => attemptsAt(world, s))),
-      done: ofEach(calls, (c) => done.filter(({ body }) => body === c).length),
-      told: ofEach(calls, (c) => outcomeOf(world, c)),
+      done: mapOf(calls, (c) => done.filter(({ body }) => body === c).length),
+      told: mapOf(calls, (c) => outcomeOf(world, c)),
     };
   },
 

@@ -13,6 +13,7 @@ import {
 import type { Tally } from '../../impl/slo-alerting/counts.ts';
 import { sizeOf } from '../../impl/slo-alerting/histogram.ts';
 import type { Count, Message, MessageOf } from '../../impl/slo-alerting/message.ts';
+import { mapOf, sumOf } from '../lib/collections.ts';
 import { clusterOf, collectorOf, epochOf, hostOf, hostsIn, isValid } from './scopes.ts';
 
 const spec = defineSignature({
@@ -31,8 +32,7 @@ type Action = ActionOf<typeof spec>;
 export const mapping = spec.mapping({
   strict: true,
   abstraction: (world) => {
-    const ofEach = <T>(value: (h: NodeId) => T) =>
-      new Map(hostsIn(world).map((h) => [h, value(h)]));
+    const ofEach = <T>(value: (h: NodeId) => T) => mapOf(hostsIn(world), (h) => value(h));
     const { last, totals } = collectorOf(world);
     return {
       counted: ofEach((h) => countedBy(world, h)),
@@ -82,15 +82,17 @@ function confirmed(context: MappingContext, { epoch, number }: MessageOf<'Added'
 
 /** A count that a crash interrupted is counted and lost, unless it is invalid. */
 function countedBy(world: World, h: NodeId): number {
-  return world.history
-    .filter(({ process }) => process === h)
-    .map(({ operation }) => operation as Count)
-    .filter((one) => one.type === 'count' && isValid(clusterOf(world), one))
-    .reduce((sum, { requests }) => sum + requests, 0);
+  return sumOf(
+    world.history
+      .filter(({ process }) => process === h)
+      .map(({ operation }) => operation as Count)
+      .filter((one) => one.type === 'count' && isValid(clusterOf(world), one)),
+    ({ requests }) => requests,
+  );
 }
 
 function amountOf(counts: Iterable<readonly [string, Tally]>): number {
-  return [...counts].reduce((sum, [, { times }]) => sum + sizeOf(times), 0);
+  return sumOf([...counts], ([, { times }]) => sizeOf(times));
 }
 
 function pushesIn({ network }: World): readonly MessageOf<'Push'>[] {

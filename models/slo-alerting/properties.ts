@@ -18,7 +18,7 @@ import type { Engineer } from '../../impl/slo-alerting/engineer.ts';
 import { sizeOf } from '../../impl/slo-alerting/histogram.ts';
 import type { Host } from '../../impl/slo-alerting/host.ts';
 import type { Ask, Count, Flush, Message, Take } from '../../impl/slo-alerting/message.ts';
-import { isTimer, messageReaders, outcomeIn } from '../lib/step-io.ts';
+import { isTimer, messageReaders, operationIn, outcomeIn } from '../lib/step-io.ts';
 import { type Cluster, isValid } from './scopes.ts';
 
 const { sent, received } = messageReaders<Message>();
@@ -26,7 +26,7 @@ const { sent, received } = messageReaders<Message>();
 type Operation = Count | Flush | Ask | Take;
 
 function called<Type extends Operation['type']>({ event }: NodeStep, type: Type) {
-  const operation = event.type === 'call' ? (event.operation as Operation) : undefined;
+  const operation = operationIn<Operation>(event);
   return operation?.type === type ? (operation as Extract<Operation, { type: Type }>) : undefined;
 }
 

@@ -33,6 +33,7 @@ import {
   type Transaction,
 } from '../../impl/snapshot-isolation/store.ts';
 import type { StoreInput } from '../../impl/snapshot-isolation/store-program.ts';
+import { mapOf } from '../lib/collections.ts';
 import { messageReaders } from '../lib/step-io.ts';
 import { type Setting, settingOf } from './scopes.ts';
 
@@ -86,10 +87,8 @@ function abstractionOf(world: World, node: NodeWorld): Abstract {
     up: node.up,
     clock: store.clock,
     vers: remembered(setting, store.chains, () => versionsOf(setting, store)),
-    siread: remembered(
-      setting,
-      store.oldReads,
-      () => new Map(keys.map((key) => [key, lastReaderOf(store.oldReads, key)])),
+    siread: remembered(setting, store.oldReads, () =>
+      mapOf(keys, (key) => lastReaderOf(store.oldReads, key)),
     ),
     st: new Map(
       txs.map((tx) => {
@@ -100,9 +99,7 @@ function abstractionOf(world: World, node: NodeWorld): Abstract {
       }),
     ),
     ...remembered(setting, store.transactions, () => runningOf(setting, store)),
-    outFirst: new Map(
-      txs.map((tx) => [tx, store.transactions.get(tx)?.outFirst ?? waiting.get(tx) ?? 0]),
-    ),
+    outFirst: mapOf(txs, (tx) => store.transactions.get(tx)?.outFirst ?? waiting.get(tx) ?? 0),
     crashes: node.crashes,
   };
 }
@@ -118,9 +115,7 @@ function remembered<T>(setting: Setting, part: object, compute: () => T): T {
 }
 
 function versionsOf({ keys }: Setting, { chains }: Store): ReadonlyMap<Key, unknown> {
-  return new Map(
-    keys.map((key) => [key, (chains.get(key) ?? []).map(({ ts, out }) => ({ ts, out }))]),
-  );
+  return mapOf(keys, (key) => (chains.get(key) ?? []).map(({ ts, out }) => ({ ts, out })));
 }
 
 /** The state of the running transactions. All others have an empty one. */

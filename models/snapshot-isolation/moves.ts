@@ -1,12 +1,12 @@
 /** The moves of the scenarios of isolation. */
-import type { Move } from 'lockstep/model';
+import { input, type Move } from 'lockstep/model';
 import { type Access, storeName } from '../../impl/lib/transactions/message.ts';
 import type { Mode } from '../../impl/snapshot-isolation/store.ts';
 import { call, timer, turns } from '../lib/transactions/moves.ts';
 
 export const configure =
   (mode: Mode): Move =>
-  () => [{ type: 'input', node: storeName, input: { type: 'configure', mode } }];
+  () => [input(storeName, { type: 'configure', mode })];
 export const install = timer('install');
 /** A transaction from its call to the answer. */
 export const committed = (client: string, ...accesses: readonly Access[]): readonly Move[] => [

@@ -19,6 +19,7 @@ import type { Segment } from '../../impl/tcp/segment.ts';
 import { tcp } from '../../impl/tcp/tcp.ts';
 import type { Operation } from '../../impl/tcp/user.ts';
 import { cached } from '../lib/cached.ts';
+import { mapOf } from '../lib/collections.ts';
 import { connectionOf } from './mapping.ts';
 import { setting } from './scopes.ts';
 import { gap, sizeOf, verdictOn } from './steps.ts';
@@ -106,8 +107,8 @@ const actionOfCall = {
 const mapping = spec.mapping({
   strict: true,
   abstraction: (world) => ({
-    tcb: new Map(hosts.map((host) => [host, blockOf(connectionOf(world, host))])),
-    count: new Map(hosts.map((host) => [host, isnCountOf(world, host)])),
+    tcb: mapOf(hosts, (host) => blockOf(connectionOf(world, host))),
+    count: mapOf(hosts, (host) => isnCountOf(world, host)),
     net: netOf(world.network.everSent as readonly Segment[]),
   }),
   actions: {

@@ -17,6 +17,7 @@ import { type Host, keyOf } from '../../impl/tcp/host.ts';
 import type { Segment } from '../../impl/tcp/segment.ts';
 import type { Operation } from '../../impl/tcp/user.ts';
 import { cached } from '../lib/cached.ts';
+import { upTo } from '../lib/collections.ts';
 import { gap, isRto, sizeOf } from './steps.ts';
 
 const spec = defineSignature({
@@ -98,7 +99,7 @@ function abstractStream(world: World) {
     sent,
     acked: isConnected ? itemsTo(source.acked) : 0,
     edge: isConnected ? itemsTo(source.edge) : 0,
-    data: new Set(Array.from({ length: sent }, (_, index) => index + 1)),
+    data: new Set(upTo(sent)),
     acks: new Set(acksIn(world, first)),
     buffer: [...placesIn(dest?.buffer ?? ''), ...(isEndUnread ? [end] : [])],
     ahead: new Set([...(dest?.outOfOrder.keys() ?? [])].map((number) => itemsTo(number) + 1)),

@@ -8,6 +8,7 @@ import type { Host } from '../../impl/tcp/host.ts';
 import type { Setting } from '../../impl/tcp/options.ts';
 import type { Segment, SocketId } from '../../impl/tcp/segment.ts';
 import type { Operation } from '../../impl/tcp/user.ts';
+import { messageIn, messagesIn } from '../lib/step-io.ts';
 
 /** `to - from`, modulo 2^32. */
 export const gap = (from: number, to: number): number => (to - from) | 0;
@@ -32,11 +33,10 @@ export function find(host: Host | undefined, { peer, port }: SocketId): Connecti
 }
 
 export function sentIn(effects: readonly Effect[]): readonly Segment[] {
-  return effects.flatMap((effect) => (effect.kind === 'send' ? [effect.message as Segment] : []));
+  return messagesIn<Segment>(effects);
 }
 
-export const arrivedIn = (event: Event): Segment | undefined =>
-  event.type === 'deliver' ? (event.message as Segment) : undefined;
+export const arrivedIn = (event: Event): Segment | undefined => messageIn<Segment>(event);
 
 /** The expiry of a retransmission timer. */
 export const isRto = (event: Event): boolean =>

@@ -12,6 +12,7 @@ import {
 import { type Host, isConnecting } from '../../impl/tls/host.ts';
 import type { Message } from '../../impl/tls/message.ts';
 import { foldSent } from '../lib/fold-sent.ts';
+import { messagesIn } from '../lib/step-io.ts';
 import { isGenuine } from './attacker.ts';
 import { handshakesIn } from './handshakes.ts';
 
@@ -73,9 +74,7 @@ function happened(context: MappingContext): readonly Action[] {
 
 /** A step of a handshake is identified by the message that it sends. */
 function sentAction({ effects, before, after }: MappingContext): Action | undefined {
-  const [message] = effects.flatMap((effect) =>
-    effect.kind === 'send' ? [effect.message as Message] : [],
-  );
+  const [message] = messagesIn<Message>(effects);
   if (message === undefined || !isGenuine(message)) return undefined;
   const { client, server, finished } = handshakesIn(after);
   switch (message.type) {

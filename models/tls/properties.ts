@@ -19,7 +19,7 @@ import type { Host } from '../../impl/tls/host.ts';
 import { finishedKey } from '../../impl/tls/key-schedule.ts';
 import type { Content, Handshake, Message } from '../../impl/tls/message.ts';
 import type { Operation } from '../../impl/tls/tls.ts';
-import { outcomeIn } from '../lib/step-io.ts';
+import { messagesIn, operationIn, outcomeIn } from '../lib/step-io.ts';
 import { illegalVariants, isGenuine } from './attacker.ts';
 import { partsOfRecord, symbolic } from './symbolic.ts';
 
@@ -74,15 +74,13 @@ export const timed: readonly TimedProperty[] = [
 type Step = NodeStep<Host>;
 
 const sent = ({ effects }: Step, ...types: readonly Message['type'][]): readonly Message[] =>
-  effects
-    .flatMap((effect) => (effect.kind === 'send' ? [effect.message as Message] : []))
-    .filter(({ type }) => types.includes(type));
+  messagesIn<Message>(effects).filter(({ type }) => types.includes(type));
 
 const messageIn = ({ event, before }: Step) =>
   event.type === 'deliver' && before !== null ? (event.message as Message) : undefined;
 
 function callIn<Type extends Operation['type']>({ event }: Step, type: Type) {
-  const operation = event.type === 'call' ? (event.operation as Operation) : undefined;
+  const operation = operationIn<Operation>(event);
   return operation?.type === type ? (operation as Extract<Operation, { type: Type }>) : undefined;
 }
 

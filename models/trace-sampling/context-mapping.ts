@@ -16,6 +16,7 @@ import {
   type Message,
   storeNode,
 } from '../../impl/trace-sampling/message.ts';
+import { messagesIn } from '../lib/step-io.ts';
 import { type Carried, carriedBy } from './headers.ts';
 import { allOf, numberOf } from './requests.ts';
 
@@ -156,9 +157,7 @@ export const contextMapping = spec.mapping({
 /** One action for each context and span that the step has sent. */
 function sends({ effects, after }: MappingContext): readonly ActionOf<typeof spec>[] {
   const names = namesIn(after);
-  const messages = effects.flatMap((effect) =>
-    effect.kind === 'send' ? [effect.message as Message] : [],
-  );
+  const messages = messagesIn<Message>(effects);
   return messages.flatMap((message) => [
     ...jobsIn(message).flatMap((job): ActionOf<typeof spec>[] => {
       const { trace, tree, span, sampled, collector } = contextOf(names, job);

@@ -78,14 +78,14 @@ export const scenarios: readonly Scenario[] = [
     .from('Bernstein, Hadzilacos and Goodman 1987, section 7.4')
     .play(allVote)
     .play(timer('tm', 'decision rm1'), deliver('Commit', 'tm', 'rm1'))
-    .play({ type: 'crash', node: 'tm' })
+    .play(crash('tm'))
     .play(ask('rm2', 'tm'), ask('rm2', 'rm1'), deliver('Inquiry', 'rm2', 'rm1'))
     .play(deliver('Commit', 'rm1', 'rm2'))
     .play(readAt('rm2'), readAt('rm3'))
     .expect(answers, 'open, new, fail'),
   scenario('the coordinator is down, and all participants are in doubt')
     .from('Bernstein, Hadzilacos and Goodman 1987, section 7.4')
-    .play(allVote, { type: 'crash', node: 'tm' })
+    .play(allVote, crash('tm'))
     .play(ask('rm2', 'tm'), ask('rm2', 'rm1'), deliver('Inquiry', 'rm2', 'rm1'), readAt('rm2'))
     .expect(answers, 'open, fail'),
   scenario('a commit is remembered until the client knows')

@@ -12,6 +12,7 @@ import {
 import { type Message, storeName } from '../../impl/lib/transactions/message.ts';
 import { type Tx, txOf } from '../../impl/lib/transactions/names.ts';
 import type { Store } from '../../impl/two-phase-locking/store.ts';
+import { messageIn, messagesIn } from '../lib/step-io.ts';
 
 const spec = defineSignature({
   module: 'Incarnations',
@@ -56,10 +57,10 @@ function incarnationIn({ nodes }: World): number {
 
 function steps({ event, effects, before, after }: MappingContext): Actions {
   if (incarnationIn(before) === 0) return [];
-  const sent = effects.flatMap((one) => (one.kind === 'send' ? [one.message as Message] : []));
+  const sent = messagesIn<Message>(effects);
   const earlier = new Set(pairsIn(everSent(before), 'request').map(String));
   const requests = pairsIn(sent, 'request').filter((pair) => !earlier.has(String(pair)));
-  const message = event.type === 'deliver' ? (event.message as Message) : undefined;
+  const message = messageIn<Message>(event);
   const committed = message?.type === 'Commit' ? txOf(message.source, message.number) : undefined;
   const isUp = after.nodes.get(storeName)?.state !== undefined;
   const ended = isUp ? openIn(before).filter((tx) => !openIn(after).includes(tx)) : [];

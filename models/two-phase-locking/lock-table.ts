@@ -26,6 +26,7 @@ import {
   prepare,
   release,
 } from '../../impl/two-phase-locking/wound-wait.ts';
+import { mapOf } from '../lib/collections.ts';
 import { lockOn, missingLocks } from './mapping.ts';
 
 interface Transaction {
@@ -123,9 +124,9 @@ const mapping = defineMapping({
   abstraction(world) {
     const { locks, transactions, waiting } = callerIn(world);
     const locked = (mode: Lock['mode']) =>
-      new Map(txs.map((tx) => [tx, new Set(lockOn(locks, tx, key) === mode ? [key] : [])]));
+      mapOf(txs, (tx) => new Set(lockOn(locks, tx, key) === mode ? [key] : []));
     return {
-      status: new Map(txs.map((tx) => [tx, transactions.get(tx)?.status ?? 'idle'])),
+      status: mapOf(txs, (tx) => transactions.get(tx)?.status ?? 'idle'),
       ages: [...transactions]
         .sort(([, one], [, other]) => one.timestamp - other.timestamp)
         .map(([tx]) => tx),

@@ -53,6 +53,7 @@ import {
 } from '../../impl/write-ahead-log/store.ts';
 import { type StoreInput, storeName } from '../../impl/write-ahead-log/store-program.ts';
 import { cached } from '../lib/cached.ts';
+import { mapOf } from '../lib/collections.ts';
 import { messageReaders } from '../lib/step-io.ts';
 import { optionsOf, settingOf } from './scopes.ts';
 
@@ -76,15 +77,15 @@ export const mapping = defineMapping({
       ],
       synced: log.synced,
       syncing: log.syncing,
-      mem: new Map(pages.map((page) => [page, image(store?.mem.get(page) ?? blank)])),
-      home: new Map(pages.map((page) => [page, store?.home.get(page) ?? 0])),
+      mem: mapOf(pages, (page) => image(store?.mem.get(page) ?? blank)),
+      home: mapOf(pages, (page) => store?.home.get(page) ?? 0),
       flushing: store?.flushing
         ? { page: store.flushing.page, image: image(store.flushing.image) }
         : 'None',
       cutting: store?.cutting
         ? { control: control(store.cutting.control), phase: store.cutting.phase }
         : 'None',
-      st: new Map(txs.map((tx) => [tx, store?.st.get(tx) ?? 'idle'])),
+      st: mapOf(txs, (tx) => store?.st.get(tx) ?? 'idle'),
       crashes: node.crashes,
       failures: node.diskFaults ?? 0,
     };

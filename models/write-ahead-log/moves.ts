@@ -1,10 +1,10 @@
 /** The moves of the scenarios of the write-ahead log. */
-import { arrive, type Move } from 'lockstep/model';
+import { arrive, call, type Move } from 'lockstep/model';
 import { storeName } from '../../impl/write-ahead-log/store-program.ts';
 
 export const write =
   (client: string, values: Readonly<Record<string, string>>): Move =>
-  () => [{ type: 'call', node: client, operation: { type: 'write', values } }];
+  () => [call(client, { type: 'write', values })];
 export const timer =
   (name: string, node: string = storeName): Move =>
   () => [{ type: 'timer', node, timer: name }];

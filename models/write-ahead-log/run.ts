@@ -2,7 +2,7 @@
  * The scope of `lockstep run`: a log and pages of the usual sizes, and a longer workload than in
  * the simulator.
  */
-import { callsOf, openOperation, type RunScopeDefinition, withSetup } from 'lockstep/model';
+import { call, callsOf, openOperation, type RunScopeDefinition, withSetup } from 'lockstep/model';
 import { writeAheadLog } from '../../impl/write-ahead-log/write-ahead-log.ts';
 import { replayedWal } from './scopes.ts';
 import { operations } from './workload.ts';
@@ -21,8 +21,6 @@ export const run: RunScopeDefinition = {
     world.protocol.clients.flatMap((node) => {
       const calls = callsOf(world, node);
       if (calls >= callsMax || openOperation(world, node) !== undefined) return [];
-      return operations(world, node, calls + 1).map(
-        (operation) => ({ type: 'call', node, operation }) as const,
-      );
+      return operations(world, node, calls + 1).map((operation) => call(node, operation));
     }),
 };

@@ -21,10 +21,7 @@ import { compositionScope, sessionScope, settings } from './scopes.ts';
 import { soak } from './soak.ts';
 import { workload } from './workload.ts';
 
-const options: WorldOptions = {
-  network: 'copies',
-  link: () => ({ order: 'any', lossy: true, duplicating: false }),
-};
+const options: WorldOptions = { link: () => ({ order: 'any', lossy: true, duplicating: false }) };
 
 function status(state: Sessions | Gateway | Instance | object): string {
   if ('sessions' in state)

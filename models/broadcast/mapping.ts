@@ -36,7 +36,7 @@ export const mapping = spec.mapping({
   strict: true,
   abstraction: (world) => {
     const { nodes } = world.protocol;
-    const ofEach = <T>(value: (node: NodeId) => T) => mapOf(nodes, (node) => value(node));
+    const ofEach = <T>(value: (node: NodeId) => T) => mapOf(nodes, value);
     const counted = (type: 'forgotten' | 'held') =>
       ofEach((node) => {
         const origins = recordsOf(world, node, type).map(originOf);

@@ -61,12 +61,10 @@ function laggingIn(state: Member): readonly NodeId[] {
   );
 }
 
-function writtenIn({ effects }: Step): readonly DiskRecord[] {
-  return recordsIn<DiskRecord>(effects);
-}
-
 function storedIn(step: Step): readonly AppMessage[] {
-  return writtenIn(step).flatMap((record) => (record.type === 'held' ? record.post : []));
+  return recordsIn<DiskRecord>(step.effects).flatMap((record) =>
+    record.type === 'held' ? record.post : [],
+  );
 }
 
 const messageOf = ({ event }: Step): Message | undefined => messageIn<Message>(event);

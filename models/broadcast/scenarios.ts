@@ -1,10 +1,10 @@
 /** Scenarios of a broadcast group, with the expected deliveries. */
 import {
-  crash,
   type Event,
   type FinishedRun,
   loseAll,
   type Move,
+  reboot,
   restart,
   type Scenario,
   scenario,
@@ -71,7 +71,7 @@ export const scenarios: readonly Scenario[] = [
   scenario("Bob's application gets a message again after a crash, until it acknowledges it")
     .from('at-least-once delivery: a consumer commits its offset after processing')
     .play(poll('bob', 0), say('alice', 'one'), 'settle', say('carol', 'two'), 'settle')
-    .play(poll('bob', 0), crash('bob'), restart('bob'), poll('bob', 1))
-    .play(crash('bob'), restart('bob'), poll('bob', 0), poll('bob', 2))
+    .play(poll('bob', 0), reboot('bob'), poll('bob', 1))
+    .play(reboot('bob'), poll('bob', 0), poll('bob', 2))
     .expect(polled, 'none; 1 one, 2 two; 2 two; 2 two; none'),
 ];

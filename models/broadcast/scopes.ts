@@ -3,6 +3,8 @@
 import type { Protocol } from 'lockstep/model';
 import { broadcastGroup } from '../../impl/broadcast/broadcast.ts';
 import type { Member } from '../../impl/broadcast/member.ts';
+import { mapPrograms } from '../lib/programs.ts';
+import { oneCrash, reliable } from '../lib/refine-faults.ts';
 import { anything } from './workload.ts';
 
 const pair = ['alice', 'bob'];
@@ -30,14 +32,10 @@ export const running = {
  * time.
  */
 function silent(protocol: Protocol): Protocol {
-  const program: Protocol['program'] = (node) => ({
-    ...protocol.program(node),
-    timeout: () => undefined,
-  });
-  return { ...protocol, program };
+  return mapPrograms(protocol, (program) => ({ ...program, timeout: () => undefined }));
 }
 
-const refine = { options: { network: 'set' }, crashesMax: 0, worldsMax: 100_000 } as const;
+const refine = { ...reliable, worldsMax: 100_000 };
 
 /** Two best-effort messages, which may overtake each other. */
 export const refinedBestEffort = {
@@ -45,7 +43,6 @@ export const refinedBestEffort = {
   config: 'MCCausalBroadcastRefineBestEffort.cfg',
   protocol: broadcastGroup({ nodes: pair, window, kind: 'best effort', order: 'fifo' }),
   workload: anything({ senders: ['alice'], messagesMax: 2, mayFail: [] }),
-  faults: [],
 } as const;
 
 /** One uniform message, and a crash. Neither node delivers before both have the message. */
@@ -54,8 +51,7 @@ export const refined = {
   config: 'MCCausalBroadcastRefine.cfg',
   protocol: broadcastGroup({ nodes: pair, window }),
   workload: anything({ senders: ['alice'], messagesMax: 1, mayFail: [] }),
-  faults: ['crash', 'crash in the middle of a step'],
-  crashesMax: 1,
+  ...oneCrash,
 } as const;
 
 /** A question and an answer, or two questions. */
@@ -64,7 +60,6 @@ export const refinedAnswer = {
   config: 'MCCausalBroadcastRefineAnswer.cfg',
   protocol: silent(broadcastGroup({ nodes: pair, window })),
   workload: anything({ senders: pair, messagesMax: 1, mayFail: [] }),
-  faults: [],
 } as const;
 
 /** One message, whose sender may fail permanently. */
@@ -73,5 +68,4 @@ export const refinedGone = {
   config: 'MCCausalBroadcastRefineGone.cfg',
   protocol: silent(broadcastGroup({ nodes: three, window })),
   workload: anything({ senders: ['alice'], messagesMax: 1, mayFail: ['alice'] }),
-  faults: [],
 } as const;

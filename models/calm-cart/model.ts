@@ -1,6 +1,12 @@
 /** The CALM cart: what is checked, the expected results, and the evidence that a run must give. */
 
-import { defineModel, type Effect, nodeNames, type Protocol, usualFaults } from 'lockstep/model';
+import {
+  defineModel,
+  type Effect,
+  nodeNames,
+  usualFaults,
+  withRewrittenEffects,
+} from 'lockstep/model';
 import { calmCart } from '../../impl/calm-cart/calm-cart.ts';
 import type { Message } from '../../impl/calm-cart/message.ts';
 import { linearizableWithout } from './condition.ts';
@@ -37,24 +43,14 @@ function garbled(effect: Effect): Effect {
  * Acknowledgements only stop retransmissions, and would multiply the states. Here they acknowledge
  * nothing, and Alice goes on without them.
  */
-const withoutAcks: Protocol = {
-  ...pair,
-  program(node) {
-    const program = (pair as Protocol).program(node);
-    return {
-      ...program,
-      receive(state, message) {
-        const step = program.receive(state, message);
-        return step && { ...step, effects: step.effects.map(garbled) };
-      },
-    };
-  },
-};
+const withoutAcks = withRewrittenEffects(pair, (effect) => [garbled(effect)]);
 
 const refined = {
   mapping: mappingFor(1, 1),
   protocol: withoutAcks,
   options: { network: 'set' },
+  faults: [],
+  crashesMax: 0,
   worldsMax: 20_000,
 } as const;
 
@@ -78,7 +74,6 @@ export const model = defineModel({
   replay: {
     config: 'MCCalmCartReplay.cfg',
     protocol: cluster(replicas),
-    options: { network: 'copies' },
     workload: anything,
     faults: usualFaults,
     clock: { share: 0.25 },
@@ -90,21 +85,13 @@ export const model = defineModel({
     settled,
   },
   requiredSteps: 'fair',
-  refine: {
-    ...refined,
-    config: 'MCCalmCartRefine.cfg',
-    workload: oneCart(1),
-    faults: [],
-    crashesMax: 0,
-  },
+  refine: { ...refined, config: 'MCCalmCartRefine.cfg', workload: oneCart(1) },
   refineAlso: [
     {
       ...refined,
       config: 'MCCalmCartRefineOrder.cfg',
       protocol: calmCart({ replicas: ['r1'], clients: ['alice'], updatesMax: 2 }),
       workload: oneCart(2),
-      faults: [],
-      crashesMax: 0,
     },
   ],
   run: { workload: endless },

@@ -53,7 +53,7 @@ export const model = defineModel({
   replay: {
     config: 'CdnHierarchyReplay.cfg',
     protocol: finite(replayed),
-    options: { network: 'copies', link },
+    options: { link },
     workload: workload(6),
     faults: [...usualFaults, 'pause'],
     clock: { share: 0.3, delay: 3, pause: 250 },

@@ -19,22 +19,17 @@ import {
   type Written,
 } from '../../impl/http-cache/message.ts';
 import { fieldOf } from '../../impl/lib/http-fields/fields.ts';
+import { cached, cachedBySent } from '../lib/cached.ts';
 import { origin, type Setup, shield } from './scopes.ts';
 
 export const watched = (world: World): string => setupOf<Setup>(world).uris[0] as string;
 
-const lists = new WeakMap<object, readonly Payload[]>();
-
 /** The messages without probes and without their hops. */
-export function payloadsIn(messages: World['network']['everSent']): readonly Payload[] {
-  const payloads =
-    lists.get(messages) ??
-    (messages as readonly Message[]).flatMap((one) =>
-      one.type === 'Probe' || one.type === 'ProbeReply' ? [] : [endToEnd(one)],
-    );
-  lists.set(messages, payloads);
-  return payloads;
-}
+export const payloadsIn = cached((messages: World['network']['everSent']): readonly Payload[] =>
+  (messages as readonly Message[]).flatMap((one) =>
+    one.type === 'Probe' || one.type === 'ProbeReply' ? [] : [endToEnd(one)],
+  ),
+);
 
 interface Ledger {
   readonly requests: readonly { readonly edge: NodeId; readonly variant: string }[];
@@ -43,24 +38,13 @@ interface Ledger {
   readonly byId: ReadonlyMap<string, number>;
 }
 
-const ledgers = new WeakMap<object, Ledger>();
+const tagOf = cached((request: Request): string => fieldOf(request.fields, 'x-request-id') ?? '');
 
-const tags = new WeakMap<Request, string>();
-
-function tagOf(request: Request): string {
-  const tag = tags.get(request) ?? fieldOf(request.fields, 'x-request-id') ?? '';
-  tags.set(request, tag);
-  return tag;
-}
-
-export function ledgerOf(world: World): Ledger {
-  const { everSent } = world.network;
-  const known = ledgers.get(everSent);
-  if (known !== undefined) return known;
+export const ledgerOf = cachedBySent((world: World): Ledger => {
   const requests: Ledger['requests'][number][] = [];
   const byTag = new Map<string, number>();
   const byId = new Map<string, number>();
-  for (const message of payloadsIn(everSent)) {
+  for (const message of payloadsIn(world.network.everSent)) {
     if (message.type !== 'Request') continue;
     const { source, dest: edge, id, request } = message;
     if (request.method !== 'GET' || request.uri !== watched(world)) continue;
@@ -70,9 +54,8 @@ export function ledgerOf(world: World): Ledger {
     }
     byId.set(`${source} ${id}`, byTag.get(tagOf(request)) ?? 0);
   }
-  ledgers.set(everSent, { requests, byTag, byId });
   return { requests, byTag, byId };
-}
+});
 
 export const numberOf = (world: World, request: Request): number | undefined =>
   ledgerOf(world).byTag.get(tagOf(request));

@@ -11,6 +11,7 @@ import type { Edge } from '../../impl/cdn/edge.ts';
 import type { MessageOf, Payload, ServerRecord } from '../../impl/cdn/message.ts';
 import type { Shield } from '../../impl/cdn/shield.ts';
 import { fieldOf } from '../../impl/lib/http-fields/fields.ts';
+import { cachedBySent } from '../lib/cached.ts';
 import { arrived, isServer } from './mapping.ts';
 import { byNode, crashesOf, payloadsIn, purgeRecords } from './projection.ts';
 import { type Setup, shield } from './scopes.ts';
@@ -49,20 +50,16 @@ function answerOf(message: Payload): { index: number; status: number } | undefin
   return index === undefined ? undefined : { index: Number(index), status };
 }
 
-const histories = new WeakMap<object, Record<'confirmed' | 'batches' | 'acks', unknown>>();
-
-function historyOf({ network: { everSent } }: World) {
+const historyOf = cachedBySent(({ network: { everSent } }: World) => {
   const sent = payloadsIn(everSent);
-  const history = histories.get(everSent) ?? {
+  return {
     confirmed: new Set(
       sent.map(answerOf).flatMap((answer) => (answer?.status === 200 ? [answer.index] : [])),
     ),
     batches: new Set(sent.filter((one) => one.type === 'Purge').map(batchOf)),
     acks: new Set(sent.filter((one) => one.type === 'PurgeAck').map(ackOf)),
   };
-  histories.set(everSent, history);
-  return history;
-}
+});
 
 export const purgeLogMapping = spec.mapping({
   strict: true,

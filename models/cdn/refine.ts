@@ -32,6 +32,7 @@ import {
 import type { Shield } from '../../impl/cdn/shield.ts';
 import type { Request } from '../../impl/http-cache/message.ts';
 import { send } from '../../impl/lib/effects.ts';
+import { type AnyProgram, mapPrograms } from '../lib/programs.ts';
 import { bareRequest, getRequest, putRequest } from './pages.ts';
 import { cacheOf, purgeRecords, purgesOf, watched, writesOf } from './projection.ts';
 import { purgeLogMapping } from './purge-log-mapping.ts';
@@ -49,8 +50,7 @@ function cluster(changes: Partial<CdnSettings>, answers = false): Protocol {
     answers ||
     effect.kind !== 'send' ||
     !(effect.message as MessageOf<'Request'>).id?.startsWith('operator');
-  const operated = (node: NodeId): ReturnType<Protocol['program']> => {
-    const program = plain.program(node);
+  const operated = (program: AnyProgram, node: NodeId): AnyProgram => {
     const receive: typeof program.receive = (...given) => {
       const step = program.receive(...given);
       return step && { ...step, effects: step.effects.filter(isKept) };
@@ -64,10 +64,9 @@ function cluster(changes: Partial<CdnSettings>, answers = false): Protocol {
           : program.input?.(state, given, now),
     };
   };
-  const programs = new Map(plain.nodes.map((node) => [node, operated(node)]));
-  const program = (node: NodeId) => programs.get(node) ?? plain.program(node);
+
   return withSetup(
-    { ...plain, program, validateInput: () => undefined },
+    { ...mapPrograms(plain, operated), validateInput: () => undefined },
     { ...replayed, settings, isPartial: true },
   );
 }
@@ -118,7 +117,7 @@ function hierarchy(config: string, bounds: Bounds): RefineScopeDefinition {
   return {
     config,
     protocol: cluster({ pops: edges.map((edge) => [edge]), clients: clients.flat(), attemptsMax }),
-    options: { network: 'copies', link },
+    options: { link },
     workload,
     faults: hasFaults ? ['reordering', 'loss', 'crash'] : ['reordering'],
     crashable: caches,

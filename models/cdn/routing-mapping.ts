@@ -12,6 +12,7 @@ import type { Message, MessageOf } from '../../impl/cdn/message.ts';
 import { serversOf } from '../../impl/cdn/options.ts';
 import type { Router } from '../../impl/cdn/router.ts';
 import type { Server } from '../../impl/cdn/server.ts';
+import { cachedBySent } from '../lib/cached.ts';
 import { messageReaders } from '../lib/step-io.ts';
 import { uninterrupted } from '../lib/whole-step.ts';
 import { isServer } from './mapping.ts';
@@ -48,17 +49,11 @@ function updateOf(world: World, { source, updates }: MessageOf<'Probe'>) {
   return { source, ...update };
 }
 
-const sets = new WeakMap<object, ReadonlySet<unknown>>();
-
-export function updatesOf(world: World): ReadonlySet<unknown> {
+export const updatesOf = cachedBySent((world: World): ReadonlySet<unknown> => {
   const everSent = world.network.everSent as readonly Message[];
-  const known = sets.get(everSent);
-  if (known !== undefined) return known;
   const all = everSent.flatMap((one) => (one.type === 'Probe' ? [updateOf(world, one)] : []));
-  const updates = new Set(new Map(all.map((one) => [Object.values(one).join(), one])).values());
-  sets.set(everSent, updates);
-  return updates;
-}
+  return new Set(new Map(all.map((one) => [Object.values(one).join(), one])).values());
+});
 
 export const routingMapping = spec.mapping({
   strict: true,

@@ -19,12 +19,12 @@ import {
 import type { Message } from '../../impl/cdn/message.ts';
 import type { Server } from '../../impl/cdn/server.ts';
 import type { Request, Response } from '../../impl/http-cache/message.ts';
-import { bareRequest, getRequest, type Kind, languageOf, putRequest } from './pages.ts';
+import { bareRequest, getRequest, languageOf, putRequest } from './pages.ts';
 
 const get = (client: string, uri = '/x', language = languageOf(client)): Event =>
   call(client, getRequest(uri, language));
-const put = (client: string, text: string, uri = '/x', kind: Kind = 'lasting'): Event =>
-  call(client, putRequest(uri, text, kind));
+const put = (client: string, text: string): Event =>
+  call(client, putRequest('/x', text, 'lasting'));
 const purge = (client: string, uri = '/x'): Event => call(client, bareRequest('PURGE', uri));
 
 const servers = ['shield', 'e1', 'e2'];

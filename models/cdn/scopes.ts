@@ -14,6 +14,7 @@ import { type CdnSettings, serversOf, type Tuning } from '../../impl/cdn/options
 import type { Shield } from '../../impl/cdn/shield.ts';
 import { ticks, type Written } from '../../impl/http-cache/message.ts';
 import { timerParts } from '../../impl/lib/timer-name.ts';
+import { mapPrograms } from '../lib/programs.ts';
 import { firstPage, type Kind } from './pages.ts';
 
 export const origin = 'origin';
@@ -80,18 +81,14 @@ export function finite(setup: Setup): Protocol {
     if (what === 'retry') return (state.cursors.get(edge)?.retries ?? 0) >= retriesMax;
     return what === 'second' && monotonic >= 2 * ticks.second;
   };
-  const programs = new Map(
-    protocol.nodes.map((node) => [
-      node,
-      withoutEffects(
-        protocol.program(node),
-        (effect, state, now) =>
-          effect.kind === 'setTimer' && isOver(effect.timer, state, now.monotonic),
-      ),
-    ]),
+  const limited = mapPrograms(protocol, (program) =>
+    withoutEffects(
+      program,
+      (effect, state, now) =>
+        effect.kind === 'setTimer' && isOver(effect.timer, state, now.monotonic),
+    ),
   );
-  const program = (node: NodeId) => programs.get(node) ?? protocol.program(node);
-  return withSetup({ ...protocol, program }, setup);
+  return withSetup(limited, setup);
 }
 
 export const drawTuning = (fc: FastCheck) =>

@@ -26,7 +26,7 @@ import type {
 } from '../../impl/chain-replication/message.ts';
 import { emptyServer, type Server } from '../../impl/chain-replication/server.ts';
 import { isQuery } from '../../impl/chain-replication/store.ts';
-import { cached } from '../lib/cached.ts';
+import { cachedBySent, cachedPerProtocol, remembered } from '../lib/cached.ts';
 import { mapOf } from '../lib/collections.ts';
 import { outcomeIn } from '../lib/step-io.ts';
 
@@ -192,39 +192,35 @@ export function isDatagram(type: string): boolean {
 const unspecified = ['Register', 'Probe', 'CaughtUp', 'Ping', 'Pong'];
 
 /** All messages ever sent outside the queues. */
-function messages(world: World): ReadonlySet<unknown> {
-  const known = bodies.get(world.network.everSent);
-  if (known !== undefined) return known;
+const messages = cachedBySent((world: World): ReadonlySet<unknown> => {
   const all = (world.network.everSent as readonly Message[]).filter(
     ({ type }) => !unspecified.includes(type),
   );
-  const found = new Set(all.map((message) => bodyOf(message, world)));
-  bodies.set(world.network.everSent, found);
-  return found;
-}
-const bodies = new WeakMap<object, ReadonlySet<unknown>>();
+  return new Set(all.map((message) => bodyOf(message, world)));
+});
 
 /** A message without its envelope, as the spec has it. */
-function bodyOf(message: Message, world: World): unknown {
-  return remembered(copiesOf(world.protocol), message, () => {
-    const { source: _, dest: __, ...body } = message;
-    const content = Object.entries(body).map(([name, value]) =>
-      name === 'config'
-        ? [name, toConfiguration(value as Configuration, world)]
-        : [name, plain(value)],
-    );
-    return Object.fromEntries(content);
-  });
-}
+const bodyOf = cachedPerProtocol((message: Message, world): unknown => {
+  const { source: _, dest: __, ...body } = message;
+  const content = Object.entries(body).map(([name, value]) =>
+    name === 'config'
+      ? [name, toConfiguration(value as Configuration, world)]
+      : [name, plain(value)],
+  );
+  return Object.fromEntries(content);
+});
 
-/** `incarnation` is a function of servers, also where the code leaves a server out. */
-function toConfiguration(config: Configuration, world: World): unknown {
-  return remembered(copiesOf(world.protocol), config, () => {
-    const { epoch, chain, incarnation } = config;
-    const lives = serversOf(world).map((server) => [server, incarnation[server] ?? 0] as const);
-    return { epoch, chain, incarnation: new Map(lives) };
-  });
-}
+/**
+ * `incarnation` is a function of servers, also where the code leaves a server out. The result is
+ * valid for one protocol only: `noView` is part of every one.
+ */
+const toConfiguration = cachedPerProtocol((config: Configuration, world): unknown => {
+  const { epoch, chain, incarnation } = config;
+  const lives = serversOf(world).map((server) => [server, incarnation[server] ?? 0] as const);
+  return { epoch, chain, incarnation: new Map(lives) };
+});
+
+const plainCopies = new WeakMap<object, unknown>();
 
 /** `null` is the model value Nil; nothing else is spelt differently. */
 function plain(value: unknown): unknown {
@@ -235,22 +231,6 @@ function plain(value: unknown): unknown {
     return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, plain(item)]));
   });
 }
-
-type Copies = WeakMap<object, unknown>;
-
-/** Memoized by identity, because the engine converts each object only once. */
-function remembered(copies: Copies, original: object, convert: () => unknown): unknown {
-  let copy = copies.get(original);
-  if (copy === undefined) {
-    copy = convert();
-    copies.set(original, copy);
-  }
-  return copy;
-}
-const plainCopies: Copies = new WeakMap();
-
-/** Copies that list all servers are valid for one protocol only: `noView` is part of every one. */
-const copiesOf = cached((_: World['protocol']): Copies => new WeakMap());
 
 const serversOf = ({ protocol: { nodes, clients } }: World): readonly NodeId[] =>
   nodes.filter((node) => node !== masterName && !clients.includes(node));

@@ -2,6 +2,7 @@
 
 import { defineModel, usualFaults, type World, type WorldOptions } from 'lockstep/model';
 import { chainReplication } from '../../impl/chain-replication/chain-replication.ts';
+import { oneCrash } from '../lib/refine-faults.ts';
 import { mapsSorted } from '../lib/revisions.ts';
 import { lesson } from './lesson.ts';
 import { links } from './links.ts';
@@ -50,8 +51,7 @@ function refined(chain: readonly string[], chainLength: number, callers = ['c1']
 const withCrash = (chain: readonly string[]) => ({
   ...refined(chain, chain.length),
   workload: callAndCrash,
-  faults: ['crash', 'crash in the middle of a step'] as const,
-  crashesMax: 1,
+  ...oneCrash,
   crashable: chain,
 });
 

@@ -4,7 +4,7 @@
  */
 import { defineModel, type Event, type NodeId, usualFaults } from 'lockstep/model';
 import type { ShardFault } from '../../impl/circuit-breaker/service.ts';
-import { reliable } from '../lib/refine-faults.ts';
+import { oneCrash, reliable } from '../lib/refine-faults.ts';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { accurateResults } from './condition.ts';
 import { lesson } from './lesson.ts';
@@ -60,7 +60,7 @@ export const model = defineModel({
   replay: {
     config: 'MCCircuitBreakerReplay.cfg',
     protocol: clusterOf(replayed),
-    options: { network: 'copies', link },
+    options: { link },
     workload: workload(40),
     faults: usualFaults,
     crashesMax: 4,
@@ -103,8 +103,7 @@ export const model = defineModel({
       config: 'MCCircuitBreakerRefineCrashLarge.cfg',
       protocol: smallest(['alice', 'bob'], ['s1']),
       workload: oneCallEach,
-      faults: ['crash', 'crash in the middle of a step'],
-      crashesMax: 1,
+      ...oneCrash,
       crashable: ['breaker'],
     },
     {

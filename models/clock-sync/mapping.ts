@@ -13,6 +13,7 @@ import {
 import type { Started } from '../../impl/clock-sync/client.ts';
 import { type Clock, read } from '../../impl/clock-sync/clock.ts';
 import type { Message, TimeReply } from '../../impl/clock-sync/message.ts';
+import { cached } from '../lib/cached.ts';
 import { messagesIn } from '../lib/step-io.ts';
 import { settingsOf, watched } from './scopes.ts';
 
@@ -95,10 +96,8 @@ function oscillatorOf(world: World): number {
 
 const replyOf = ({ source, epoch, origin, time }: TimeReply) => ({ source, epoch, origin, time });
 
-const messageSets = new WeakMap<object, { requests: unknown; replies: unknown }>();
-
-function messagesOf(everSent: readonly Message[]): { requests: unknown; replies: unknown } {
-  const sets = messageSets.get(everSent) ?? {
+const messagesOf = cached(
+  (everSent: readonly Message[]): { requests: unknown; replies: unknown } => ({
     requests: new Set(
       everSent
         .filter(({ source }) => source === watched)
@@ -109,10 +108,8 @@ function messagesOf(everSent: readonly Message[]): { requests: unknown; replies:
         one.type === 'TimeReply' && one.dest === watched ? [replyOf(one)] : [],
       ),
     ),
-  };
-  messageSets.set(everSent, sets);
-  return sets;
-}
+  }),
+);
 
 /** The actions whose effects were carried out. */
 function done({ node, effects, after }: MappingContext): readonly ActionOf<typeof spec>[] {

@@ -46,7 +46,6 @@ export const model = defineModel({
   replay: {
     config: 'MCClockSyncReplay.cfg',
     protocol: finite(replayed),
-    options: { network: 'copies' },
     workload: workload(20),
     faults: [...usualFaults, 'clock drift', 'clock jump', 'pause'],
     clock: clockScope(replayed),

@@ -16,6 +16,7 @@ import type { Config } from '../../impl/config-distribution/config.ts';
 import type { Message, StoredObject } from '../../impl/config-distribution/message.ts';
 import type { ProxyState } from '../../impl/config-distribution/proxy.ts';
 import type { Store } from '../../impl/config-distribution/store.ts';
+import { cachedPerProtocol } from '../lib/cached.ts';
 import { mapOf, sumOf } from '../lib/collections.ts';
 import { bytesOf, clusterOf, control, recordsOf, stateOf } from './scopes.ts';
 
@@ -47,18 +48,6 @@ const spec = defineSignature({
   },
 });
 
-/** Keeps the result for each object, so that its conversion to TLA+ is cached too. */
-function cached<From extends object, To>(compute: (from: From, world: World) => To) {
-  const caches = new WeakMap<object, WeakMap<From, To>>();
-  return (from: From, world: World): To => {
-    const cache = caches.get(world.protocol) ?? new WeakMap<From, To>();
-    caches.set(world.protocol, cache);
-    const result = cache.get(from) ?? compute(from, world);
-    cache.set(from, result);
-    return result;
-  };
-}
-
 function configOf(entries: Config['entries'], world: World): ReadonlyMap<string, string> {
   const { keys } = clusterOf(world);
   return new Map(keys.map((key, at) => [`k${at + 1}`, entries.get(key)?.slice(0, 1) ?? 'None']));
@@ -66,21 +55,21 @@ function configOf(entries: Config['entries'], world: World): ReadonlyMap<string,
 
 const nothing: Config = { version: 0, entries: new Map() };
 
-const versionOf = cached(({ version, entries }: Config, world) => ({
+const versionOf = cachedPerProtocol(({ version, entries }: Config, world) => ({
   version,
   config: configOf(entries, world),
 }));
 
-const publishedOf = cached((records: readonly Config[], world) =>
+const publishedOf = cachedPerProtocol((records: readonly Config[], world) =>
   records.map((record) => versionOf(record, world).config),
 );
 
-const uploadOf = cached(({ file }: StoredObject, world) => {
+const uploadOf = cachedPerProtocol(({ file }: StoredObject, world) => {
   const [version, entries] = JSON.parse(file.slice(file.indexOf('[')));
   return { version, config: configOf(new Map(entries), world), size: bytesOf(file), intact: true };
 });
 
-const uploadsOf = cached((sent: readonly Message[], world) => {
+const uploadsOf = cachedPerProtocol((sent: readonly Message[], world) => {
   const puts = sent.filter((message) => message.type === 'Put');
   return new Map(puts.map((put) => [put.file, uploadOf(put, world)]));
 });
@@ -96,12 +85,14 @@ function snapshotOf({ version, file }: StoredObject, world: World) {
 }
 
 /** The store's records have the version of a corrupt file. */
-const responseOf = cached(({ source, dest, file }: Message & { type: 'Snapshot' }, world) => {
-  const record = recordsOf<StoredObject>(world, source).find((one) => one.file === file);
-  return { dest, snapshot: snapshotOf(record ?? { version: 0, file }, world) };
-});
+const responseOf = cachedPerProtocol(
+  ({ source, dest, file }: Message & { type: 'Snapshot' }, world) => {
+    const record = recordsOf<StoredObject>(world, source).find((one) => one.file === file);
+    return { dest, snapshot: snapshotOf(record ?? { version: 0, file }, world) };
+  },
+);
 
-const messagesOf = cached((sent: readonly Message[], world) => ({
+const messagesOf = cachedPerProtocol((sent: readonly Message[], world) => ({
   uploads: new Set(uploadsOf(sent, world).values()),
   responses: new Set(
     sent.flatMap((one) => (one.type === 'Snapshot' ? responseOf(one, world) : [])),

@@ -62,7 +62,6 @@ export const model = defineModel({
   replay: {
     config: 'MCConfigDistributionReplay.cfg',
     protocol: protocolFor(replayed),
-    options: { network: 'copies' },
     workload: workload(6),
     faults: usualFaults,
     clock: { share: 0.4, delay: delayTicks },

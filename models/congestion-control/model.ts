@@ -21,10 +21,7 @@ const anyRoute = { order: 'any', lossy: true, duplicating: true } as const;
 /** Only the queue drops packets, and no link reorders. */
 const inOrder: WorldOptions = { link: () => reliable };
 /** Only the link from the gateway to the server is reliable. */
-const unreliable: WorldOptions = {
-  network: 'copies',
-  link: (source) => (source === 'gateway' ? reliable : anyRoute),
-};
+const unreliable: WorldOptions = { link: (source) => (source === 'gateway' ? reliable : anyRoute) };
 
 const refined = (name: string, protocol: Protocol, packets: number) => ({
   config: `MCCongestionControlRefine${name}.cfg`,

@@ -43,10 +43,7 @@ export function contest({ senders, controller, apart, until, queueMax = 10 }: Co
   const endless: Transfer = { type: 'transfer', bytes: 'x'.repeat(until) };
   return timedRun(protocol, {
     until,
-    events: clients.map((node, index) => ({
-      at: index * apart,
-      event: call(node, endless),
-    })),
+    events: clients.map((node, index) => ({ at: index * apart, event: call(node, endless) })),
     delay: ({ type, source }) => (source === 'gateway' ? 10 : delays[type as keyof typeof delays]),
   });
 }

@@ -49,7 +49,6 @@ export const model = defineModel({
       placesEach: 8,
       batch: 1,
     }),
-    options: { network: 'copies' },
     workload: anything,
     faults: usualFaults,
     clock: { share: 0.3 },

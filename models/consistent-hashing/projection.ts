@@ -82,15 +82,10 @@ export function isHandedOver(
 
 /** The reports in a message. They are the same in all worlds, and are cached. */
 export function toldBy(world: World, message: Message): readonly Told[] {
-  const known = toldByMessage.get(message);
-  if (known !== undefined) return known;
-  const told = readTold(world, message);
-  toldByMessage.set(message, told);
-  return told;
+  return readTold(message, world);
 }
-const toldByMessage = new WeakMap<Message, readonly Told[]>();
 
-function readTold(world: World, message: Message): readonly Told[] {
+const readTold = cached((message: Message, world: World): readonly Told[] => {
   if (message.type === 'Copy') {
     const { view, source: node, dest: to, piece, next, entries } = message;
     if (piece > pieceOf(x) || next <= pieceOf(x)) return [];
@@ -101,7 +96,7 @@ function readTold(world: World, message: Message): readonly Told[] {
   const { view, source: node } = message;
   const version = countOf(message.version);
   return version > 0 || handsOver(world, view, node) ? [{ view, node, version }] : [];
-}
+});
 
 function handsOver(world: World, version: number, node: string): boolean {
   const view = viewsOf(world)[version - 1] as View;

@@ -5,6 +5,7 @@
 import {
   type ActionOf,
   defineSignature,
+  lastOperation,
   type MappingContext,
   type RecordedOperation,
   stutter,
@@ -46,8 +47,7 @@ export const mapping = spec.mapping({
   strict: true,
   abstraction(world) {
     const layout = layoutOf(world);
-    const clients = <T>(read: (client: string) => T) =>
-      mapOf(world.protocol.clients, (client) => read(client));
+    const clients = <T>(read: (client: string) => T) => mapOf(world.protocol.clients, read);
     const requests = mapOf(putsIn(world), (put) => requestOf(world, put));
     const accepted = shardsOf(layout).flatMap((shard) =>
       recordsOf(world, shard).flatMap((record) => ('put' in record ? [record.put as LastPut] : [])),
@@ -99,8 +99,7 @@ function actionsOf(context: MappingContext): Actions {
 }
 
 function completion({ node, after }: MappingContext, outcome: object): ActionOf<typeof spec> {
-  const operation = after.history.findLast(({ process }) => process === node)
-    ?.operation as Operation;
+  const operation = lastOperation(after.history, node)?.operation as Operation;
   if (operation.type === 'move') return ['Move', node, operation.site];
   const { items } = (outcome as { output: Output }).output;
   const horizon = writeUpTo(after, clientOf(after, node)?.context.horizon ?? 0);

@@ -2,6 +2,7 @@
 
 import { defineModel, usualFaults } from 'lockstep/model';
 import { copsCausal } from '../../impl/cops-causal/cops-causal.ts';
+import { oneCrash, reliable } from '../lib/refine-faults.ts';
 import { causal } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -18,6 +19,7 @@ import { anything, get, getAll, inOrder, put, settled } from './workload.ts';
  * to replay.
  */
 const refined = {
+  ...reliable,
   protocol: copsCausal({
     sites: fixed.sites,
     clients: { alice: 'east', bob: 'west' },
@@ -25,9 +27,6 @@ const refined = {
     resendTicks: Infinity,
     pollTicks: Infinity,
   }),
-  options: { network: 'set' },
-  faults: [],
-  crashesMax: 0,
   worldsMax: 50_000,
 } as const;
 
@@ -53,7 +52,6 @@ export const model = defineModel({
     config: 'MCCopsReplay.cfg',
     constants: constantsOf(fixed),
     protocol: copsCausal({ sites: fixed.sites, clients: fixed.clients }),
-    options: { network: 'copies' },
     workload: anything(6),
     faults: usualFaults,
     clock: { share: 0.25 },
@@ -79,9 +77,8 @@ export const model = defineModel({
       ...refined,
       config: 'MCCopsRefineReply.cfg',
       workload: inOrder(photo, get('bob', 'photo'), put('bob', 'comment', 'nice')),
-      faults: ['crash', 'crash in the middle of a step'],
+      ...oneCrash,
       crashable: ['east2'],
-      crashesMax: 1,
     },
   ],
   run: { workload: anything(Infinity) },

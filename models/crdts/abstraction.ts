@@ -17,19 +17,7 @@ import type { OrSet } from '../../impl/crdts/or-set.ts';
 import { afterRecords, type Durable, recover, type Update } from '../../impl/crdts/replica.ts';
 import type { Rga } from '../../impl/crdts/rga.ts';
 import type { Delta, Schema, Store, TypeName } from '../../impl/crdts/store.ts';
-
-/** A function that gives the same object for the same object. */
-function remembering<From extends object, To>(convert: (from: From, schema: Schema) => To) {
-  const known = new WeakMap<From, To>();
-  return (from: From, schema: Schema): To => {
-    let to = known.get(from);
-    if (to === undefined) {
-      to = convert(from, schema);
-      known.set(from, to);
-    }
-    return to;
-  };
-}
+import { cached } from '../lib/cached.ts';
 
 // One array for each dot and each actor: the engine caches its conversions by identity.
 const tuples = new Map<string, readonly unknown[]>();
@@ -61,7 +49,7 @@ export function dotsOf(context: CausalContext): readonly Dot[] {
   return missingFrom(context, {});
 }
 
-export const seenOf = remembering((context: CausalContext) => new Set(dotsOf(context).map(tagOf)));
+export const seenOf = cached((context: CausalContext) => new Set(dotsOf(context).map(tagOf)));
 
 function stateOf(type: TypeName, state: unknown): unknown {
   switch (type) {
@@ -97,13 +85,13 @@ function placeOf(dot: Dot): unknown {
   return dot === '' ? 'Root' : tagOf(dot);
 }
 
-export const objectsOf = remembering(({ objects }: Store, schema: Schema) =>
+export const objectsOf = cached(({ objects }: Store, schema: Schema) =>
   Object.fromEntries(
     [...objects].map(([object, state]) => [object, stateOf(schema[object] as TypeName, state)]),
   ),
 );
 
-const deltaValue = remembering(({ dot, object, state, covers }: Delta, schema: Schema) => ({
+const deltaValue = cached(({ dot, object, state, covers }: Delta, schema: Schema) => ({
   tag: tagOf(dot),
   state: stateOf(schema[object] as TypeName, state),
   covers: new Set(covers.map(tagOf)),
@@ -116,17 +104,17 @@ function deltasOf(deltas: readonly Delta[], schema: Schema): unknown {
   return Object.fromEntries(byObject);
 }
 
-export const bufferOf = remembering((buffer: Durable['buffer'], schema: Schema) =>
+export const bufferOf = cached((buffer: Durable['buffer'], schema: Schema) =>
   deltasOf([...buffer.values()], schema),
 );
 
-export const messageOf = remembering((message: DataMessage, schema: Schema) => {
+export const messageOf = cached((message: DataMessage, schema: Schema) => {
   const { type, source } = message;
   const deltas = message.deltas?.map((delta) => deltaFrom(schema, delta));
   const common = { type, source, ...(deltas && { deltas: deltasOf(deltas, schema) }) };
-  if (type === 'Delta') return { ...common, since: seenOf(message.since, schema) };
+  if (type === 'Delta') return { ...common, since: seenOf(message.since) };
   const store = storeFrom(schema, message);
-  return { ...common, state: objectsOf(store, schema), seen: seenOf(store.context, schema) };
+  return { ...common, state: objectsOf(store, schema), seen: seenOf(store.context) };
 });
 
 export const nothingSeen: CausalContext = {};
@@ -149,9 +137,9 @@ export function durablesOf(schema: Schema, records: readonly DiskRecord[]): read
   ];
 }
 
-export const durableOf = remembering(({ store, buffer }: Durable, schema: Schema) => ({
+export const durableOf = cached(({ store, buffer }: Durable, schema: Schema) => ({
   state: objectsOf(store, schema),
-  seen: seenOf(store.context, schema),
+  seen: seenOf(store.context),
   buffer: bufferOf(buffer, schema),
 }));
 

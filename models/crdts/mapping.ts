@@ -41,11 +41,11 @@ export const mapping = defineMapping({
     const restores = restoresIn(world);
     return {
       state: perReplica(world, (node) => objectsOf(hasOf(world, node).store, schema)),
-      seen: perReplica(world, (node) => seenOf(hasOf(world, node).store.context, schema)),
+      seen: perReplica(world, (node) => seenOf(hasOf(world, node).store.context)),
       buffer: perReplica(world, (node) => bufferOf(hasOf(world, node).buffer, schema)),
       known: perReplica(world, ({ state }) => {
         const known = (state as Replica | undefined)?.known;
-        return perReplica(world, (_, peer) => seenOf(known?.get(peer) ?? nothingSeen, schema));
+        return perReplica(world, (_, peer) => seenOf(known?.get(peer) ?? nothingSeen));
       }),
       net: new Set(
         world.network.everSent.filter(isData).map((message) => messageOf(message, schema)),

@@ -49,7 +49,6 @@ export const model = defineModel({
   replay: {
     config: 'MCCrdtCoreCodeReplay.cfg',
     protocol: replayed,
-    options: { network: 'copies' },
     workload: clients,
     faults: [...usualFaults, 'old backup'],
     crashesMax: 4,

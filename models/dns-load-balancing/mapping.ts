@@ -22,7 +22,7 @@ import { recoverZone, type Zone, type ZoneRecord } from '../../impl/dns-load-bal
 import type { DnsRecord } from '../../impl/dns-resolution/message.ts';
 import { cached } from '../lib/cached.ts';
 import { mapOf, sumOf } from '../lib/collections.ts';
-import { inputIn, messageReaders } from '../lib/step-io.ts';
+import { messageReaders } from '../lib/step-io.ts';
 import { settingsIn, stateOf } from './cluster.ts';
 
 const spec = defineSignature({
@@ -188,7 +188,7 @@ function delivered(context: MappingContext): Actions {
 function expired({ node, event, effects, before, after }: MappingContext): Actions {
   const made = effects.find((effect) => effect.kind === 'persist')?.record as Plan | undefined;
   if (node === 'planner' && made !== undefined) {
-    const given = inputIn<{ healthy: string[] }>(event);
+    const given = event.type === 'input' ? (event.input as { healthy: string[] }) : undefined;
     return [['MakePlan', new Set(given?.healthy ?? made.addresses)]];
   }
   if (event.type === 'timer' && event.timer.startsWith('expire '))

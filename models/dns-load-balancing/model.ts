@@ -45,7 +45,6 @@ export const model = defineModel({
   replay: {
     config: 'MCDnsPlanEnactorReplay.cfg',
     protocol: build(replayed),
-    options: { network: 'copies' },
     workload: workload(8),
     faults: [...usualFaults, 'clock drift', 'pause'],
     clock: { share: 0.5, delay: 2, drift: 0.05, pause: 40 },

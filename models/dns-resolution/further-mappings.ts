@@ -28,7 +28,8 @@ import { cached } from '../lib/cached.ts';
 import { foldSent } from '../lib/fold-sent.ts';
 import { recoveredState } from '../lib/recovered-state.ts';
 import { messageReaders, outcomeIn } from '../lib/step-io.ts';
-import { followed, resolverOf, stateOf, typedName } from './setup.ts';
+import { stateOf } from '../lib/world.ts';
+import { followed, resolverOf, typedName } from './setup.ts';
 
 const { received } = messageReaders<Message>();
 const lookupIn = (world: World) => resolverOf(world)?.lookups.get(keyOfQuestion(followed));

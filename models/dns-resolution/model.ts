@@ -60,7 +60,6 @@ export const model = defineModel({
   replay: {
     config: 'MCDnsResolutionReplay.cfg',
     protocol: withAttacker(dnsResolution(fixed)),
-    options: { network: 'copies' },
     workload: anything(12, 'ns.bank'),
     isRare: (timer) => timer === 'expire' || timer === 'refresh',
     faults: [...usualFaults, 'pause'],

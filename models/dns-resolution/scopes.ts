@@ -8,7 +8,8 @@ import {
 } from 'lockstep/model';
 import { dnsResolution } from '../../impl/dns-resolution/dns-resolution.ts';
 import type { Setting } from '../../impl/dns-resolution/options.ts';
-import { mapPrograms, withStoppedClocks } from '../lib/clocks.ts';
+import { withStoppedClocks } from '../lib/clocks.ts';
+import { mapPrograms } from '../lib/programs.ts';
 import { reliable } from '../lib/refine-faults.ts';
 import { cycleOf, fanOut, withAttacker } from './attacker.ts';
 import { boundedStaleness } from './bounded-staleness.ts';

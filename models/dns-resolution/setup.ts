@@ -3,6 +3,7 @@ import type { MappingContext, NodeId, World } from 'lockstep/model';
 import { type Setting, settingOf } from '../../impl/dns-resolution/options.ts';
 import type { Resolver } from '../../impl/dns-resolution/resolver.ts';
 import { uninterrupted } from '../lib/whole-step.ts';
+import { stateOf } from '../lib/world.ts';
 import { attacker, attackersZone } from './attacker.ts';
 
 /** The root, and three zones with the same servers. */
@@ -51,10 +52,6 @@ export const hostnames: Setting['hostnames'] = new Map([
 /** The lookup that DnsLookup.tla follows, and the name that RecordTypes.tla follows. */
 export const followed = { name: 'mail.shop', recordType: 'TXT' } as const;
 export const typedName = 'c.web';
-
-export function stateOf<State>({ nodes }: World, node: NodeId): State | undefined {
-  return nodes.get(node)?.state as State | undefined;
-}
 
 export const resolverOf = (world: World) => stateOf<Resolver>(world, 'resolver');
 

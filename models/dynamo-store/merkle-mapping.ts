@@ -16,6 +16,7 @@ import { contains } from '../../impl/crdts/causal-context.ts';
 import type { Message, MessageOf, NodeRecord } from '../../impl/dynamo-store/message.ts';
 import { knownAt, type Replica } from '../../impl/dynamo-store/replica.ts';
 import { isWithin } from '../../impl/lib/version-vector.ts';
+import { mapOf } from '../lib/collections.ts';
 import { environmentStutters } from '../lib/environment-stutters.ts';
 import { messageOf, replicasOf, sentIn } from './operations.ts';
 import {
@@ -69,8 +70,7 @@ export const merkleSync = spec.mapping({
   hidden: ['roots'],
   abstraction(world) {
     const owners = replicasOf(world);
-    const ofEach = <T>(pick: (name: NodeId) => T) =>
-      new Map(owners.map((name) => [name, pick(name)]));
+    const ofEach = <T>(pick: (name: NodeId) => T) => mapOf(owners, pick);
     const now = (name: NodeId) => viewOf(world, replicaAt(world, { name, owners }));
     return {
       tree: ofEach((name) => now(name).tree),

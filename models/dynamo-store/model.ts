@@ -73,7 +73,6 @@ export const model = defineModel({
   replay: {
     config: 'MCDynamoQuorumCodeReplay.cfg',
     protocol: replayed,
-    options: { network: 'copies' },
     workload: withClientCrashes(anything({ callsMax: 8, kindMax })),
     faults: usualFaults,
     crashesMax: 6,

@@ -1,17 +1,8 @@
 /** Short names for the moves of scenarios with quorums, and the outcome of a run in one line. */
-import {
-  call,
-  type Envelope,
-  type Event,
-  type FinishedRun,
-  type Move,
-  type Moves,
-} from 'lockstep/model';
+import { call, type Envelope, type FinishedRun, type Move, type Moves } from 'lockstep/model';
 import type { Found } from '../../impl/dynamo-store/entry.ts';
 import type { Operation } from '../../impl/dynamo-store/message.ts';
 
-export const crash = (node: string): Event => ({ type: 'crash', node });
-export const timer = (node: string, name: string): Event => ({ type: 'timer', node, timer: name });
 export const settle = 'settle' as const;
 
 /** The last message of each type between two nodes, one after the other: `Read bob n2`. */

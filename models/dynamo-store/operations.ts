@@ -10,6 +10,7 @@ import type {
   MessageOf,
   Operation,
 } from '../../impl/dynamo-store/message.ts';
+import { cached, cachedBySent } from '../lib/cached.ts';
 import { messageIn, messagesIn } from '../lib/step-io.ts';
 import { ownersOf, settingOf } from './layout.ts';
 
@@ -30,13 +31,10 @@ export function isWatched(operation: Operation): operation is ItemOperation {
   return operation.type !== 'query' && operation.key === watched && operation.sort === undefined;
 }
 
+const replicasFor = cached((protocol: Protocol) => ownersOf(settingOf(protocol), watched));
+
 /** The replicas of the watched key. */
-export function replicasOf({ protocol }: World): readonly NodeId[] {
-  const replicas = owners.get(protocol) ?? ownersOf(settingOf(protocol), watched);
-  owners.set(protocol, replicas);
-  return replicas;
-}
-const owners = new WeakMap<Protocol, readonly NodeId[]>();
+export const replicasOf = ({ protocol }: World): readonly NodeId[] => replicasFor(protocol);
 
 export function messageOf({ event }: Pick<NodeStep, 'event'>): Message | undefined {
   return messageIn<Message>(event);
@@ -53,19 +51,17 @@ export function entryRecords({ nodes }: World, replica: NodeId): readonly EntryR
 }
 
 /** All messages that were ever sent, by type. Many worlds share the list. */
-export function sentIn({ network: { everSent } }: World): ReadonlyMap<string, readonly Message[]> {
-  const known = sorted.get(everSent);
-  if (known !== undefined) return known;
-  const byType = new Map<string, Message[]>();
-  for (const message of everSent as readonly Message[]) {
-    const others = byType.get(message.type);
-    if (others === undefined) byType.set(message.type, [message]);
-    else others.push(message);
-  }
-  sorted.set(everSent, byType);
-  return byType;
-}
-const sorted = new WeakMap<readonly unknown[], ReadonlyMap<string, readonly Message[]>>();
+export const sentIn = cachedBySent(
+  ({ network: { everSent } }: World): ReadonlyMap<string, readonly Message[]> => {
+    const byType = new Map<string, Message[]>();
+    for (const message of everSent as readonly Message[]) {
+      const others = byType.get(message.type);
+      if (others === undefined) byType.set(message.type, [message]);
+      else others.push(message);
+    }
+    return byType;
+  },
+);
 
 /**
  * Each operation begins with a `Read` or a `Query`, so the numbers of these messages are those of a

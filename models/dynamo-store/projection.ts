@@ -8,6 +8,7 @@ import { type Dot, partsOf } from '../../impl/crdts/dot.ts';
 import { join, type Known, nothing, seenIn, type Version } from '../../impl/dynamo-store/entry.ts';
 import type { Message, MessageOf } from '../../impl/dynamo-store/message.ts';
 import { knownAt } from '../../impl/dynamo-store/replica.ts';
+import { cached } from '../lib/cached.ts';
 import { type NodeState, replicaIn, spareIn } from './layout.ts';
 import {
   entryRecords,
@@ -140,12 +141,7 @@ export class Projection {
 }
 
 /** The mapping asks for the same world several times. */
-export function projectionOf(world: World): Projection {
-  const projection = projections.get(world) ?? new Projection(world);
-  projections.set(world, projection);
-  return projection;
-}
-const projections = new WeakMap<World, Projection>();
+export const projectionOf = cached((world: World) => new Projection(world));
 
 /** One object for equal knowledge, since the engine converts each object only once. */
 function interned(seen: readonly string[], siblings: readonly string[]): Knowledge {

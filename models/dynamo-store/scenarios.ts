@@ -2,8 +2,8 @@
  * Scripted runs of a replicated store: what quorums guarantee, and what goes wrong without each
  * part of the protocol.
  */
-import { type Move, type Scenario, scenario } from 'lockstep/model';
-import { arrive, crash, hear, make, replace, settle, storeAt, summary, timer } from './moves.ts';
+import { crash, type Move, type Scenario, scenario, timer } from 'lockstep/model';
+import { arrive, hear, make, replace, settle, storeAt, summary } from './moves.ts';
 import { get, put } from './workload.ts';
 
 const strong = { strong: true };

@@ -34,8 +34,7 @@ export const tombstones = spec.mapping({
   strict: true,
   abstraction(world) {
     const projection = projectionOf(world);
-    const ofEach = (value: (replica: NodeId) => unknown) =>
-      mapOf(replicasOf(world), (replica) => value(replica));
+    const ofEach = (value: (replica: NodeId) => unknown) => mapOf(replicasOf(world), value);
     const replaced = replacedIn(projection);
     const writes = namesIn(world).filter((name) => !name.includes('Get'));
     return {

@@ -36,7 +36,7 @@ export const mapping = spec.mapping({
   strict: true,
   abstraction: (world) => {
     const nodes = [...world.nodes.keys()];
-    const perNode = <T>(pick: (node: NodeId) => T) => mapOf(nodes, (it) => pick(it));
+    const perNode = <T>(pick: (node: NodeId) => T) => mapOf(nodes, pick);
     return {
       inc: perNode((node) => world.nodes.get(node)?.records.at(-1)),
       view: perNode((i) => perNode((j) => entryOf(detectorOf(world, i)?.members.get(j)))),

@@ -1,6 +1,7 @@
 /** The model of the failure detectors: mappings, scopes and the required evidence. */
 import { defineModel, nodeNames } from 'lockstep/model';
 import { failureDetector } from '../../impl/failure-detector/failure-detector.ts';
+import { oneCrash, reliable } from '../lib/refine-faults.ts';
 import { detectorGuarantees } from './condition.ts';
 import { heartbeatSteps, heartbeatTimed } from './heartbeat-checks.ts';
 import { heartbeatMapping } from './heartbeat-mapping.ts';
@@ -17,7 +18,7 @@ import { anything, goodbye, settled } from './workload.ts';
 
 const nodes = ['a', 'b', 'c', 'd'];
 
-const small = { options: { network: 'set' }, workload: () => [], worldsMax: 20_000 } as const;
+const small = { ...reliable, workload: () => [], worldsMax: 20_000 } as const;
 
 export const model = defineModel({
   name: 'failure-detector',
@@ -47,7 +48,6 @@ export const model = defineModel({
       copies: 1,
       claimsMax: 1,
     }),
-    options: { network: 'copies' },
     workload: anything,
     faults: clockFaults,
     clock: { ...clock, share: 0.2 },
@@ -60,40 +60,20 @@ export const model = defineModel({
   },
   requiredSteps: 'fair',
   // One node watches the other, which refutes it once, ...
-  refine: {
-    ...small,
-    config: 'MCSwimCodeRefine.cfg',
-    protocol: watching,
-    faults: [],
-    crashesMax: 0,
-  },
+  refine: { ...small, config: 'MCSwimCodeRefine.cfg', protocol: watching },
   refineAlso: [
     // ... or leaves, ...
-    {
-      ...small,
-      config: 'MCSwimCodeRefineLeave.cfg',
-      protocol: leaving,
-      workload: goodbye,
-      faults: [],
-      crashesMax: 0,
-    },
+    { ...small, config: 'MCSwimCodeRefineLeave.cfg', protocol: leaving, workload: goodbye },
     // ... or crashes, and restarts with a new incarnation.
     {
       ...small,
       config: 'MCSwimCodeRefineCrashLarge.cfg',
       protocol: returning,
-      faults: ['crash', 'crash in the middle of a step'],
+      ...oneCrash,
       crashable: ['b'],
-      crashesMax: 1,
     },
     // A third node helps with the probe, and carries the suspicion and the refutation.
-    {
-      ...small,
-      config: 'MCSwimThreeRefine.cfg',
-      protocol: probingIndirectly,
-      faults: [],
-      crashesMax: 0,
-    },
+    { ...small, config: 'MCSwimThreeRefine.cfg', protocol: probingIndirectly },
   ],
   run: {
     protocol: (count?: number) => failureDetector({ nodes: nodeNames('n', count ?? 5) }),

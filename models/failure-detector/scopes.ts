@@ -2,6 +2,7 @@
 
 import type { Effect, Protocol } from 'lockstep/model';
 import { failureDetector } from '../../impl/failure-detector/failure-detector.ts';
+import { mapPrograms } from '../lib/programs.ts';
 
 const group = (nodes: readonly string[], incarnationMax: number, limits = {}) =>
   failureDetector({
@@ -17,11 +18,9 @@ const group = (nodes: readonly string[], incarnationMax: number, limits = {}) =>
 
 /** One node probes, and the others only answer. */
 function watchedBy(watcher: string, protocol: Protocol): Protocol {
-  const program = (node: string) => {
-    const whole = protocol.program(node);
-    return node === watcher ? whole : { ...whole, timeout: () => undefined };
-  };
-  return { ...protocol, program };
+  return mapPrograms(protocol, (whole, node) =>
+    node === watcher ? whole : { ...whole, timeout: () => undefined },
+  );
 }
 
 const isNews = (effect: Effect): boolean =>
@@ -32,18 +31,14 @@ const isNews = (effect: Effect): boolean =>
  * probes carry the same claims.
  */
 function withCutLink(protocol: Protocol): Protocol {
-  const program: Protocol['program'] = (node) => {
-    const whole = protocol.program(node);
-    return {
-      ...whole,
-      receive(state, message) {
-        if (message.source === 'a' && node === 'b') return undefined;
-        const step = whole.receive(state, message);
-        return step && { ...step, effects: step.effects.filter((effect) => !isNews(effect)) };
-      },
-    };
-  };
-  return { ...protocol, program };
+  return mapPrograms(protocol, (whole, node) => ({
+    ...whole,
+    receive(state, message) {
+      if (message.source === 'a' && node === 'b') return undefined;
+      const step = whole.receive(state, message);
+      return step && { ...step, effects: step.effects.filter((effect) => !isNews(effect)) };
+    },
+  }));
 }
 
 export const watching = watchedBy('a', group(['a', 'b'], 2));

@@ -57,7 +57,6 @@ export const model = defineModel({
   replay: {
     config: 'MCCellsReplay.cfg',
     protocol: protocolFor(fixed),
-    options: { network: 'copies' },
     workload: anything,
     faults: usualFaults,
     crashable: crashableIn(fixed),

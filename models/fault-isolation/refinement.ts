@@ -13,7 +13,7 @@ import {
 } from 'lockstep/model';
 import { byRendezvous } from '../../impl/lib/hash/placements.ts';
 import { withStoppedClocks } from '../lib/clocks.ts';
-import { reliable } from '../lib/refine-faults.ts';
+import { oneCrash, reliable } from '../lib/refine-faults.ts';
 import { type Cluster, cellsOf, clusterOf, fixed, isWorker, protocolFor } from './cluster.ts';
 import { shardingMapping } from './sharding-mapping.ts';
 import { contentOf, directoryIn, routesIn } from './views.ts';
@@ -121,9 +121,8 @@ const returnScope = {
 const crashScope = {
   ...scope('MCCellsRefineCrash.cfg', small, { lost: [] }),
   workload: migrations(2, 0),
-  faults: ['crash', 'crash in the middle of a step'] as const,
+  ...oneCrash,
   crashable: ['a', 'b', 'r1'],
-  crashesMax: 1,
 };
 
 const capacityScope = {

@@ -6,6 +6,7 @@
 import type { Effect, Protocol } from 'lockstep/model';
 import type { Message, Request, Response } from '../../impl/http-cache/message.ts';
 import type { Field, Fields } from '../../impl/lib/http-fields/fields.ts';
+import { withProgram } from '../lib/programs.ts';
 import { header, updated, withoutNames } from './reference.ts';
 
 export interface Alteration {
@@ -41,5 +42,5 @@ export function withGateway(protocol: Protocol): Protocol {
       return step && { ...step, effects: step.effects.map(altered) };
     },
   };
-  return { ...protocol, program: (node) => (node === 'origin' ? behind : protocol.program(node)) };
+  return withProgram(protocol, 'origin', behind);
 }

@@ -4,7 +4,8 @@
  */
 import { defineModel, type LinkAssumption, type Protocol, withoutTimers } from 'lockstep/model';
 import { tickCache } from '../../impl/http-cache/cache.ts';
-import { mapPrograms, withStoppedClocks } from '../lib/clocks.ts';
+import { withStoppedClocks } from '../lib/clocks.ts';
+import { mapPrograms } from '../lib/programs.ts';
 import { build, checks, secondTicks } from './checks.ts';
 import { collapsingMapping } from './collapsing-mapping.ts';
 import { boundedStaleness } from './condition.ts';
@@ -28,7 +29,7 @@ import { anything, each, get, getTogether, load, put, settled, withInputs } from
 const link = (): LinkAssumption => ({ order: 'any', lossy: true, duplicating: false });
 
 const refined = {
-  options: { network: 'copies', link },
+  options: { link },
   faults: ['reordering'],
   crashesMax: 0,
   worldsMax: 50_000,
@@ -86,7 +87,7 @@ export const model = defineModel({
   replay: {
     config: 'MCHttpCacheReplay.cfg',
     protocol: build(chain),
-    options: { network: 'copies', link },
+    options: { link },
     workload: anything,
     faults: ['loss', 'reordering', 'partition', 'crash', 'crash in the middle of a step', 'pause'],
     // The origin's clock goes back in a crash, which the specification does not allow. The soak

@@ -16,6 +16,7 @@ import {
 import type { Client } from '../../impl/http/client.ts';
 import type { Change, Message, Request, Response } from '../../impl/http/message.ts';
 import type { Connection, Server } from '../../impl/http/server.ts';
+import { mapOf } from '../lib/collections.ts';
 import { isUp, recordsOf, stateOf } from '../lib/world.ts';
 import { isRead } from './resources.ts';
 import { server, serverIn } from './scope.ts';
@@ -49,8 +50,7 @@ type Context<Type extends Event['type']> = MappingContext<Extract<Event, { type:
 export const mapping = spec.mapping({
   strict: true,
   abstraction: (world) => {
-    const each = <T>(value: (client: NodeId) => T) =>
-      new Map(world.protocol.clients.map((client) => [client, value(client)]));
+    const each = <T>(value: (client: NodeId) => T) => mapOf(world.protocol.clients, value);
     return {
       requests: world.history.map(({ process, operation, outcome }) => ({
         ...wishOf(world, process, operation as Request),

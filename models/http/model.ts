@@ -2,6 +2,7 @@
 import { defineModel, type WorldOptions, withoutTimers } from 'lockstep/model';
 import { timeoutTimer } from '../../impl/http/client.ts';
 import { http } from '../../impl/http/http.ts';
+import { oneCrash } from '../lib/refine-faults.ts';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { lesson } from './lesson.ts';
 import { cluster, listen } from './listen.ts';
@@ -19,14 +20,13 @@ import { timedOf } from './timed.ts';
 import { anything, inOrder, posts, settled } from './workload.ts';
 
 /** Connections are reliable and ordered until one of their ends crashes. */
-const options: WorldOptions = {
-  network: 'copies',
-  link: () => ({ order: 'fifo', lossy: false, duplicating: false }),
-};
+const options: WorldOptions = { link: () => ({ order: 'fifo', lossy: false, duplicating: false }) };
 
 const refined = {
   protocol: http({ clients: ['alice'], server, workMax: 1 }),
   options,
+  faults: [],
+  crashesMax: 0,
   worldsMax: 20_000,
 };
 
@@ -67,8 +67,6 @@ export const model = defineModel({
   refine: {
     ...refined,
     config: 'MCHttpConnectionRefine.cfg',
-    faults: [],
-    crashesMax: 0,
     workload: posts(2, { mayGoAway: true }),
   },
   refineAlso: [
@@ -79,8 +77,6 @@ export const model = defineModel({
         http({ clients: ['alice', 'bob'], server, workMax: 2 }),
         (kind) => kind === 'idle' || kind === timeoutTimer,
       ),
-      faults: [],
-      crashesMax: 0,
       workload: inOrder(
         { method: 'PUT', path: 'a', ifMatch: '"0"', body: 'milk' },
         { method: 'PUT', path: 'a', ifMatch: '"0"', body: 'eggs' },
@@ -93,8 +89,6 @@ export const model = defineModel({
         http({ clients: ['alice'], server, workMax: 2, hasLifecycle: true }),
         (kind) => kind === 'idle',
       ),
-      faults: [],
-      crashesMax: 0,
       workload: inOrder(
         { method: 'PUT', path: 'a', ifNoneMatch: '*', body: 'milk' },
         { method: 'DELETE', path: 'a', ifMatch: '"1"' },
@@ -103,15 +97,12 @@ export const model = defineModel({
     {
       ...refined,
       config: 'MCHttpConnectionRefineImpatientLarge.cfg',
-      faults: [],
-      crashesMax: 0,
       workload: posts(2, { mayGiveUp: true }),
     },
     {
       ...refined,
       config: 'MCHttpConnectionRefineCrash.cfg',
-      faults: ['crash', 'crash in the middle of a step'],
-      crashesMax: 1,
+      ...oneCrash,
       crashable: [server],
       workload: posts(1, { mayGiveUp: true }),
     },

@@ -16,6 +16,7 @@ import {
 import type { Settings } from '../../impl/l4-load-balancer/options.ts';
 import type { Router } from '../../impl/l4-load-balancer/router.ts';
 import { timerParts } from '../../impl/lib/timer-name.ts';
+import { cached } from '../lib/cached.ts';
 import { messagesIn } from '../lib/step-io.ts';
 import { flowRecord, numberOf, settingsIn } from './scopes.ts';
 
@@ -52,24 +53,19 @@ const spec = defineSignature({
 type Actions = readonly ActionOf<typeof spec>[];
 
 /** Equal objects are converted once, because most of a world stays the same in a step. */
-function cached<Key extends object, T>(convert: (key: Key, settings: Settings) => T) {
-  const caches = new WeakMap<Settings, WeakMap<Key, T>>();
-  return (key: Key, settings: Settings): T => {
-    const cache = caches.get(settings) ?? new WeakMap<Key, T>();
-    caches.set(settings, cache);
-    if (!cache.has(key)) cache.set(key, convert(key, settings));
-    return cache.get(key) as T;
-  };
+function perSettings<Key extends object, T>(convert: (key: Key, settings: Settings) => T) {
+  const cacheOf = cached((_: Settings) => cached(convert));
+  return (key: Key, settings: Settings): T => cacheOf(settings)(key, settings);
 }
 
-const packetOf = cached((packet: Packet, { slots, backends }) => {
+const packetOf = perSettings((packet: Packet, { slots, backends }) => {
   const { address, port } = packet.kind === 'TooBig' ? packet.quoted : packet.from;
   const flow = `${port} ${address}`;
   const issuer = backends.find((backend) => cookieOf(backend, flow) === packet.cookie);
   return { kind: packet.kind, flow: flowRecord(flow, slots), cookie: numberOf(issuer ?? null) };
 });
 
-const messageOf = cached((message: Message, settings): unknown => {
+const messageOf = perSettings((message: Message, settings): unknown => {
   const { type, source, dest } = message;
   if ('port' in message) {
     const flow = flowRecord(`${message.port} ${dest}`, settings.slots);
@@ -84,7 +80,7 @@ const messageOf = cached((message: Message, settings): unknown => {
   return { balancer, dest: numberOf(dest), packet, previous: numberOf(previous), generation };
 });
 
-const poolOf = cached(({ active, members }: Pool, { slots, backends }) => ({
+const poolOf = perSettings(({ active, members }: Pool, { slots, backends }) => ({
   active: new Set(active.map(numberOf)),
   table: maglevTable(active, slots).map(numberOf),
   joined: backends
@@ -92,7 +88,7 @@ const poolOf = cached(({ active, members }: Pool, { slots, backends }) => ({
     .map((name) => members.find(({ backend }) => backend === name)?.joined ?? 0),
 }));
 
-const sentOf = cached((everSent: readonly Message[], settings) => {
+const sentOf = perSettings((everSent: readonly Message[], settings) => {
   const all = (...types: readonly string[]) =>
     new Set(everSent.filter(({ type }) => types.includes(type)).map((m) => messageOf(m, settings)));
   const published = [poolOf(firstPool(settings.active), settings)];
@@ -107,7 +103,7 @@ const sentOf = cached((everSent: readonly Message[], settings) => {
   return { published, sets };
 });
 
-const entryOf = cached(({ flow, backend, previous, generation }: Entry, { slots }) => ({
+const entryOf = perSettings(({ flow, backend, previous, generation }: Entry, { slots }) => ({
   flow: flowRecord(flow, slots),
   backend: numberOf(backend),
   previous: numberOf(previous),

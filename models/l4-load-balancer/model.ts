@@ -14,6 +14,7 @@ import {
   withoutEffects,
 } from 'lockstep/model';
 import { type Settings, settingsOf } from '../../impl/l4-load-balancer/options.ts';
+import { mapPrograms } from '../lib/programs.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -34,13 +35,9 @@ function withoutChecks(protocol: Protocol): Protocol {
   const manual = withManualTimers(protocol);
   const isCheck = (effect: Effect): boolean =>
     effect.kind === 'send' && ['Probe', 'Poll'].includes(effect.message.type);
-  const programs = new Map(
-    manual.nodes.map((node) => [node, withoutEffects(manual.program(node), isCheck)]),
-  );
   return {
-    ...manual,
+    ...mapPrograms(manual, (program) => withoutEffects(program, isCheck)),
     readsClock: true,
-    program: (node) => programs.get(node) ?? manual.program(node),
   };
 }
 
@@ -96,7 +93,6 @@ export const model = defineModel({
     config: config('Replay'),
     constants: constantsOf(replayed),
     protocol: cluster(replayed),
-    options: { network: 'copies' },
     workload: workload(['c', 'd']),
     faults: usualFaults,
     isRare: (timer) => timer !== 'retry',

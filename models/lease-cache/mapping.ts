@@ -106,9 +106,9 @@ function lost(context: MappingContext): Mapped {
 
 /** The types of the messages about the key that the step has sent. */
 function typesSent({ effects, after }: MappingContext): readonly string[] {
-  return messagesIn<Message>(effects).flatMap((message) => {
-    return message.key === watched(after) ? [message.type] : [];
-  });
+  return messagesIn<Message>(effects).flatMap((message) =>
+    message.key === watched(after) ? [message.type] : [],
+  );
 }
 
 /** All reads of a client count as one: the specification asks who reads, and not how often. */

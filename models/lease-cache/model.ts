@@ -49,7 +49,6 @@ export const model = defineModel({
   replay: {
     config: 'MCLeaseCacheReplay.cfg',
     protocol: build({ ...trio, capacity: 2, numbersAtOnce: 2 }),
-    options: { network: 'copies' },
     workload: (world) => anything(world),
     faults: usualFaults,
     clock: { share: 0.3, delay: delayTicks },

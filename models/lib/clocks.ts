@@ -4,16 +4,7 @@
  */
 import { type Applied, type Protocol, withScaledTimers } from 'lockstep/model';
 import type { Time } from '../../impl/protocol.ts';
-
-type AnyProgram = ReturnType<Protocol['program']>;
-
-export function mapPrograms(
-  protocol: Protocol,
-  change: (program: AnyProgram) => AnyProgram,
-): Protocol {
-  const programs = new Map(protocol.nodes.map((node) => [node, change(protocol.program(node))]));
-  return { ...protocol, program: (node) => programs.get(node) as AnyProgram };
-}
+import { mapPrograms } from './programs.ts';
 
 function withClocks(protocol: Protocol, read: (now: Time) => Time): Protocol {
   return mapPrograms(protocol, (program) => {

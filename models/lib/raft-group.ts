@@ -15,8 +15,8 @@ import {
 import { quorumIndex } from '../../impl/lib/quorum.ts';
 import type { Command, Entry } from '../../impl/raft/command.ts';
 import type { Message } from '../../impl/raft/message.ts';
-import { mapPrograms } from './clocks.ts';
 import { playedOrThrow } from './played-or-throw.ts';
+import { type AnyProgram, mapPrograms } from './programs.ts';
 
 interface Sent {
   readonly entry: Entry;
@@ -85,8 +85,6 @@ function note(logs: Logs, message: Message, servers: number): void {
   logs.tip = tip;
   logs.commands = [...logs.commands, ...added];
 }
-
-type AnyProgram = ReturnType<Protocol['program']>;
 
 /**
  * For `refine`: the protocol begins where the moves lead, has no timers, and syncs at once. Its

@@ -6,8 +6,10 @@ export const reliable = {
   worldsMax: 60_000,
 } as const;
 
-export const crashing = {
-  ...reliable,
+/** One node may crash once, between two steps or within one. */
+export const oneCrash = {
   faults: ['crash', 'crash in the middle of a step'],
   crashesMax: 1,
 } as const;
+
+export const crashing = { ...reliable, ...oneCrash } as const;

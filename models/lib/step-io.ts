@@ -69,8 +69,3 @@ export function messageIn<Message>(event: Event): Message | undefined {
 export function operationIn<Operation>(event: Event): Operation | undefined {
   return event.type === 'call' ? (event.operation as Operation) : undefined;
 }
-
-/** The input that the event gives, if it is an input. */
-export function inputIn<Input>(event: Event): Input | undefined {
-  return event.type === 'input' ? (event.input as Input) : undefined;
-}

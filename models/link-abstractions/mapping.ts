@@ -13,6 +13,7 @@ import {
 import type { Data, DiskRecord, Send } from '../../impl/link-abstractions/message.ts';
 import type { Link } from '../../impl/link-abstractions/perfect-link.ts';
 import { cached } from '../lib/cached.ts';
+import { mapOf } from '../lib/collections.ts';
 import { genuineIn } from './attacker.ts';
 
 type Named = Pick<Data, 'source' | 'dest' | 'epoch' | 'number' | 'text'>;
@@ -24,8 +25,7 @@ const nameOf = cached(({ source, epoch, number }: Named) => ({ source, epoch, nu
 
 const abstraction = (world: World) => {
   const { clients } = world.protocol;
-  const ofEach = <T>(value: (node: NodeId) => T) =>
-    new Map(clients.map((node) => [node, value(node)]));
+  const ofEach = <T>(value: (node: NodeId) => T) => mapOf(clients, value);
   return {
     epoch: ofEach((node) => epochOf(world, node)),
     last: ofEach((node) => ofEach((dest) => linkOf(world, node)?.outboxes.get(dest)?.last ?? 0)),

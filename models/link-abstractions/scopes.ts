@@ -1,6 +1,7 @@
 /** The clusters of replay, of its generated settings, of refine and of `lockstep run`. */
 import { defineSettings, type World } from 'lockstep/model';
 import { linkAbstractions } from '../../impl/link-abstractions/link-abstractions.ts';
+import { oneCrash, reliable } from '../lib/refine-faults.ts';
 import { attacked, symbolicKeys } from './attacker.ts';
 import { authenticatedMapping } from './mapping.ts';
 import { attacks, firstAttack, sendNext, sendOnce, sendToAll, texts } from './workload.ts';
@@ -63,20 +64,17 @@ export const running = {
 const small = linkAbstractions({ nodes: pair, window: 2, timeoutTicks: [10, 10] }, symbolicKeys);
 
 export const refined = {
+  ...reliable,
   config: 'MCPerfectLinkRefine.cfg',
   protocol: small,
-  options: { network: 'set' },
   workload: (world: World) => sendOnce(world, ['t1', 't2']),
-  faults: [],
-  crashesMax: 0,
   worldsMax: 30_000,
 } as const;
 
 export const refinedCrash = {
   ...refined,
   config: 'MCPerfectLinkRefineCrash.cfg',
-  faults: ['crash', 'crash in the middle of a step'],
-  crashesMax: 1,
+  ...oneCrash,
 } as const;
 
 export const refinedAttacked = {

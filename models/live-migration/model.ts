@@ -47,7 +47,6 @@ export const model = defineModel({
     config: 'MCOrderedMigrationReplay.cfg',
     protocol: liveMigration({ ...nodes, batch: 1 }),
     settings,
-    options: { network: 'copies' },
     workload: anything,
     faults: usualFaults,
     clock: { share: 0.25 },

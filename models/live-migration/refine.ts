@@ -7,6 +7,7 @@ import {
   tryInput,
   type World,
   withInitialRecords,
+  withoutTimers,
   withRewrittenEffects,
 } from 'lockstep/model';
 import {
@@ -16,6 +17,7 @@ import {
 import type { Message } from '../../impl/live-migration/message.ts';
 import type { MigratorProgram } from '../../impl/live-migration/migrator.ts';
 import { type Phase, type PhaseName, rulesOf } from '../../impl/live-migration/phase.ts';
+import { withProgram } from '../lib/programs.ts';
 import { crashing, reliable } from '../lib/refine-faults.ts';
 import { planOf, rowsOf, servers, storeOf } from './projection.ts';
 import { meddle, put } from './workload.ts';
@@ -25,9 +27,9 @@ import { meddle, put } from './workload.ts';
  * message, and no switch times out.
  */
 function bounded(phasesMax: number, options: Partial<LiveMigrationOptions>): Protocol {
-  const protocol = withRewrittenEffects(
+  const protocol = withoutTimers(
     liveMigration({ ...servers, instances: [], ...options }),
-    (effect, node) => (node === 'migrator' && effect.kind === 'setTimer' ? [] : [effect]),
+    (_, node) => node === 'migrator',
   );
   const migrator = protocol.program('migrator') as MigratorProgram;
   const inBounds = (step: ReturnType<MigratorProgram['receive']>): typeof step =>
@@ -37,10 +39,7 @@ function bounded(phasesMax: number, options: Partial<LiveMigrationOptions>): Pro
     receive: (state, message) => inBounds(migrator.receive(state, message)),
     input: (state, command) => inBounds(migrator.input?.(state, command)),
   };
-  return {
-    ...protocol,
-    program: (node) => (node === 'migrator' ? limited : protocol.program(node)),
-  };
+  return withProgram(protocol, 'migrator', limited);
 }
 
 function startingInVerify(protocol: Protocol): Protocol {
@@ -55,7 +54,7 @@ function startingInVerify(protocol: Protocol): Protocol {
 
 /** The instance never turns to Y, so nothing is written after the cutover. */
 function withoutRetries(protocol: Protocol): Protocol {
-  return withRewrittenEffects(protocol, (effect) => (effect.kind === 'setTimer' ? [] : [effect]));
+  return withoutTimers(protocol, () => true);
 }
 
 /** The first phase is not announced, so Y asks for the log only in the cutover. */

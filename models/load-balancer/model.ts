@@ -60,7 +60,7 @@ export const model = defineModel({
   replay: {
     config: 'MCLoadBalancerReplay.cfg',
     protocol: replayed.protocol,
-    options: { network: 'copies', link },
+    options: { link },
     workload: anything,
     faults: usualFaults,
     crashesMax: 6,

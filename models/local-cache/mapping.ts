@@ -17,6 +17,7 @@ import type { Committed } from '../../impl/local-cache/database.ts';
 import type { Entry, Lru } from '../../impl/local-cache/lru.ts';
 import type { Message, MessageOf, Value, Write } from '../../impl/local-cache/message.ts';
 import { failed, type Process } from '../../impl/local-cache/process-state.ts';
+import { cachedBySent } from '../lib/cached.ts';
 import { messageReaders } from '../lib/step-io.ts';
 import { uninterrupted } from '../lib/whole-step.ts';
 import { recordsOf, stateOf } from '../lib/world.ts';
@@ -87,12 +88,8 @@ interface Traffic {
   readonly idOf: (number: number | undefined) => number;
 }
 
-const known = new WeakMap<object, Traffic>();
-
-export function trafficOf(world: World): Traffic {
+export const trafficOf = cachedBySent((world: World): Traffic => {
   const everSent = world.network.everSent as readonly Message[];
-  const cached = known.get(everSent);
-  if (cached !== undefined) return cached;
   const own = everSent.filter(
     (one): one is MessageOf<'Load' | 'Store'> =>
       one.source === watched && ['Load', 'Store'].includes(one.type),
@@ -108,10 +105,8 @@ export function trafficOf(world: World): Traffic {
       ? [{ id: idOf(one.number), value: numberOf(one.value) }]
       : [],
   );
-  const traffic = { requests, rows: new Set(rows), idOf };
-  known.set(everSent, traffic);
-  return traffic;
-}
+  return { requests, rows: new Set(rows), idOf };
+});
 
 export const writesElsewhere = (world: World): readonly Write[] =>
   recordsIn(world).flatMap(({ batch, writes }) => (batch?.writer === watched ? [] : writes));

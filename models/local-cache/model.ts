@@ -39,7 +39,7 @@ export const model = defineModel({
   replay: {
     config: 'MCLocalCacheReplay.cfg',
     protocol: counting(replayed),
-    options: { network: 'copies', link },
+    options: { link },
     workload: workload(12),
     faults: [...usualFaults, 'clock jump', 'pause'],
     clock: { share: 0.5, delay: 2, jump: 100, pause: 30 },

@@ -13,8 +13,8 @@ import {
 import type { Operation, Output } from '../../impl/local-cache/message.ts';
 
 const get = (client: string, key = 'x'): Event => call(client, { type: 'get', key });
-const put = (client: string, value: number, key = 'x'): Event =>
-  call(client, { type: 'put', key, value });
+const put = (client: string, value: number): Event =>
+  call(client, { type: 'put', key: 'x', value });
 const elapse = (ticks: number): Event => ({ type: 'elapse', ticks });
 
 const finish = work('db', 'p1', 'p2', 'alice', 'bob', 'carol');

@@ -13,6 +13,7 @@ import { localCache } from '../../impl/local-cache/local-cache.ts';
 import type { Message } from '../../impl/local-cache/message.ts';
 import { type CacheSettings, policies, type Tuning } from '../../impl/local-cache/options.ts';
 import type { Process } from '../../impl/local-cache/process-state.ts';
+import { withProgram } from '../lib/programs.ts';
 
 export const database = 'db';
 
@@ -82,7 +83,7 @@ export function counting(setup: Setup): Protocol {
       return { state: { ...(step?.state ?? before), notices }, effects: step?.effects ?? [] };
     },
   };
-  return { ...protocol, program: (node) => (node === watched ? own : protocol.program(node)) };
+  return withProgram(protocol, watched, own);
 }
 
 export const drawTuning = (fc: FastCheck) =>

@@ -58,9 +58,9 @@ function actionsOf({ node, event, before, after, effects }: MappingContext): rea
   if (node === receiver && message?.source === sender && message.type !== 'Received')
     return [['Arrive', message.number], ...times(now.taken - old.taken, ['Deliver'])];
   if (node !== sender) return [];
-  const letters = recordsIn<ProcessEvent>(effects).flatMap((record) => {
-    return record.type === 'take' ? [record.letter] : [];
-  });
+  const letters = recordsIn<ProcessEvent>(effects).flatMap((record) =>
+    record.type === 'take' ? [record.letter] : [],
+  );
   const acknowledgements = [...letters, ...(message?.type === 'Received' ? [message] : [])]
     .filter(({ source }) => source === receiver)
     .map(({ taken }): Action => ['Acknowledge', taken]);

@@ -1,6 +1,7 @@
 /** The model of Lamport's lock: mappings, scopes and the required evidence. */
 
 import { defineModel, usualFaults } from 'lockstep/model';
+import { crashing, reliable } from '../lib/refine-faults.ts';
 import { lockByTickets } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { linkMapping } from './link-mapping.ts';
@@ -35,7 +36,6 @@ export const model = defineModel({
   replay: {
     config: 'MCLamportMutexReplay.cfg',
     protocol: three,
-    options: { network: 'copies' },
     workload: anything,
     faults: usualFaults,
     crashesMax: 4,
@@ -46,22 +46,18 @@ export const model = defineModel({
   },
   requiredSteps: 'fair',
   refine: {
+    ...crashing,
     config: 'MCLamportMutexRefine.cfg',
     protocol: pair,
-    options: { network: 'set' },
     workload: until(1),
-    faults: ['crash', 'crash in the middle of a step'],
-    crashesMax: 1,
     worldsMax: 30_000,
   },
   refineAlso: [
     {
+      ...reliable,
       config: 'MCLamportMutexTrioRefine.cfg',
       protocol: trio,
-      options: { network: 'set' },
       workload: until(1, { mayGiveUp: false }),
-      faults: [],
-      crashesMax: 0,
       worldsMax: 30_000,
     },
   ],

@@ -1,13 +1,5 @@
 /** Scenarios: what a lock without a server assumes about names, links and disks. */
-import {
-  arrive,
-  crash,
-  type FinishedRun,
-  restart,
-  type Scenario,
-  scenario,
-  work,
-} from 'lockstep/model';
+import { arrive, type FinishedRun, reboot, type Scenario, scenario, work } from 'lockstep/model';
 import type { Ticket } from '../../impl/logical-clocks/lamport-clock.ts';
 import type { Operation } from '../../impl/logical-clocks/message.ts';
 import { acquire, release } from './workload.ts';
@@ -48,10 +40,10 @@ export const scenarios: readonly Scenario[] = [
     .expect(summary, 'bob acquire 1, carol acquire open'),
   scenario('Alice crashes while she holds the lock, and Bob gets the lock when she is back')
     .from(`${lamport}: every process must take part`)
-    .play(acquire('alice'), talk, acquire('bob'), talk, crash('alice'), restart('alice'), talk)
+    .play(acquire('alice'), talk, acquire('bob'), talk, reboot('alice'), talk)
     .expect(summary, 'alice acquire 1, bob acquire 3'),
   scenario('Bob restarts, and still knows that Alice holds the lock')
     .from('a process that forgets its queue misses the requests of others')
-    .play(acquire('alice'), talk, crash('bob'), restart('bob'), acquire('bob'), talk)
+    .play(acquire('alice'), talk, reboot('bob'), acquire('bob'), talk)
     .expect(summary, 'alice acquire 1, bob acquire open'),
 ];

@@ -1,7 +1,6 @@
 /** The processes of random histories, and those of exhaustive searches. */
 
-import type { Protocol } from 'lockstep/model';
-import type { LockEffect, LockProgram } from '../../impl/logical-clocks/lock-program.ts';
+import { type Effect, type Protocol, withRewrittenEffects } from 'lockstep/model';
 import { logicalClocks } from '../../impl/logical-clocks/logical-clocks.ts';
 
 /**
@@ -16,24 +15,15 @@ export const limits = { driftMax, waitingMax: 8, reorderMax: 0 };
 /** Named in any order. */
 export const three = logicalClocks({ processes: ['bob', 'alice', 'carol'], ...limits });
 
-const isReceipt = (effect: LockEffect) =>
-  effect.kind === 'send' && effect.message.type === 'Received';
+const isReceipt = (effect: Effect) => effect.kind === 'send' && effect.message.type === 'Received';
 
 /**
  * Processes whose acknowledgements are all piggybacked. Separate acknowledgements would make many
  * more worlds, which differ only in which acknowledgements have arrived.
  */
-function withoutReceipts(processes: readonly string[], reorderMax: number): Protocol<LockProgram> {
+function withoutReceipts(processes: readonly string[], reorderMax: number): Protocol {
   const protocol = logicalClocks({ processes, ...limits, reorderMax });
-  const honest = protocol.program('alice');
-  const program: LockProgram = {
-    ...honest,
-    receive(state, message) {
-      const step = honest.receive(state, message);
-      return step && { ...step, effects: step.effects.filter((effect) => !isReceipt(effect)) };
-    },
-  };
-  return { ...protocol, program: () => program };
+  return withRewrittenEffects(protocol, (effect) => (isReceipt(effect) ? [] : [effect]));
 }
 
 export const pair = withoutReceipts(['alice', 'bob'], 2);

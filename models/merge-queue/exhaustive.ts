@@ -19,6 +19,8 @@ import {
   queueNode,
   repositoryNode,
 } from '../../impl/merge-queue/message.ts';
+import { type AnyProgram, mapPrograms } from '../lib/programs.ts';
+import { oneCrash } from '../lib/refine-faults.ts';
 import { mainOf, queueOf, stacked } from './mapping.ts';
 import { greenness, type Patch, patches } from './project.ts';
 import { clusterOf, fixed, type Setting } from './settings.ts';
@@ -39,8 +41,7 @@ const nodes = [queueNode, repositoryNode];
  * A request that would be refused is not accepted as an input, so that the journal stays finite.
  */
 function withInputs(protocol: Protocol): Protocol {
-  const programOf = (node: string): ReturnType<Protocol['program']> => {
-    const { start, receive } = protocol.program(node);
+  const adapted = ({ start, receive }: AnyProgram): AnyProgram => {
     const isKept = (effect: Effect): boolean =>
       effect.kind === 'send' ? nodes.includes(effect.message.dest) : effect.kind === 'persist';
     const kept = ({ state, effects }: Step<unknown>) => ({
@@ -54,9 +55,7 @@ function withInputs(protocol: Protocol): Protocol {
     };
     return { start: (...all) => kept(start(...all)), receive: handle, input: handle };
   };
-  const programs = new Map(nodes.map((node) => [node, programOf(node)]));
-  const program = (node: string) => programs.get(node) ?? programOf(node);
-  return { ...protocol, nodes, clients: [], program, validateInput: () => undefined };
+  return mapPrograms({ ...protocol, nodes, clients: [], validateInput: () => undefined }, adapted);
 }
 
 function request(dest: string, number: number, operation: Operation): Event {
@@ -157,9 +156,8 @@ export const refineAlso: readonly RefineScopeDefinition[] = [
       falseFailures: 0,
       direct: 'rename',
     }),
-    faults: ['crash', 'crash in the middle of a step'],
+    ...oneCrash,
     crashable: [queueNode],
-    crashesMax: 1,
   },
   scope('MCMergeQueueRefineReview.cfg', {
     pulls: ['a'],

@@ -35,7 +35,6 @@ export const model = defineModel({
   replay: {
     config: 'MCMergeQueueReplay.cfg',
     protocol: clusterOf(fixed),
-    options: { network: 'copies' },
     workload: workload(16),
     faults: usualFaults,
     clock: { share: 0.25 },

@@ -4,6 +4,7 @@
  */
 
 import { defineModel, usualFaults } from 'lockstep/model';
+import { oneCrash, reliable } from '../lib/refine-faults.ts';
 import { atLeastOnce, settled } from './condition.ts';
 import { fairMapping } from './fair-mapping.ts';
 import { groupMapping } from './group-mapping.ts';
@@ -29,12 +30,7 @@ import { soak } from './soak.ts';
 import { checks } from './timed.ts';
 import { anything, appendOnce, once } from './workload.ts';
 
-const refine = {
-  options: { network: 'set' },
-  faults: [],
-  crashesMax: 0,
-  worldsMax: 30_000,
-} as const;
+const refine = { ...reliable, worldsMax: 30_000 };
 
 const onePartition = { ...fixed, partitions: 1 };
 const twoMembers = groupMapping(() => onePartition, billing.slice(0, 2));
@@ -66,7 +62,6 @@ export const model = defineModel({
   replay: {
     config: 'MCMessageBrokerReplay.cfg',
     protocol: replayed,
-    options: { network: 'copies' },
     workload: anything(8),
     faults: usualFaults,
     crashesMax: 6,
@@ -116,8 +111,7 @@ export const model = defineModel({
       config: 'MCMessageBrokerRefineCrash.cfg',
       protocol: refinedCrash,
       workload: once(['g1'], 1),
-      faults: ['crash', 'crash in the middle of a step'],
-      crashesMax: 1,
+      ...oneCrash,
     },
     {
       ...refine,

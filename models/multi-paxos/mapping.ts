@@ -14,6 +14,7 @@ import {
 import type { Message, MessageOf, ServerRecord } from '../../impl/multi-paxos/message.ts';
 import type { Server } from '../../impl/multi-paxos/server.ts';
 import type { Command, Request } from '../../impl/multi-paxos/store.ts';
+import { cachedBySent } from '../lib/cached.ts';
 
 const spec = defineSignature({
   module: 'MultiPaxos',
@@ -66,22 +67,17 @@ interface Sent {
 }
 
 const nameOf = ({ client, number }: Request): string => `${client} ${number}`;
-const sentCache = new WeakMap<object, Sent>();
 
-function sentIn({ network: { everSent } }: World): Sent {
-  const known = sentCache.get(everSent);
-  if (known !== undefined) return known;
+const sentIn = cachedBySent(({ network: { everSent } }: World): Sent => {
   const messages = everSent as readonly Message[];
   const names = messages.flatMap((one) => (one.type === 'Request' ? [nameOf(one.request)] : []));
   const ballots = messages.flatMap((one) => (one.type === 'Prepare' ? [one.ballot] : []));
-  const sent = {
+  return {
     requests: [...new Set(names)],
     begun: new Set(ballots),
     accepted: messages.filter((one) => one.type === 'Accepted'),
   };
-  sentCache.set(everSent, sent);
-  return sent;
-}
+});
 
 function numberOf(world: World, command: Command): number {
   return command === null ? 0 : sentIn(world).requests.indexOf(nameOf(command)) + 1;

@@ -58,7 +58,6 @@ export const model = defineModel({
   replay: {
     config: 'MCMultiPaxosReplay.cfg',
     protocol: multiPaxos({ servers, clients, retained: 2 }),
-    options: { network: 'copies' },
     workload: allOperations(['x', 'constructor']),
     faults: [...usualFaults, 'clock drift', 'pause'],
     clock: { share: 0.25, drift: 0.05, pause: 40 },

@@ -51,7 +51,6 @@ export const model = defineModel({
   replay: {
     config: 'MCNewSqlReplay.cfg',
     protocol: observed(replayed),
-    options: { network: 'copies' },
     workload,
     faults: [...usualFaults, 'clock drift', 'pause'],
     clock: { share: 1, delay: 2, drift: 0.02, pause: 50 },

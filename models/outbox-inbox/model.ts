@@ -54,7 +54,6 @@ export const model = defineModel({
   replay: {
     config: 'MCOutboxInboxReplay.cfg',
     protocol: replayed,
-    options: { network: 'copies' },
     workload: (world) => [...anything(5)(world), ...overlapping(world)],
     faults: usualFaults,
     crashesMax: 6,

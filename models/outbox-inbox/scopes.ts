@@ -3,6 +3,7 @@ import { type Effect, nodeNames, type Protocol, type Step, withSetup } from 'loc
 import type { Options, Ticks } from '../../impl/outbox-inbox/message.ts';
 import { outboxInbox, type Parties } from '../../impl/outbox-inbox/outbox-inbox.ts';
 import { withoutDefaults } from '../lib/documented-defaults.ts';
+import { type AnyProgram, withProgram } from '../lib/programs.ts';
 import { recordsIn } from '../lib/step-io.ts';
 
 export interface Cluster extends Options {
@@ -56,7 +57,7 @@ function bounded(cluster: Cluster, transactionsMax: number): Protocol {
     const isOver = Math.max(sent?.length ?? 0, received?.length ?? 0) > 2;
     return isOver ? undefined : { ...step, state: { ...step.state, written } };
   };
-  const limited: ReturnType<Protocol['program']> = {
+  const limited: AnyProgram = {
     ...broker,
     start: (self, records, files) =>
       counted(broker.start(self, records, files), typesIn(records)) as Step<object>,
@@ -65,7 +66,7 @@ function bounded(cluster: Cluster, transactionsMax: number): Protocol {
       return step && counted(step, [...state.written, ...writtenBy(step.effects)]);
     },
   };
-  return { ...protocol, program: (node) => (node === 'broker' ? limited : protocol.program(node)) };
+  return withProgram(protocol, 'broker', limited);
 }
 
 /** One change, which can be published again. */

@@ -14,6 +14,7 @@ import { type BlockTaken, lastNumber } from '../../impl/lib/client/request-numbe
 import { type Credits, noCredits } from '../../impl/overload-control/credits.ts';
 import type { Done, Message } from '../../impl/overload-control/message.ts';
 import { messageReaders } from '../lib/step-io.ts';
+import { isUp } from '../lib/world.ts';
 import { inFlight, stageOf, stagesIn } from './scopes.ts';
 
 const spec = defineSignature({
@@ -38,7 +39,6 @@ type Action = ActionOf<typeof spec>;
 const { sent } = messageReaders<Message>();
 const pipelineOf = (world: World): readonly NodeId[] => ['door', ...stagesIn(world)];
 const indexOf = (world: World, node: NodeId): number => pipelineOf(world).indexOf(node);
-const isUp = ({ nodes }: World, node = ''): boolean => nodes.get(node)?.up === true;
 
 /** While a sender is down, its epoch is the last one that its disk has reserved. */
 function creditsHeldBy({ nodes }: World, node: NodeId): Credits {
@@ -63,7 +63,7 @@ export const backpressureMapping = spec.mapping({
     const pipeline = pipelineOf(world);
     const stages = stagesIn(world);
     return {
-      alive: new Set([...pipeline.keys()].filter((n) => isUp(world, pipeline[n]))),
+      alive: new Set([...pipeline.keys()].filter((n) => isUp(world, pipeline[n] ?? ''))),
       work: stages.map((s) => stageOf(world, s)?.jobs.length ?? 0),
       given: stages.map((s) => stageOf(world, s)?.granted ?? noCredits),
       credits: pipeline.slice(0, -1).map((node) => creditsHeldBy(world, node)),
@@ -120,7 +120,7 @@ function restartActions(context: MappingContext): readonly Action[] {
   const n = indexOf(before, node);
   if (n < 0 || (effects.length === 0 && !isUp(after, node))) return [];
   const next = pipelineOf(before)[n + 1];
-  if (sent(context, 'Hello').length > 0 || !isUp(before, next)) return [['Start', n]];
+  if (sent(context, 'Hello').length > 0 || !isUp(before, next ?? '')) return [['Start', n]];
   return [
     ['Start', n],
     ['LoseDown', n + 1, downTo(before, next).length + 1],

@@ -4,6 +4,7 @@ import { setTimer } from '../../impl/lib/effects.ts';
 import type { LoadShedder, ShedderProgram } from '../../impl/overload-control/load-shedder.ts';
 import type { Message, OverloadEffect, Setting } from '../../impl/overload-control/message.ts';
 import { overloadControl } from '../../impl/overload-control/overload-control.ts';
+import { withProgram } from '../lib/programs.ts';
 
 interface Gateway {
   readonly shedder: LoadShedder;
@@ -38,8 +39,5 @@ export function shedsLate(setting: Setting, parseTicks: number): Protocol {
       return { state: { shedder: state, unparsed: rest }, effects: [...effects, ...next] };
     },
   };
-  return {
-    ...protocol,
-    program: (node) => (node === setting.door ? program : protocol.program(node)),
-  };
+  return withProgram(protocol, setting.door, program);
 }

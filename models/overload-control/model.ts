@@ -46,7 +46,7 @@ export const model = defineModel({
   replay: {
     config: 'MCLoadSheddingReplay.cfg',
     protocol: clusterOf(replayed),
-    options: { network: 'copies', link },
+    options: { link },
     workload,
     faults: ['loss', 'reordering', 'partition', 'crash', 'crash in the middle of a step'],
     crashesMax: 4,

@@ -11,7 +11,7 @@ const withoutTimeouts = (change: Partial<Setup>): Protocol =>
   withoutTimers(clusterOf({ ...smallest, ...change }, false), (kind) => kind === 'timeout');
 
 const shared = {
-  options: { network: 'copies', link },
+  options: { link },
   workload: oneRequestEach,
   worldsMax: 20_000,
   faults: [],

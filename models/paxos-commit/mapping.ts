@@ -24,7 +24,7 @@ import type {
   Transaction,
 } from '../../impl/paxos-commit/message.ts';
 import { noProposal } from '../../impl/paxos-commit/message.ts';
-import { cached } from '../lib/cached.ts';
+import { cached, remembered } from '../lib/cached.ts';
 import { mapOf } from '../lib/collections.ts';
 import { everSent, recordsOf } from '../lib/world.ts';
 
@@ -181,7 +181,7 @@ function messages({ participants, acceptors }: Transaction, world: World): Reado
   );
   const answers = acceptors.flatMap((source) =>
     recordsOf<AcceptorRecord>(world, source).map((record, index, records) =>
-      remembered(record, () => answerTo(source, record, records.slice(0, index))),
+      remembered(copies, record, () => answerTo(source, record, records.slice(0, index))),
     ),
   );
   const sentBodies = everSent<Message>(world).flatMap(bodyOf);
@@ -203,13 +203,4 @@ const bodyOf = cached(({ source: _, dest: __, ...body }: Message): readonly unkn
   return ['Phase1a', 'Commit', 'Abort'].includes(body.type) ? [body] : [];
 });
 
-/** Memoized by identity, because the engine converts each object only once. */
-function remembered(original: object, convert: () => unknown): unknown {
-  let copy = copies.get(original);
-  if (copy === undefined) {
-    copy = convert();
-    copies.set(original, copy);
-  }
-  return copy;
-}
 const copies = new WeakMap<object, unknown>();

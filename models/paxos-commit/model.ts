@@ -2,6 +2,7 @@
 import { defineModel, usualFaults } from 'lockstep/model';
 import type { Transaction } from '../../impl/paxos-commit/message.ts';
 import { paxosCommit } from '../../impl/paxos-commit/paxos-commit.ts';
+import { crashing } from '../lib/refine-faults.ts';
 import { decision } from '../two-phase-commit/workload.ts';
 import { lesson } from './lesson.ts';
 import { mappingFor } from './mapping.ts';
@@ -55,12 +56,10 @@ const refinedDuel: Transaction = {
 
 const exhaustive = (config: string, transaction: Transaction, crashable: readonly string[]) =>
   ({
+    ...crashing,
     config,
     protocol: paxosCommit(transaction),
-    options: { network: 'set' },
     workload: everything(transaction),
-    faults: ['crash', 'crash in the middle of a step'],
-    crashesMax: 1,
     crashable,
     worldsMax: 100_000,
   }) as const;
@@ -82,7 +81,6 @@ export const model = defineModel({
   replay: {
     config: 'MCPaxosCommitReplay.cfg',
     protocol: paxosCommit(replayed),
-    options: { network: 'copies' },
     workload: workload(replayed),
     faults: usualFaults,
     crashesMax: 6,

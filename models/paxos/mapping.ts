@@ -23,6 +23,7 @@ import type { Ballot } from '../../impl/paxos/ballot.ts';
 import type { Client } from '../../impl/paxos/client.ts';
 import type { Message } from '../../impl/paxos/message.ts';
 import type { Register } from '../../impl/paxos/register.ts';
+import { cachedBySent } from '../lib/cached.ts';
 import { mapOf } from '../lib/collections.ts';
 import { outcomeIn } from '../lib/step-io.ts';
 
@@ -158,17 +159,10 @@ interface View {
   readonly ballotNumber: (ballot: Ballot) => number;
 }
 
-/** Cached by the list of all messages, which changes with each new message. */
-const views = new WeakMap<readonly unknown[], View>();
-
-function viewOf({ network: { everSent }, protocol: { clients } }: World): View {
-  const known = views.get(everSent);
-  if (known !== undefined) return known;
+const viewOf = cachedBySent(({ network: { everSent }, protocol: { clients } }: World): View => {
   const messages = (everSent as readonly Message[]).filter((message) => message.key === key);
-  const view = viewOn(messages, clients);
-  views.set(everSent, view);
-  return view;
-}
+  return viewOn(messages, clients);
+});
 
 /** How many requests each client has at most, by the number of clients. */
 const requestsMax = [0, 1, 1, 8];

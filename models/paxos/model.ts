@@ -58,7 +58,6 @@ export const model = defineModel({
       skipFactor: 1,
       ...noCollectors,
     }),
-    options: { network: 'copies' },
     workload: allOperations(remembered),
     faults: [...usualFaults, 'disk loss'],
     settings,

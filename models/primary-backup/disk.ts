@@ -13,7 +13,7 @@ import type {
   ReplicaRecord,
   Request,
 } from '../../impl/primary-backup/message.ts';
-import { cached } from '../lib/cached.ts';
+import { cached, cachedBySent, remembered } from '../lib/cached.ts';
 import { mapOf, upTo } from '../lib/collections.ts';
 import type { DiskLost } from './replacement.ts';
 
@@ -60,9 +60,7 @@ export function diskOf(world: World, replica: NodeId): ReplicaDisk {
   const records = recordsOf(world, replica);
   // Empty disks share one array, but the first primary's differs from the others.
   if (records.length === 0) return read(world, replica, records);
-  const disk = disks.get(records) ?? read(world, replica, records);
-  disks.set(records, disk);
-  return disk;
+  return remembered(disks, records, () => read(world, replica, records));
 }
 
 export function recordsOf({ nodes }: World, replica: NodeId): Records {
@@ -151,17 +149,13 @@ export function ackedIn(world: World, epoch: number): number {
   return Math.max(0, ...replies.map(({ position }) => position));
 }
 
-const names = new WeakMap<readonly unknown[], ReadonlyMap<string, string>>();
+const namesIn = cachedBySent((world): ReadonlyMap<string, string> => {
+  const asked = new Set(sent(world, 'Request').map((message) => keyOf(message.request)));
+  return mapOf([...asked], (_, index) => `r${index + 1}`);
+});
 const keyOf = ({ client, number }: Request) => `${client} ${number}`;
 
 /** Requests are named `r1`, `r2` and so on, in the order of their first transmission. */
 export function nameOf(world: World, request: Request): string {
-  const { everSent } = world.network;
-  let known = names.get(everSent);
-  if (known === undefined) {
-    const asked = new Set(sent(world, 'Request').map((message) => keyOf(message.request)));
-    known = mapOf([...asked], (_, index) => `r${index + 1}`);
-    names.set(everSent, known);
-  }
-  return known.get(keyOf(request)) ?? 'r0';
+  return namesIn(world).get(keyOf(request)) ?? 'r0';
 }

@@ -102,9 +102,7 @@ export function actionsIn(context: MappingContext): readonly ActionOf<typeof spe
   const written = recordsIn<ReplicaRecord | CoordinatorRecord>(effects).flatMap((record) =>
     actionsOf(context, record),
   );
-  const replies = messagesIn<Message>(effects).flatMap((message) => {
-    return message.type === 'Reply' ? [message] : [];
-  });
+  const replies = messagesIn<Message>(effects).filter((message) => message.type === 'Reply');
   const length = Math.max(0, ...replies.map(({ position }) => position));
   // A repeated reply acknowledges nothing new.
   const isNew = length > ackedIn(before, replies[0]?.epoch ?? 0);

@@ -11,6 +11,7 @@ import {
   primaryBackup,
 } from '../../impl/primary-backup/primary-backup.ts';
 import type { Replica } from '../../impl/primary-backup/replica.ts';
+import { oneCrash, reliable } from '../lib/refine-faults.ts';
 import { failureMappings } from './failure-mappings.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -40,13 +41,7 @@ const small = (names: readonly string[], options: Partial<PrimaryBackupOptions> 
     registersDisks: false,
     ...options,
   });
-const refined = {
-  options: { network: 'set' },
-  workload: ownNames,
-  faults: [],
-  crashesMax: 0,
-  worldsMax: 20_000,
-} as const;
+const refined = { ...reliable, workload: ownNames, worldsMax: 20_000 } as const;
 
 const assigning =
   (...assigned: readonly string[]) =>
@@ -86,7 +81,6 @@ export const model = defineModel({
     protocol: withPlacer(
       primaryBackup({ replicas, clients, epochMax: 8, logMax: 3, numbersAtOnce: 3 }),
     ),
-    options: { network: 'copies' },
     workload: anything(),
     faults: usualFaults,
     crashesMax: 6,
@@ -137,8 +131,7 @@ export const model = defineModel({
       ...refined,
       config: 'MCPrimaryBackupRefineCrashLarge.cfg',
       protocol: small(['n1', 'n2']),
-      faults: ['crash', 'crash in the middle of a step'],
-      crashesMax: 1,
+      ...oneCrash,
     },
     {
       ...refined,

@@ -19,6 +19,7 @@ import type {
   Plan,
 } from '../../impl/progressive-rollout/message.ts';
 import { cached } from '../lib/cached.ts';
+import { mapOf } from '../lib/collections.ts';
 import { everSent, recordsOf } from '../lib/world.ts';
 import { failsAt, fleetOf } from './scopes.ts';
 
@@ -57,7 +58,7 @@ type Action = ActionOf<typeof spec>;
 export const abstraction = cached((world: World) => {
   const plan = planOf(world);
   const hosts = hostsOf(world);
-  const each = <T>(of: (host: NodeId) => T) => new Map(hosts.map((host) => [host, of(host)]));
+  const each = <T>(of: (host: NodeId) => T) => mapOf(hosts, of);
   return {
     phase: plan?.phase ?? 'steady',
     wave: plan?.wave ?? 1,

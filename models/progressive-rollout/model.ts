@@ -60,7 +60,6 @@ export const model = defineModel({
   replay: {
     config: 'MCRolloutReplay.cfg',
     protocol: protocolFor(replayed),
-    options: { network: 'copies' },
     workload: anything(),
     faults: usualFaults,
     crashesMax: 6,

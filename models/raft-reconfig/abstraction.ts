@@ -15,6 +15,7 @@ import type { Message } from '../../impl/raft/message.ts';
 import type { Node } from '../../impl/raft/node/node-state.ts';
 import { follower, type Server } from '../../impl/raft/server.ts';
 import { lastState, recover } from '../../impl/raft/storage/storage.ts';
+import { remembered } from '../lib/cached.ts';
 import { durableServer, type Fact } from './history.ts';
 import { optionsOf } from './scopes.ts';
 
@@ -54,7 +55,7 @@ export function serverOf(world: World, self: NodeId): Server {
   const { state, disk } = world.nodes.get(self) as NodeWorld;
   if (!isDown(world, self)) return durableServer(state as Node);
   const { servers, voters, log } = optionsOf(world);
-  const durable = cached(onDisk, disk, () => lastState(recover(log, filesOf(crashDisk(disk)))));
+  const durable = remembered(onDisk, disk, () => lastState(recover(log, filesOf(crashDisk(disk)))));
   return follower({ self, servers, voters }, durable);
 }
 const onDisk = new WeakMap<Disk, ReturnType<typeof lastState>>();
@@ -77,7 +78,7 @@ function votesFor({ network }: World, { self, role, currentTerm }: Server): Read
 const noVotes = new Set<NodeId>();
 
 function acknowledged(world: World, { self, servers, role, currentTerm }: Server) {
-  const zeros = cached(noMatches, servers, () => new Map(servers.map((peer) => [peer, 0])));
+  const zeros = remembered(noMatches, servers, () => new Map(servers.map((peer) => [peer, 0])));
   if (role !== 'Leader') return zeros;
   const indexes = new Map(zeros);
   const raise = (peer: NodeId, index: number) =>
@@ -95,7 +96,7 @@ const noMatches = new WeakMap<object, Map<NodeId, number>>();
 /** The entries that the snapshot covers are those of the leader that wrote the last of them. */
 function logOf({ snapshot, log }: Server, ledger: Ledger): readonly unknown[] {
   const covered = ledger.get(snapshot.term)?.log.slice(0, snapshot.index) ?? [];
-  return [...covered, ...log.map((entry) => cached(images, entry, () => entryOf(entry)))];
+  return [...covered, ...log.map((entry) => remembered(images, entry, () => entryOf(entry)))];
 }
 
 function entryOf({ term, configuration }: { term: number; configuration?: Configuration | null }) {
@@ -104,7 +105,7 @@ function entryOf({ term, configuration }: { term: number; configuration?: Config
 
 function configurationOf(configuration: Configuration): unknown {
   const { voters, learners, outgoing } = configuration;
-  return cached(images, configuration, () => ({
+  return remembered(images, configuration, () => ({
     voters: new Set(voters),
     learners: new Set(learners),
     outgoing: new Set(outgoing),
@@ -125,7 +126,10 @@ function ledgerOf(facts: readonly (readonly Fact[])[]): Ledger {
     if (fact.type === 'committed') ledger.set(fact.term, { log, commit: fact.index });
     if (fact.type !== 'appended' || fact.index <= log.length) continue;
     const before = ledger.get(fact.previousTerm)?.log.slice(0, fact.index - 1) ?? [];
-    ledger.set(fact.term, { log: [...before, cached(images, fact, () => entryOf(fact))], commit });
+    ledger.set(fact.term, {
+      log: [...before, remembered(images, fact, () => entryOf(fact))],
+      commit,
+    });
   }
   last = { facts, ledger };
   return ledger;
@@ -133,9 +137,3 @@ function ledgerOf(facts: readonly (readonly Fact[])[]): Ledger {
 
 /** The engine converts only objects that it has not seen before. */
 const images = new WeakMap<object, unknown>();
-
-function cached<K extends object, V>(cache: WeakMap<K, V>, key: K, compute: () => V): V {
-  const value = cache.get(key) ?? compute();
-  cache.set(key, value);
-  return value;
-}

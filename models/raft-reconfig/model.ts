@@ -40,7 +40,7 @@ export const model = defineModel({
   replay: {
     config: 'MCRaftReconfigReplay.cfg',
     protocol: configured(replayedSetting),
-    options: { network: 'copies', sectorBytes },
+    options: { sectorBytes },
     workload: workload(8),
     // Raft's own model has torn writes and crashes within a step, and so has the soak.
     faults: ['loss', 'duplication', 'reordering', 'partition', 'crash'],

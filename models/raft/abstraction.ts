@@ -36,6 +36,7 @@ import {
   withChunk,
 } from '../../impl/raft/snapshots/chunks.ts';
 import { lastState, recover, statesOf } from '../../impl/raft/storage/storage.ts';
+import { cached, cachedBySent, remembered } from '../lib/cached.ts';
 import { mapOf } from '../lib/collections.ts';
 import { optionsOf, type Setting, settingOf } from './scopes.ts';
 
@@ -127,17 +128,13 @@ export function viewOf(world: World, name: NodeId): View {
 }
 
 /** Keyed by setting too, because all clusters share one object for the initial durable state. */
-const crashed = new WeakMap<Setting, WeakMap<Durable, Map<NodeId, Server>>>();
+const crashed = cached((_: Setting) => cached((_: Durable) => new Map<NodeId, Server>()));
 
 function crashedWith(world: World, self: NodeId, durable: Durable): Server {
   const setting = settingOf(world);
-  const ofSetting = crashed.get(setting) ?? new WeakMap<Durable, Map<NodeId, Server>>();
-  crashed.set(setting, ofSetting);
-  const known = ofSetting.get(durable) ?? new Map<NodeId, Server>();
-  ofSetting.set(durable, known);
-  const server = known.get(self) ?? follower({ self, servers: setting.servers }, durable);
-  known.set(self, server);
-  return server;
+  return remembered(crashed(setting)(durable), self, () =>
+    follower({ self, servers: setting.servers }, durable),
+  );
 }
 
 export function durablePart({ currentTerm, votedFor, log, snapshot }: Durable): Durable {
@@ -168,19 +165,6 @@ export function nodeOf({ nodes }: World, name: NodeId): NodeWorld {
   return nodes.get(name) as NodeWorld;
 }
 
-/** The same object for the same object: the engine converts what it has not seen before. */
-function remembered<K, V>(
-  copies: { get(key: K): V | undefined; set(key: K, copy: V): unknown },
-  original: K,
-  convert: () => V,
-): V {
-  let copy = copies.get(original);
-  if (copy === undefined) {
-    copy = convert();
-    copies.set(original, copy);
-  }
-  return copy;
-}
 const copies = new WeakMap<object, unknown>();
 
 function entriesOf(log: readonly Entry[]): unknown {
@@ -236,15 +220,11 @@ function machineOf(setting: Setting, machine: Machine): unknown {
 }
 
 const unseen = new Set(['SnapshotChunk', 'SnapshotChunkResponse', 'Redirect', 'SessionExpired']);
-const sets = new WeakMap<object, unknown>();
 
-function messagesOf(world: World): unknown {
-  const { everSent } = world.network;
-  return remembered(sets, everSent, () => {
-    const seen = (everSent as readonly Message[]).filter(({ type }) => !unseen.has(type));
-    return new Set(seen.map((message) => bodyOf(world, message)));
-  });
-}
+const messagesOf = cachedBySent((world: World): unknown => {
+  const seen = (world.network.everSent as Message[]).filter(({ type }) => !unseen.has(type));
+  return new Set(seen.map((message) => bodyOf(world, message)));
+});
 
 /** A message as the specification has it: broadcasts and clients' messages have no destination. */
 export function bodyOf(world: World, message: Message): unknown {

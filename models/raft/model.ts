@@ -46,7 +46,7 @@ export const model = defineModel({
   replay: {
     config: 'MCRaftReplay.cfg',
     protocol: replayed,
-    options: { network: 'copies', sectorBytes },
+    options: { sectorBytes },
     workload: (world) => [...calls(world), ...transfers(world)],
     faults: [...usualFaults, 'torn write', 'failed sync'],
     settings,

@@ -8,6 +8,7 @@ import {
   type FinishedRun,
   loseAll,
   overtakeIfSent,
+  reboot,
   restart,
   type Scenario,
   scenario,
@@ -74,7 +75,7 @@ export const scenarios: readonly Scenario[] = [
     .expect(outcomes, 'c2 null, c1 waits'),
   scenario('a new leader answers a read once an entry of its own term is committed')
     .from('Ongaro 2014, section 6.4, step 1')
-    .play(ready, put('c1', '1a'), all, crash('s1'), restart('s1'), synced('s1'))
+    .play(ready, put('c1', '1a'), all, reboot('s1'), synced('s1'))
     // s1 has the write, but no longer knows that it is committed.
     .play(timer('s2', 'election'), loseAll, win('s1', 's2'))
     .play(get('c2'), deliver('ClientRequest', 'c2', 's1'), all)

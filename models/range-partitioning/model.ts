@@ -64,7 +64,6 @@ export const model = defineModel({
       giveUpAfter: 1000,
       lookAfter: 20,
     }),
-    options: { network: 'copies' },
     workload: anything,
     faults: usualFaults,
     clock: { share: 0.25 },

@@ -16,6 +16,7 @@ import {
   rangePartitioning,
 } from '../../impl/range-partitioning/range-partitioning.ts';
 import type { ShardMap } from '../../impl/range-partitioning/shard-map.ts';
+import { crashing, reliable } from '../lib/refine-faults.ts';
 import { mapsOf, service, x } from './projection.ts';
 import { splitMergeMapping } from './split-merge-mapping.ts';
 import { merge, move, put, split } from './workload.ts';
@@ -24,18 +25,7 @@ const never = Number.POSITIVE_INFINITY;
 const servers = ['s1', 's2'];
 const pair = { service, servers, clients: ['alice'] };
 
-const reliable = {
-  options: { network: 'set' },
-  faults: [],
-  crashesMax: 0,
-  worldsMax: 60_000,
-} as const;
-const crashing = {
-  ...reliable,
-  faults: ['crash', 'crash in the middle of a step'],
-  crashesMax: 1,
-  crashable: [service, ...servers],
-} as const;
+const anyCrash = { ...crashing, crashable: [service, ...servers] };
 
 /** s1 starts with a value of x. */
 function loaded(options: Partial<RangePartitioningOptions>): Protocol {
@@ -96,13 +86,13 @@ export const refine: RefineScopeDefinition = {
 
 export const refineAlso: readonly RefineScopeDefinition[] = [
   {
-    ...crashing,
+    ...anyCrash,
     config: 'MCRangeMoveRefineGiveUp.cfg',
     protocol: loaded({}),
     workload: oneMove([]),
   },
   {
-    ...crashing,
+    ...anyCrash,
     ...allRanges,
     crashable: ['s1'],
     config: 'MCSplitMergeRefine.cfg',

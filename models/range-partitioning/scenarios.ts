@@ -32,14 +32,11 @@ const write = (node: string, value: Value, key?: string): Moves => [
 ];
 
 /** A move starts, and both servers receive the map. */
-const begin = (from: string, to: string, key?: string): Moves => [
-  move(to, key),
-  work(service, from, to),
-];
+const begin = (from: string, to: string): Moves => [move(to), work(service, from, to)];
 
 /** The range with this epoch moves, from start to commit. */
-const handOver = (from: string, to: string, epoch: number, key?: string): Moves => [
-  ...begin(from, to, key),
+const handOver = (from: string, to: string, epoch: number): Moves => [
+  ...begin(from, to),
   timer(from, `copy ${epoch}`),
   work(service, from, to),
 ];

@@ -11,6 +11,7 @@ import {
   type World,
 } from 'lockstep/model';
 import type { Counted, Message, Take, Tokens } from '../../impl/rate-limiter/message.ts';
+import { mapOf } from '../lib/collections.ts';
 import { answerIn } from './exact.ts';
 import { limiterIn, type Setup, storeIn } from './scopes.ts';
 
@@ -38,8 +39,7 @@ export const mapping = spec.mapping({
   abstraction: (world) => {
     const { limiters, alone } = setupOf<Setup>(world);
     const watched = watchedIn(world);
-    const ofEach = <T>(value: (limiter: string) => T) =>
-      new Map(limiters.map((limiter) => [limiter, value(limiter)]));
+    const ofEach = <T>(value: (limiter: string) => T) => mapOf(limiters, value);
     return {
       spent: ofEach((limiter) => limiterIn(world, limiter)?.spent.get(watched) ?? 0),
       own: ofEach((limiter) => {

@@ -32,7 +32,6 @@ export const model = defineModel({
   replay: {
     config: 'MCSharedLimitReplay.cfg',
     protocol: clusterOf(replayed),
-    options: { network: 'copies' },
     workload,
     faults: [...usualFaults, 'pause'],
     crashesMax: 6,

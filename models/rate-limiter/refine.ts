@@ -1,5 +1,6 @@
 /** The small scopes in which code and specifications are compared exhaustively. */
 import { input, type RefineScopeDefinition } from 'lockstep/model';
+import { reliable } from '../lib/refine-faults.ts';
 import { slidingWindowScope, tokenBucketScope } from './one-node-mapping.ts';
 import { clusterOf, replayed, type Setup } from './scopes.ts';
 import { singleTokens } from './workload.ts';
@@ -18,12 +19,7 @@ const small: Setup = {
 /** Nodes that are given no time count their timers, so that worlds repeat. */
 const byTimers = (setup: Setup) => ({ ...clusterOf(setup), readsClock: false });
 
-const shared = {
-  options: { network: 'set' },
-  worldsMax: 60_000,
-  faults: [],
-  crashesMax: 0,
-} as const;
+const shared = { ...reliable } as const;
 const oneNode = { ...shared, workload: () => [1, 2, 3, 4].map((n) => input('service', n)) };
 
 export const refine: RefineScopeDefinition = {

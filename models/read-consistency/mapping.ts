@@ -43,8 +43,7 @@ const { sent } = messageReaders<Message>();
 export const mapping = spec.mapping({
   strict: true,
   abstraction(world) {
-    const ofClients = (pick: (client: NodeId) => unknown) =>
-      mapOf(world.protocol.clients, (client) => pick(client));
+    const ofClients = (pick: (client: NodeId) => unknown) => mapOf(world.protocol.clients, pick);
     return {
       writes: world.history.filter((entry) => kindOf(world, entry) === 'write').length,
       revision: committedRevision(world),

@@ -57,7 +57,6 @@ export const model = defineModel({
   replay: {
     config: 'MCReadConsistencyReplay.cfg',
     protocol: replayed,
-    options: { network: 'copies' },
     workload: readsAndWrites(keys, 9),
     isRare: (timer) => ['election', 'quorum', 'retry'].includes(timer),
     faults: usualFaults,

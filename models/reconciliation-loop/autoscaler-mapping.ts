@@ -13,10 +13,10 @@ import {
 import type { Autoscaler } from '../../impl/reconciliation-loop/autoscaler.ts';
 import type { Message, Metrics, Write } from '../../impl/reconciliation-loop/message.ts';
 import { groupOf, type Objects } from '../../impl/reconciliation-loop/objects.ts';
+import { cachedPerProtocol } from '../lib/cached.ts';
 import {
   api,
   autoscaler,
-  cached,
   clusterOf,
   revisionsOf,
   scaledName,
@@ -41,7 +41,7 @@ const spec = defineSignature({
 const absent = -1;
 
 /** The revision at which each version began, and its replicas. */
-const versions = cached((revisions: readonly Objects[], world) => {
+const versions = cachedPerProtocol((revisions: readonly Objects[], world) => {
   const starts = [0];
   const history = [absent];
   for (const objects of revisions) {
@@ -72,7 +72,7 @@ function scaleOf({ name, mutation }: Write, world: World) {
   return { version: versionAt(mutation.resourceVersion, world), replicas: mutation.replicas };
 }
 
-const writesOf = cached(
+const writesOf = cachedPerProtocol(
   (messages: readonly Message[], world) =>
     new Set(messages.flatMap((one) => (one.type === 'Write' && scaleOf(one, world)) || [])),
 );

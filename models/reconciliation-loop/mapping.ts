@@ -14,17 +14,9 @@ import {
 import type { Informer } from '../../impl/reconciliation-loop/informer.ts';
 import type { Message, Operation, Write } from '../../impl/reconciliation-loop/message.ts';
 import { type Group, noObjects, type Objects } from '../../impl/reconciliation-loop/objects.ts';
+import { cachedPerProtocol } from '../lib/cached.ts';
 import { messageReaders } from '../lib/step-io.ts';
-import {
-  api,
-  cached,
-  clusterOf,
-  editsIn,
-  revisionsOf,
-  sentIn,
-  stateOf,
-  storeOf,
-} from './scopes.ts';
+import { api, clusterOf, editsIn, revisionsOf, sentIn, stateOf, storeOf } from './scopes.ts';
 
 const { sent } = messageReaders<Message>();
 
@@ -57,9 +49,12 @@ const nodesOf = (world: World): readonly string[] => [api, ...clusterOf(world).c
 
 const noGroup: Group = { set: null, pods: [] };
 
-const groupOf = cached(({ set, pods }: Group) => ({ set: set ?? 'None', pods: new Set(pods) }));
+const groupOf = cachedPerProtocol(({ set, pods }: Group) => ({
+  set: set ?? 'None',
+  pods: new Set(pods),
+}));
 
-const contentOf = cached(({ revision, groups }: Objects, world) => ({
+const contentOf = cachedPerProtocol(({ revision, groups }: Objects, world) => ({
   revision,
   groups: new Map(
     clusterOf(world).names.map((name) => [
@@ -69,16 +64,16 @@ const contentOf = cached(({ revision, groups }: Objects, world) => ({
   ),
 }));
 
-const logOf = cached((revisions: readonly Objects[], world) =>
+const logOf = cachedPerProtocol((revisions: readonly Objects[], world) =>
   revisions.map((objects) => contentOf(objects, world).groups),
 );
 
-const writeOf = cached(({ name, mutation }: Write, world) => {
+const writeOf = cachedPerProtocol(({ name, mutation }: Write, world) => {
   const { resourceVersion: version, ...decision } = { resourceVersion: 0, ...mutation };
   return { name: nameOf(name, world), version, do: decision };
 });
 
-const writesOf = cached((messages: readonly Message[], world) => {
+const writesOf = cachedPerProtocol((messages: readonly Message[], world) => {
   const { controllers } = clusterOf(world);
   return new Set(
     messages.flatMap((one) =>

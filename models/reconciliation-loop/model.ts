@@ -66,7 +66,6 @@ export const model = defineModel({
   replay: {
     config: 'MCReconcilerReplay.cfg',
     protocol: protocolFor(replayed),
-    options: { network: 'copies' },
     workload: workload(5),
     faults: usualFaults,
     clock: { share: 0.3, delay: delayTicks },

@@ -12,6 +12,8 @@ import type { Message } from '../../impl/reconciliation-loop/message.ts';
 import { noObjects, type Objects } from '../../impl/reconciliation-loop/objects.ts';
 import type { LoopSettings } from '../../impl/reconciliation-loop/options.ts';
 import { reconciliationLoop } from '../../impl/reconciliation-loop/reconciliation-loop.ts';
+import { cachedPerProtocol } from '../lib/cached.ts';
+import { type AnyProgram, mapPrograms } from '../lib/programs.ts';
 
 export interface Cluster extends LoopSettings {
   /** The names of the workload: `n1`, `n2` and `n3` in the specification. */
@@ -75,19 +77,14 @@ export function reduced(cluster: Cluster, watchers: readonly string[], resyncs =
       : effect.kind === 'persist';
   const filtered = (step: Step<unknown>) =>
     step && { state: step.state, effects: step.effects.filter(isKept) };
-  const programOf = (node: string): ReturnType<Protocol['program']> => {
-    const { start, receive, input } = whole.program(node);
-
-    return {
-      start: (...all) => filtered(start(...all)),
-      receive: (state, message) => filtered(receive(state, message) as Step<unknown>),
-      input: (state, given) =>
-        filtered((given.type === 'metrics' ? input : receive)?.(state, given) as Step<unknown>),
-    };
-  };
-  const programs = new Map(nodes.map((node) => [node, programOf(node)]));
-  const program = (node: string) => programs.get(node) as ReturnType<Protocol['program']>;
-  return withSetup({ name: whole.name, nodes, clients: [], program }, cluster);
+  const adapted = ({ start, receive, input }: AnyProgram): AnyProgram => ({
+    start: (...all) => filtered(start(...all)),
+    receive: (state, message) => filtered(receive(state, message) as Step<unknown>),
+    input: (state, given) =>
+      filtered((given.type === 'metrics' ? input : receive)?.(state, given) as Step<unknown>),
+  });
+  const part = { name: whole.name, nodes, clients: [], program: whole.program };
+  return withSetup(mapPrograms(part, adapted), cluster);
 }
 
 /** Undefined while the node is down. */
@@ -99,24 +96,12 @@ const recordsOf = ({ nodes }: World) => nodes.get(api)?.records as readonly ApiR
 
 export const sentIn = ({ network }: World) => network.everSent as readonly Message[];
 
-/** Keeps the result for each object, so that its conversion to TLA+ is cached too. */
-export function cached<From extends object, To>(compute: (from: From, world: World) => To) {
-  const caches = new WeakMap<object, WeakMap<From, To>>();
-  return (from: From, world: World): To => {
-    const cache = caches.get(world.protocol) ?? new WeakMap<From, To>();
-    caches.set(world.protocol, cache);
-    const result = cache.get(from) ?? compute(from, world);
-    cache.set(from, result);
-    return result;
-  };
-}
-
 interface Revision extends Objects {
   /** Whether a user or the autoscaler caused it. */
   readonly isEdit: boolean;
 }
 
-const revisions = cached((records: readonly ApiRecord[]) => {
+const revisions = cachedPerProtocol((records: readonly ApiRecord[]) => {
   const all: Revision[] = [];
   for (const { change, answered } of records) {
     if (change === undefined) continue;

@@ -47,7 +47,7 @@ export const model = defineModel({
   replay: {
     config: 'MCRetriesReplay.cfg',
     protocol: clusterOf(replayed),
-    options: { network: 'copies', link },
+    options: { link },
     workload: asks([100, 100, 40]),
     faults: ['loss', 'reordering', 'partition', 'crash', 'crash in the middle of a step'],
     crashesMax: 6,

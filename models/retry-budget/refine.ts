@@ -29,7 +29,7 @@ const losesRequests = (_source: string, _dest: string, type: string): LinkAssump
 const untimed = (setup: Setup) => withStoppedClocks(clusterOf(setup));
 
 const shared = {
-  options: { network: 'copies', link: losesRequests },
+  options: { link: losesRequests },
   protocol: untimed(small),
   faults: ['loss'],
   crashesMax: 0,

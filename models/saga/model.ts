@@ -48,7 +48,6 @@ export const model = defineModel({
   replay: {
     config: 'MCSagaReplay.cfg',
     protocol: replayed,
-    options: { network: 'copies' },
     workload: contending,
     faults: usualFaults,
     clock: { share: 0.25 },

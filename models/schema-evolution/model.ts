@@ -51,7 +51,6 @@ export const model = defineModel({
   replay: {
     config: 'MCOnlineSchemaChangeReplay.cfg',
     protocol: schemaEvolution({ ...nodes, servers: ['s1', 's2', 's3'], numbersAtOnce: 2 }),
-    options: { network: 'copies' },
     workload: anything(),
     faults: usualFaults,
     crashesMax: 6,

@@ -32,7 +32,7 @@ type Action = ActionOf<typeof spec>;
 export const mapping = spec.mapping({
   strict: true,
   abstraction: (world) => {
-    const ofEach = <T>(value: (h: NodeId) => T) => mapOf(hostsIn(world), (h) => value(h));
+    const ofEach = <T>(value: (h: NodeId) => T) => mapOf(hostsIn(world), value);
     const { last, totals } = collectorOf(world);
     return {
       counted: ofEach((h) => countedBy(world, h)),

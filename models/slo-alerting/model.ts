@@ -39,7 +39,6 @@ export const model = defineModel({
   replay: {
     config: 'MCMetricsPipelineReplay.cfg',
     protocol: protocolFor(fixed),
-    options: { network: 'copies' },
     workload: anything,
     faults: usualFaults,
     crashesMax: 5,

@@ -37,10 +37,7 @@ export const model = defineModel({
     config: 'MCSnapshotIsolationCodeReplay.cfg',
     protocol: replayed,
     // Connections: in order, and once; they break, also while both ends are up.
-    options: {
-      network: 'copies',
-      link: () => ({ order: 'fifo', lossy: true, duplicating: false }),
-    },
+    options: { link: () => ({ order: 'fifo', lossy: true, duplicating: false }) },
     workload: sessions,
     faults: ['loss', 'crash', 'crash in the middle of a step'],
     crashesMax: 3,

@@ -67,7 +67,6 @@ export const model = defineModel({
   replay: {
     config: 'MCTcpStreamReplay.cfg',
     protocol: three,
-    options: { network: 'copies' },
     workload: anything,
     faults: [...usualFaults, 'clock drift', 'pause'],
     clock: { share: 0.25, delay: 100, drift: 0.05, pause: 2_000 },

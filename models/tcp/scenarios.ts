@@ -17,8 +17,7 @@ import { keyOf } from '../../impl/tcp/host.ts';
 import type { Operation } from '../../impl/tcp/user.ts';
 import { close, connect, controlled, listen, read, write } from './workload.ts';
 
-const rtoExpires = (node: string, peer: string, port = 1) =>
-  timer(node, `again ${keyOf({ peer, port })}`);
+const rtoExpires = (node: string, peer: string) => timer(node, `again ${keyOf({ peer, port: 1 })}`);
 const handshake = arrive('Syn alice', 'SynAck bob', 'Ack alice bob');
 const connected = [listen('bob', 'alice'), connect('alice', 'bob'), ...handshake];
 /** On port 2, which may be opened repeatedly. */

@@ -4,6 +4,7 @@
  */
 import type { World } from 'lockstep/model';
 import type { ClientHello, Handshake, Message, ServerHello } from '../../impl/tls/message.ts';
+import { cachedBySent } from '../lib/cached.ts';
 import { genuineIn, sentIn } from './attacker.ts';
 import { partsOfRecord, publicKey, secretIn, symbolic } from './symbolic.ts';
 
@@ -25,14 +26,7 @@ interface Handshakes {
   readonly finished: ReadonlySet<number>;
 }
 
-const known = new WeakMap<readonly unknown[], Handshakes>();
-
-export function handshakesIn(world: World): Handshakes {
-  const { everSent } = world.network;
-  const found = known.get(everSent) ?? handshakesOf(world);
-  known.set(everSent, found);
-  return found;
-}
+export const handshakesIn = cachedBySent(handshakesOf);
 
 function handshakesOf(world: World): Handshakes {
   const genuine = genuineIn(world);

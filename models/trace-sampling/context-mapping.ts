@@ -16,6 +16,7 @@ import {
   type Message,
   storeNode,
 } from '../../impl/trace-sampling/message.ts';
+import { cached, cachedBySent } from '../lib/cached.ts';
 import { messagesIn } from '../lib/step-io.ts';
 import { type Carried, carriedBy } from './headers.ts';
 import { allOf, numberOf } from './requests.ts';
@@ -41,25 +42,17 @@ interface Names {
   readonly spans: Map<string | null, number>;
 }
 
-const ofJob = new WeakMap<Job, Carried>();
-
-function carriedIn(job: Job): Carried {
-  const carried = ofJob.get(job) ??
-    carriedBy(job.headers) ?? { traceId: '', parentId: '', flags: 0, members: [] };
-  ofJob.set(job, carried);
-  return carried;
-}
+const carriedIn = cached(
+  (job: Job): Carried =>
+    carriedBy(job.headers) ?? { traceId: '', parentId: '', flags: 0, members: [] },
+);
 
 function jobsIn(message: Message): readonly Job[] {
   if (message.type === 'Deliver') return message.items;
   return 'job' in message ? [message.job] : [];
 }
 
-const namesBySent = new WeakMap<object, Names>();
-
-export function namesIn({ network: { everSent } }: World): Names {
-  const known = namesBySent.get(everSent);
-  if (known !== undefined) return known;
+export const namesIn = cachedBySent(({ network: { everSent } }: World): Names => {
   const names: Names = { traces: new Map(), spans: new Map() };
   for (const message of everSent as readonly Message[]) {
     if (!('job' in message)) continue;
@@ -73,9 +66,8 @@ export function namesIn({ network: { everSent } }: World): Names {
       tree: [1, ...allOf(job.work).map(numberOf)],
     });
   }
-  namesBySent.set(everSent, names);
   return names;
-}
+});
 
 function contextOf({ traces, spans }: Names, job: Job) {
   const { traceId, parentId, flags, members } = carriedIn(job);
@@ -100,7 +92,7 @@ function exportsIn({ traces, spans }: Names, message: Message) {
 /**
  * The three sets depend only on the messages with jobs and spans, which most steps do not add to.
  */
-function setsOf(world: World) {
+const setsOf = cachedBySent((world: World) => {
   const names = namesIn(world);
   const sets = { calls: new Set<object>(), queued: new Set<object>(), exported: new Set<object>() };
   for (const message of world.network.everSent as readonly Message[]) {
@@ -113,7 +105,7 @@ function setsOf(world: World) {
     for (const span of exportsIn(names, message)) sets.exported.add(shared(span));
   }
   return sets;
-}
+});
 
 /** The harness converts an object that it has seen only once. There are few distinct records. */
 const records = new Map<string, object>();
@@ -126,8 +118,6 @@ function shared(record: object): object {
   return records.get(key) as object;
 }
 
-const setsBySent = new WeakMap<object, ReturnType<typeof setsOf>>();
-
 function membersOf({ nodes, protocol }: World): readonly string[] {
   const { state, records: stored = [] } = nodes.get(gatewayNode) ?? {};
   const { members } = (state ?? stored.at(-1) ?? {}) as Partial<Members>;
@@ -136,11 +126,7 @@ function membersOf({ nodes, protocol }: World): readonly string[] {
 
 export const contextMapping = spec.mapping({
   strict: true,
-  abstraction(world) {
-    const sets = setsBySent.get(world.network.everSent) ?? setsOf(world);
-    setsBySent.set(world.network.everSent, sets);
-    return { members: new Set(membersOf(world)), ...sets };
-  },
+  abstraction: (world) => ({ members: new Set(membersOf(world)), ...setsOf(world) }),
   actions: {
     deliver: sends,
     timer: sends,

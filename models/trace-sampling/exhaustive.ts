@@ -30,11 +30,10 @@ import {
 } from '../../impl/trace-sampling/message.ts';
 import type { Tracer } from '../../impl/trace-sampling/spans.ts';
 import { placesEach } from '../../impl/trace-sampling/trace-sampling.ts';
+import { type AnyProgram, mapPrograms } from '../lib/programs.ts';
 import { contextMapping, namesIn } from './context-mapping.ts';
 import { traceIdFor, traceparentOf, workOf } from './requests.ts';
 import { clusterOf, fixed, type Setting } from './settings.ts';
-
-type AnyProgram = ReturnType<Protocol['program']>;
 
 /**
  * The same entries in the same order, with positions from 0. Otherwise equal states would differ.
@@ -58,8 +57,7 @@ function part(
   const protocol = clusterOf(setting);
   const isKept = (effect: Effect): boolean =>
     effect.kind === 'send' ? nodes.includes(effect.message.dest) : effect.kind !== 'persist';
-  const programOf = (node: string): AnyProgram => {
-    const own = protocol.program(node);
+  const adapted = (own: AnyProgram, node: string): AnyProgram => {
     const kept = (step: Step<unknown> | undefined) =>
       step && { state: after(step.state as never, node), effects: step.effects.filter(isKept) };
     return {
@@ -70,9 +68,7 @@ function part(
         kept('dest' in given ? own.receive(state, given, now) : own.input?.(state, given, now)),
     };
   };
-  const programs = new Map(nodes.map((node) => [node, programOf(node)]));
-  const program = (node: string) => programs.get(node) as AnyProgram;
-  return { ...protocol, nodes, clients: [], program, validateInput: () => undefined };
+  return mapPrograms({ ...protocol, nodes, clients: [], validateInput: () => undefined }, adapted);
 }
 
 const small = { ...fixed, tailPercent: 0, bufferMax: 2, outboxMax: 2, attemptsMax: 1 };

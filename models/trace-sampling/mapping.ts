@@ -13,6 +13,7 @@ import {
 import type { Collector } from '../../impl/trace-sampling/collector.ts';
 import { oldestFirst } from '../../impl/trace-sampling/fifo-map.ts';
 import { type Message, type Span, storeNode } from '../../impl/trace-sampling/message.ts';
+import { cached } from '../lib/cached.ts';
 import { namesIn } from './context-mapping.ts';
 import { matches, numberOf } from './requests.ts';
 import { settingOf } from './settings.ts';
@@ -35,21 +36,16 @@ const spanOf = (world: World, span: Span) => ({
   matches: matches(settingOf(world), span),
 });
 
-function stateOf(world: World, { buffer, decisions, outboxes }: Collector) {
-  return {
-    buffer: oldestFirst(buffer).map(([id, spans]) => ({
-      trace: traceOf(world, id),
-      spans: spans.map((span) => spanOf(world, span)),
-    })),
-    cache: new Set(
-      oldestFirst(decisions).map(([id, keep]) => ({ trace: traceOf(world, id), keep })),
-    ),
-    outbox: (outboxes.get(storeNode)?.items ?? []).map((span) => spanOf(world, span)),
-  };
-}
+const stateOf = cached(({ buffer, decisions, outboxes }: Collector, world: World) => ({
+  buffer: oldestFirst(buffer).map(([id, spans]) => ({
+    trace: traceOf(world, id),
+    spans: spans.map((span) => spanOf(world, span)),
+  })),
+  cache: new Set(oldestFirst(decisions).map(([id, keep]) => ({ trace: traceOf(world, id), keep }))),
+  outbox: (outboxes.get(storeNode)?.items ?? []).map((span) => spanOf(world, span)),
+}));
 
 const empty = { buffer: [], cache: new Set<never>(), outbox: [] };
-const known = new WeakMap<Collector, ReturnType<typeof stateOf>>();
 
 export const mapping = spec.mapping({
   strict: true,
@@ -57,9 +53,7 @@ export const mapping = spec.mapping({
     const names = world.nodes.size === 1 ? world.protocol.nodes : collectors;
     const states = names.map((name) => {
       const collector = world.nodes.get(name)?.state as Collector | undefined;
-      if (collector === undefined) return [name, empty] as const;
-      if (!known.has(collector)) known.set(collector, stateOf(world, collector));
-      return [name, known.get(collector) ?? empty] as const;
+      return [name, collector === undefined ? empty : stateOf(collector, world)] as const;
     });
     const of = (field: keyof typeof empty) =>
       new Map(states.map(([name, state]) => [name, state[field]]));

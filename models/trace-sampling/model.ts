@@ -50,7 +50,6 @@ export const model = defineModel({
     config: 'MCTailSamplingReplay.cfg',
     protocol: clusterOf(fixed),
     options: {
-      network: 'copies',
       // A client's request travels over a connection. A copy of it would be another request.
       link: (_source, _dest, type) => ({
         order: 'any',

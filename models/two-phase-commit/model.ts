@@ -72,7 +72,6 @@ export const model = defineModel({
   replay: {
     config: 'MCTwoPhaseCommitReplay.cfg',
     protocol: twoPhaseCommit(replayed),
-    options: { network: 'copies' },
     workload: workload(replayed, replayedBounds),
     faults: usualFaults,
     // Only the histories with a setting run on a clock.

@@ -1,6 +1,7 @@
 /** Two-phase locking: the scopes and the minimum evidence. */
 
 import { defineModel } from 'lockstep/model';
+import { crashing } from '../lib/refine-faults.ts';
 import { incarnationMapping } from './incarnation-mapping.ts';
 import { isolation } from './isolation.ts';
 import { lesson } from './lesson.ts';
@@ -55,10 +56,7 @@ export const model = defineModel({
     config: 'MCTwoPhaseLockingCodeReplay.cfg',
     protocol: replayed,
     // Connections: in order, and once; they break, also while both ends are up.
-    options: {
-      network: 'copies',
-      link: () => ({ order: 'fifo', lossy: true, duplicating: false }),
-    },
+    options: { link: () => ({ order: 'fifo', lossy: true, duplicating: false }) },
     workload: clients,
     faults: ['loss', 'crash', 'crash in the middle of a step'],
     crashesMax: 3,
@@ -71,12 +69,10 @@ export const model = defineModel({
   },
   requiredSteps: 'fair',
   refine: {
+    ...crashing,
     config: 'MCTwoPhaseLockingCodeRefine.cfg',
     protocol: refined,
-    options: { network: 'set' },
     workload: requests,
-    faults: ['crash', 'crash in the middle of a step'],
-    crashesMax: 1,
     worldsMax: 10_000,
   },
   refineAlso: [

@@ -16,6 +16,7 @@ import { type Message, storeName } from '../../impl/lib/transactions/message.ts'
 import { sessionOf, txOf } from '../../impl/lib/transactions/names.ts';
 import { type Lock, noLocks } from '../../impl/two-phase-locking/locks.ts';
 import type { Store } from '../../impl/two-phase-locking/store.ts';
+import { mapOf } from '../lib/collections.ts';
 import { keysIn, lockOn, missingLocks, storeNode } from './mapping.ts';
 import { settingOf } from './scopes.ts';
 
@@ -28,8 +29,7 @@ export const woundWaitMapping = defineMapping({
     const store = storeOf(world);
     const locks = store?.locks ?? noLocks;
     const txIn = (session: string) => txOf(session, store?.sessions.get(session)?.number ?? 0);
-    const perSession = <T>(value: (session: string) => T) =>
-      new Map(sessions.map((session) => [session, value(session)]));
+    const perSession = <T>(value: (session: string) => T) => mapOf(sessions, value);
     const locked = (mode: Lock['mode']) =>
       perSession(
         (session) => new Set(keys.filter((key) => lockOn(locks, txIn(session), key) === mode)),

@@ -52,7 +52,7 @@ export const model = defineModel({
   replay: {
     config: 'MCWriteAheadLogReplay.cfg',
     protocol: replayed,
-    options: { network: 'copies', sectorBytes },
+    options: { sectorBytes },
     workload: sessions,
     faults: [
       'loss',

@@ -16,6 +16,8 @@ import type { Config } from '../../impl/config-distribution/config.ts';
 import type { Message, StoredObject } from '../../impl/config-distribution/message.ts';
 import type { ProxyState } from '../../impl/config-distribution/proxy.ts';
 import type { Store } from '../../impl/config-distribution/store.ts';
+import { cachedPerProtocol } from '../lib/cached.ts';
+import { mapOf, sumOf } from '../lib/collections.ts';
 import { bytesOf, clusterOf, control, recordsOf, stateOf } from './scopes.ts';
 
 const spec = defineSignature({
@@ -46,18 +48,6 @@ const spec = defineSignature({
   },
 });
 
-/** Keeps the result for each object, so that its conversion to TLA+ is cached too. */
-function cached<From extends object, To>(compute: (from: From, world: World) => To) {
-  const caches = new WeakMap<object, WeakMap<From, To>>();
-  return (from: From, world: World): To => {
-    const cache = caches.get(world.protocol) ?? new WeakMap<From, To>();
-    caches.set(world.protocol, cache);
-    const result = cache.get(from) ?? compute(from, world);
-    cache.set(from, result);
-    return result;
-  };
-}
-
 function configOf(entries: Config['entries'], world: World): ReadonlyMap<string, string> {
   const { keys } = clusterOf(world);
   return new Map(keys.map((key, at) => [`k${at + 1}`, entries.get(key)?.slice(0, 1) ?? 'None']));
@@ -65,21 +55,21 @@ function configOf(entries: Config['entries'], world: World): ReadonlyMap<string,
 
 const nothing: Config = { version: 0, entries: new Map() };
 
-const versionOf = cached(({ version, entries }: Config, world) => ({
+const versionOf = cachedPerProtocol(({ version, entries }: Config, world) => ({
   version,
   config: configOf(entries, world),
 }));
 
-const publishedOf = cached((records: readonly Config[], world) =>
+const publishedOf = cachedPerProtocol((records: readonly Config[], world) =>
   records.map((record) => versionOf(record, world).config),
 );
 
-const uploadOf = cached(({ file }: StoredObject, world) => {
+const uploadOf = cachedPerProtocol(({ file }: StoredObject, world) => {
   const [version, entries] = JSON.parse(file.slice(file.indexOf('[')));
   return { version, config: configOf(new Map(entries), world), size: bytesOf(file), intact: true };
 });
 
-const uploadsOf = cached((sent: readonly Message[], world) => {
+const uploadsOf = cachedPerProtocol((sent: readonly Message[], world) => {
   const puts = sent.filter((message) => message.type === 'Put');
   return new Map(puts.map((put) => [put.file, uploadOf(put, world)]));
 });
@@ -95,12 +85,14 @@ function snapshotOf({ version, file }: StoredObject, world: World) {
 }
 
 /** The store's records have the version of a corrupt file. */
-const responseOf = cached(({ source, dest, file }: Message & { type: 'Snapshot' }, world) => {
-  const record = recordsOf<StoredObject>(world, source).find((one) => one.file === file);
-  return { dest, snapshot: snapshotOf(record ?? { version: 0, file }, world) };
-});
+const responseOf = cachedPerProtocol(
+  ({ source, dest, file }: Message & { type: 'Snapshot' }, world) => {
+    const record = recordsOf<StoredObject>(world, source).find((one) => one.file === file);
+    return { dest, snapshot: snapshotOf(record ?? { version: 0, file }, world) };
+  },
+);
 
-const messagesOf = cached((sent: readonly Message[], world) => ({
+const messagesOf = cachedPerProtocol((sent: readonly Message[], world) => ({
   uploads: new Set(uploadsOf(sent, world).values()),
   responses: new Set(
     sent.flatMap((one) => (one.type === 'Snapshot' ? responseOf(one, world) : [])),
@@ -124,19 +116,19 @@ export const mapping = spec.mapping({
     const { stores, proxies, mode } = clusterOf(world);
     const records = recordsOf<Config>(world, control);
     const byProxy = (pick: (proxy: string) => Config | undefined) =>
-      new Map(proxies.map((proxy) => [proxy, versionOf(pick(proxy) ?? nothing, world)]));
+      mapOf(proxies, (proxy) => versionOf(pick(proxy) ?? nothing, world));
     const nodes = [...world.nodes];
     const pushed = mode === 'deltas' ? records : sentIn(world).filter((m) => m.type === 'Delta');
     return {
       published: publishedOf(records, world),
       deltas: new Set(pushed.map(({ version }) => version)),
       ...messagesOf(sentIn(world), world),
-      stored: new Map(stores.map((store) => [store, storedOf(world, store)])),
+      stored: mapOf(stores, (store) => storedOf(world, store)),
       seen: byProxy((proxy) => stateOf<ProxyState>(world, proxy)?.seen),
       applied: byProxy((proxy) => stateOf<ProxyState>(world, proxy)?.applied),
       lkg: byProxy((proxy) => recordsOf<Config>(world, proxy).at(-1)),
       up: new Set(nodes.flatMap(([node, { up }]) => (up ? node : []))),
-      crashes: nodes.reduce((sum, [, { crashes }]) => sum + crashes, 0),
+      crashes: sumOf(nodes, ([, { crashes }]) => crashes),
       corruptions: corruptionsIn(world),
     };
   },

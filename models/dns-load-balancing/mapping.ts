@@ -21,6 +21,7 @@ import type { Planner } from '../../impl/dns-load-balancing/planner.ts';
 import { recoverZone, type Zone, type ZoneRecord } from '../../impl/dns-load-balancing/zone.ts';
 import type { DnsRecord } from '../../impl/dns-resolution/message.ts';
 import { cached } from '../lib/cached.ts';
+import { mapOf, sumOf } from '../lib/collections.ts';
 import { messageReaders } from '../lib/step-io.ts';
 import { settingsIn, stateOf } from './cluster.ts';
 
@@ -105,9 +106,6 @@ function queried(world: World, client: string): string | undefined {
   return settingsIn(world).names.includes(open.name) ? open.name : undefined;
 }
 
-const mapOf = <Value>(keys: readonly string[], value: (key: string) => Value) =>
-  new Map(keys.map((key) => [key, value(key)]));
-
 export const mapping = spec.mapping({
   strict: true,
   abstraction(world) {
@@ -133,10 +131,7 @@ export const mapping = spec.mapping({
       cache: mapOf(clients, (client) =>
         mapOf(names, (name) => planOf(stateOf<Client>(world, client)?.cache.get(name) ?? noPlan)),
       ),
-      crashes: [...enactors, ...clients].reduce(
-        (sum, node) => sum + (world.nodes.get(node)?.crashes ?? 0),
-        0,
-      ),
+      crashes: sumOf([...enactors, ...clients], (node) => world.nodes.get(node)?.crashes ?? 0),
     };
   },
   actions: {

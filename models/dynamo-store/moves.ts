@@ -1,10 +1,8 @@
 /** Short names for the moves of scenarios with quorums, and the outcome of a run in one line. */
-import type { Envelope, Event, FinishedRun, Move, Moves } from 'lockstep/model';
+import { call, type Envelope, type FinishedRun, type Move, type Moves } from 'lockstep/model';
 import type { Found } from '../../impl/dynamo-store/entry.ts';
 import type { Operation } from '../../impl/dynamo-store/message.ts';
 
-export const crash = (node: string): Event => ({ type: 'crash', node });
-export const timer = (node: string, name: string): Event => ({ type: 'timer', node, timer: name });
 export const settle = 'settle' as const;
 
 /** The last message of each type between two nodes, one after the other: `Read bob n2`. */
@@ -59,5 +57,5 @@ export const replace =
         : [],
     );
     const context = found.at(-1)?.context ?? {};
-    return [{ type: 'call', node: client, operation: { type: 'put', key, value, context } }];
+    return [call(client, { type: 'put', key, value, context })];
   };

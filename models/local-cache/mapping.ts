@@ -17,8 +17,10 @@ import type { Committed } from '../../impl/local-cache/database.ts';
 import type { Entry, Lru } from '../../impl/local-cache/lru.ts';
 import type { Message, MessageOf, Value, Write } from '../../impl/local-cache/message.ts';
 import { failed, type Process } from '../../impl/local-cache/process-state.ts';
+import { cachedBySent } from '../lib/cached.ts';
 import { messageReaders } from '../lib/step-io.ts';
 import { uninterrupted } from '../lib/whole-step.ts';
+import { recordsOf, stateOf } from '../lib/world.ts';
 import { type Counted, database, type Setup, watched } from './scopes.ts';
 
 const spec = defineSignature({
@@ -59,9 +61,8 @@ type Action = ActionOf<typeof spec>;
 
 const { sent } = messageReaders<Message>();
 
-export const processIn = (world: World) => world.nodes.get(watched)?.state as Process | undefined;
-const recordsIn = (world: World) =>
-  (world.nodes.get(database)?.records ?? []) as readonly Committed[];
+export const processIn = (world: World) => stateOf<Process>(world, watched);
+const recordsIn = (world: World) => recordsOf<Committed>(world, database);
 
 const keyOf = (world: World, key: string): number => setupOf<Setup>(world).keys.indexOf(key) + 1;
 const numberOf = (value: Value | typeof failed): Value => (value === failed ? -1 : (value ?? 0));
@@ -87,12 +88,8 @@ interface Traffic {
   readonly idOf: (number: number | undefined) => number;
 }
 
-const known = new WeakMap<object, Traffic>();
-
-export function trafficOf(world: World): Traffic {
+export const trafficOf = cachedBySent((world: World): Traffic => {
   const everSent = world.network.everSent as readonly Message[];
-  const cached = known.get(everSent);
-  if (cached !== undefined) return cached;
   const own = everSent.filter(
     (one): one is MessageOf<'Load' | 'Store'> =>
       one.source === watched && ['Load', 'Store'].includes(one.type),
@@ -108,10 +105,8 @@ export function trafficOf(world: World): Traffic {
       ? [{ id: idOf(one.number), value: numberOf(one.value) }]
       : [],
   );
-  const traffic = { requests, rows: new Set(rows), idOf };
-  known.set(everSent, traffic);
-  return traffic;
-}
+  return { requests, rows: new Set(rows), idOf };
+});
 
 export const writesElsewhere = (world: World): readonly Write[] =>
   recordsIn(world).flatMap(({ batch, writes }) => (batch?.writer === watched ? [] : writes));

@@ -23,6 +23,8 @@ import type { Ballot } from '../../impl/paxos/ballot.ts';
 import type { Client } from '../../impl/paxos/client.ts';
 import type { Message } from '../../impl/paxos/message.ts';
 import type { Register } from '../../impl/paxos/register.ts';
+import { cachedBySent } from '../lib/cached.ts';
+import { mapOf } from '../lib/collections.ts';
 import { outcomeIn } from '../lib/step-io.ts';
 
 /** The register of the specification. */
@@ -48,12 +50,7 @@ export const mapping = spec.mapping({
   abstraction: (world) => {
     const { begun, proposed, reported } = viewOf(world);
     const ofAcceptors = <T>(pick: (own: Reported) => T) =>
-      new Map(
-        acceptorsOf(world).map((acceptor) => [
-          acceptor,
-          pick(reported.get(acceptor) ?? nothingReported),
-        ]),
-      );
+      mapOf(acceptorsOf(world), (acceptor) => pick(reported.get(acceptor) ?? nothingReported));
     return {
       begun,
       promised: ofAcceptors(({ promised }) => promised),
@@ -162,24 +159,17 @@ interface View {
   readonly ballotNumber: (ballot: Ballot) => number;
 }
 
-/** Cached by the list of all messages, which changes with each new message. */
-const views = new WeakMap<readonly unknown[], View>();
-
-function viewOf({ network: { everSent }, protocol: { clients } }: World): View {
-  const known = views.get(everSent);
-  if (known !== undefined) return known;
+const viewOf = cachedBySent(({ network: { everSent }, protocol: { clients } }: World): View => {
   const messages = (everSent as readonly Message[]).filter((message) => message.key === key);
-  const view = viewOn(messages, clients);
-  views.set(everSent, view);
-  return view;
-}
+  return viewOn(messages, clients);
+});
 
 /** How many requests each client has at most, by the number of clients. */
 const requestsMax = [0, 1, 1, 8];
 
 function viewOn(messages: readonly Message[], clients: readonly NodeId[]): View {
   const eachMax = requestsMax[clients.length] ?? 0;
-  const numbers = new Map(clients.map((client) => [client, [] as number[]]));
+  const numbers = mapOf(clients, () => [] as number[]);
   /** The clients in their order, and the requests of each in the order in which they were begun. */
   const requestNumber = ({ client, number }: Pick<Ballot, 'client' | 'number'>) =>
     clients.indexOf(client) * eachMax + (numbers.get(client)?.indexOf(number) ?? 0);

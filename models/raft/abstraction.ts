@@ -36,13 +36,15 @@ import {
   withChunk,
 } from '../../impl/raft/snapshots/chunks.ts';
 import { lastState, recover, statesOf } from '../../impl/raft/storage/storage.ts';
+import { cached, cachedBySent, remembered } from '../lib/cached.ts';
+import { mapOf } from '../lib/collections.ts';
 import { optionsOf, type Setting, settingOf } from './scopes.ts';
 
 export function abstraction(world: World): Readonly<Record<string, unknown>> {
   const { servers, clients } = settingOf(world);
   const shares = servers.map((name) => shareOf(world, viewOf(world, name)));
   const ofClient = (pick: (client: Pick<Client, 'number' | 'open'>) => unknown) =>
-    new Map(clients.map((name) => [name, pick(clientOf(nodeOf(world, name)))]));
+    mapOf(clients, (name) => pick(clientOf(nodeOf(world, name))));
   const ofServer = (pick: (share: Share) => unknown) => {
     const images = new Map<NodeId, unknown>();
     for (let i = 0; i < servers.length; i++)
@@ -88,7 +90,7 @@ function shareOf(world: World, { isUp, server }: View): Share {
     const copy = (name: string, original: object, convert: () => unknown) =>
       remembered(copiesIn(setting, name), original, convert);
     const ofPeer = (indexes: Server['nextIndex'], first: number) =>
-      new Map(servers.map((peer) => [peer, indexes[peer] ?? first]));
+      mapOf(servers, (peer) => indexes[peer] ?? first);
     return {
       currentTerm: server.currentTerm,
       votedFor: server.votedFor ?? 'Nil',
@@ -126,17 +128,13 @@ export function viewOf(world: World, name: NodeId): View {
 }
 
 /** Keyed by setting too, because all clusters share one object for the initial durable state. */
-const crashed = new WeakMap<Setting, WeakMap<Durable, Map<NodeId, Server>>>();
+const crashed = cached((_: Setting) => cached((_: Durable) => new Map<NodeId, Server>()));
 
 function crashedWith(world: World, self: NodeId, durable: Durable): Server {
   const setting = settingOf(world);
-  const ofSetting = crashed.get(setting) ?? new WeakMap<Durable, Map<NodeId, Server>>();
-  crashed.set(setting, ofSetting);
-  const known = ofSetting.get(durable) ?? new Map<NodeId, Server>();
-  ofSetting.set(durable, known);
-  const server = known.get(self) ?? follower({ self, servers: setting.servers }, durable);
-  known.set(self, server);
-  return server;
+  return remembered(crashed(setting)(durable), self, () =>
+    follower({ self, servers: setting.servers }, durable),
+  );
 }
 
 export function durablePart({ currentTerm, votedFor, log, snapshot }: Durable): Durable {
@@ -167,19 +165,6 @@ export function nodeOf({ nodes }: World, name: NodeId): NodeWorld {
   return nodes.get(name) as NodeWorld;
 }
 
-/** The same object for the same object: the engine converts what it has not seen before. */
-function remembered<K, V>(
-  copies: { get(key: K): V | undefined; set(key: K, copy: V): unknown },
-  original: K,
-  convert: () => V,
-): V {
-  let copy = copies.get(original);
-  if (copy === undefined) {
-    copy = convert();
-    copies.set(original, copy);
-  }
-  return copy;
-}
 const copies = new WeakMap<object, unknown>();
 
 function entriesOf(log: readonly Entry[]): unknown {
@@ -224,7 +209,7 @@ function copiesIn(setting: Setting, kind: string): WeakMap<object, unknown> {
 function machineOf(setting: Setting, machine: Machine): unknown {
   const { keys, clients } = setting;
   return remembered(copiesIn(setting, 'machine'), machine, () => ({
-    store: new Map(keys.map((key) => [key, machine.store.get(key) ?? 'Nil'])),
+    store: mapOf(keys, (key) => machine.store.get(key) ?? 'Nil'),
     sessions: new Map(
       clients.map((client) => {
         const { number, answer } = machine.sessions.get(client) ?? { number: 0, answer: null };
@@ -235,15 +220,11 @@ function machineOf(setting: Setting, machine: Machine): unknown {
 }
 
 const unseen = new Set(['SnapshotChunk', 'SnapshotChunkResponse', 'Redirect', 'SessionExpired']);
-const sets = new WeakMap<object, unknown>();
 
-function messagesOf(world: World): unknown {
-  const { everSent } = world.network;
-  return remembered(sets, everSent, () => {
-    const seen = (everSent as readonly Message[]).filter(({ type }) => !unseen.has(type));
-    return new Set(seen.map((message) => bodyOf(world, message)));
-  });
-}
+const messagesOf = cachedBySent((world: World): unknown => {
+  const seen = (world.network.everSent as Message[]).filter(({ type }) => !unseen.has(type));
+  return new Set(seen.map((message) => bodyOf(world, message)));
+});
 
 /** A message as the specification has it: broadcasts and clients' messages have no destination. */
 export function bodyOf(world: World, message: Message): unknown {

@@ -139,24 +139,25 @@ const verifiesChecksums = stepProperty<Partial<FrontEnd>>(
   },
 );
 
+const writtenIn = ({ before, after }: Record<'before' | 'after', FrontEnd | undefined>) =>
+  after?.upload?.written.slice(before?.upload?.written.length) ?? [];
+
 function durability({ copies }: Cluster): StepProperty {
   return stepProperty<FrontEnd>(
     'a block that an upload counts as written has a durable record on `copies` nodes, unless it was collected',
-    ({ node, before, after }) =>
-      isFrontEnd(node) &&
-      (after.upload?.written.length ?? 0) > (before.upload?.written.length ?? 0),
-    ({ after, world }) => {
-      const { extent, checksum } = after.upload?.written.at(-1) ?? {};
-      const records = [...world.nodes]
-        .filter(([name]) => isExtentNode(name))
-        .map(([, node]) =>
-          (node.records as readonly ReplicaRecord[]).filter((record) => record.extent === extent),
+    (step) => isFrontEnd(step.node) && writtenIn(step).length > 0,
+    (step) =>
+      writtenIn(step).every(({ extent, checksum }) => {
+        const records = [...step.world.nodes]
+          .filter(([name]) => isExtentNode(name))
+          .map(([, node]) =>
+            (node.records as readonly ReplicaRecord[]).filter((record) => record.extent === extent),
+          );
+        const holders = records.filter((own) =>
+          own.some((record) => record.type === 'block' && record.checksum === checksum),
         );
-      const holders = records.filter((own) =>
-        own.some((record) => record.type === 'block' && record.checksum === checksum),
-      );
-      return holders.length >= copies || records.flat().some(({ type }) => type === 'drop');
-    },
+        return holders.length >= copies || records.flat().some(({ type }) => type === 'drop');
+      }),
   );
 }
 
@@ -321,7 +322,7 @@ export const checks = (cluster: Cluster): NodeChecks => ({
       appliesTo: (_, node) => isFrontEnd(node),
       pending: ({ upload, download }) =>
         download !== undefined || (upload?.awaited.length ?? 0) > 0,
-      closes: (step) => sent(step, 'Append', 'Read').length > 0,
+      closes: (step) => sent(step, 'Append', 'Read').length > 0 || writtenIn(step).length > 0,
       ticks: cluster.storageTicks,
     }),
   ],

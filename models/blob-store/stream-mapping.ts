@@ -68,15 +68,11 @@ const nothing: Announced = {
   isCollected: false,
 };
 
-/** The writer relies on a block when it sends the next one, or a commit that names it. */
+/** The writer relies on a block when it sends a commit that names it or a later one. */
 function withMessage(facts: Announced, message: Message | RaftMessage, id: number): Announced {
   if (facts.isCollected) return facts;
   if (message.type === 'Append' && message.extent === id && message.index >= facts.blocks.length)
-    return {
-      ...facts,
-      blocks: [...facts.blocks, message.bytes],
-      acked: Math.max(facts.acked, message.index),
-    };
+    return { ...facts, blocks: [...facts.blocks, message.bytes] };
   if (message.type === 'Appended' && message.extent === id) {
     const count = Math.max(message.index + 1, facts.confirmed.get(message.source) ?? 0);
     return { ...facts, confirmed: new Map(facts.confirmed).set(message.source, count) };
@@ -159,10 +155,12 @@ function viewsOf(id: number): (world: World) => View {
 function actionsBetween(before: View, after: View): readonly Action[] {
   if (after.isCollected) return before.isCollected ? [] : [['Collect']];
   const actions: Action[] = [];
+  const repeat = (length: number, action: Action) =>
+    actions.push(...Array.from({ length }, () => action));
   if (after.replicas.length > before.replicas.length)
     actions.push(['Create', new Set(after.replicas)]);
-  if (after.acked > before.acked) actions.push(['Acknowledge']);
-  if (after.blocks.length > before.blocks.length) actions.push(['AppendBlock']);
+  repeat(after.acked - before.acked, ['Acknowledge']);
+  repeat(after.blocks.length - before.blocks.length, ['AppendBlock']);
   if (after.sealed && !before.sealed) actions.push(['Seal', new Set(after.sealed.sealedBy)]);
   for (const [
     index,
@@ -171,7 +169,7 @@ function actionsBetween(before: View, after: View): readonly Action[] {
     const old = before.nodes[index] as View['nodes'][number];
     if (isAdopted !== old.isAdopted) actions.push(['Adopt', node]);
     else if (isFenced !== old.isFenced) actions.push(['Fence', node]);
-    if (length > old.length) actions.push([isAdopted ? 'Copy' : 'Store', node]);
+    repeat(length - old.length, [isAdopted ? 'Copy' : 'Store', node]);
     if (after.confirmed.get(node) !== before.confirmed.get(node)) actions.push(['Confirm', node]);
     for (const block of old.damaged)
       if (block <= length && !damaged.includes(block)) actions.push(['Repair', node, block]);

@@ -58,6 +58,8 @@ Init ==
 
 -----------------------------------------------------------------------------
 \* Appending.  The writer does not notice a seal, and may go on for ever.
+\* Any number of blocks may be in flight.  A replica stores them in order, and
+\* the writer relies on a block only when every replica has acknowledged it.
 
 Create(R) ==
   /\ replicas = {} /\ ~collected
@@ -68,7 +70,7 @@ Create(R) ==
 
 AppendBlock ==
   /\ replicas # {}
-  /\ sent = acked /\ sent < MaxBlock
+  /\ sent < MaxBlock
   /\ sent' = sent + 1
   /\ UNCHANGED <<replicas, acked, length, confirmed, fenced, seal, adopted,
                  damaged, collected>>
@@ -84,7 +86,8 @@ Store(n) ==
 Confirm(n) ==
   /\ TakesAppends(n)
   /\ confirmed[n] < length[n]
-  /\ confirmed' = [confirmed EXCEPT ![n] = length[n]]
+  /\ \E i \in (confirmed[n] + 1)..length[n] :
+       confirmed' = [confirmed EXCEPT ![n] = i]
   /\ UNCHANGED <<writer, length, fenced, seal, adopted, damaged, collected>>
 
 IsEnough(S) == S = replicas

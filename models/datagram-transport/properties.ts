@@ -20,6 +20,7 @@ import type { Settings } from '../../impl/datagram-transport/options.ts';
 import { bytesOf, type Message, type Packet } from '../../impl/datagram-transport/packet.ts';
 import type { Endpoint, InFlight } from '../../impl/datagram-transport/state.ts';
 import { afterRoundTrip } from '../../impl/lib/retransmission-time.ts';
+import { observing } from '../lib/observing.ts';
 import { messageReaders, outcomeIn } from '../lib/step-io.ts';
 import { numbersIn, triggerOf } from './observations.ts';
 
@@ -208,7 +209,26 @@ export function stepPropertiesOf(settings: Settings): readonly StepProperty[] {
 const oldest = ({ connection, path, flight: [first] }: Endpoint): Keys =>
   first && `${connection} ${path} ${first.number}`;
 
-export function timedOf({ challengeTicks }: Settings): readonly TimedProperty[] {
+/** A wait ends only when the stream sends, so its offset identifies the wait. */
+function starvesNoStream(bytesMax: number): TimedProperty {
+  return observing('no stream sends more than two send buffers while another one waits', () => {
+    const waits = new Map<string, Endpoint['outgoing']>();
+    return ({ node, after }) => {
+      const { connection, outgoing = [] } = (after ?? {}) as Partial<Endpoint>;
+      const leads = outgoing.flatMap(({ sent, unsent, limit }, stream) => {
+        if (unsent === '' || sent >= limit) return [];
+        const wait = `${node} ${connection} ${stream} ${sent}`;
+        const since = waits.get(wait) ?? outgoing;
+        waits.set(wait, since);
+        return outgoing.map((other, index) => other.sent - (since[index]?.sent ?? 0));
+      });
+      const lead = Math.max(0, ...leads);
+      return lead === 0 ? undefined : lead <= bytesMax || `one has sent ${lead} bytes`;
+    };
+  });
+}
+
+export function timedOf({ challengeTicks, sendBufferBytes }: Settings): readonly TimedProperty[] {
   const challengeBytes = bytesOf({ type: 'PathChallenge', token: 1 });
   const ticks = ({ congestion }: Endpoint): number => Math.ceil(congestion.time.timeout);
   return [
@@ -225,5 +245,6 @@ export function timedOf({ challengeTicks }: Settings): readonly TimedProperty[] 
       closes: (step) => sent(step, 'Packet').some(({ frame }) => frame.type === 'PathChallenge'),
       ticks: challengeTicks,
     }),
+    starvesNoStream(2 * sendBufferBytes),
   ];
 }

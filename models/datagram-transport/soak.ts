@@ -28,6 +28,10 @@ const deliveryTicks = ({ streams }: Drawn): number =>
 /** A packet to the old address is lost: the client's ping, the validation, and a probe. */
 const migrationTicks = ({ probeTicksMin }: Drawn): number => 2 * roundTripTicks + 2 * probeTicksMin;
 
+/** Where the congestion window is the bottleneck, the load keeps every send buffer full. */
+const isBulk = ({ windowMax, frameBytes, streamWindowBytes }: Drawn): boolean =>
+  windowMax * frameBytes < streamWindowBytes;
+
 function lag({ state }: SoakView<Drawn>, node: string): number {
   const own = state<Endpoint>(node);
   const peer = state<Endpoint>(peerOf(node));
@@ -48,6 +52,13 @@ export const soak = defineSoak({
     if (calls % 4 >= 2) return ready < 0 ? idle : { type: 'read', stream: ready };
     const stream = random.below(setting.streams);
     if (calls % 4 === 0) return publish;
+    if (isBulk(setting)) {
+      const room = outgoing.map(({ unsent }) => setting.sendBufferBytes - unsent.length);
+      const most = Math.max(...room);
+      // A short write also fits after a restart with a smaller buffer.
+      const data = bytesFor(sequence, random.chance(0.25) ? Math.min(1, most) : most);
+      return { type: 'write', stream: room.indexOf(most), data };
+    }
     if (outgoing[stream]?.unsent !== '') return idle;
     return {
       type: 'write',

@@ -52,7 +52,6 @@ NewSender ==
      written |-> Zeros, sent |-> Zeros,
      limit |-> [s \in Stream |-> StreamWindow],
      totalLimit |-> ConnectionWindow,
-     turn |-> 1,            \* the next stream of the round robin
      published |-> 0]
 
 NewReceiver ==
@@ -107,14 +106,11 @@ Sendable(snd, s) ==
     Min({snd.written[s] - snd.sent[s], snd.limit[s] - snd.sent[s],
          snd.totalLimit - Sum(snd.sent), FrameBytes})
 
-SendNew(n) ==
+\* Any stream with data and credit may be next (RFC 9000, section 2.3).
+SendNew(n, s) ==
     LET snd == sender[n]
-        ready == {s \in Stream : Sendable(snd, s) > 0}
-        later == {s \in ready : s >= snd.turn}
-        s == Min(IF later = {} THEN ready ELSE later)
-    IN /\ ready # {} /\ \A f \in snd.pending : f.type = "Snapshot"
-       /\ Transmit(n, [snd EXCEPT !.sent[s] = @ + Sendable(snd, s),
-                                  !.turn = (s % Streams) + 1],
+    IN /\ Sendable(snd, s) > 0 /\ \A f \in snd.pending : f.type = "Snapshot"
+       /\ Transmit(n, [snd EXCEPT !.sent[s] = @ + Sendable(snd, s)],
                    [type |-> "Stream", stream |-> s, offset |-> snd.sent[s],
                     length |-> Sendable(snd, s)])
 
@@ -240,7 +236,8 @@ Next ==
     \/ \E n \in Publisher : Publish(n)
     \/ \E n \in Prober : Probe(n)
     \/ \E n \in Node :
-          \/ SendNew(n) \/ SendAck(n) \/ QueuePing(n)
+          \/ \E s \in Stream : SendNew(n, s)
+          \/ SendAck(n) \/ QueuePing(n)
           \/ \E f \in sender[n].pending : SendPending(n, f)
           \/ \E f \in Extra : SendExtra(n, f)
           \/ \E p \in packets : Receive(n, p)
@@ -250,10 +247,13 @@ Next ==
 
 Spec == Init /\ [][Next]_vars
 
+\* No stream starves.  Its fairness is strong, because the other streams may
+\* take the connection's credit each time that there is some.
 Fairness ==
     /\ \A n \in Prober : WF_vars(Probe(n))
     /\ \A n \in Node :
-          /\ WF_vars(SendNew(n)) /\ WF_vars(SendAck(n))
+          /\ \A s \in Stream : SF_vars(SendNew(n, s))
+          /\ WF_vars(SendAck(n))
           /\ WF_vars(\E f \in sender[n].pending : SendPending(n, f))
           /\ WF_vars(\E p \in packets : Receive(n, p))
           /\ WF_vars(\E s \in Readable : Read(n, s))

@@ -10,9 +10,9 @@ export const recorded = {
     "MCMigration.cfg": [271, 609, 15],
   },
   costs: {
-    "messagesPerOperation": 9.98,
+    "messagesPerOperation": 6.67,
     "messagesPerOperationWithFault": 6.72,
-    "bytesPerOperation": 1180,
+    "bytesPerOperation": 785,
     "bytesPerOperationWithFault": 706,
     "messagesPerTickInOutage": 0.235,
   },

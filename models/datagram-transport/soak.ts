@@ -28,7 +28,7 @@ const deliveryTicks = ({ streams }: Drawn): number =>
 /** A packet to the old address is lost: the client's ping, the validation, and a probe. */
 const migrationTicks = ({ probeTicksMin }: Drawn): number => 2 * roundTripTicks + 2 * probeTicksMin;
 
-/** Where the congestion window is the bottleneck, the load keeps every send buffer full. */
+/** Where the congestion window is the bottleneck, a stress run keeps every send buffer full. */
 const isBulk = ({ windowMax, frameBytes, streamWindowBytes }: Drawn): boolean =>
   windowMax * frameBytes < streamWindowBytes;
 
@@ -52,7 +52,7 @@ export const soak = defineSoak({
     if (calls % 4 >= 2) return ready < 0 ? idle : { type: 'read', stream: ready };
     const stream = random.below(setting.streams);
     if (calls % 4 === 0) return publish;
-    if (isBulk(setting)) {
+    if (stress !== undefined && isBulk(setting)) {
       const room = outgoing.map(({ unsent }) => setting.sendBufferBytes - unsent.length);
       const most = Math.max(...room);
       // A short write also fits after a restart with a smaller buffer.

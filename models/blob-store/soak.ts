@@ -4,6 +4,7 @@
  */
 import { crash, defineSoak, nodeNames, restart, usualFaults } from 'lockstep/model';
 import { blobStore } from '../../impl/blob-store/blob-store.ts';
+import type { MessageOf } from '../../impl/blob-store/message.ts';
 import { nextId } from '../../impl/blob-store/stream-manager.ts';
 import { type Cluster, clients, fixed, protocolFor } from './cluster.ts';
 import { extentsIn, newestStore } from './metadata.ts';
@@ -20,7 +21,8 @@ type Setting = Pick<
   | 'graceScans'
 >;
 
-const keys = ['a', 'a/b', 'b'];
+const hotKey = 'a';
+const keys = [hotKey, 'a/b', 'b'];
 const managers = nodeNames('m', 3);
 const extentNodes = nodeNames('e', 4);
 const storageTicksMax = 12;
@@ -67,8 +69,10 @@ export const soak = defineSoak({
   cluster: (setting) => protocolFor(clusterFor(setting)),
   thinkTicks: [2, 6],
   load({ random, sequence }) {
-    const key = random.pick(keys);
-    if (random.chance(0.5)) return { type: 'put', key, value: `v${sequence}`.padEnd(7, '.') };
+    const key = random.chance(0.5) ? hotKey : random.pick(keys);
+    // Both blocks name the version, so a mixture of two versions is a value that was never put.
+    const value = sequence.toString(36).padEnd(4, '.').repeat(2);
+    if (random.chance(0.5)) return { type: 'put', key, value };
     return random.pick([
       { type: 'get', key },
       { type: 'get', key },
@@ -104,9 +108,19 @@ export const soak = defineSoak({
       failoverTicks: operationTicks,
       ticks: 100,
     },
+    {
+      // Its downloads fail halfway, and are retried while the other client overwrites the blob.
+      name: 'one front end cannot read every other block',
+      among: clients,
+      failoverTicks: operationTicks,
+      blocks: (message, target) =>
+        message.dest === target &&
+        message.type === 'Block' &&
+        (message as MessageOf<'Block'>).index % 2 === 1,
+    },
   ],
   recoversFrom: ['network outage'],
-  runs: 6,
+  runs: 7,
   ticks: 300,
   settleTicks: 400,
   stress: { extended: true, build: blobStore },

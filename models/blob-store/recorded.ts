@@ -18,7 +18,7 @@ export const recorded = {
     "the seal takes the largest length": 9,
     "a stale writer appends to a sealed extent": 1,
     "a commit does not check that its extents still exist": 2,
-    "the collector trusts its scan": 1,
+    "the collector trusts its scan": "the commit wins the race, so the collector is refused",
     "checksums are verified on writes only": 5,
     "the directory is not synced for a new extent": 1,
   },

@@ -103,12 +103,15 @@ export const sealScope = extentScope('MCExtentStreamRefine.cfg', {
   reportsMin: [1],
 });
 
-/** The second append races with the seal, and a short replica copies the block. */
-export const blocksScope = extentScope('MCExtentStreamRefineBlocksLarge.cfg', {
-  inputs: [close, scan],
-  reportsMin: [1],
-  blocks: 2,
-});
+/** Two appends, which may be pipelined, race with the seal, and a short replica copies a block. */
+export const blocksScope = {
+  ...extentScope('MCExtentStreamRefineBlocksLarge.cfg', {
+    inputs: [close, scan],
+    reportsMin: [1],
+    blocks: 2,
+  }),
+  worldsMax: 150_000,
+};
 
 /**
  * One of three replicas fails during the append. The custodian notices, seals the extent with the

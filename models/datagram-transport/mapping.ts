@@ -18,7 +18,7 @@ const spec = defineSignature({
   actions: {
     Write: ['n', 's', 'length'],
     Publish: ['n'],
-    SendNew: ['n', 's'],
+    SendNew: ['n'],
     SendPending: ['n', 'f'],
     Probe: ['n'],
     SendAck: ['n'],
@@ -64,7 +64,8 @@ const sentOf = cached(
 );
 
 const halvesOf = cached((endpoint: Endpoint) => {
-  const { next, flight, pending, outgoing, totalLimit, published, arrived, incoming } = endpoint;
+  const { next, flight, pending, outgoing, totalLimit, turn, published, arrived, incoming } =
+    endpoint;
   const buffered = incoming.flatMap((one, stream) =>
     [...one.buffered].map(([offset, data]) => frameOf({ type: 'Stream', stream, offset, data })),
   );
@@ -77,6 +78,7 @@ const halvesOf = cached((endpoint: Endpoint) => {
       sent: outgoing.map(({ sent }) => sent),
       limit: outgoing.map(({ limit }) => limit),
       totalLimit,
+      turn: turn + 1,
       published,
     },
     receiver: {
@@ -131,7 +133,7 @@ function done(context: MappingContext): readonly Action[] {
     if (trigger === 'spoof' || 'token' in frame) return ['SendExtra', node, frameOf(frame)];
     if (frame.type === 'Ack') return ['SendAck', node];
     const isNew = frame.type === 'Stream' && frame.offset >= (offsets[frame.stream] ?? 0);
-    return isNew ? ['SendNew', node, frame.stream + 1] : ['SendPending', node, frameOf(frame)];
+    return isNew ? ['SendNew', node] : ['SendPending', node, frameOf(frame)];
   });
   return [...causes(context), ...sends];
 }

@@ -77,7 +77,6 @@ export const model = defineModel({
     {
       change: 'the probe timeout follows a long round trip, and snapshots take turns with streams',
     },
-    { change: 'the specification permits any order among streams', specification: 'replaced' },
   ],
   recorded,
   mapping,

@@ -52,6 +52,7 @@ NewSender ==
      written |-> Zeros, sent |-> Zeros,
      limit |-> [s \in Stream |-> StreamWindow],
      totalLimit |-> ConnectionWindow,
+     turn |-> 1,            \* the scheduler's state, which only traces read
      published |-> 0]
 
 NewReceiver ==
@@ -106,13 +107,16 @@ Sendable(snd, s) ==
     Min({snd.written[s] - snd.sent[s], snd.limit[s] - snd.sent[s],
          snd.totalLimit - Sum(snd.sent), FrameBytes})
 
-\* Any stream with data and credit may be next (RFC 9000, section 2.3).
-SendNew(n, s) ==
-    LET snd == sender[n]
-    IN /\ Sendable(snd, s) > 0 /\ \A f \in snd.pending : f.type = "Snapshot"
-       /\ Transmit(n, [snd EXCEPT !.sent[s] = @ + Sendable(snd, s)],
-                   [type |-> "Stream", stream |-> s, offset |-> snd.sent[s],
-                    length |-> Sendable(snd, s)])
+\* Any stream with data and credit may be next (RFC 9000, section 2.3), also
+\* ahead of a retransmission.
+SendNew(n) ==
+    \E s \in Stream, turn \in Stream :
+        LET snd == sender[n]
+        IN /\ Sendable(snd, s) > 0
+           /\ Transmit(n, [snd EXCEPT !.sent[s] = @ + Sendable(snd, s),
+                                      !.turn = turn],
+                       [type |-> "Stream", stream |-> s, offset |-> snd.sent[s],
+                        length |-> Sendable(snd, s)])
 
 SendPending(n, f) ==
     /\ f \in sender[n].pending
@@ -236,8 +240,7 @@ Next ==
     \/ \E n \in Publisher : Publish(n)
     \/ \E n \in Prober : Probe(n)
     \/ \E n \in Node :
-          \/ \E s \in Stream : SendNew(n, s)
-          \/ SendAck(n) \/ QueuePing(n)
+          \/ SendNew(n) \/ SendAck(n) \/ QueuePing(n)
           \/ \E f \in sender[n].pending : SendPending(n, f)
           \/ \E f \in Extra : SendExtra(n, f)
           \/ \E p \in packets : Receive(n, p)
@@ -252,7 +255,8 @@ Spec == Init /\ [][Next]_vars
 Fairness ==
     /\ \A n \in Prober : WF_vars(Probe(n))
     /\ \A n \in Node :
-          /\ \A s \in Stream : SF_vars(SendNew(n, s))
+          /\ \A s \in Stream :
+                SF_vars(SendNew(n) /\ sender'[n].sent[s] > sender[n].sent[s])
           /\ WF_vars(SendAck(n))
           /\ WF_vars(\E f \in sender[n].pending : SendPending(n, f))
           /\ WF_vars(\E p \in packets : Receive(n, p))

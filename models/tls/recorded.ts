@@ -21,7 +21,7 @@ export const recorded = {
     "a ticket is accepted more than once": 1,
     "the sequence number restarts without a new key": 25,
     "the end of the transport counts as close_notify": 2,
-    "a new certificate is presented on its first day": 51,
+    "a new certificate is presented on its first day": 40,
     "Finished is not verified": 1,
   },
 };

@@ -51,8 +51,8 @@ export const settings = defineSettings({
     fc.record({
       capacity: fc.constantFrom(6, 1, 2),
       unreadBytes: fc.constantFrom(100, 7, 14),
-      recordBytes: fc.constantFrom(16, 7, 2),
-      recordsPerKey: fc.constantFrom(1, 2, 5),
+      recordBytes: fc.constantFrom(16, 7, 2, 1),
+      recordsPerKey: fc.constantFrom(1, 2, 5, 12, 12),
       idleTicks: fc.constantFrom(30, 47),
       numbersAtOnce: fc.constantFrom(1, 3),
       attackEvents: fc.constantFrom(5, 23, 1_000),

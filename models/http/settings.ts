@@ -15,7 +15,7 @@ const draw = (fc: FastCheck) =>
     paths: similarNames(fc, 2),
     secondTicks: fc.constantFrom(3, 1, 7, null),
     options: fc.record({
-      workMax: fc.constantFrom(3, 1, 2),
+      workMax: fc.constantFrom(3, 1, 2, 4),
       hasLifecycle: fc.constantFrom(true, true, true, false),
       numbersAtOnce: fc.constantFrom(1, 2, 9),
       timeoutTicks: fc.constantFrom(40, 6, 17),

@@ -92,7 +92,11 @@ export function anything(world: World): readonly Event[] {
   const paths = pathsOf(world);
   const isFixed = settings.of(world) === undefined;
   const callsMax = isFixed ? Number.POSITIVE_INFINITY : 6;
-  const free = freeClients(world, callsMax + paths.length);
+  // With four slots only Alice calls, and may give up at once, so her requests form a queue.
+  const pipelines = settings.of(world)?.options.workMax === 4;
+  const free = freeClients(world, callsMax + paths.length).filter(
+    (client) => !pipelines || client === 'alice',
+  );
   const requests = free.length === 0 ? [] : requestsFor(world);
   const calls = free.flatMap((client) => {
     const last = paths[callsOf(world, client) - callsMax];
@@ -100,7 +104,8 @@ export function anything(world: World): readonly Event[] {
   });
   // GOAWAY is rare: a client that always gets one is never served.
   const goAways = world.time % 16 === 0 && (isFixed || calls.length > 0) ? goAwaysIn(world) : [];
-  return [...calls, ...goAways, ...giveUpAfter(world, world.time % 8 === 0 ? 2 : 25)];
+  const waitEvents = world.time % 8 === 0 ? 2 : 25;
+  return [...calls, ...goAways, ...giveUpAfter(world, pipelines ? 0 : waitEvents)];
 }
 
 /** Alice posts `callsMax` times. She may stop waiting, and the server may send GOAWAY. */

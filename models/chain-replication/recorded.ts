@@ -29,12 +29,12 @@ export const recorded = {
   },
   mutants: {
     "the head answers an update before the tail has it": 1,
-    "a new tail answers queries before it has processed its backlog": 10,
-    "after the failure of a middle server nothing is sent again": 1,
+    "a new tail answers queries before it has processed its backlog": 6,
+    "after the failure of a middle server nothing is sent again": 2,
     "a removed tail continues answering": 1,
     "an update that is sent again is processed again": 1,
     "a restarted server keeps its old place in the chain": 10,
-    "the last server that has caught up is retired, and the store is lost": "soak",
+    "the last server that has caught up is retired, and the store is lost": 33,
     "CRAQ returns a dirty version": 1,
   },
 };

@@ -2,7 +2,7 @@
  * The soak of chain replication: a rolling restart under load, then crashes that leave at least one
  * server that has caught up.
  */
-import { crash, defineSoak, type Event, input, restart, type SoakView } from 'lockstep/model';
+import { defineSoak, type Event, input, reboot, type SoakView } from 'lockstep/model';
 import { chainReplication } from '../../impl/chain-replication/chain-replication.ts';
 import type { Master } from '../../impl/chain-replication/master.ts';
 import { isComplete, type Server } from '../../impl/chain-replication/server.ts';
@@ -29,7 +29,7 @@ const attemptsMax = 6;
  * allows.
  */
 function operator(view: SoakView): readonly Event[] {
-  const { setting, now, state } = view;
+  const { protocol, now, state } = view;
   const chain = chainOf(view);
   // A server that is up is reported late: its previous incarnation has failed.
   const reports = chain.flatMap((server) => {
@@ -38,13 +38,14 @@ function operator(view: SoakView): readonly Event[] {
     const incarnation = up ? up.incarnation - 1 : config.incarnation[server];
     return incarnation ? [input('master', { type: 'Failed', server, incarnation })] : [];
   });
-  const retired = serversOf(setting).filter(
+  const retired = protocol.nodes.filter(
     (server) => !chain.includes(server) && state<Server>(server)?.role === 'Retired',
   );
   const retiring = now >= 40 && now < 100 ? chain.slice(0, 1) : [];
   return [
     ...reports,
-    ...retired.flatMap((server) => [crash(server), restart(server)]),
+    // With five restarts, a server's incarnation has two digits after its second retirement.
+    ...retired.flatMap((server) => Array.from({ length: 5 }, () => reboot(server)).flat()),
     ...retiring.map((server) => input('master', { type: 'Retire', server })),
   ];
 }

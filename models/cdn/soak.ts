@@ -11,10 +11,12 @@ import {
   withSetup,
 } from 'lockstep/model';
 import { cdn } from '../../impl/cdn/cdn.ts';
+import { unreachable } from '../../impl/cdn/message.ts';
 import { type CdnSettings, serversOf } from '../../impl/cdn/options.ts';
 import type { Server } from '../../impl/cdn/server.ts';
 import type { Shield } from '../../impl/cdn/shield.ts';
 import type { Request } from '../../impl/http-cache/message.ts';
+import { aged } from '../lib/high-epochs.ts';
 import { purgeBarrier } from './condition.ts';
 import { bareRequest, getRequest, type Kind, kinds, languageOf, putRequest } from './pages.ts';
 import { drawTuning, origin, replayed, shield, siteOf } from './scopes.ts';
@@ -83,6 +85,14 @@ const lostCallTicks = ({ cdn: own }: Setting): number =>
 
 const calmCallTicks = 4 * slowTicks + 4;
 
+/** A third edge remembers routes with sequence number 9, so the next number has two digits. */
+function clusterOf(settings: CdnSettings) {
+  const protocol = cdn({ ...settings, site: siteOf({ uris, kind: 'lasting' }) });
+  const route = { type: 'feasible', seq: 9, feasible: unreachable };
+  const routes = serversOf(settings).map((target) => ({ ...route, target }));
+  return protocol.nodes.includes('e3') ? aged(protocol, 'e3', routes) : protocol;
+}
+
 export const soak = defineSoak<Setting, View['memory']>({
   draw: (fc) =>
     fc
@@ -96,12 +106,7 @@ export const soak = defineSoak<Setting, View['memory']>({
         hasSlowPath,
       })),
   memory: () => ({ isReadOnly: false }),
-  cluster: ({ cdn: settings }) =>
-    withSetup(cdn({ ...settings, site: siteOf({ uris, kind: 'lasting' }) }), {
-      ...replayed,
-      settings,
-      uris,
-    }),
+  cluster: ({ cdn: settings }) => withSetup(clusterOf(settings), { ...replayed, settings, uris }),
   delayTicks: (message, { hasSlowPath }) =>
     hasSlowPath && isBetween(message, 'e1') ? slowTicks : [0.5, 1],
   load,

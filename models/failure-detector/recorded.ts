@@ -23,7 +23,7 @@ export const recorded = {
     "heartbeats are timed by the wall clock": 62,
     "there is no suspicion: a node that does not answer is dead": 1,
     "an observer never doubts itself": 1,
-    "a stale 'alive' revives a dead node": 8,
+    "a stale 'alive' revives a dead node": 10,
     "a refutation does not raise the incarnation": 1,
     "no node calls the dead, and a group that was cut in two stays so": 61,
     "a suspect is not notified of the suspicion": 1,

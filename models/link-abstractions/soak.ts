@@ -5,6 +5,7 @@
 import { defineSoak, nodeNames } from 'lockstep/model';
 import { linkAbstractions } from '../../impl/link-abstractions/link-abstractions.ts';
 import type { Link } from '../../impl/link-abstractions/perfect-link.ts';
+import { crashLoop } from '../lib/high-epochs.ts';
 import { symbolicKeys } from './attacker.ts';
 
 const first = 5;
@@ -27,6 +28,7 @@ export const soak = defineSoak({
     return { type: 'send', dest: others[calls % others.length], text: `t${sequence}` };
   },
   thinkTicks,
+  operator: (view) => (view.setting.nodes > 3 ? crashLoop(view, 'n4') : []),
   ticks: 100,
   survives: [
     'node down',

@@ -22,7 +22,7 @@ export const recorded = {
     "the consumer acknowledges before it has done the work": 1,
     "a stale receipt is accepted": 4,
     "a poison message is redelivered without limit": 1,
-    "two messages of one group are in flight": 1,
+    "two messages of one group are in flight": 2,
     "all tenants share one FIFO queue": 4,
     "a commit is accepted from any generation": 4,
     "an offset is committed before its messages are processed": 1,

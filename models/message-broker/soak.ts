@@ -8,6 +8,7 @@ import type { Consumer } from '../../impl/message-broker/consumer.ts';
 import type { Operation } from '../../impl/message-broker/message.ts';
 import { messageBroker } from '../../impl/message-broker/message-broker.ts';
 import type { Stored } from '../../impl/message-broker/queue.ts';
+import { crashLoop } from '../lib/high-epochs.ts';
 import { consumedBy, processedIn } from './log.ts';
 import { type Cluster, membersOf, producers, protocolFor, subscriptionsOf } from './scopes.ts';
 import { drawCluster } from './settings.ts';
@@ -65,6 +66,7 @@ function operator(view: SoakView<Cluster, Setbacks>): readonly Event[] {
   const dead = storedIn(view).filter(({ place }) => place === 'dead');
   return [
     ...rollingRestart(view),
+    ...crashLoop(view, 'grace'),
     ...setbacks,
     ...dead.map(({ number, queue }) => redrive(number, queue)),
   ];

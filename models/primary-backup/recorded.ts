@@ -33,6 +33,6 @@ export const recorded = {
     "a returning replica compares lengths instead of epochs": 80,
     "a replica outside the in-sync set is promoted": 43,
     "a primary that reaches only the coordinator is never replaced": "soak",
-    "a replica with a new disk takes part at once": "soak",
+    "a replica with a new disk takes part at once": 34,
   },
 };

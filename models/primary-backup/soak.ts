@@ -8,6 +8,7 @@ import { endOf } from '../../impl/primary-backup/log.ts';
 import type { Message } from '../../impl/primary-backup/message.ts';
 import type { Replica } from '../../impl/primary-backup/replica.ts';
 import type { Mode } from '../../impl/primary-backup/setting.ts';
+import { aged } from '../lib/high-epochs.ts';
 import { safeStore } from './object.ts';
 import { beatTicks, retryTicks, stepProperties, timed, timeoutTicks } from './properties.ts';
 import { type Loss, loseDisk, nothingIsForgotten, replaceable } from './replacement.ts';
@@ -20,6 +21,8 @@ interface Setting {
   /** Whether there is a standby, which keeps replacing one replica after another. */
   readonly rotates: boolean;
   readonly loss: Loss;
+  /** Whether the cluster starts in a failover to epoch 9, so that the next has two digits. */
+  readonly isOld: boolean;
 }
 
 const clients = ['alice', 'bob', 'carol'];
@@ -70,9 +73,10 @@ export const soak = defineSoak<Setting>({
       mode: fc.constantFrom<Mode>('semi-synchronous', 'synchronous', 'synchronous', 'asynchronous'),
       rotates: fc.boolean(),
       loss: fc.constantFrom<Loss>('unannounced', 'default'),
+      isOld: fc.constantFrom(false, false, true),
     }),
-  cluster: (setting) =>
-    replaceable(
+  cluster(setting) {
+    const protocol = replaceable(
       {
         replicas: serversOf(setting).slice(0, setting.replicas),
         standbys: serversOf(setting).slice(setting.replicas),
@@ -83,7 +87,10 @@ export const soak = defineSoak<Setting>({
         ...(setting.mode === 'synchronous' ? { minInSync: 2 } : {}),
       },
       setting.loss,
-    ),
+    );
+    const failover = { type: 'suspected', epoch: 9 };
+    return setting.isOld ? aged(protocol, 'coordinator', [failover]) : protocol;
+  },
   servers: serversOf,
   delayTicks: (message) => (isSnapshot(message as Message) ? snapshotTicks : [0.5, 1]),
   load({ random, sequence }) {

@@ -8,6 +8,7 @@ import type { Collector } from '../../impl/slo-alerting/collector.ts';
 import type { Engineer } from '../../impl/slo-alerting/engineer.ts';
 import type { Ask, Count, Flush, Take } from '../../impl/slo-alerting/message.ts';
 import { sloAlerting } from '../../impl/slo-alerting/slo-alerting.ts';
+import { crashLoop } from '../lib/high-epochs.ts';
 import { type Cluster, fixed, objective, protocolFor } from './scopes.ts';
 
 const engineers = ['alice', 'bob'];
@@ -86,6 +87,7 @@ export const soak = defineSoak<Setting, Memory>({
   recoversFrom: ['node down', 'network outage', 'packet loss'],
   ticks: 2 * periodTicks,
   runs: 5,
+  operator: (view) => (view.setting.hosts > 2 ? crashLoop(view, 'h3') : []),
   operatorTicks,
   condition: true,
   checks: [

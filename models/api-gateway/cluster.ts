@@ -5,7 +5,6 @@ import {
   type Protocol,
   setupOf,
   similarNames,
-  type World,
   withSetup,
 } from 'lockstep/model';
 import { apiGateway } from '../../impl/api-gateway/api-gateway.ts';
@@ -125,7 +124,3 @@ export function settingsFor({ gateways, instances, users, ...limits }: Drawn): S
 export const build = (settings: Settings): Protocol => withSetup(apiGateway(settings), settings);
 
 export const settingsIn = setupOf<Settings>;
-
-export function stateOf<State>(world: World, node: string): State | undefined {
-  return world.nodes.get(node)?.state as State | undefined;
-}

@@ -2,6 +2,7 @@
  * The mapping to specs/api-gateway/Composition.tla. The routes of messages come from the model's
  * own routing.
  */
+
 import {
   type ActionOf,
   defineSignature,
@@ -16,7 +17,8 @@ import type { Message, MessageOf, Part } from '../../impl/api-gateway/message.ts
 import type { Route } from '../../impl/api-gateway/routes.ts';
 import { cached } from '../lib/cached.ts';
 import { messageIn, messageReaders } from '../lib/step-io.ts';
-import { expectedRoute, settingsIn, stateOf } from './cluster.ts';
+import { stateOf } from '../lib/world.ts';
+import { expectedRoute, settingsIn } from './cluster.ts';
 
 const spec = defineSignature({
   module: 'Composition',

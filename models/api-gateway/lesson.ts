@@ -2,6 +2,7 @@
  * The study site's picture of the API gateway: the sessions, what each gateway knows of them, and
  * the calls that it composes.
  */
+
 import type { Cell, Lesson, Widget, World } from 'lockstep/model';
 import type { Gateway } from '../../impl/api-gateway/gateway.ts';
 import {
@@ -9,7 +10,8 @@ import {
   type SessionRecord,
   type Sessions,
 } from '../../impl/api-gateway/sessions.ts';
-import { settingsIn, stateOf } from './cluster.ts';
+import { stateOf } from '../lib/world.ts';
+import { settingsIn } from './cluster.ts';
 
 type Row = Extract<Widget, { kind: 'table' }>['rows'][number];
 

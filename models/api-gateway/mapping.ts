@@ -2,6 +2,7 @@
  * The mapping to specs/api-gateway/GatewaySessions.tla. `accepted` is what the code would accept,
  * at every instant.
  */
+
 import {
   type ActionOf,
   defineSignature,
@@ -23,7 +24,8 @@ import {
 } from '../../impl/api-gateway/sessions.ts';
 import { cached } from '../lib/cached.ts';
 import { mapOf } from '../lib/collections.ts';
-import { settingsIn, stateOf } from './cluster.ts';
+import { stateOf } from '../lib/world.ts';
+import { settingsIn } from './cluster.ts';
 import { forgeriesOf, grantOf } from './symbolic.ts';
 
 const spec = defineSignature({

@@ -1,4 +1,5 @@
 /** The settings that random histories draw, and the small scopes of refinement. */
+
 import {
   call,
   defineSettings,
@@ -13,15 +14,8 @@ import {
 import type { Message, Operation, TokenKind } from '../../impl/api-gateway/message.ts';
 import type { Settings } from '../../impl/api-gateway/options.ts';
 import type { Sessions } from '../../impl/api-gateway/sessions.ts';
-import {
-  build,
-  clusterOf,
-  drawSetting,
-  replayed,
-  settingsFor,
-  skewMax,
-  stateOf,
-} from './cluster.ts';
+import { stateOf } from '../lib/world.ts';
+import { build, clusterOf, drawSetting, replayed, settingsFor, skewMax } from './cluster.ts';
 import { compositionMapping } from './composition-mapping.ts';
 import { realTime, tokensIn } from './mapping.ts';
 import { timedOf } from './properties.ts';

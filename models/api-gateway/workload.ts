@@ -2,6 +2,7 @@
  * Clients log in, call, refresh and revoke with any token of the history, so every token is also a
  * stolen one. Some forge.
  */
+
 import { call, type Event, freeClients, input, type World } from 'lockstep/model';
 import { requestSignature } from '../../impl/api-gateway/authenticate.ts';
 import type {
@@ -15,7 +16,8 @@ import type { Settings } from '../../impl/api-gateway/options.ts';
 import type { Instance } from '../../impl/api-gateway/service.ts';
 import type { Sessions } from '../../impl/api-gateway/sessions.ts';
 import { cached } from '../lib/cached.ts';
-import { settingsIn, stateOf } from './cluster.ts';
+import { stateOf } from '../lib/world.ts';
+import { settingsIn } from './cluster.ts';
 import { forgeriesOf, symbolic } from './symbolic.ts';
 
 type Target = Pick<ApiCall, 'method' | 'path' | 'body'>;

@@ -2,9 +2,11 @@
  * The workload of the group: applications broadcast and poll, and an operator removes nodes that
  * have failed permanently.
  */
+
 import { type Event, type NodeId, type NodeWorld, openOperation, type World } from 'lockstep/model';
 import { deliveredCount, isRemoved, type Member } from '../../impl/broadcast/member.ts';
 import type { Broadcast, Operation, Poll, Remove } from '../../impl/broadcast/member-program.ts';
+import { isUp } from '../lib/world.ts';
 import { isGone, repliesOf } from './mapping.ts';
 import { isFull } from './properties.ts';
 
@@ -76,10 +78,6 @@ function pollsOf(world: World, node: NodeId, pollsMax: number): readonly Event[]
       ?.at(-1)?.position ?? 0;
   const positions = [got, Math.max(0, delivered - 1), got, delivered + 1];
   return [poll(node, positions[world.history.length % positions.length] as number)];
-}
-
-function isUp({ nodes }: World, node: NodeId): boolean {
-  return nodes.get(node)?.up === true;
 }
 
 /** A node is removed at itself first, and then at the others. */

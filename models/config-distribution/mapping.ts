@@ -4,6 +4,7 @@
  * checksum. A message to all stores or proxies counts as sent once one copy is, or its version is
  * durable: a crash in between looks like message loss.
  */
+
 import {
   defineSignature,
   type MappedOf,
@@ -18,7 +19,8 @@ import type { ProxyState } from '../../impl/config-distribution/proxy.ts';
 import type { Store } from '../../impl/config-distribution/store.ts';
 import { cachedPerProtocol } from '../lib/cached.ts';
 import { mapOf, sumOf } from '../lib/collections.ts';
-import { bytesOf, clusterOf, control, recordsOf, stateOf } from './scopes.ts';
+import { recordsOf, stateOf } from '../lib/world.ts';
+import { bytesOf, clusterOf, control } from './scopes.ts';
 
 const spec = defineSignature({
   module: 'ConfigDistribution',

@@ -2,15 +2,7 @@
  * The clusters in which the protocol is checked, and the corruption of a stored file, which the
  * model adds as an input.
  */
-import {
-  type Event,
-  input,
-  nodeNames,
-  type Protocol,
-  setupOf,
-  type World,
-  withSetup,
-} from 'lockstep/model';
+import { type Event, input, nodeNames, type Protocol, setupOf, withSetup } from 'lockstep/model';
 import { configDistribution } from '../../impl/config-distribution/config-distribution.ts';
 import type { DistributionSettings } from '../../impl/config-distribution/options.ts';
 import type { Store } from '../../impl/config-distribution/store.ts';
@@ -81,15 +73,6 @@ export function protocolFor(cluster: Cluster): Protocol {
 }
 
 export const clusterOf = setupOf<Cluster>;
-
-/** Undefined while the node is down. */
-export function stateOf<State>({ nodes }: World, node: string): State | undefined {
-  return nodes.get(node)?.state as State | undefined;
-}
-
-export function recordsOf<Durable>({ nodes }: World, node: string): readonly Durable[] {
-  return (nodes.get(node)?.records ?? []) as readonly Durable[];
-}
 
 /** The rule of the proxies, stated again. */
 export function isGood(entries: ReadonlyMap<string, string>, { entriesMax }: Cluster): boolean {

@@ -2,24 +2,17 @@
  * Operators publish good, bad and oversized configurations, proxies are read, and files are
  * corrupted.
  */
+
 import { call, callsOf, type Event, freeClients, isFree, type World } from 'lockstep/model';
 import type { Change, Config } from '../../impl/config-distribution/config.ts';
 import type { ControlPlane } from '../../impl/config-distribution/control-plane.ts';
 import type { StoredObject } from '../../impl/config-distribution/message.ts';
 import type { ProxyState } from '../../impl/config-distribution/proxy.ts';
 import type { Store } from '../../impl/config-distribution/store.ts';
+import { recordsOf, stateOf } from '../lib/world.ts';
 import { corruptionsIn, isIntact } from './mapping.ts';
 import { fileBytes } from './properties.ts';
-import {
-  type Cluster,
-  clusterOf,
-  control,
-  corrupt,
-  damageKinds,
-  isGood,
-  recordsOf,
-  stateOf,
-} from './scopes.ts';
+import { type Cluster, clusterOf, control, corrupt, damageKinds, isGood } from './scopes.ts';
 
 export const publish = (...changes: readonly Change[]): Event =>
   call(control, { type: 'publish', changes });

@@ -5,7 +5,6 @@ import {
   type Protocol,
   setupOf,
   similarNames,
-  type World,
   withSetup,
 } from 'lockstep/model';
 import { dnsLoadBalancing } from '../../impl/dns-load-balancing/dns-load-balancing.ts';
@@ -64,7 +63,3 @@ export const build = (settings: Settings): Protocol =>
   withSetup(dnsLoadBalancing(settings), settings);
 
 export const settingsIn = setupOf<Settings>;
-
-export function stateOf<State>(world: World, node: string): State | undefined {
-  return world.nodes.get(node)?.state as State | undefined;
-}

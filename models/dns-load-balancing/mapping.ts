@@ -2,6 +2,7 @@
  * The mapping to specs/dns-load-balancing/DnsPlanEnactor.tla. A plan counts as published once it is
  * durable.
  */
+
 import {
   type ActionOf,
   defineSignature,
@@ -23,7 +24,8 @@ import type { DnsRecord } from '../../impl/dns-resolution/message.ts';
 import { cached } from '../lib/cached.ts';
 import { mapOf, sumOf } from '../lib/collections.ts';
 import { messageReaders } from '../lib/step-io.ts';
-import { settingsIn, stateOf } from './cluster.ts';
+import { stateOf } from '../lib/world.ts';
+import { settingsIn } from './cluster.ts';
 
 const spec = defineSignature({
   module: 'DnsPlanEnactor',

@@ -1,4 +1,5 @@
 /** The settings that random histories draw, and the small scopes of refinement. */
+
 import {
   defineSettings,
   type Event,
@@ -11,7 +12,8 @@ import { noPlan, type Plan } from '../../impl/dns-load-balancing/message.ts';
 import type { Settings } from '../../impl/dns-load-balancing/options.ts';
 import { makePlan, type Planner, publish } from '../../impl/dns-load-balancing/planner.ts';
 import { andThen } from '../../impl/lib/steps.ts';
-import { build, clusterOf, drawSetting, replayed, settingsFor, stateOf } from './cluster.ts';
+import { stateOf } from '../lib/world.ts';
+import { build, clusterOf, drawSetting, replayed, settingsFor } from './cluster.ts';
 import { resolve } from './workload.ts';
 
 /** All enactors but one, and an endpoint. */

@@ -1,4 +1,5 @@
 /** Clients resolve and connect while endpoints stop and resume serving. */
+
 import {
   call,
   type Event,
@@ -12,7 +13,8 @@ import type { Endpoint } from '../../impl/dns-load-balancing/endpoint.ts';
 import type { Settings } from '../../impl/dns-load-balancing/options.ts';
 import type { Planner } from '../../impl/dns-load-balancing/planner.ts';
 import { activePlan, type Zone } from '../../impl/dns-load-balancing/zone.ts';
-import { settingsIn, stateOf } from './cluster.ts';
+import { stateOf } from '../lib/world.ts';
+import { settingsIn } from './cluster.ts';
 
 export const resolve = (client: string, name = 'db.example'): Event =>
   call(client, { type: 'resolve', name });

@@ -1,4 +1,5 @@
 /** Clients send on a few connections and flood with SYNs, while an operator changes the pool. */
+
 import {
   call,
   type Event,
@@ -20,6 +21,7 @@ import {
 } from '../../impl/l4-load-balancer/controller.ts';
 import type { Router } from '../../impl/l4-load-balancer/router.ts';
 import { blockSize } from '../../impl/lib/client/request-numbers.ts';
+import { stateOf } from '../lib/world.ts';
 import { numbersMax, settingsIn } from './scopes.ts';
 
 export const send = (client: string, connection: string, data: string): Event =>
@@ -29,9 +31,6 @@ const close = (client: string, connection: string): Event =>
 export const halfOpen = (client: string): Event => input(client, { type: 'half open' });
 export const set = (backend: string, status: Status): Event =>
   input('controller', { type: 'set', backend, status });
-
-const stateOf = <State>(world: World, node: string) =>
-  world.nodes.get(node)?.state as State | undefined;
 
 const statuses: readonly Status[] = ['active', 'draining', 'removed', 'active', 'draining'];
 

@@ -1,5 +1,6 @@
 /** Two ways for a soak to take an epoch from one digit to two: many restarts, or a late start. */
 import { type Event, type NodeId, type Protocol, reboot, type SoakView } from 'lockstep/model';
+import { withProgram } from './programs.ts';
 
 /** For an operator: during the transient faults, a node that is up restarts every ten ticks. */
 export function crashLoop({ phase, now, state }: SoakView, node: NodeId): readonly Event[] {
@@ -15,6 +16,5 @@ export function aged(protocol: Protocol, node: NodeId, old: readonly unknown[]):
   const inner = protocol.program(node);
   const start: typeof inner.start = (self, records, ...rest) =>
     inner.start(self, [...old, ...records], ...rest);
-  const program = { ...inner, start };
-  return { ...protocol, program: (name) => (name === node ? program : protocol.program(name)) };
+  return withProgram(protocol, node, { ...inner, start });
 }

@@ -1,4 +1,5 @@
 /** The mapping to specs/live-migration/OrderedMigration.tla. */
+
 import {
   type ActionOf,
   defineSignature,
@@ -15,7 +16,8 @@ import { type Phase, rulesOf } from '../../impl/live-migration/phase.ts';
 import { keyName, keyOf } from '../../impl/range-partitioning/message.ts';
 import { cached } from '../lib/cached.ts';
 import { upTo } from '../lib/collections.ts';
-import { firstOf, planOf, recordsOf, sent, storeOf } from './projection.ts';
+import { recordsOf } from '../lib/world.ts';
+import { firstOf, planOf, sent, storeOf } from './projection.ts';
 import { fixedKeys, keysOf } from './settings.ts';
 
 const spec = defineSignature({

@@ -1,4 +1,5 @@
 /** Views of a world, for the mapping, the workload and the properties. */
+
 import type { Protocol, World } from 'lockstep/model';
 import type { Message, MessageOf, Row } from '../../impl/live-migration/message.ts';
 import type { Migrator } from '../../impl/live-migration/migrator.ts';
@@ -6,14 +7,11 @@ import type { Phase } from '../../impl/live-migration/phase.ts';
 import type { Store } from '../../impl/live-migration/store.ts';
 import { cached } from '../lib/cached.ts';
 import { recoveredState } from '../lib/recovered-state.ts';
+import { recordsOf } from '../lib/world.ts';
 
 export const servers = { x: 'x', y: 'y', migrator: 'migrator' };
 
 export const isStore = (node: string): boolean => node === 'x' || node === 'y';
-
-export function recordsOf<T>({ nodes }: World, name: string): readonly T[] {
-  return (nodes.get(name)?.records ?? []) as readonly T[];
-}
 
 export const storeOf = (world: World, name: string): Store => recoveredState(world, name);
 

@@ -19,7 +19,8 @@ import { rulesOf } from '../../impl/live-migration/phase.ts';
 import type { Store } from '../../impl/live-migration/store.ts';
 import { ignoresStale } from '../lib/stale-messages.ts';
 import { messageReaders, persistsFirst, recordsIn } from '../lib/step-io.ts';
-import { isStore, recordsOf, rowsOf } from './projection.ts';
+import { recordsOf } from '../lib/world.ts';
+import { isStore, rowsOf } from './projection.ts';
 
 export const { received, sent } = messageReaders<Message>();
 

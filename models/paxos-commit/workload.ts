@@ -3,6 +3,7 @@
  * the same object. The transaction ends as long as a majority of the acceptors and one leader are
  * up.
  */
+
 import {
   call,
   callsOf,
@@ -19,6 +20,7 @@ import {
 import type { ClientOperation } from '../../impl/paxos-commit/client.ts';
 import type { Transaction } from '../../impl/paxos-commit/message.ts';
 import type { Participant } from '../../impl/paxos-commit/participant.ts';
+import { isUp, stateOf } from '../lib/world.ts';
 
 /** The calls and inputs that may happen in a replayed world. */
 export function workload(transaction: Transaction) {
@@ -85,15 +87,6 @@ function clientEvents(client: NodeId, world: World): readonly Event[] {
 function mayRefuse({ participants }: Transaction, { network }: World, rm: NodeId): boolean {
   if (rm !== participants.at(-1)) return false;
   return network.everSent.some(({ type, dest }) => type === 'Prepare' && dest === rm);
-}
-
-function isUp({ nodes }: World, node: NodeId): boolean {
-  return nodes.get(node)?.up ?? false;
-}
-
-/** Undefined while the node is down. */
-function stateOf<State>({ nodes }: World, node: NodeId): State | undefined {
-  return nodes.get(node)?.state as State | undefined;
 }
 
 /** The reason why the run has not settled after the faults have stopped, or undefined. */

@@ -1,4 +1,5 @@
 /** The mapping to specs/range-partitioning/RangeMove.tla, for one key. */
+
 import {
   type ActionOf,
   defineSignature,
@@ -10,12 +11,12 @@ import {
 import type { Command } from '../../impl/range-partitioning/map-service.ts';
 import { keyName, type Message, type ServerRecord } from '../../impl/range-partitioning/message.ts';
 import { versionOf } from '../../impl/range-partitioning/shards.ts';
+import { recordsOf } from '../lib/world.ts';
 import {
   copyIn,
   epochAt,
   isServer,
   numberAt,
-  recordsOf,
   sent,
   serverOf,
   serversOf,

@@ -2,6 +2,7 @@
  * Views of a world for the mappings. RangeMove follows one key: its map has a new version whenever
  * the range of that key changes.
  */
+
 import type { Protocol, World } from 'lockstep/model';
 import type { MapService } from '../../impl/range-partitioning/map-service.ts';
 import { keyName, type Message, type MessageOf } from '../../impl/range-partitioning/message.ts';
@@ -9,6 +10,7 @@ import { type Range, rangeAt, type ShardMap } from '../../impl/range-partitionin
 import type { Server } from '../../impl/range-partitioning/shards.ts';
 import { cached } from '../lib/cached.ts';
 import { recoveredState } from '../lib/recovered-state.ts';
+import { recordsOf } from '../lib/world.ts';
 
 /** The key of the specification. */
 export const x = 'x';
@@ -48,10 +50,6 @@ const versionsIn = cached((maps: readonly ShardMap[]): readonly Version[] => {
 });
 
 export const versionsOf = (world: World): readonly Version[] => versionsIn(mapsOf(world));
-
-export function recordsOf<T>({ nodes }: World, name: string): readonly T[] {
-  return (nodes.get(name)?.records ?? []) as readonly T[];
-}
 
 /** The number that this map has in the specification. */
 export function numberAt(versions: readonly Version[], map: ShardMap): number {

@@ -2,6 +2,7 @@
  * The mapping to specs/range-partitioning/SplitMerge.tla: all ranges, and the keys that each server
  * stores. Keys are numbered from 1.
  */
+
 import {
   type ActionOf,
   defineSignature,
@@ -16,7 +17,8 @@ import { type Range, rangeOf, type ShardMap } from '../../impl/range-partitionin
 import { versionOf } from '../../impl/range-partitioning/shards.ts';
 import { cached } from '../lib/cached.ts';
 import { mapOf } from '../lib/collections.ts';
-import { mapsOf, recordsOf, serverOf, serversOf, service } from './projection.ts';
+import { recordsOf } from '../lib/world.ts';
+import { mapsOf, serverOf, serversOf, service } from './projection.ts';
 
 const spec = defineSignature({
   module: 'SplitMerge',

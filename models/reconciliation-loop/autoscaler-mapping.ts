@@ -2,6 +2,7 @@
  * The mapping to specs/reconciliation-loop/Autoscaler.tla, which looks at one set that gets
  * metrics, and numbers its versions.
  */
+
 import {
   defineSignature,
   type MappedOf,
@@ -14,16 +15,8 @@ import type { Autoscaler } from '../../impl/reconciliation-loop/autoscaler.ts';
 import type { Message, Metrics, Write } from '../../impl/reconciliation-loop/message.ts';
 import { groupOf, type Objects } from '../../impl/reconciliation-loop/objects.ts';
 import { cachedPerProtocol } from '../lib/cached.ts';
-import {
-  api,
-  autoscaler,
-  clusterOf,
-  revisionsOf,
-  scaledName,
-  sentIn,
-  stateOf,
-  storeOf,
-} from './scopes.ts';
+import { stateOf } from '../lib/world.ts';
+import { api, autoscaler, clusterOf, revisionsOf, scaledName, sentIn, storeOf } from './scopes.ts';
 
 const spec = defineSignature({
   module: 'Autoscaler',

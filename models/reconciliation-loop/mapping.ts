@@ -2,6 +2,7 @@
  * The mapping to specs/reconciliation-loop/Reconciler.tla. `log` is read from the API server's
  * disk, and each cache from memory.
  */
+
 import {
   type ActionOf,
   defineSignature,
@@ -16,7 +17,8 @@ import type { Message, Operation, Write } from '../../impl/reconciliation-loop/m
 import { type Group, noObjects, type Objects } from '../../impl/reconciliation-loop/objects.ts';
 import { cachedPerProtocol } from '../lib/cached.ts';
 import { messageReaders } from '../lib/step-io.ts';
-import { api, clusterOf, editsIn, revisionsOf, sentIn, stateOf, storeOf } from './scopes.ts';
+import { stateOf } from '../lib/world.ts';
+import { api, clusterOf, editsIn, revisionsOf, sentIn, storeOf } from './scopes.ts';
 
 const { sent } = messageReaders<Message>();
 

@@ -87,11 +87,6 @@ export function reduced(cluster: Cluster, watchers: readonly string[], resyncs =
   return withSetup(mapPrograms(part, adapted), cluster);
 }
 
-/** Undefined while the node is down. */
-export function stateOf<State>({ nodes }: World, node: string): State | undefined {
-  return nodes.get(node)?.state as State | undefined;
-}
-
 const recordsOf = ({ nodes }: World) => nodes.get(api)?.records as readonly ApiRecord[];
 
 export const sentIn = ({ network }: World) => network.everSent as readonly Message[];

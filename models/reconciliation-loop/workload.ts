@@ -1,4 +1,5 @@
 /** Users create, scale, update and delete sets, pods fail, and the load of one set changes. */
+
 import {
   call,
   callsOf,
@@ -16,6 +17,7 @@ import type { Autoscaler } from '../../impl/reconciliation-loop/autoscaler.ts';
 import type { Informer } from '../../impl/reconciliation-loop/informer.ts';
 import type { Mutation, Operation } from '../../impl/reconciliation-loop/message.ts';
 import { type Group, groupOf, type Objects } from '../../impl/reconciliation-loop/objects.ts';
+import { stateOf } from '../lib/world.ts';
 import { readyIn } from './autoscaler-mapping.ts';
 import { isStable } from './properties.ts';
 import {
@@ -28,7 +30,6 @@ import {
   revisionsOf,
   scaledName,
   scaledNames,
-  stateOf,
   storeOf,
   watchersOf,
 } from './scopes.ts';

@@ -120,6 +120,14 @@ export const soak = defineSoak<Setting>({
   runs: 9,
   ticks: 200,
   stress: { extended: true, build: (options, { loss }) => replaceable(options, loss) },
+  growth: {
+    clients: {
+      bytes: 1,
+      why: 'an entry that overtakes another makes the primary resend the suffix',
+    },
+    // The first failover takes a client past every server, and is no steady state.
+    servers: { setting: (drawn) => ({ ...drawn, isOld: false }) },
+  },
   bounds: {
     // A failover may be in progress, and a lost snapshot is sent again after three heartbeats.
     recoveryTicks: (setting) => failoverTicks(setting) + timeoutTicks + 3 * beatTicks,

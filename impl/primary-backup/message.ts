@@ -67,10 +67,10 @@ export type Message =
   /** A backup confirms that the first `length` entries are durable. */
   | Of<'Have', { epoch: number; length: number }>
   /**
-   * A backup's log has a gap or has diverged. It cannot truncate its snapshot, which covers the
-   * first `start` entries.
+   * A backup rejects the `Append` at `position`: its log has a gap or has diverged. It cannot
+   * truncate its snapshot, which covers the first `start` entries.
    */
-  | Of<'Parted', { epoch: number; start: number; ends: Ends }>
+  | Of<'Parted', { epoch: number; position?: number; start: number; ends: Ends }>
   /** The coordinator starts an epoch, which deposes all earlier primaries. */
   | Of<'Fence', { epoch: number }>
   | Of<'Fenced', { epoch: number } & LogEnd>

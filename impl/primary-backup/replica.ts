@@ -113,10 +113,11 @@ export function receiveAppend(
   const heard = fence(replica, { epoch }) ?? unchanged(replica);
   const taken = replicate(heard.state, { message }) ?? unchanged(heard.state);
   const { state } = taken;
+  const { log } = state;
   const answered = { source: replica.self, dest, epoch };
-  const answer: Message = hasAll(state.log, message)
+  const answer: Message = hasAll(log, message)
     ? { type: 'Have', ...answered, length: position + entries.length }
-    : { type: 'Parted', ...answered, start: state.log.start.length, ends: endsOf(state.log) };
+    : { type: 'Parted', ...answered, position, start: log.start.length, ends: endsOf(log) };
   return { state, effects: [...heard.effects, ...taken.effects, send(answer)] };
 }
 

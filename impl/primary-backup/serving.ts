@@ -22,6 +22,8 @@ export interface Serving {
   readonly highWatermark: number;
   /** For each backup, the heartbeats since its last answer, up to a limit. Absent means 0. */
   readonly silentBeats: ReadonlyMap<NodeId, number>;
+  /** For each backup, where the last retransmission since the heartbeat ended. */
+  readonly resent: ReadonlyMap<NodeId, number>;
   /** The backups that were sent a snapshot or many entries, and have confirmed nothing since. */
   readonly transfers: ReadonlyMap<NodeId, Transfer>;
   /** Set while a change of the in-sync set waits for a replica that lags. */
@@ -84,6 +86,7 @@ export function serve(log: Log): Serving {
     store: start.store,
     highWatermark: lengthOf(log),
     silentBeats: new Map(),
+    resent: new Map(),
     transfers: new Map(),
     catchUp: null,
   };

@@ -121,10 +121,6 @@ export const soak = defineSoak<Setting>({
   ticks: 200,
   stress: { extended: true, build: (options, { loss }) => replaceable(options, loss) },
   growth: {
-    clients: {
-      bytes: 1,
-      why: 'an entry that overtakes another makes the primary resend the suffix',
-    },
     // The first failover takes a client past every server, and is no steady state.
     servers: { setting: (drawn) => ({ ...drawn, isOld: false }) },
   },

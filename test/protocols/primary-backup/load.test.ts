@@ -33,3 +33,20 @@ test('the log of a blocked primary stops growing', () => {
   });
   expect(world.nodes.get('n1')).toHaveProperty('state.log.entries.length', 10);
 });
+
+test('a burst behind a lost entry costs a few copies of each, and needs no heartbeat', () => {
+  const clients = Array.from({ length: 20 }, (_, n) => `c${n}`);
+  let entries = 0;
+  const { world } = timedRun(primaryBackup({ ...nodes, clients, mode: 'synchronous' }), {
+    events: clients.map((client) => ({ at: 12, event: put(client, 'v') })),
+    delay(message) {
+      if (message.type !== 'Append' || message.dest !== 'n2') return 1;
+      const before = entries;
+      entries += message.entries.length;
+      return before === 0 && entries > 0 ? 'lost' : 1;
+    },
+    until: 19,
+  });
+  expect(world.history.filter(({ outcome }) => outcome?.type === 'ok')).toHaveLength(20);
+  expect(entries).toBeLessThanOrEqual(3 * 20);
+});

@@ -20,7 +20,7 @@ import {
   type Member,
   type MemberStep,
   remainingIn,
-  stableOf,
+  stableCount,
   write,
 } from './member.ts';
 import type { AppMessage, BroadcastEffect, Digest } from './message.ts';
@@ -66,7 +66,7 @@ export function forget(state: Member, origin: NodeId): MemberStep | undefined {
   const { number } = oldest;
   const index = indexOf(state, origin);
   if (countAt(state.delivered, index) < number) return undefined;
-  if (countAt(stableOf(state), index) < number) return undefined;
+  if (stableCount(state, index) < number) return undefined;
   return write(state, { type: 'forgotten', origin, number });
 }
 
@@ -82,15 +82,21 @@ function isOwed(state: Member, peer: NodeId, { origin, number }: AppMessage): bo
   );
 }
 
-function copy(state: Member, dest: NodeId, post: AppMessage): BroadcastEffect {
-  return send({ type: 'Copy', source: state.self, dest, post, ...digestOf(state) });
+/** A copy of each message for each peer. All carry the same digest. */
+function copies(
+  state: Member,
+  peers: readonly NodeId[],
+  posts: readonly AppMessage[],
+): readonly BroadcastEffect[] {
+  const common = { type: 'Copy', source: state.self, ...digestOf(state) } as const;
+  return peers.flatMap((dest) => posts.map((post) => send({ ...common, dest, post })));
 }
 
 /** Pushes a new message to random peers that may lack it. */
 export function relay(before: Member, post: AppMessage): MemberStep {
   const candidates = remainingIn(before).filter((peer) => isOwed(before, peer, post));
   const { state, peers } = randomPeers(before, candidates, before.setting.fanout);
-  return { state, effects: peers.map((peer) => copy(state, peer, post)) };
+  return { state, effects: copies(state, peers, [post]) };
 }
 
 /** A Lamport time: the number of messages that its origin had delivered. */
@@ -105,7 +111,7 @@ function timeOf({ past }: AppMessage): number {
 export function repair(state: Member, dest: NodeId): readonly BroadcastEffect[] {
   const owed = state.kept.flat().filter((post) => isOwed(state, dest, post));
   owed.sort((one, other) => timeOf(one) - timeOf(other));
-  return owed.slice(0, state.setting.window).map((post) => copy(state, dest, post));
+  return copies(state, [dest], owed.slice(0, state.setting.window));
 }
 
 /** A message that carries only the digest. */
@@ -124,7 +130,7 @@ export function digest(
  * @spec MemberRemoval!Announce
  */
 export function announce(state: Member): VectorClock {
-  const stable = stableOf(state);
+  const stable = state.known.map((_, index) => stableCount(state, index));
   if (state.setting.kind !== 'uniform') return stable;
   return stable.map((count, index) =>
     Math.min(count, quorumIndex(state.known.map((clock) => countAt(clock, index)))),

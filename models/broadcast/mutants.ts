@@ -62,7 +62,7 @@ export const mutants: readonly Mutant[] = [
     name: 'a message is forgotten as soon as it is delivered',
     source: 'Birman, Schiper and Stephenson 1991: message stability',
     harm: 'A node that was down never gets the message.',
-    code: [patch(dissemination, 'forget', 'countAt(stableOf(state), index) < number', 'false')],
+    code: [patch(dissemination, 'forget', 'stableCount(state, index) < number', 'false')],
     spec: brokenSpec('MCCausalBroadcastBrokenForgetsTooSoon.cfg', 'RefinesGossip'),
   },
   {

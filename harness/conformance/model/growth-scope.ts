@@ -46,18 +46,22 @@ export interface GrowthRule<Setting = unknown> {
    * How often one step reads a field of its node's state, on average. It shows loops within a step.
    */
   readonly reads?: number;
-  /** The size of all states, less the exceptions of `stateGrowth`. */
+  /**
+   * The size of all states, less the exceptions of `stateGrowth`: the peak of the small run against
+   * the median of the large one.
+   */
   readonly state?: number;
   /**
    * The time to the first success after an outage of the network. Less than `recoveryTicks` counts
    * as that bound.
    */
   readonly recovery?: number;
-  /** The longest timer that is set without a fault. */
+  /** The longest of the timers that the small run sets without a fault. */
   readonly timeout?: number;
   /**
    * The mean wait of the median server for the next message from another node's timer, such as a
-   * probe or a heartbeat. Its crash can stay unnoticed for that long.
+   * probe or a heartbeat. Its crash can stay unnoticed for that long. It is not measured if
+   * `messagesPerTickAtRest` is 0.
    */
   readonly silence?: number;
   /**

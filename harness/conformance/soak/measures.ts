@@ -89,10 +89,8 @@ function growthOf({ plan }: Session, name: BoundName): Partial<Growth> {
   return typeof bound === 'object' && !isWaiver(bound) ? bound : {};
 }
 
-export function sampleSizes(session: Session): SizeSample {
-  const sizes = (name: keyof SizeSample): Sizes =>
-    sizesOf(name, session.driver.machines.values(), growthOf(session, name).except);
-  return { stateGrowth: sizes('stateGrowth'), diskGrowth: sizes('diskGrowth') };
+export function sizesIn(session: Session, name: keyof SizeSample): Sizes {
+  return sizesOf(name, session.driver.machines.values(), growthOf(session, name).except);
 }
 
 /**

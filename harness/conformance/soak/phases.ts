@@ -20,7 +20,7 @@ import {
   measureRate,
   measureWait,
   type SizeSample,
-  sampleSizes,
+  sizesIn,
   stuck,
 } from './measures.ts';
 import type { Phase } from './meter.ts';
@@ -129,7 +129,10 @@ function calm({ session, shortfalls }: Run, samples = 0): readonly SizeSample[] 
   if (samples === 0) session.advance(ticks);
   const sizes = Array.from({ length: samples }, () => {
     session.advance(Math.ceil(ticks / samples));
-    return sampleSizes(session);
+    return {
+      stateGrowth: sizesIn(session, 'stateGrowth'),
+      diskGrowth: sizesIn(session, 'diskGrowth'),
+    };
   });
   const when = 'without faults';
   measureWait(session, 'starvationTicks', { ...longestWait(session, true), when });

@@ -1,5 +1,6 @@
 /** The costs that a growth check measures by continuing a trial, mostly with a fault. */
 import type { Envelope, NodeId } from '../../../../impl/protocol.ts';
+import type { RecordedOperation } from '../../../simulation/world.ts';
 import type { GrowthCost } from '../../model/growth-scope.ts';
 import { limitOf, type Plan } from '../plan.ts';
 import type { Trial } from './trial.ts';
@@ -20,6 +21,8 @@ export const experiments: ReadonlyMap<GrowthCost, Experiment> = new Map<GrowthCo
 /** From a random moment, a gap of g ticks in a run of t adds g² / 2t to the expected wait. */
 function silence(trial: Trial, { ticks }: Plan): number | undefined {
   const { session } = trial;
+  // A protocol that is silent at rest does not watch idle servers.
+  if (limitOf(session.plan, 'messagesPerTickAtRest') === 0) return undefined;
   const from = session.now;
   const gaps = new Map(session.plan.servers.map((node) => [node, { last: from, squares: 0 }]));
   const endGap = (node: NodeId): number => {
@@ -69,14 +72,26 @@ function delayByLoss(trial: Trial): number | undefined {
     : Math.max(delay, limitOf(plan, 'recoveryTicks') ?? plan.ticks);
 }
 
+/** The share among a few calls would be mostly chance. */
+const firstCallsMin = 16;
+
 function unanswered(trial: Trial): number | undefined {
-  const { session } = trial;
-  const { plan, driver } = session;
+  const { plan } = trial.session;
   const clients = plan.protocol.clients.filter(
     (node) => plan.crashable.includes(node) && !plan.servers.includes(node),
   );
   if (clients.length === 0) return undefined;
-  session.advance(faultTicks(plan));
+  const rounds = Math.ceil(firstCallsMin / clients.length);
+  const calls = Array.from({ length: rounds }, () => firstCallsAfterRestart(trial, clients)).flat();
+  const givenUp = calls.filter(({ outcome }) => outcome?.type === 'info');
+  return calls.length === 0 ? undefined : givenUp.length / calls.length;
+}
+
+function firstCallsAfterRestart(trial: Trial, clients: readonly NodeId[]): RecordedOperation[] {
+  const { session } = trial;
+  const { plan, driver } = session;
+  const restartAt = session.now + faultTicks(plan);
+  trial.until(() => session.now >= restartAt);
   for (const node of clients)
     for (const type of ['crash', 'restart'] as const) driver.apply({ type, node });
   const { length } = driver.history;
@@ -90,7 +105,5 @@ function unanswered(trial: Trial): number | undefined {
     const haveCalled = calls.length === clients.length || session.now >= end;
     return haveCalled && calls.every(({ outcome }) => outcome !== undefined);
   });
-  const calls = firstCalls();
-  const givenUp = calls.filter(({ outcome }) => outcome?.type === 'info');
-  return calls.length === 0 ? undefined : givenUp.length / calls.length;
+  return firstCalls();
 }

@@ -13,7 +13,6 @@ import {
 } from '../../model/growth-scope.ts';
 import type { SoakFailure, SoakGrowth } from '../../result/soak-result.ts';
 import { grownParts, rounded } from '../explain.ts';
-import { sampleSizes } from '../measures.ts';
 import { isWaiver, lastingFaultsOf, type Plan } from '../plan.ts';
 import { experiments } from './experiments.ts';
 import {
@@ -72,6 +71,25 @@ const overBudget = 'a run used up its budget of events';
 
 function growthFactor(cost: GrowthCost, before: number, after: number): number {
   return rounded(after / Math.max(before, floors[cost] ?? 0.01));
+}
+
+/** The costs of the two runs, made comparable, and the parts of the state that grew. */
+function paired(
+  small: Measurement,
+  large: Measurement,
+): Record<'small' | 'large', Measurement['costs']> & { grown: readonly string[] } {
+  // The states vary with the requests in flight, so the large run must usually exceed the peak.
+  const sorted = ({ samples }: Measurement) => samples.toSorted((a, b) => a.bytes - b.bytes);
+  const peak = sorted(small).at(-1);
+  const median = sorted(large)[large.samples.length >> 1];
+  // A timer that only the large run has set belongs to a rarer phase, and has not grown.
+  const longest = ({ timers }: Measurement): number | undefined =>
+    timers && Math.max(0, ...[...(small.timers?.keys() ?? [])].map((one) => timers.get(one) ?? 0));
+  return {
+    small: { ...small.costs, state: peak?.bytes, timeout: longest(small) },
+    large: { ...large.costs, state: median?.bytes, timeout: longest(large) },
+    grown: peak && median ? grownParts(peak, median) : [],
+  };
 }
 
 /** What the runs of a growth check have found, and what they have cost. */
@@ -151,9 +169,7 @@ export class GrowthCheck {
     return { ...measured, costs };
   }
 
-  /**
-   * Compares the states after a quarter of a phase of each survived fault, and after two phases.
-   */
+  /** Keeps each survived fault for two phases, and compares their first eighth with their last. */
   #duringFaults(rule: GrowthRule): void {
     const faults = lastingFaultsOf(this.#plan.model.soak).filter(({ isSurvived }) => isSurvived);
     if (faults.length === 0) throw new NoSuchSize('the soak survives no fault');
@@ -161,29 +177,34 @@ export class GrowthCheck {
       const { trial, plan } = this.#start('outage length', rule, 1);
       trial.session.advance(Math.ceil(plan.ticks / 2));
       trial.strike(fault);
-      const after = (quarters: number): Measurement => {
-        trial.session.advance(Math.ceil((quarters * plan.ticks) / 4));
-        const sizes = sampleSizes(trial.session).stateGrowth;
+      const ticks = Math.ceil(plan.ticks / 4);
+      const after = (skipped: number): Measurement => {
+        trial.session.advance(skipped * ticks);
+        const end = trial.session.now + ticks;
+        const samples = trial.sampleUntil(() => trial.session.now >= end);
         const traffic = ['', `During "${fault.name}" (${trial.session.faulty.join(' ')})`];
-        return { costs: { state: sizes.bytes }, successes: 0, sizes, traffic };
+        return { costs: {}, successes: 0, samples, traffic };
       };
-      const pair = [after(1), after(largeFactor - 1)] as const;
+      const pair = [after(0), after(largeFactor - 2)] as const;
       if (!trial.session.isExhausted) return pair;
       this.#exhausted('outage length');
       throw new NoSuchSize(overBudget);
     });
-    const factorOf = ([small, large]: (typeof pairs)[number]): number =>
-      growthFactor('state', small.sizes.bytes, large.sizes.bytes);
+    const factorOf = (pair: (typeof pairs)[number]): number => {
+      const { small, large } = paired(...pair);
+      return growthFactor('state', small.state ?? 0, large.state ?? 0);
+    };
     const worst = pairs.reduce((one, other) => (factorOf(other) > factorOf(one) ? other : one));
     this.#compare('outage length', rule, ...worst);
   }
 
   /** A factor passes up to half way to that of the next exponent, on a logarithmic scale. */
   #compare(size: GrowthSize, rule: GrowthRule, small: Measurement, large: Measurement): void {
+    const costs = paired(small, large);
     for (const cost of growthCosts) {
       const exponent = rule[cost];
-      const before = small.costs[cost];
-      const after = large.costs[cost];
+      const before = costs.small[cost];
+      const after = costs.large[cost];
       if (exponent === undefined || before === undefined || after === undefined) continue;
       if (cost === 'state' && isWaiver(this.#plan.bounds.get('stateGrowth'))) continue;
       const factor = growthFactor(cost, before, after);
@@ -191,8 +212,7 @@ export class GrowthCheck {
       this.rows.push({ size, cost, small: rounded(before), large: rounded(after), factor, limit });
       if (factor <= limit) continue;
       const text = `${cost} went from ${rounded(before)} to ${rounded(after)}, a factor of ${factor}; the exponent ${exponent} allows ${limit}`;
-      const parts = cost === 'state' ? grownParts(small.sizes, large.sizes) : [];
-      this.#fail(size, text, [...large.traffic, ...parts]);
+      this.#fail(size, text, [...large.traffic, ...(cost === 'state' ? costs.grown : [])]);
     }
   }
 

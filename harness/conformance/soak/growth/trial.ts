@@ -6,7 +6,7 @@ import type { Effect, Program, Step } from '../../../../impl/protocol.ts';
 import type { GrowthCost } from '../../model/growth-scope.ts';
 import { frequentMessages } from '../explain.ts';
 import { beginLastingFault } from '../lasting-fault.ts';
-import { sampleSizes } from '../measures.ts';
+import { sizesIn } from '../measures.ts';
 import { limitOf, type Plan, type PlannedFault } from '../plan.ts';
 import { Session } from '../session.ts';
 import type { Sizes } from '../sizes.ts';
@@ -16,7 +16,10 @@ import { withoutChecks } from '../stress/stress-plan.ts';
 export interface Measurement {
   readonly costs: Partial<Record<GrowthCost, number | undefined>>;
   readonly successes: number;
-  readonly sizes: Sizes;
+  /** The states at each tick. */
+  readonly samples: readonly Sizes[];
+  /** The longest setting of each timer, by its name without digits. */
+  readonly timers?: ReadonlyMap<string, number>;
   /** The most frequent messages, in lines of a report. */
   readonly traffic: readonly string[];
 }
@@ -36,6 +39,7 @@ export class Trial {
   onTimeout: ((effects: readonly Effect[]) => void) | undefined;
   /** Undefined outside a measurement. */
   #reads: number | undefined;
+  #timers: Map<string, number> | undefined;
 
   constructor(plan: Plan) {
     this.session = new Session(withoutChecks(plan), {});
@@ -58,23 +62,21 @@ export class Trial {
     const phase = meter.begin('calm');
     const first = driver.events;
     this.#reads = 0;
-    driver.timerTicksMax = 0;
+    const timers = new Map<string, number>();
+    this.#timers = timers;
     const isLong = (): boolean =>
       session.now - phase.from >= plan.ticks || driver.events - first >= eventsEnough;
-    this.until(() => phase.successes >= successesMin && isLong());
+    const samples = this.sampleUntil(() => phase.successes >= successesMin && isLong());
     const each = (total: number): number => total / Math.max(1, phase.successes);
-    const sizes = sampleSizes(session).stateGrowth;
     const costs = {
       ticks: each((session.now - phase.from) * plan.protocol.clients.length),
       steps: each(driver.events - first),
       bytes: each(phase.bytes),
       reads: this.#reads / Math.max(1, driver.events - first),
-      state: sizes.bytes,
-      timeout: driver.timerTicksMax,
     };
-    this.#reads = undefined;
+    this.#reads = this.#timers = undefined;
     const traffic = frequentMessages([phase], 'bytes');
-    return { costs, successes: phase.successes, sizes, traffic };
+    return { costs, successes: phase.successes, samples, timers, traffic };
   }
 
   /** Cuts every link for so long. Returns the time from then to the first success, or its bound. */
@@ -114,6 +116,25 @@ export class Trial {
     session.advanceUntil(() => isDone() || session.driver.events > limit, ticks);
   }
 
+  /** Waits like `until`, and returns the size of the states at each tick. */
+  sampleUntil(isDone: () => boolean): readonly Sizes[] {
+    const samples: Sizes[] = [];
+    this.until(() => {
+      samples.push(sizesIn(this.session, 'stateGrowth'));
+      return isDone();
+    });
+    return samples;
+  }
+
+  #noteTimers(effects: readonly Effect[]): void {
+    if (this.#timers === undefined) return;
+    for (const effect of effects) {
+      if (effect.kind !== 'setTimer') continue;
+      const name = effect.timer.replace(/\d+/g, '');
+      this.#timers.set(name, Math.max(effect.ticks, this.#timers.get(name) ?? 0));
+    }
+  }
+
   /**
    * During a measurement, the handlers get a proxy of the state, which counts reads of its fields.
    */
@@ -128,6 +149,7 @@ export class Trial {
         const isCounted = this.#reads !== undefined && isRecord(state);
         const given = isCounted ? new Proxy(state, { get }) : state;
         const step = handler?.(given, ...rest);
+        this.#noteTimers(step?.effects ?? []);
         if (name === 'timeout') this.onTimeout?.(step?.effects ?? []);
         return step && isCounted && step.state === given ? { ...step, state } : step;
       };

@@ -92,7 +92,7 @@ function client(flaw: Flaw, servers: readonly string[]): Program<Node, Message, 
   };
 }
 
-function summariesOf(flaw: Flaw, size: 'servers' | 'stored data'): readonly string[] {
+function summariesOf(flaw: Flaw, size: 'servers' | 'stored data', bounds = {}): readonly string[] {
   const cluster = ({ count }: { count: number }): Protocol => {
     const servers = Array.from({ length: count }, (_, n) => `s${n}`);
     const program: Protocol['program'] = (node) =>
@@ -110,7 +110,7 @@ function summariesOf(flaw: Flaw, size: 'servers' | 'stored data'): readonly stri
         return (later) => (later.state<Node>('s0')?.count ?? 0) >= count;
       },
     },
-    bounds: { recoveryTicks: 10 },
+    bounds: { recoveryTicks: 10, ...bounds },
     ticks: 100,
     growth: Object.fromEntries(others.map((other) => [other, { waived: 'not the subject' }])),
   });
@@ -127,4 +127,8 @@ test.each([
 ] as const)('the cost %s shows a flaw that grows with the %s', (cost, size) => {
   expect(summariesOf(undefined, size)).toEqual([]);
   expect(summariesOf(cost, size)).toEqual([expect.stringContaining(`${size}, ${cost} went from`)]);
+});
+
+test('a protocol that is silent at rest need not watch its servers', () => {
+  expect(summariesOf('silence', 'servers', { messagesPerTickAtRest: 0 })).toEqual([]);
 });

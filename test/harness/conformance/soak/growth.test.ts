@@ -10,7 +10,7 @@ import { withOptions } from '../../../../impl/lib/option-classes.ts';
 import type { Envelope, Program, Protocol } from '../../../../impl/protocol.ts';
 import { reproducePart } from '../../../../scripts/verify/reproduce.ts';
 
-type Flaw = GrowthSize | 'storm' | undefined;
+type Flaw = GrowthSize | 'storm' | 'timer' | 'rare phase' | undefined;
 type Message = Envelope & { readonly keys: readonly string[] };
 
 interface Options {
@@ -49,6 +49,20 @@ function server(flaw: Flaw, { mirrors, clients }: Options): Program<Server, Mess
   };
 }
 
+/** After many copies, it either lengthens its timer, or now and then audits them. */
+const auditor = (flaw: Flaw): Program<{ copies: number; buffer: string }, Message> => ({
+  start: () => ({ state: { copies: 0, buffer: '' }, effects: [] }),
+  receive({ copies }) {
+    const isAuditing = flaw === 'rare phase' && copies > 100 && copies % 8 < 2;
+    const timers = [setTimer('idle', flaw === 'timer' && copies > 100 ? 50 : 10)];
+    return {
+      state: { copies: copies + 1, buffer: isAuditing ? 'x'.repeat(5000) : '' },
+      effects: isAuditing ? [...timers, setTimer('audit', 500)] : timers,
+    };
+  },
+  timeout: (state) => ({ state, effects: [] }),
+});
+
 const mirror = (flaw: Flaw, { mirrors }: Options): Program<null, Message> => ({
   start: () => ({ state: null, effects: [] }),
   receive(state, { type, dest: source }) {
@@ -85,6 +99,7 @@ function store(flaw: Flaw, options: Options): Protocol {
   const { mirrors, clients } = options;
   const program: Protocol['program'] = (node) => {
     if (node === 'server') return server(flaw, options);
+    if (node === 'm1' && (flaw === 'timer' || flaw === 'rare phase')) return auditor(flaw);
     return clients.includes(node) ? client(flaw) : mirror(flaw, options);
   };
   const protocol = { name: 'store', nodes: ['server', ...mirrors, ...clients], clients, program };
@@ -133,6 +148,19 @@ test.each(flaws)('a flaw that grows with the %s shows in the cost %s', (size, co
   const summaries = result.failures.map(({ summary }) => summary).join();
   expect(summaries).toContain(`at 8 times the ${size}, ${cost} went from`);
   expect(reproducePart('soak', 'store', result)).toContain('--growth');
+});
+
+test('a timer that grows with the past outages shows in the cost timeout', () => {
+  const { failures } = soakModel(modelOf('timer', only('past outages')), { growth: true });
+  expect(failures.map(({ summary }) => summary).join()).toContain('timeout went from');
+});
+
+test('a rare phase that only the longer run meets is no growth', () => {
+  const { failures, growth } = soakModel(modelOf('rare phase', only('past outages')), {
+    growth: true,
+  });
+  expect(failures).toEqual([]);
+  expect(growth?.map(({ cost }) => cost)).toEqual(expect.arrayContaining(['state', 'timeout']));
 });
 
 test('a stated exponent allows that growth', () => {

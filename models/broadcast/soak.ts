@@ -138,10 +138,15 @@ export const soak = defineSoak({
   stress: { extended: true, build: broadcastGroup, adaptsToDelay: true },
   growth: {
     servers: {
+      // Without gossip, more than 24 nodes exceed the budget of events.
+      setting: (drawn) => (drawn.fanout ? drawn : { ...drawn, size: 3 }),
       steps: 2,
       bytes: 3,
-      why: 'every node relays each message to all others, with a vector clock',
+      state: 3,
+      why: 'every node keeps a matrix clock, and relays each message to all with a vector clock',
     },
+    // What the nodes keep grows until the window is full.
+    'outage length': { setting: (drawn) => ({ ...drawn, window: 4 }) },
   },
   bounds: {
     recoveryTicks: (setting) => catchUpTicks(setting) + thinkTicks + roundTripTicks,

@@ -70,6 +70,8 @@ export const soak = defineSoak({
     uncheckedOptions: { workTicks: 'it stands for the application, which may be too slow' },
     build: http,
   },
+  // Every client has a slot.
+  growth: { clients: { setting: (drawn) => ({ ...drawn, workMax: 100 }) } },
   bounds: {
     // Both attempts of the open call time out, and the client may pause before its next one.
     recoveryTicks: 2 * timeoutTicks + idleTicks + servedTicks,

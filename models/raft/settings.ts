@@ -37,6 +37,18 @@ export const limits = (fc: FastCheck) => ({
   isLarge: fc.boolean(),
 });
 
+/** The drawn limits are so small that three clients reach them. These are about the defaults. */
+export const roomy = {
+  isLarge: false,
+  segmentFrames: 640,
+  snapshotEntries: 1000,
+  keptEntries: 100,
+  batchMax: 4,
+  inFlightMax: 256,
+  waitingMax: 1000,
+  sessionsMax: 1000,
+};
+
 export function settingFor({ servers, isLarge, ...rest }: Drawn): Setting {
   const large = isLarge ? { frameBytes: 64, segmentFrames: 12, pieceBytes: 8 } : {};
   return { ...replayedRaft, ...large, ...rest, servers: nodeNames('s', servers) };

@@ -9,7 +9,7 @@ import { lastIndex, others, type Server } from '../../impl/raft/server.ts';
 import { transfer } from './moves.ts';
 import { type Age, aged, ages } from './old-cluster.ts';
 import { configured, type Setting } from './scopes.ts';
-import { type Drawn, limits, settingFor } from './settings.ts';
+import { type Drawn, limits, roomy, settingFor } from './settings.ts';
 
 type SoakSetting = Drawn & Age & { readonly sessionsMax: number };
 
@@ -23,18 +23,6 @@ const retryTicks = 60;
  * dead servers and a live one.
  */
 const failoverTicks = 3 * electionTicks + 3 * retryTicks;
-
-/** The drawn limits are so small that three clients reach them. These are about the defaults. */
-const roomy = {
-  isLarge: false,
-  segmentFrames: 640,
-  snapshotEntries: 1000,
-  keptEntries: 100,
-  batchMax: 4,
-  inFlightMax: 256,
-  waitingMax: 1000,
-  sessionsMax: 1000,
-};
 
 const full = (setting: SoakSetting): Setting => ({ ...settingFor(setting), heartbeatTicks });
 

@@ -72,10 +72,10 @@ export const soak = defineSoak<Setting>({
   stress: { extended: true, build: writeAheadLog },
   growth: {
     clients: {
+      // On so many pages, clients seldom meet a lock.
+      setting: (drawn) => ({ ...drawn, pages: 160 }),
       ticks: 1,
-      steps: 1,
-      bytes: 1,
-      why: 'the clients share a few pages, and one that meets a lock aborts and tries again',
+      why: 'the clients share one log, and its pages are flushed one at a time',
     },
   },
   bounds: {

@@ -4,8 +4,13 @@ import { soakModel } from '../../harness/conformance/checks/soak.ts';
 import { isNightly } from '../effort.ts';
 import { expectNothingToReproduce, models } from './models.ts';
 
-test.runIf(isNightly).for(models)(
-  '$name: costs grow as the model says',
+const cases = models.flatMap((model) =>
+  [0, 1, 2, 3].map((run) => [model.name, run, model] as const),
+);
+
+test.runIf(isNightly).for(cases)(
+  '%s: costs grow as the model says, with the setting of run %i',
   { timeout: 600_000 },
-  (model) => expectNothingToReproduce('soak', soakModel(model, { growth: true }), model.name),
+  ([name, run, model]) =>
+    expectNothingToReproduce('soak', soakModel(model, { growth: true, run }), name),
 );

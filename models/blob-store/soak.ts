@@ -124,10 +124,7 @@ export const soak = defineSoak({
   ticks: 300,
   settleTicks: 400,
   stress: { extended: true, build: blobStore },
-  growth: {
-    'stored data': { bytes: 1, why: 'the custodian surveys all extents' },
-    'outage length': { state: 1, why: 'no extent is collected while the custodian is down' },
-  },
+  growth: { 'stored data': { bytes: 1, why: 'the custodian surveys all extents' } },
   bounds: {
     starvationTicks: operationTicks,
     failoverTicks: managerTicks,

@@ -139,7 +139,7 @@ export const soak = defineSoak({
   growth: {
     servers: {
       // Without gossip, more than 24 nodes exceed the budget of events.
-      setting: (drawn) => (drawn.fanout ? drawn : { ...drawn, size: 3 }),
+      setting: (drawn) => (drawn.fanout ? drawn : { ...drawn, size: 3, removes: false }),
       steps: 2,
       bytes: 3,
       state: 3,

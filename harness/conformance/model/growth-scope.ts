@@ -46,10 +46,7 @@ export interface GrowthRule<Setting = unknown> {
    * How often one step reads a field of its node's state, on average. It shows loops within a step.
    */
   readonly reads?: number;
-  /**
-   * The size of all states, less the exceptions of `stateGrowth`: the peak of the small run against
-   * the median of the large one.
-   */
+  /** The median size of all states, less the exceptions of `stateGrowth`. */
   readonly state?: number;
   /**
    * The time to the first success after an outage of the network. Less than `recoveryTicks` counts
@@ -60,7 +57,7 @@ export interface GrowthRule<Setting = unknown> {
   readonly timeout?: number;
   /**
    * The mean wait of the median server for the next message from another node's timer, such as a
-   * probe or a heartbeat. Its crash can stay unnoticed for that long. It is not measured if
+   * probe or a heartbeat. Its crash can stay unnoticed for that long. It has no default if
    * `messagesPerTickAtRest` is 0.
    */
   readonly silence?: number;

@@ -21,8 +21,6 @@ export const experiments: ReadonlyMap<GrowthCost, Experiment> = new Map<GrowthCo
 /** From a random moment, a gap of g ticks in a run of t adds g² / 2t to the expected wait. */
 function silence(trial: Trial, { ticks }: Plan): number | undefined {
   const { session } = trial;
-  // A protocol that is silent at rest does not watch idle servers.
-  if (limitOf(session.plan, 'messagesPerTickAtRest') === 0) return undefined;
   const from = session.now;
   const gaps = new Map(session.plan.servers.map((node) => [node, { last: from, squares: 0 }]));
   const endGap = (node: NodeId): number => {

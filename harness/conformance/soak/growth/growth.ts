@@ -13,7 +13,7 @@ import {
 } from '../../model/growth-scope.ts';
 import type { SoakFailure, SoakGrowth } from '../../result/soak-result.ts';
 import { grownParts, rounded } from '../explain.ts';
-import { isWaiver, lastingFaultsOf, type Plan } from '../plan.ts';
+import { isWaiver, lastingFaultsOf, limitOf, type Plan } from '../plan.ts';
 import { experiments } from './experiments.ts';
 import {
   type Enlarged,
@@ -48,6 +48,12 @@ const defaults: Readonly<Record<GrowthSize, GrowthRule>> = {
   'outage length': { state: 0 },
 };
 
+/** A protocol that is silent at rest does not watch idle servers. */
+function defaultsOf(plan: Plan, size: GrowthSize): GrowthRule {
+  const { silence: _, ...others } = defaults[size];
+  return limitOf(plan, 'messagesPerTickAtRest') === 0 ? others : defaults[size];
+}
+
 const enlargers: Partial<Record<GrowthSize, (plan: Plan, factor: number) => Enlarged>> = {
   clients: withClients,
   servers: withServers,
@@ -78,17 +84,17 @@ function paired(
   small: Measurement,
   large: Measurement,
 ): Record<'small' | 'large', Measurement['costs']> & { grown: readonly string[] } {
-  // The states vary with the requests in flight, so the large run must usually exceed the peak.
-  const sorted = ({ samples }: Measurement) => samples.toSorted((a, b) => a.bytes - b.bytes);
-  const peak = sorted(small).at(-1);
-  const median = sorted(large)[large.samples.length >> 1];
+  // The states vary with the requests in flight.
+  const [before, after] = [small, large].map(
+    ({ samples }) => samples.toSorted((a, b) => a.bytes - b.bytes)[samples.length >> 1],
+  );
   // A timer that only the large run has set belongs to a rarer phase, and has not grown.
   const longest = ({ timers }: Measurement): number | undefined =>
     timers && Math.max(0, ...[...(small.timers?.keys() ?? [])].map((one) => timers.get(one) ?? 0));
   return {
-    small: { ...small.costs, state: peak?.bytes, timeout: longest(small) },
-    large: { ...large.costs, state: median?.bytes, timeout: longest(large) },
-    grown: peak && median ? grownParts(peak, median) : [],
+    small: { ...small.costs, state: before?.bytes, timeout: longest(small) },
+    large: { ...large.costs, state: after?.bytes, timeout: longest(large) },
+    grown: before && after ? grownParts(before, after) : [],
   };
 }
 
@@ -108,7 +114,7 @@ export class GrowthCheck {
       onSize?.(done);
       const rule = plan.model.soak.growth?.[size] ?? {};
       if (isWaiver(rule)) this.notChecked.push(`growth with ${size}: ${rule.waived}`);
-      else this.#check(size, { ...defaults[size], ...rule });
+      else this.#check(size, { ...defaultsOf(plan, size), ...rule });
     }
   }
 

@@ -18,7 +18,7 @@ export interface Measurement {
   readonly successes: number;
   /** The states at each tick. */
   readonly samples: readonly Sizes[];
-  /** The longest setting of each timer, by its name without digits. */
+  /** The longest setting of each timer, by the first word of its name, without digits. */
   readonly timers?: ReadonlyMap<string, number>;
   /** The most frequent messages, in lines of a report. */
   readonly traffic: readonly string[];
@@ -130,7 +130,7 @@ export class Trial {
     if (this.#timers === undefined) return;
     for (const effect of effects) {
       if (effect.kind !== 'setTimer') continue;
-      const name = effect.timer.replace(/\d+/g, '');
+      const name = effect.timer.replace(/ .*|\d+/gs, '');
       this.#timers.set(name, Math.max(effect.ticks, this.#timers.get(name) ?? 0));
     }
   }

@@ -67,7 +67,7 @@ export const model = defineModel({
   ],
   revisions: [
     { change: 'the fixed scope registers its disks, and repeats a fence only after a timeout' },
-    { change: 'a rejection names its position, and an entry is resent once for each heartbeat' },
+    { change: 'a rejection names its position, and is ignored if that entry was resent' },
   ],
   recorded,
   mapping,

@@ -1,6 +1,7 @@
 /** The primary under a load that never pauses. */
 import { expect, test } from 'vitest';
 import { input, timedRun } from '../../../harness/model-api.ts';
+import type { Message } from '../../../impl/primary-backup/message.ts';
 import { primaryBackup } from '../../../impl/primary-backup/primary-backup.ts';
 import { assign, put } from '../../../models/primary-backup/workload.ts';
 
@@ -39,7 +40,8 @@ test('a burst behind a lost entry costs a few copies of each, and needs no heart
   let entries = 0;
   const { world } = timedRun(primaryBackup({ ...nodes, clients, mode: 'synchronous' }), {
     events: clients.map((client) => ({ at: 12, event: put(client, 'v') })),
-    delay(message) {
+    delay(envelope) {
+      const message = envelope as Message;
       if (message.type !== 'Append' || message.dest !== 'n2') return 1;
       const before = entries;
       entries += message.entries.length;

@@ -1,6 +1,7 @@
 /** The blob store: what is checked, the expected results, and the evidence that a run must give. */
 import { defineModel, nodeNames, usualFaults } from 'lockstep/model';
 import { blobStore } from '../../impl/blob-store/blob-store.ts';
+import { raftBuffers } from '../lib/revisions.ts';
 import { messageChecks } from '../raft/message-checks.ts';
 import { blobMap } from './blob-map.ts';
 import { clients, fixed, protocolFor } from './cluster.ts';
@@ -26,6 +27,7 @@ export const model = defineModel({
   topic: 'File storage',
   book: ['17', '17.1'],
   sources: ['Calder et al., Windows Azure Storage, SOSP 2011, sections 4 and 5'],
+  revisions: [raftBuffers],
   recorded,
   mapping: streamMapping(1),
   mappings: [

@@ -9,3 +9,7 @@ export const timeoutTimerRenamed: Revision = {
 export const mapsSorted: Revision = {
   change: 'messages list the entries of a map in the order of their keys',
 };
+
+export const raftBuffers: Revision = {
+  change: 'a Raft follower buffers the requests that arrive early',
+};

@@ -5,6 +5,7 @@
 
 import { defineModel, nodeNames, usualFaults, withSetup } from 'lockstep/model';
 import { newsql } from '../../impl/newsql/newsql.ts';
+import { raftBuffers } from '../lib/revisions.ts';
 import { messageChecks } from '../raft/message-checks.ts';
 import { settled, strictlySerializable } from './condition.ts';
 import { isServer, type Layout, observed, replayed, shardsOf } from './layout.ts';
@@ -37,7 +38,7 @@ export const model = defineModel({
     "Corbett et al., Spanner: Google's Globally-Distributed Database, OSDI 2012, section 4",
     'Taft et al., CockroachDB: The Resilient Geo-Distributed SQL Database, SIGMOD 2020',
   ],
-  revisions: [{ change: 'a stale read is retried as a strong one' }],
+  revisions: [{ change: 'a stale read is retried as a strong one' }, raftBuffers],
   recorded,
   mapping,
   checks: (layout: Layout) => ({

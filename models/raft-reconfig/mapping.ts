@@ -84,10 +84,10 @@ function actionsOf(context: MappingContext): readonly Action[] {
 function answered({ to: { self, currentTerm }, message, sent }: Change): Action | undefined {
   const vote = sent.find((one) => one.type === 'RequestVoteResponse' && one.voteGranted);
   if (vote !== undefined) return ['Vote', self, vote.dest, currentTerm];
-  const answer = sent.find((one) => 'matchIndex' in one);
-  if (answer === undefined && message?.type !== 'AppendEntriesRequest') return undefined;
+  const matched = sent.flatMap((one) => ('matchIndex' in one ? one.matchIndex : []));
+  if (matched.length === 0 && message?.type !== 'AppendEntriesRequest') return undefined;
   if ((message as { readonly term: number }).term < currentTerm) return undefined;
-  return ['Replicate', self, currentTerm, answer?.matchIndex ?? 0];
+  return ['Replicate', self, currentTerm, Math.max(0, ...matched)];
 }
 
 function changedRole({ from, to, message }: Change): Action | undefined {

@@ -3,6 +3,7 @@
  * evidence.
  */
 import { defineModel } from 'lockstep/model';
+import { raftBuffers } from '../lib/revisions.ts';
 import { messageChecks } from '../raft/message-checks.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -31,6 +32,7 @@ export const model = defineModel({
   files: { sources: ['../../impl/raft/membership'] },
   revisions: [
     { change: 'a new log is recorded as complete at once, and a new leader queues reads' },
+    raftBuffers,
   ],
   recorded,
   mapping,

@@ -1,5 +1,6 @@
 /** The model of Raft: its scopes and the minimum of evidence. */
 import { defineModel, kv, minoritiesOf, usualFaults } from 'lockstep/model';
+import { raftBuffers } from '../lib/revisions.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { messageChecks } from './message-checks.ts';
@@ -33,6 +34,7 @@ export const model = defineModel({
         'the rejection of an AppendEntries of an old term has round 0, a new log is recorded as complete at once, and a new leader queues reads',
       specification: 'changed',
     },
+    raftBuffers,
   ],
   recorded,
   mapping,

@@ -7,6 +7,7 @@ import {
   cut,
   type FinishedRun,
   loseAll,
+  overtake,
   overtakeIfSent,
   reboot,
   restart,
@@ -67,6 +68,11 @@ export const scenarios: readonly Scenario[] = [
     .play(ask('s2', 's3'), loseAll, win('s2', 's3'), work('s2', 's3'))
     .play(get('c3'), timer('c3', 'retry'), work('c3', 's2', 's3'))
     .expect(outcomes, 'c1 waits, c2 waits, c3 null'),
+  scenario('entries that overtake each other are appended in order')
+    .from('Ongaro 2014, section 10.2.2')
+    .play(ready, crash('s3'), put('c1', '1a'), work('c1', 's1'), put('c2', '2a'), work('c2', 's1'))
+    .play(overtake('AppendEntriesRequest s1 s2'), all, get('c3'), all)
+    .expect(outcomes, 'c1 null, c2 null, c3 "2a"'),
   scenario('a deposed leader does not answer a read from its own store')
     .from('Jepsen: etcd and Consul, 2014; Ongaro 2014, section 6.4')
     .play(ready, cut(['s1'], ['s2', 's3']), cut(['s2', 's3'], ['s1']), elect('s2', 's3'))

@@ -4,6 +4,7 @@ import type { Client } from '../../impl/read-consistency/client.ts';
 import type { Replica } from '../../impl/read-consistency/promises.ts';
 import { readConsistency } from '../../impl/read-consistency/read-consistency.ts';
 import { revisionOf } from '../../impl/read-consistency/store.ts';
+import { raftBuffers } from '../lib/revisions.ts';
 import { messageChecks } from '../raft/message-checks.ts';
 import { clocksMapping } from './clocks-mapping.ts';
 import { eachLevel } from './guarantees.ts';
@@ -47,6 +48,7 @@ export const model = defineModel({
       specification: 'replaced',
     },
     { change: 'a client stays with the replica that answered' },
+    raftBuffers,
   ],
   recorded,
   mapping,

@@ -9,6 +9,7 @@ import type { Saved, Writing } from '../storage/snapshot-files.ts';
 import type { RaftLogOptions } from '../storage/storage.ts';
 import type { NamedStep } from './named-step.ts';
 import type { ReactionOptions } from './reaction.ts';
+import type { ReorderBuffer } from './reorder-buffer.ts';
 
 export interface NodeOptions extends ReactionOptions {
   readonly servers: readonly NodeId[];
@@ -48,6 +49,7 @@ export interface Node {
   readonly server: Server;
   readonly stable: Server;
   readonly waiting: readonly Waiting[];
+  readonly early: ReorderBuffer;
   readonly log: Log<Bytes>;
   readonly candidates: SnapshotCandidates;
   readonly checkpoint: Checkpoint | null;

@@ -17,9 +17,14 @@ import {
   segmentSync,
   truncateBefore,
 } from '../../write-ahead-log/log.ts';
-import type { InstallSnapshotRequest, Message, RaftEffect } from '../message.ts';
+import type {
+  AppendEntriesRequest,
+  InstallSnapshotRequest,
+  Message,
+  RaftEffect,
+} from '../message.ts';
 import { replicate } from '../sending.ts';
-import { type Durable, type Snapshot, voteIn } from '../server.ts';
+import { type Durable, lastIndex, type Snapshot, voteIn } from '../server.ts';
 import { aged, candidatesOf, decoded } from '../snapshots/snapshot-candidates.ts';
 import { logBehind, takeSnapshot } from '../snapshots/snapshots.ts';
 import {
@@ -39,6 +44,7 @@ import { handleTransfer, type Transfer } from '../transfer.ts';
 import type { NamedStep } from './named-step.ts';
 import type { Advance, Checkpoint, Node, NodeOptions } from './node-state.ts';
 import { fire, installed, react, receiveLastChunk } from './reaction.ts';
+import { isUseful, withEarly } from './reorder-buffer.ts';
 
 export type Input =
   | { readonly type: 'message'; readonly message: Message }
@@ -53,10 +59,35 @@ export function advance(options: NodeOptions, node: Node, input: Input): Advance
   if (isInstalling(node) || node.waiting.length >= options.waitingMax) return undefined;
   if (input.type === 'timer') return take(options, node, fire(options, node.server, input.timer));
   if (input.type === 'transfer') return take(options, node, handleTransfer(node.server, input));
+  if (input.message.type === 'AppendEntriesRequest')
+    return receiveEntries(options, node, input.message);
   const found = receiveLastChunk(node.server, input.message);
   if (found === undefined) return take(options, node, react(options, node.server, input.message));
   if ('length' in found) return take(options, node, found);
   return install(options, node, { why: input.message as InstallSnapshotRequest, snapshot: found });
+}
+
+/** Only the first early request is rejected. That reports the gap, in case it is a loss. */
+function receiveEntries(
+  options: NodeOptions,
+  node: Node,
+  request: AppendEntriesRequest,
+): Advance | undefined {
+  const early = withEarly(options, node.server, node.early, request);
+  if (early !== undefined && node.early.length > 0)
+    return { node: { ...node, early }, released: [], effects: [] };
+  const alone = react(options, node.server, request);
+  const steps = [...alone];
+  const left: AppendEntriesRequest[] = [];
+  for (const next of early ?? node.early) {
+    const server = steps.at(-1)?.state ?? node.server;
+    if (next.prevLogIndex > lastIndex(server)) left.push(next);
+    else if (isUseful(server, next)) steps.push(...react(options, server, next));
+  }
+  // The log on disk may have no room for all of them.
+  return (
+    take(options, { ...node, early: left }, steps) ?? take(options, { ...node, early: [] }, alone)
+  );
 }
 
 function isInstalling({ checkpoint }: Node): boolean {
@@ -126,7 +157,8 @@ function release(options: NodeOptions, node: Node): Advance {
   }
   const stable = released.at(-1)?.state ?? node.stable;
   const candidates = aged(node.candidates, stable, options);
-  const next = { ...node, server, stable, waiting, candidates };
+  const early = node.early.filter((request) => isUseful(server, request));
+  const next = { ...node, server, stable, waiting, candidates, early };
   const sends = released.flatMap((step) => step.effects);
   const { node: busy, effects } = keepDiskBusy(options, next);
   return { node: busy, released, effects: [...sends, ...effects] };

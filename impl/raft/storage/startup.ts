@@ -28,6 +28,7 @@ export function start(options: NodeOptions, self: NodeId, files: Files): Advance
     server,
     stable: server,
     waiting: [],
+    early: [],
     log,
     candidates: candidatesOf(restored),
     checkpoint: null,

@@ -16,6 +16,8 @@ export interface Change {
   readonly to: Server;
   readonly message: Message | undefined;
   readonly sent: readonly Message[];
+  /** The buffered requests, of which it may have handled some after the message. */
+  readonly early?: Node['early'];
 }
 
 export interface Observed {
@@ -84,7 +86,13 @@ export function durableChanges(
   const rest = sendsIn(effects).slice(released.flatMap((step) => step.effects).length);
   const given = event.type === 'input' ? Object(event.input) : event;
   const message = given.message ?? was.checkpoint?.why;
-  const last = { from: serverBefore(released.length), to: is.stable, message, sent: rest };
+  const last = {
+    from: serverBefore(released.length),
+    to: is.stable,
+    message,
+    sent: rest,
+    early: was.early,
+  };
   const isVisible = ({ from, to, sent }: Change) => from !== to || sent.length > 0;
   return { earlier: earlier.filter(isVisible), last: [last].filter(isVisible), isCut };
 }
@@ -137,7 +145,7 @@ function answers(sent: Message, { client, number }: Read['request']): boolean {
 }
 
 function handled(
-  { from, to, message }: Change,
+  { from, to, message, early = [] }: Change,
   take: (fits: (sent: Message) => boolean) => Message | undefined,
 ): readonly Observed[] {
   if (message?.type === undefined || message.type.startsWith('SnapshotChunk')) return [];
@@ -145,10 +153,14 @@ function handled(
     return when(lastIndex(to) > lastIndex(from), { action: ['ClientRequest', message] });
   const sent = take(({ type }) => type === message.type.replace('Request', 'Response'));
   // The last chunk of a snapshot counts only when the server has all the others on its disk.
-  return when(sent || message.type !== 'InstallSnapshotRequest', {
-    action: [`Handle${message.type}`, message],
-    sent,
+  if (!sent && message.type === 'InstallSnapshotRequest') return [];
+  const drained = early.flatMap((request) => {
+    const answer = take(
+      (one) => one.type === 'AppendEntriesResponse' && one.prevLogIndex === request.prevLogIndex,
+    );
+    return when(answer, { action: ['HandleAppendEntriesRequest', request], sent: answer });
   });
+  return [{ action: [`Handle${message.type}`, message], sent }, ...drained];
 }
 
 function senderOf(sent: Message, { from, to, message }: Change): Observed {

@@ -27,7 +27,10 @@ export function survivors(
     actions.push(found.action);
     at = found.state;
   }
-  for (const state of between(statesWritten(before, nodeOf(before, name).disk), at, to)) {
+  const writtenIn = (world: World) =>
+    between(statesWritten(world, nodeOf(world, name).disk), at, to);
+  // The records of a step that the crash has cut are only on the later disk.
+  for (const state of writtenIn(before) ?? writtenIn(after) ?? [to]) {
     const action = survivingStep(before, name, at, state);
     if (action !== undefined) actions.push(action);
     at = state;
@@ -40,11 +43,15 @@ function isSame(a: Durable, b: Durable): boolean {
 }
 
 /** The written states after `from` and up to `to`, each with the snapshot of `to`. */
-function between(all: readonly Durable[], from: Durable, to: Durable): readonly Durable[] {
+function between(
+  all: readonly Durable[],
+  from: Durable,
+  to: Durable,
+): readonly Durable[] | undefined {
   const written = all.map((state) => compacted(state, to.snapshot));
   const end = written.findLastIndex((state) => isSame(state, to));
   const start = written.slice(0, end).findLastIndex((state) => isSame(state, from));
-  return end < 0 || start < 0 ? [to] : written.slice(start + 1, end + 1);
+  return end < 0 || start < 0 ? undefined : written.slice(start + 1, end + 1);
 }
 
 export function compacted(state: Durable, snapshot: Durable['snapshot']): Durable {

@@ -24,7 +24,7 @@ import type {
   RaftEffect,
 } from '../message.ts';
 import { replicate } from '../sending.ts';
-import { type Durable, lastIndex, type Snapshot, voteIn } from '../server.ts';
+import { type Durable, lastIndex, resetElectionTimer, type Snapshot, voteIn } from '../server.ts';
 import { aged, candidatesOf, decoded } from '../snapshots/snapshot-candidates.ts';
 import { logBehind, takeSnapshot } from '../snapshots/snapshots.ts';
 import {
@@ -75,8 +75,9 @@ function receiveEntries(
 ): Advance | undefined {
   const early = withEarly(options, node.server, node.early, request);
   if (early !== undefined && node.early.length > 0)
-    return { node: { ...node, early }, released: [], effects: [] };
+    return { node: { ...node, early }, released: [], effects: [resetElectionTimer(node.server)] };
   const alone = react(options, node.server, request);
+  if (request.term !== node.server.currentTerm) return take(options, node, alone);
   const steps = [...alone];
   const left: AppendEntriesRequest[] = [];
   for (const next of early ?? node.early) {

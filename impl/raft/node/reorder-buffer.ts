@@ -8,7 +8,7 @@ import type { SendingOptions } from '../sending.ts';
 import { lastIndex, type Server } from '../server.ts';
 import { entryWeight, weighsMore } from '../storage/weight.ts';
 
-/** Requests that would leave a gap, in the order of their entries. */
+/** Requests that arrived behind a gap, in the order of their entries. */
 export type ReorderBuffer = readonly AppendEntriesRequest[];
 
 /**

@@ -133,6 +133,7 @@ export const model = defineModel({
       config: 'MCPrimaryBackupRefineCrashLarge.cfg',
       protocol: small(['n1', 'n2']),
       ...oneCrash,
+      worldsMax: 60_000,
     },
     {
       ...refined,

@@ -152,6 +152,8 @@ export const soak = defineSoak({
       'odd names': 'a collector whose name does not fit into tracestate is refused at the start',
     },
   },
+  // The outboxes grow until they are full.
+  growth: { 'outage length': { setting: (drawn) => ({ ...drawn, outboxMax: 8 }) } },
   bounds: {
     starvationTicks: requestTicks + thinkTicks,
     failoverTicks: requestTicks + thinkTicks,

@@ -79,8 +79,6 @@ function unanswered(trial: Trial): number | undefined {
     (node) => plan.crashable.includes(node) && !plan.servers.includes(node),
   );
   if (clients.length === 0) return undefined;
-  const settledAt = trial.session.now + faultTicks(plan);
-  trial.until(() => trial.session.now >= settledAt);
   const rounds = Math.ceil(firstCallsMin / clients.length);
   const calls = Array.from({ length: rounds }, () => firstCallsAfterRestart(trial, clients)).flat();
   const givenUp = calls.filter(({ outcome }) => outcome?.type === 'info');
@@ -90,7 +88,9 @@ function unanswered(trial: Trial): number | undefined {
 function firstCallsAfterRestart(trial: Trial, clients: readonly NodeId[]): RecordedOperation[] {
   const { session } = trial;
   const { plan, driver } = session;
-  trial.serve(clients.length);
+  // The cluster moves on between the rounds: for a quarter of a phase, or a tenth of the budget.
+  const restartAt = session.now + faultTicks(plan);
+  trial.until(() => session.now >= restartAt, 0.1);
   for (const node of clients)
     for (const type of ['crash', 'restart'] as const) driver.apply({ type, node });
   const { length } = driver.history;

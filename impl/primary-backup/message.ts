@@ -68,7 +68,7 @@ export type Message =
   | Of<'Have', { epoch: number; length: number }>
   /**
    * A backup rejects the `Append` at `position`: its log has a gap or has diverged. It cannot
-   * truncate its snapshot, which covers the first `start` entries.
+   * truncate its snapshot, which covers the first `start` entries. Older versions omit `position`.
    */
   | Of<'Parted', { epoch: number; position?: number; start: number; ends: Ends }>
   /** The coordinator starts an epoch, which deposes all earlier primaries. */

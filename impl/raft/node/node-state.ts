@@ -49,6 +49,7 @@ export interface Node {
   readonly server: Server;
   readonly stable: Server;
   readonly waiting: readonly Waiting[];
+  /** Of a follower: the leader's requests that wait for earlier entries. */
   readonly early: ReorderBuffer;
   readonly log: Log<Bytes>;
   readonly candidates: SnapshotCandidates;

@@ -8,7 +8,8 @@ import { stateOf } from '../../../models/lib/world.ts';
 import { put, servers } from '../../../models/raft/moves.ts';
 
 const clients = Array.from({ length: 40 }, (_, n) => `c${n}`);
-const [writesAt, healedAt] = [60, 100];
+const writesAt = 60;
+const healedAt = 100;
 
 /** s3 gets only the heartbeats at first. Later requests take less time than earlier ones. */
 function catchUp(options: Partial<RaftOptions>) {

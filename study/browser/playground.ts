@@ -6,8 +6,10 @@ import { markup } from '../../harness/conformance/report/markup.ts';
 import {
   dataOf,
   emptySpecification,
+  type LinkProblem,
   readShared,
   type SharedSpecification,
+  writeShared,
 } from '../player/shared-specification.ts';
 import { readAddress, writeAddress } from './address.ts';
 import { clearChecks, showChecks } from './checks.ts';
@@ -21,7 +23,10 @@ const moduleFile = 'module.tla';
 const configFile = 'configuration.cfg';
 
 const linkNotice = markup`<div class="banner consent"><p><b>This specification comes from a link.</b> Your own draft is unchanged, and what you edit here is kept only in the address.</p><button type="button" data-keep>Make this my draft</button> <a class="button" href="#">Open my draft</a></div>`;
-const brokenNotice = markup`<p class="banner lost">This link is incomplete or damaged, so the page shows your own draft.</p>`;
+const problemNotices = {
+  damaged: markup`<p class="banner lost">This link is incomplete or damaged, so the page shows your own draft.</p>`,
+  newer: markup`<p class="banner lost">This link was made by a newer version of Lockstep, so the page shows your own draft. Open the link in a newer study site.</p>`,
+};
 
 export class Playground implements Drafts {
   readonly #stored = new Progress('playground');
@@ -70,16 +75,17 @@ export class Playground implements Drafts {
   }
 
   async #fragment(): Promise<string> {
-    return writeAddress({ edit: await forAddress(JSON.stringify(this.#shown)) });
+    return writeAddress({ edit: await forAddress(writeShared(this.#shown)) });
   }
 
   async follow(): Promise<void> {
     const version = ++this.#version;
     const { edit } = readAddress(location.hash);
-    const shared = edit === undefined ? undefined : await unpacked(edit);
+    const link = edit === undefined ? undefined : await unpacked(edit);
     if (version !== this.#version) return;
+    const shared = typeof link === 'object' ? link : undefined;
     this.#linked = shared && filesOf(shared);
-    fill(one('#notice'), shared ? linkNotice : edit === undefined ? undefined : brokenNotice);
+    fill(one('#notice'), typeof link === 'string' ? problemNotices[link] : link && linkNotice);
     one('#reset').hidden = shared !== undefined;
     one('#playground').classList.toggle('linked', shared !== undefined);
     one<HTMLFieldSetElement>('.tools').disabled = false;
@@ -124,10 +130,10 @@ function filesOf({ module, config }: SharedSpecification): Map<string, string> {
   ]);
 }
 
-async function unpacked(edit: string): Promise<SharedSpecification | undefined> {
+async function unpacked(edit: string): Promise<SharedSpecification | LinkProblem> {
   try {
     return readShared(JSON.parse(await fromAddress(edit)));
   } catch {
-    return undefined;
+    return 'damaged';
   }
 }

@@ -1,10 +1,11 @@
 /** The playground: a lab's layout, with an editor for any module and one for its configuration. */
 import { deflateRawSync } from 'node:zlib';
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { writeShared } from '../player/shared-specification.ts';
 import { type Rendered, renderMarkdown } from './markdown.ts';
 import { lockSpecification } from './tla-guide.ts';
 
-export const lockLink = `playground.html#edit=${deflateRawSync(JSON.stringify(lockSpecification)).toString('base64url')}`;
+export const lockLink = `playground.html#edit=${deflateRawSync(writeShared(lockSpecification)).toString('base64url')}`;
 
 const helpText = `Write any specification in TLA+ or PlusCal, model-check it, and step through it by hand. It runs in your browser, and nothing is uploaded.
 

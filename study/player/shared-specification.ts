@@ -20,10 +20,26 @@ NEXT Next
 `,
 };
 
-/** Undefined for anything but the JSON of a specification: links are untrusted. */
-export function readShared(json: unknown): SharedSpecification | undefined {
-  const { module, config } = (json ?? {}) as Partial<SharedSpecification>;
-  return typeof module === 'string' && typeof config === 'string' ? { module, config } : undefined;
+/**
+ * The version of the JSON in a link. Links are stored data, so every earlier version must stay
+ * readable. A new field that an older page may ignore needs no new version.
+ */
+const linkVersion = 1;
+
+/** Why a link cannot be shown. */
+export type LinkProblem = 'damaged' | 'newer';
+
+/** The JSON that a link carries. */
+export function writeShared(shared: SharedSpecification): string {
+  return JSON.stringify({ version: linkVersion, ...shared });
+}
+
+/** Reads the parsed JSON of a link, which is untrusted. The first links had no version. */
+export function readShared(json: unknown): SharedSpecification | LinkProblem {
+  const { version = 1, module, config } = (json ?? {}) as Record<string, unknown>;
+  if (typeof version !== 'number') return 'damaged';
+  if (version > linkVersion) return 'newer';
+  return typeof module === 'string' && typeof config === 'string' ? { module, config } : 'damaged';
 }
 
 /** The files are named after the first module. */

@@ -2,10 +2,13 @@
 import { beforeAll, expect, test } from 'vitest';
 import { grammarFiles } from '../../harness/files.ts';
 import { loadGrammar } from '../../harness/tla/syntax/grammar.ts';
+import { readAddress } from '../../study/browser/address.ts';
+import { fromAddress } from '../../study/browser/packed.ts';
 import { modelCheck } from '../../study/player/check-edits.ts';
 import { statesShownMax } from '../../study/player/counterexample.ts';
 import { createPlayer } from '../../study/player/player.ts';
-import { dataOf } from '../../study/player/shared-specification.ts';
+import { dataOf, readShared, writeShared } from '../../study/player/shared-specification.ts';
+import { releasedLinks } from '../released-links.ts';
 
 beforeAll(() => loadGrammar(grammarFiles));
 
@@ -63,4 +66,18 @@ test('shows the end of a long counterexample, and marks no part of a longer loop
     expect.stringMatching(/400 steps/),
   ]);
   expect(looping('IF x = 399 THEN 398 ELSE x + 1').words).toMatch(/Steps 300 to 301 can repeat/);
+});
+
+test.each(releasedLinks)('reads a link of a released version (%#)', async (link) => {
+  const json = await fromAddress(readAddress(link.fragment).edit ?? '');
+  expect(readShared(JSON.parse(json))).toEqual({ module: link.module, config: link.config });
+});
+
+test('writes a version into a link, and tells a newer link from a damaged link', () => {
+  const shared = { module: 'A', config: 'B' };
+  const json = JSON.parse(writeShared(shared));
+  expect(readShared(json)).toEqual(shared);
+  expect(readShared({ version: json.version + 1 })).toBe('newer');
+  expect(readShared({ version: json.version })).toBe('damaged');
+  expect(readShared({ ...json, version: 'one' })).toBe('damaged');
 });

@@ -3,6 +3,7 @@ import { deflateRawSync } from 'node:zlib';
 import type { Page } from 'puppeteer-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { lockSpecification } from '../../study/page/tla-guide.ts';
+import { releasedLinks } from '../released-links.ts';
 import {
   attributesOf,
   check,
@@ -131,6 +132,23 @@ export function testPlayground(site: Site): void {
       expect(await textOf(page, '#notice')).toMatch(/damaged/);
       expect(await shown()).toBe(own);
     }
+  });
+
+  test('opens the links that released versions made, with both texts whole', async () => {
+    for (const { fragment, module, config, verdict } of releasedLinks) {
+      await follow(page, fragment);
+      expect(await textsOf(page, '#module .cm-line')).toEqual(module.split('\n'));
+      expect(await textsOf(page, '#config .cm-line')).toEqual(config.split('\n'));
+      expect(await check(page)).toBe(verdict);
+    }
+    await follow(page, '');
+  });
+
+  test('says that a link is from a newer version, and shows the draft', async () => {
+    const own = await shown();
+    await follow(page, linkTo({ ...lockSpecification, version: 1000 }));
+    expect(await textOf(page, '#notice')).toMatch(/newer version/);
+    expect(await shown()).toBe(own);
   });
 
   test("replaces the draft by the guide's lock only if the reader agrees", async () => {

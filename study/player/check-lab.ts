@@ -15,6 +15,7 @@ import { inVariation } from '../../harness/conformance/run/variation.ts';
 import { apply } from '../../harness/simulation/apply.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 import { createWorld } from '../../harness/simulation/start.ts';
+import type { World } from '../../harness/simulation/world.ts';
 import { type Check, type Outcome, type Report, runInOrder, shownFailure } from './check-edits.ts';
 import { checkInvariant, checkModule } from './check-module.ts';
 import { type Script, shownStepsMax } from './data.ts';
@@ -151,10 +152,21 @@ async function playRandom(player: Player, plan: LabPlan): Promise<Outcome> {
   return { verdict, words: `${[passed + calls, ...remarks].join('; ')}.` };
 }
 
-/** A directed run may have calls and inputs that the stage's workload would not offer then. */
+/**
+ * A directed run may have more calls and inputs than the stage's workload allows, and other
+ * operations. Only those bounds are lifted. A call still goes only to a node that the workload
+ * would call in that state, because the learner may rely on that.
+ */
 function offering(model: Model, events: readonly Event[]): Model {
-  const offers = events.filter(({ type }) => type === 'call' || type === 'input');
-  return { ...model, replay: { ...model.replay, workload: () => offers } };
+  const workload = (world: World): readonly Event[] => {
+    const called = model.replay
+      .workload({ ...world, history: [] })
+      .flatMap((event) => (event.type === 'call' ? event.node : []));
+    return events.filter(
+      (event) => event.type === 'input' || (event.type === 'call' && called.includes(event.node)),
+    );
+  };
+  return { ...model, replay: { ...model.replay, workload } };
 }
 
 /**

@@ -1,4 +1,4 @@
-/** The proxy between the application and its database. It changes no byte, and holds statements. */
+/** The proxy between the application and its database. It holds statements, and changes none. */
 import { once } from 'node:events';
 import net from 'node:net';
 import { setImmediate as turn } from 'node:timers/promises';
@@ -66,12 +66,14 @@ export class Link {
     this.#server.on(
       'data',
       this.#orClosing((bytes) => {
-        if (!this.wire.isOpaque) this.wire.received(bytes);
+        const forClient = this.wire.isOpaque ? bytes : this.wire.received(bytes);
+        if (client.writable && !client.write(forClient)) this.#server.pause();
         if (this.last && !this.wire.isBusy) this.last.result ??= this.wire.result;
         listener.onChange();
       }),
     );
-    this.#server.pipe(client);
+    this.#server.on('end', () => client.end());
+    client.on('drain', () => this.#server.resume());
     const end = (): void => {
       this.#hasEnded = true;
       this.#forward();
@@ -87,6 +89,11 @@ export class Link {
   release(held: Held): void {
     held.isReleased = true;
     this.#forward();
+  }
+
+  /** Sends bytes that the wire has asked for, ahead of the statements that are held. */
+  inject(bytes: Buffer): void {
+    if (this.#server.writable) this.#server.write(bytes);
   }
 
   destroy(): void {

@@ -6,6 +6,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Refusal } from '../services/databases/server.ts';
 import type { Adapter, Statement } from './databases/adapter.ts';
+import { otherDatabaseOf } from './databases/undo.ts';
 import {
   type AgentMethods,
   agentOf,
@@ -328,8 +329,9 @@ export class Run {
     const request = known ?? inTransaction ?? this.#running;
     held.owner = request.id;
     request.isStalled = false;
-    if (statement.mayWrite && this.#stage.traffic.isElsewhere(held)) {
-      this.#failure = `a repetition would write to the database ${statement.database}`;
+    const other = otherDatabaseOf(this.#stage.adapter, statement);
+    if (other !== undefined) {
+      this.#failure = `a repetition would write to the database ${other}`;
       link.destroy();
     } else if (this.#isDraining) link.release(held);
     else request.held.push(held);

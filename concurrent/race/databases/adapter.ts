@@ -1,6 +1,6 @@
 /**
  * What `lockstep race` needs from a kind of database. The application's connections pass through a
- * proxy, which forwards their bytes unchanged and only decides when.
+ * proxy, which decides when their statements are forwarded, and changes none of them.
  */
 import type { Tables } from '../../oracles/generated.ts';
 import type { Server } from '../../services/databases/server.ts';
@@ -35,8 +35,15 @@ export interface Wire {
   split(bytes: Buffer): readonly Statement[];
   /** Called for each statement, in order, when the proxy forwards it. */
   sent(statement: Statement): void;
-  /** Takes the server's next bytes. */
-  received(bytes: Buffer): void;
+  /** Takes the server's next bytes, and returns those for the client. */
+  received(bytes: Buffer): Buffer;
+  /**
+   * Starts or stops withholding the notifications of this database. It may return bytes for the
+   * server. The change then takes effect with their answer, which the client does not get.
+   */
+  setMuted?(database: string, isMuted: boolean): Buffer | undefined;
+  /** Describes a stream of this database's changes that the connection reads, if it reads one. */
+  changeStream?(database: string): string | undefined;
 }
 
 /** All committed rows at one moment, and the next values of the sequences. */
@@ -63,6 +70,12 @@ export interface Adapter<State extends Saved = Saved> {
   areWaiting(ids: readonly number[]): Promise<boolean>;
   /** Reads the schema anew after each `release`. */
   save(): Promise<State>;
+  /** The databases that a statement names, as far as the last `save` knew them. */
+  namedDatabases?(statement: Statement): readonly string[];
+  /** Describes a difference between two states that `restore` cannot undo, if there is one. */
+  lastingEffect?(before: State, after: State): string | undefined;
+  /** Describes a stream of the database's changes that the server has open, if it has one. */
+  changeStream?(): Promise<string | undefined>;
   /** Throws unless `restore` could put this state, the current one, back. It changes nothing. */
   rehearse(state: State): Promise<void>;
   /**
@@ -75,6 +88,11 @@ export interface Adapter<State extends Saved = Saved> {
    * in their former order, with no gaps, which a query without `ORDER BY` would show.
    */
   reorder?(state: State): Promise<void>;
+  /**
+   * After the last `restore` of a rehearsed state: throws a Refusal that names the table unless the
+   * server's checksums of rows, sequences and triggers are what they were.
+   */
+  verify?(state: State): Promise<void>;
   /** Closes Lockstep's connection, so that the suite may drop the database. */
   release(): Promise<void>;
 }

@@ -83,7 +83,7 @@ class MongoWire implements Wire {
     this.result = '';
   }
 
-  received(bytes: Buffer): void {
+  received(bytes: Buffer): Buffer {
     this.#fromServer.add(bytes);
     for (const reply of messagesOf(this.#fromServer)) {
       const { connectionId, cursor } = reply.body;
@@ -96,6 +96,7 @@ class MongoWire implements Wire {
         ? `error: ${error.code === 11_000 ? 'DuplicateKey' : error.code}`
         : counted(count);
     }
+    return bytes;
   }
 
   /** A driver's monitor, or a change stream. */

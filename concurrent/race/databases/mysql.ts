@@ -74,9 +74,10 @@ class MysqlWire implements Wire {
     this.#protocol.sent(this.#commands.get(statement)!);
   }
 
-  received(bytes: Buffer): void {
+  received(bytes: Buffer): Buffer {
     this.#fromServer.add(bytes);
     Array.from(this.#protocol.received(this.#fromServer));
+    return bytes;
   }
 }
 

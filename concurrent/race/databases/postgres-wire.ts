@@ -6,6 +6,7 @@ import {
   messagesOf,
   startupOf,
   stringsOf,
+  sync,
   typeOf,
 } from '../../services/databases/postgres-messages.ts';
 import { Backlog } from '../../services/databases/server.ts';
@@ -46,6 +47,13 @@ export class PostgresWire implements Wire {
   #answersLeft = 0;
   /** The server waits for a password, or for the data of a COPY. */
   #needsInput = false;
+  /** An extended query has begun and has had no Sync yet, so a Sync would commit it. */
+  #isUnfinished = false;
+  /** Whether notifications are withheld now, and from the next ReadyForQuery on. */
+  #isMuted = false;
+  #willBeMuted = false;
+  /** The next ReadyForQuery answers a Sync of Lockstep's own. */
+  #awaitsOwnReady = false;
 
   get isBusy(): boolean {
     return !this.isOpaque && !this.#needsInput && this.#readiesLeft + this.#answersLeft > 0;
@@ -72,16 +80,38 @@ export class PostgresWire implements Wire {
     } else if (/[QSF]$/.test(types)) this.#readiesLeft++;
     else if (types.endsWith('H')) this.#answersLeft += types.length - 1;
     if (statement.text !== undefined) this.result = '';
+    if (/[QSHX]$/.test(types)) this.#isUnfinished = !/[QS]$/.test(types);
   }
 
-  received(bytes: Buffer): void {
+  /** The server sends all pending notifications before it answers a Sync outside a transaction. */
+  setMuted(database: string, isMuted: boolean): Buffer | undefined {
+    if (database !== this.#database || isMuted === this.#willBeMuted) return undefined;
+    this.#willBeMuted = isMuted;
+    const isAtRest = this.#readiesLeft === 0 && !this.#isUnfinished && !this.isInTransaction;
+    if (this.isOpaque || !isAtRest) {
+      this.#isMuted ||= isMuted;
+      return undefined;
+    }
+    this.#awaitsOwnReady = true;
+    this.#readiesLeft++;
+    return sync;
+  }
+
+  received(bytes: Buffer): Buffer {
     if (this.#asksForEncryption) {
       this.#asksForEncryption = false;
       this.isOpaque = typeOf(bytes) !== 'N';
-      return;
+      return bytes;
     }
     this.#fromServer.add(bytes);
-    for (const message of messagesOf(this.#fromServer)) this.#read(typeOf(message), message);
+    const forClient: Buffer[] = [];
+    for (const message of messagesOf(this.#fromServer)) {
+      const type = typeOf(message);
+      const isWithheld = (type === 'A' && this.#isMuted) || (type === 'Z' && this.#awaitsOwnReady);
+      if (!isWithheld) forClient.push(message);
+      this.#read(type, message);
+    }
+    return Buffer.concat(forClient);
   }
 
   #read(type: string, message: Buffer): void {
@@ -99,6 +129,8 @@ export class PostgresWire implements Wire {
     if (type !== 'Z') return;
     this.#readiesLeft = Math.max(0, this.#readiesLeft - 1);
     this.isInTransaction = String.fromCharCode(message[5]!) !== 'I';
+    this.#awaitsOwnReady = false;
+    if (!this.isInTransaction) this.#isMuted = this.#willBeMuted;
   }
 
   #join(batch: readonly Buffer[]): Statement {

@@ -1,0 +1,70 @@
+/**
+ * The rules that keep a race from leaving a trace: a request is repeated only if its effects can be
+ * undone, the service's listeners hear nothing, and the last restore is verified.
+ */
+import { Refusal } from '../../services/databases/server.ts';
+import type { DatabaseProxy } from '../proxy.ts';
+import type { Adapter, Saved, Statement } from './adapter.ts';
+
+const roundTripMillis = 5000;
+
+/** The database, other than the adapter's, that this statement may change. */
+export function otherDatabaseOf(adapter: Adapter, statement: Statement): string | undefined {
+  if (!statement.mayWrite) return undefined;
+  const named = [statement.database, ...(adapter.namedDatabases?.(statement) ?? [])];
+  return named.find((name) => name !== undefined && name !== adapter.database);
+}
+
+/** Throws a Refusal if a request has had an effect that a restore does not undo. */
+export function requireUndoable(
+  adapter: Adapter,
+  [before, after]: readonly [Saved, Saved],
+  writes: readonly { readonly statement: Statement }[],
+): void {
+  for (const { statement } of writes) {
+    const other = otherDatabaseOf(adapter, statement);
+    if (other !== undefined) throw new Refusal(`it writes to the database ${other}`);
+  }
+  const effect = adapter.lastingEffect?.(before, after);
+  if (effect !== undefined) throw new Refusal(effect);
+}
+
+/** Notifications that were sent before this call are treated as they were before it. */
+async function setMuted(adapter: Adapter, proxy: DatabaseProxy, isMuted: boolean): Promise<void> {
+  const asked = [...proxy.links].filter((link) => {
+    const roundTrip = link.wire.setMuted?.(adapter.database, isMuted);
+    if (roundTrip !== undefined) link.inject(roundTrip);
+    return roundTrip !== undefined;
+  });
+  const haveAnswered = (): boolean =>
+    asked.every((link) => !link.wire.isBusy || !proxy.links.has(link));
+  await proxy.until(haveAnswered, roundTripMillis);
+}
+
+/**
+ * Withholds notifications from the service until `unmuteListeners`. Throws a Refusal if a listener
+ * reads a log of changes, because it could resume from before the race.
+ */
+export async function muteListeners(adapter: Adapter, proxy: DatabaseProxy): Promise<void> {
+  const streams = [...proxy.links].map(({ wire }) => wire.changeStream?.(adapter.database));
+  const stream = streams.find((one) => one !== undefined) ?? (await adapter.changeStream?.());
+  if (stream !== undefined)
+    throw new Refusal(`${stream} is open, and would report the repetitions and the restore`);
+  await setMuted(adapter, proxy, true);
+}
+
+export const unmuteListeners = (adapter: Adapter, proxy: DatabaseProxy): Promise<void> =>
+  setMuted(adapter, proxy, false);
+
+/**
+ * Restores a state that was rehearsed, and throws unless the server's checksums are those of the
+ * rehearsal. The second attempt has a new connection.
+ */
+export async function putBack(adapter: Adapter, state: Saved): Promise<void> {
+  const attempt = async (): Promise<void> => {
+    await adapter.restore(state);
+    await adapter.reorder?.(state).catch(() => {});
+    await adapter.verify?.(state);
+  };
+  await attempt().catch(() => adapter.release().then(attempt));
+}

@@ -6,8 +6,8 @@ import type { Span } from './syntax/ast.ts';
 
 /**
  * An error in the source text. Diagnostics are data, so that one run can report all of them. Codes:
- * TLA1xx syntax, TLA2xx modules and names, TLA3xx levels and arities, TLA4xx unsupported, CFG1xx
- * configuration.
+ * TLA1xx syntax, TLA2xx modules and names, TLA3xx levels and arities, TLA4xx unsupported, TLA5xx
+ * warnings about assignments, CFG1xx configuration.
  */
 export interface Diagnostic {
   readonly code: `TLA${number}` | `CFG${number}`;

@@ -1,4 +1,5 @@
 /** The caveats on the verdict of a check that follow from its configuration and mode. */
+import { remarksOnAssignments } from './assignments/assignments.ts';
 import { isRandom } from './compile/purity.ts';
 import type { StateTable } from './explore/state-table.ts';
 import type { Specification } from './specification.ts';
@@ -6,7 +7,7 @@ import { refuseMerged } from './temporal/merging.ts';
 
 /** The remarks for every verdict, including runs that were refused or had only assumptions. */
 export function remarksOn(spec: Specification, mode: string): readonly string[] {
-  const remarks = [...spec.remarks];
+  const remarks = [...spec.remarks, ...remarksOnAssignments(spec)];
   if (mode === 'simulate' && spec.postconditions.length + spec.possible.length > 0)
     remarks.push('POSTCONDITION and _POSSIBLE are not checked in simulation mode');
   if (mode !== 'simulate' && [spec.init, spec.next].some((expr) => expr && isRandom(expr)))

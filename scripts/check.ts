@@ -9,7 +9,10 @@ import {
   type CheckResult,
   isAsExpected,
   reasonOfChecks,
+  statesMaxOf,
+  unexpectedResults,
   verdictOfChecks,
+  withCountsAsRemarks,
   withExpectation,
 } from '../harness/conformance/api.ts';
 import { moduleFolders } from '../harness/files.ts';
@@ -29,7 +32,8 @@ import { runEngine } from './engine/engine.ts';
 import { specOfLaunch } from './engine/launch-file.ts';
 import { findTargets, specFile, type Target } from './engine/target.ts';
 import { locateModel, modelFile } from './models/located-model.ts';
-import { shortPath } from './repository.ts';
+import { protocolOf, shortPath } from './repository.ts';
+import { changedCountLines } from './verify/check-report.ts';
 
 export interface CheckCommandOptions extends CheckOptions {
   /** For a protocol only. */
@@ -37,7 +41,7 @@ export interface CheckCommandOptions extends CheckOptions {
   readonly watch?: boolean;
 }
 
-/** Returns the exit code of the first configuration with an unexpected result. */
+/** Returns the exit code of the most telling configuration with an unexpected result. */
 export async function check(
   argument: string,
   { watch: isWatched, ...options }: CheckCommandOptions,
@@ -83,21 +87,16 @@ export async function check(
   if (options.json !== true) for (const remark of remarks) print(plain(remark));
   const targets = await findTargets(argument, options);
   const results: CheckResult[] = [];
-  let failed: Target | undefined;
-  let exitCode: number = exitCodes.ok;
   for (const target of targets) {
-    const result = await checkOne(target, options);
+    const result = await checkOne(target, results, options);
     results.push(result);
     if (options.json !== true) printResult(result, options);
-    if (failed === undefined && !isAsExpected(result)) {
-      failed = target;
-      exitCode = exitCodeOfCheck(result);
-    }
-    if (result.exitCode !== exitCodes.interrupted) continue;
-    exitCode = result.exitCode;
-    break;
+    if (result.exitCode === exitCodes.interrupted) break;
   }
   if (options.update === true) return update(argument, results, options);
+  const [unexpected] = unexpectedResults(results);
+  const failed = unexpected && targets[results.indexOf(unexpected)];
+  const exitCode = exitCodeOfAll(results);
   const verdict = verdictOf(exitCode) === 'error' ? 'error' : verdictOfChecks(results);
   const reasonCode = reasonOfChecks(verdict, results);
   if (options.json === true)
@@ -108,11 +107,18 @@ export async function check(
       results: results.map(reported),
       ...(remarks.length === 0 ? {} : { remarks }),
     });
-  else if (failed !== undefined) {
+  else {
+    for (const line of changedCountLines(argument, results)) print(line);
     printReason(reasonCode);
-    print(reproduce(failed));
+    if (failed !== undefined) print(reproduce(failed));
   }
   return exitCode;
+}
+
+function exitCodeOfAll(results: readonly CheckResult[]): number {
+  if (results.at(-1)?.exitCode === exitCodes.interrupted) return exitCodes.interrupted;
+  const [unexpected] = unexpectedResults(results);
+  return unexpected === undefined ? exitCodes.ok : exitCodeOfCheck(unexpected);
 }
 
 /** Returns the exit code: 0 if every configuration now matches its recorded result. */
@@ -121,7 +127,10 @@ async function update(
   results: readonly CheckResult[],
   { json }: CheckOptions,
 ): Promise<number> {
-  const updated = await updateExpected(await locateModel(argument), results);
+  const model = await locateModel(argument);
+  // The full protocol records the counts of its textbook version too.
+  const recording = model.project.bundled ? await locateModel(protocolOf(model.name)) : model;
+  const updated = await updateExpected(recording, results);
   const left = results.find((each) => !isAsExpected(each) && !updated.includes(each.config));
   const exitCode = left === undefined ? exitCodes.ok : exitCodeOfCheck(left);
   const verdict = left === undefined ? 'ok' : verdictOfChecks(results);
@@ -168,17 +177,26 @@ async function foldersOf(
   throw new CommandError(exitCodes.noInput, `there is no folder with ${argument}`);
 }
 
-async function checkOne(target: Target, { json, workers }: CheckOptions): Promise<CheckResult> {
-  const { spec, config, expected } = target;
+/** `earlier`: the results of the protocol's configurations before this one. */
+async function checkOne(
+  { spec, config, expected, bundled }: Target,
+  earlier: readonly CheckResult[],
+  { json, workers, update }: CheckCommandOptions,
+): Promise<CheckResult> {
+  // `--update` records a search of any size, and needs to see the differences.
+  const isLenient = bundled === true && update !== true;
+  const statesMax = isLenient ? statesMaxOf(config, expected, earlier) : undefined;
   const line = progressUnless(json, `check ${shortPath(config)}`);
   const result = await runEngine(spec, config, {
     onProgress: line.update,
     interruptible: true,
     defersLiveness: expected !== undefined,
     workers: workerCount(workers),
+    ...(statesMax !== undefined && { statesMax }),
   });
   line.clear();
-  return withExpectation(result, expected);
+  const compared = withExpectation(result, expected);
+  return isLenient ? withCountsAsRemarks(compared, statesMax) : compared;
 }
 
 /** An expected counterexample is printed only if its configuration was named. */

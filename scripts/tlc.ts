@@ -11,6 +11,7 @@ import {
   checkResult,
   isAsExpected,
   reasonOfChecks,
+  withCountsAsRemarks,
   withExpectation,
 } from '../harness/conformance/api.ts';
 import { refuseOutputsOfTlc } from './check/check-flags.ts';
@@ -184,7 +185,9 @@ async function compareOne(
   // A checkpoint of TLC does not have the number of generated states.
   const isResumed = typed.words.includes('-recover') && expected && 'generated' in expected;
   const wanted = isResumed ? { ...expected, generated: result.generated } : expected;
-  return { target, tlc: { ...result, ...withExpectation(result, wanted) }, ...compared, remarks };
+  const strict = withExpectation(result, wanted);
+  const tlc = { ...result, ...(target.bundled ? withCountsAsRemarks(strict) : strict) };
+  return { target, tlc, ...compared, remarks };
 }
 
 async function compareWithEngine(
@@ -255,7 +258,7 @@ function printComparison(comparison: Comparison, alone: boolean): void {
     print(indent(plain(result.story)));
   for (const difference of result.differences ?? []) print(`  ${colors.red(plain(difference))}`);
   for (const difference of differences) print(`  ${colors.red(plain(difference))}`);
-  for (const remark of remarks) print(`  ${plain(remark)}`);
+  for (const remark of [...(result.changedCounts ?? []), ...remarks]) print(`  ${plain(remark)}`);
   if (engine !== undefined && differences.length === 0) {
     print(colors.dim(`  the engine agrees, in ${duration(engine.seconds)}`));
   }

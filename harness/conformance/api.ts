@@ -97,6 +97,7 @@ export { spaceTime } from './report/space-time.ts';
 export { theme } from './report/theme.ts';
 export { type Accounted, notCheckedRemark } from './result/accounts.ts';
 export { checkResult } from './result/check-result.ts';
+export { statesMaxOf, withCountsAsRemarks } from './result/edited-spec.ts';
 export {
   isAsExpected,
   verdictOfChecks,
@@ -104,6 +105,7 @@ export {
   type Expected,
   differencesFrom,
   describeFinding,
+  unexpectedResults,
 } from './result/expectation.ts';
 export type { FuzzResult } from './result/fuzz-result.ts';
 export type {

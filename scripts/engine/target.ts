@@ -17,6 +17,8 @@ export interface Target {
   readonly config: string;
   /** The expected result, if a model lists this configuration. */
   readonly expected?: Expected;
+  /** Set for a configuration of a bundled protocol, where a changed count is only a remark. */
+  readonly bundled?: boolean;
 }
 
 export interface TargetOptions {
@@ -40,7 +42,9 @@ export async function findTargets(
   if (file !== undefined) return [fileTarget(file, options.config)];
   if (modelFile(argument) !== undefined || isBundled(argument)) {
     const model = await locateSpecified(argument, 'model checking');
-    return modelTargets(model, resolve(model.project.specs), options);
+    const { specs, bundled } = model.project;
+    const targets = modelTargets(model, resolve(specs), options);
+    return bundled ? targets.map((target) => ({ ...target, bundled })) : targets;
   }
   const folder = specFolder(argument);
   if (folder === undefined) {

@@ -27,6 +27,7 @@ import { CommandError } from '../command/command-error.ts';
 import { type ExitCode, exitCodes } from '../command/exit-codes.ts';
 import type { LocatedModel } from './located-model.ts';
 import { shortPlace } from './own-module.ts';
+import { restoreSourcePlaces } from './source-places.ts';
 
 /** Does the work; throws CommandError for what is the model's fault. */
 export async function blamed<T>(model: LocatedModel, work: () => Promise<T>): Promise<T> {
@@ -34,6 +35,7 @@ export async function blamed<T>(model: LocatedModel, work: () => Promise<T>): Pr
     return await work();
   } catch (error) {
     if (error instanceof EvaluationError) throw await withoutValue(error, model);
+    restoreSourcePlaces(error);
     throw blame(error, model);
   }
 }
@@ -82,11 +84,19 @@ async function withoutValue(error: EvaluationError, model: LocatedModel): Promis
   return new CommandError(exitCodes.evaluation, message, remark);
 }
 
-/** Where the error was thrown, if that is in the files of the model and not in ours. */
+/**
+ * The innermost line of the model's files that led to the error. It may have called a function of
+ * ours, which then threw.
+ */
 function ownPlace(error: Error, root: string): string | undefined {
-  const [place] = placesIn(error);
-  const path = place === undefined ? undefined : placeBelow(place, root);
+  const [thrownAt, ...callers] = placesIn(error).map((place) => placeBelow(place, root));
+  // In a checkout, the command line, the study site and the tests are below `root` too.
+  const path = thrownAt ?? callers.find((caller) => caller && !isCallerOfModels(caller, root));
   return path === undefined ? undefined : shortPlace(path);
+}
+
+function isCallerOfModels(path: string, root: string): boolean {
+  return /^\/(bin|dist|study|test)\//.test(path.slice(root.length));
 }
 
 /**

@@ -6,6 +6,8 @@
 import {
   type Accounted,
   briefReport,
+  type CheckResult,
+  describeFinding,
   type Failure,
   Investigation,
   type InvestigationOptions,
@@ -84,6 +86,7 @@ interface Found {
 export class PendingFailures {
   readonly shrinkSeconds: number;
   readonly #found = new Map<string, Found>();
+  readonly #violated = new Set<string>();
   readonly #flags: FailureFlags;
   readonly #line: ProgressLine;
   readonly #hasOtherParts: boolean;
@@ -110,6 +113,16 @@ export class PendingFailures {
       : `Found a failure.${statusLine}`;
     this.#line.clear();
     process.stderr.write(`${plain(notice)}\n`);
+  };
+
+  /** Announces the first violated property of a protocol, since other searches may take long. */
+  readonly noteViolation = ({ protocol }: PartJob, checked: CheckResult): void => {
+    const isExpectedToFail = checked.expected !== undefined && 'violation' in checked.expected;
+    if (this.#flags.json === true || isExpectedToFail || this.#violated.has(protocol)) return;
+    this.#violated.add(protocol);
+    const notice = `${protocol} fails in check: ${checked.config} ${describeFinding(checked)}`;
+    this.#line.clear();
+    process.stderr.write(`${plain(wrap(notice, 2).join('\n'))}\n`);
   };
 
   has(protocol: string): boolean {

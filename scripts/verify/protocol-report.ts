@@ -59,7 +59,7 @@ import { fuzzLines } from '../fuzz/fuzz-report.ts';
 import { automaticLines } from '../mutants/automatic-report.ts';
 import { soakLines } from '../soak/soak-report.ts';
 import { actionCounts, reachedLines } from './account-report.ts';
-import { checkLines, failedCheckLines } from './check-report.ts';
+import { changedCountLines, checkLines, failedCheckLines } from './check-report.ts';
 import { briefLines, detailsHint, type FailureFlags, notCheckedNote } from './failure-output.ts';
 import { edgesOf } from './protocol-table.ts';
 import { reproducePart } from './reproduce.ts';
@@ -84,6 +84,7 @@ export function protocolLines(result: ProtocolResult, showsAll: boolean): readon
       if (found !== undefined) return partLines(part, found);
       return part === 'soak' ? [`  ${part.padEnd(8)} the model has none`] : [];
     }),
+    ...labelled('counts', changedCountLines(result.name, result.check)),
     ...foldedLines(failures),
   ];
 }
@@ -166,7 +167,7 @@ export function partLines<P extends Part>(part: P, result: PartResult<P>): reado
   return labelled(part, views[part](result, margin));
 }
 
-function labelled(part: Part, lines: readonly string[]): readonly string[] {
+function labelled(part: Part | 'counts', lines: readonly string[]): readonly string[] {
   const label = part === 'unchecked' ? 'gaps' : part;
   return lines.map((line, index) => `  ${(index === 0 ? label : '').padEnd(8)} ${line}`.trimEnd());
 }

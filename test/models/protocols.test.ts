@@ -78,6 +78,11 @@ async function verify(protocol: string): Promise<void> {
     model.replay.histories * (replay.rounds ?? 1),
   );
   expect(result.check.length).toBeGreaterThan(0);
+  // `verify` only remarks on a changed count, but a commit must record it.
+  expect(
+    result.check.filter(({ changedCounts }) => changedCounts).map(({ config }) => config),
+    `All checks pass. Record the new counts: npx lockstep check ${protocol} --update`,
+  ).toEqual([]);
   expect(replay.operations).toBeGreaterThan(0);
   if (protocol === protocolOf(protocol)) expect(refine.steps).toBeGreaterThan(0);
   expect(refine.explained).toBe(refine.steps);

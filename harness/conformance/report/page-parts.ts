@@ -76,7 +76,7 @@ function checkRow(result: CheckResult): Markup {
   const words = good && verdict === 'violation' ? `${violated}, as expected` : violated;
   const more = report ?? error;
   return markup`<tr class="${good ? 'good' : 'bad'}"><td><code>${config}</code><td>${words}
-${differences?.map((text) => markup`<br><strong>${text}</strong>`)}
+${differences?.map((text) => markup`<br><strong>${text}</strong>`)}${result.changedCounts?.map((text) => markup`<br>${text}`)}
 ${more === undefined ? '' : markup`<details><summary>counterexample</summary>${foldedText(more)}</details>`}
 <td class="number">${count(distinct)}<td class="number">${count(generated)}<td class="number">${depth}<td class="number">${seconds.toFixed(2)}
 <td class="names">${properties.join(' ')}</tr>`;

@@ -5,7 +5,12 @@
 
 import type { Codes, ReasonCode } from '../../reasons.ts';
 import { outdatedPatches, survives } from '../mutants/outdated.ts';
-import { describeFinding, isAsExpected, verdictOfChecks } from '../result/expectation.ts';
+import {
+  describeFinding,
+  isAsExpected,
+  unexpectedResults,
+  verdictOfChecks,
+} from '../result/expectation.ts';
 import type { AutomaticResult, MutantResult } from '../result/mutants-result.ts';
 import type { CheckResult, Failure, Verdict } from '../result/result.ts';
 import type { Place } from '../result/scene.ts';
@@ -79,7 +84,7 @@ export const partTable: { readonly [P in CheckingPart]: Entry<PartResult<P>> } =
     codes: { unknown: 'no-result', vacuous: 'holds-vacuously' },
     view: checkPart,
     cases: (all) => (all.length === 0 ? [empty('check has nothing to run')] : all.map(ofConfig)),
-    flags: (all) => ({ config: all.find((each) => !isAsExpected(each))?.config }),
+    flags: (all) => ({ config: unexpectedResults(all)[0]?.config }),
   },
   replay: {
     claim: 'Every step of a random history of the code is allowed by the specification.',
@@ -210,7 +215,10 @@ function ofConfig(result: CheckResult): Case {
   const summary = `${config}: ${differences?.join('; ') ?? describeFinding(result)}`;
   const report = [summary, result.error ?? [], result.story ?? []].flat().join('\n');
   const problem = { verdict: verdictOfChecks([result]), summary, report, at, flow };
-  return { name: `check ${config}`, seconds, problems: isAsExpected(result) ? [] : [problem] };
+  const remarks = (result.changedCounts ?? []).map((text) =>
+    warning(`${config}: ${text}`, `'${config}'`),
+  );
+  return { name: `check ${config}`, seconds, problems: isAsExpected(result) ? remarks : [problem] };
 }
 
 function ofMutant(mutant: MutantResult): Case {

@@ -56,6 +56,18 @@ export function isAsExpected(result: CheckResult): boolean {
     : result.differences.length === 0;
 }
 
+/**
+ * The results that are not as expected, the most telling first: a violation, then a search that
+ * ended with another result, and last a search without a verdict.
+ */
+export function unexpectedResults(results: readonly CheckResult[]): readonly CheckResult[] {
+  const rank = ({ verdict, expected }: CheckResult): number => {
+    if (verdict === 'unknown') return 2;
+    return verdict === 'violation' && !(expected && 'violation' in expected) ? 0 : 1;
+  };
+  return results.filter((result) => !isAsExpected(result)).sort((a, b) => rank(a) - rank(b));
+}
+
 /** A new model, or one that was not type-checked, may lack a count. */
 function recorded(value: number | undefined): string {
   return value === undefined ? 'which the model does not record' : `expected ${count(value)}`;

@@ -102,6 +102,10 @@ export interface CheckResult {
    * Each difference from `expected`, such as `distinct 672, expected 673`. Empty if there is none.
    */
   readonly differences?: readonly string[];
+  /** In a bundled protocol, the differences that are only in the counts. They do not fail. */
+  readonly changedCounts?: readonly string[];
+  /** In a bundled protocol: the search was stopped at a few times its recorded size. */
+  readonly outgrown?: true;
 }
 
 /** A failure of replay, refine or drive, with its report and the events that reproduce it. */

@@ -12,7 +12,7 @@ const blocks = (language: string): string[] =>
   [...manual.matchAll(new RegExp(`\`\`\`${language}\\n(.*?)\`\`\``, 'gs'))].map(
     ([, text = '']) => text,
   );
-const config = /`Lease.cfg` is `(.*?)`/.exec(manual)?.[1] ?? '';
+const config = /`Lease.cfg` is\s`(.*?)`/.exec(manual)?.[1] ?? '';
 const rules = ['--event', 'got=Acquire(node)', '--event', 'left=Release(node)'];
 
 let own: OwnFolder;

@@ -15,7 +15,7 @@ const replacements: readonly (readonly [retired: RegExp, replacement: string])[]
   [/\bexcuse[ds]?\b/gi, 'waived'],
   [/\b(?:promises|promised)\b(?!\.test)/gi, 'guarantee or property'],
   [/\b(?:story|stories)\b/gi, 'report or scenario'],
-  [/\b(?:define)?vocabulary\b/gi, 'signature'],
+  [/\b(?:define)?vocabulary\b(?!\.ts)/gi, 'signature'],
   [/\bkept\s+results?\b/gi, 'cached result'],
   [/\bverbs?\b/gi, 'command'],
   [/\bstrangers?\b/gi, 'user'],

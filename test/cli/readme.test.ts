@@ -68,7 +68,7 @@ test('the edit in the README causes the failure that it shows', async () => {
 });
 
 test("the README's action and function are those of the files that it links to", () => {
-  const excerpts = [...readme.matchAll(/\]\((\S+)\).*:\n\n```(?:tla|ts)\n([^`]*)```/g)];
+  const excerpts = [...readme.matchAll(/\]\((\S+)\).*(?:\n.+)*:\n\n```(?:tla|ts)\n([^`]*)```/g)];
   expect(excerpts).toHaveLength(2);
   for (const [, file = '', code = ''] of excerpts)
     expect(readFileSync(join(root, file), 'utf8')).toContain(code);
@@ -168,7 +168,16 @@ test('no page of the package links to a file that the package lacks', () => {
 });
 
 test('every link leads to a file, and to a heading if it names one', () => {
-  const further = ['bench', 'examples/systems', 'harness/tla'].map((at) => `${at}/README.md`);
+  const folders = [
+    'bench',
+    'examples',
+    'examples/systems',
+    'harness/tla',
+    'impl',
+    'models',
+    'specs',
+  ];
+  const further = folders.map((at) => `${at}/README.md`);
   const broken = [...pages, ...contributorPages, ...further].flatMap((page) => {
     return linksOf(page)
       .filter(([, path = '', anchor]) => {
@@ -205,9 +214,9 @@ test('the files that the pages for contributors name exist', () => {
   expect(missing).toEqual([]);
 });
 
-test('README names every page of the manual', () => {
-  const missing = manual.filter((page) => !readme.includes(`](${page})`));
-  expect(missing).toEqual([]);
+test('the table of contents names every page of the manual', () => {
+  const linked = linksOf('docs/README.md').map(([, path = '']) => `docs/${path}`);
+  expect(manual.filter((page) => !linked.includes(page))).toEqual(['docs/README.md']);
 });
 
 test('a page of the manual leads to every reference page', () => {

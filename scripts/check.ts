@@ -29,6 +29,7 @@ import { progressUnless } from './command/progress.ts';
 import { searchLine } from './command/search-line.ts';
 import { exitCodeOfCheck, reported, verdictOf } from './command/verdict-codes.ts';
 import { runEngine } from './engine/engine.ts';
+import { holdingInterrupts } from './engine/held-interrupts.ts';
 import { specOfLaunch } from './engine/launch-file.ts';
 import { findTargets, specFile, type Target } from './engine/target.ts';
 import { locateModel, modelFile } from './models/located-model.ts';
@@ -86,6 +87,20 @@ export async function check(
   const remarks = tlc?.noWarnings === true ? [] : ineffectiveFlags(options);
   if (options.json !== true) for (const remark of remarks) print(plain(remark));
   const targets = await findTargets(argument, options);
+  return holdingInterrupts(() => checkTargets({ argument, targets, remarks }, options));
+}
+
+interface ProtocolCheck {
+  /** The protocol, as it was typed. */
+  readonly argument: string;
+  readonly targets: readonly Target[];
+  readonly remarks: readonly string[];
+}
+
+async function checkTargets(
+  { argument, targets, remarks }: ProtocolCheck,
+  options: CheckCommandOptions,
+): Promise<number> {
   const results: CheckResult[] = [];
   for (const target of targets) {
     const result = await checkOne(target, results, options);

@@ -35,6 +35,7 @@ import {
   runFile,
   runLong,
 } from '../engine/engine.ts';
+import { holdingInterrupts } from '../engine/held-interrupts.ts';
 import { filesWith } from '../engine/spec-files.ts';
 import { readSpecText, shortPath } from '../repository.ts';
 import {
@@ -60,9 +61,23 @@ export async function checkFile(
   readSpecText(spec);
   refuseOutputs(options);
   await loadGrammar(grammarFiles);
-  const { input, adjusted, remarks, isEmpty } = inputOf(spec, options);
+  const read = inputOf(spec, options);
   const settings = engineOptions(options);
-  if (options.loadTrace !== undefined) return judgeTraceFile(input, options.loadTrace, options);
+  if (options.loadTrace !== undefined)
+    return judgeTraceFile(read.input, options.loadTrace, options);
+  return holdingInterrupts(() => searchAndReport({ ...read, spec, settings }, options, tool));
+}
+
+interface Search extends CheckInput {
+  readonly spec: string;
+  readonly settings: ReturnType<typeof engineOptions>;
+}
+
+async function searchAndReport(
+  { spec, settings, input, adjusted, remarks, isEmpty }: Search,
+  options: CheckOptions,
+  tool: ToolReport | undefined,
+): Promise<number> {
   const line = progressUnless(tool !== undefined || options.json, `check ${input.config.file}`);
   const engine = {
     ...settings,

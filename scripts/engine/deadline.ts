@@ -4,6 +4,7 @@
  * be used afterwards.
  */
 import { createContext, runInContext } from 'node:vm';
+import { wasInterrupted } from './held-interrupts.ts';
 
 /** Returned when the time limit was reached. */
 export const tooLate: unique symbol = Symbol('too late');
@@ -23,14 +24,19 @@ export function before<T>(seconds: number | undefined, work: () => T): T | typeo
   }
 }
 
-/** Like `before`, but Ctrl-C also stops the work instead of the process. */
+/**
+ * Like `before`, but Ctrl-C also stops the work instead of the process. Inside `holdingInterrupts`,
+ * so does a Ctrl-C that came before the work.
+ */
 export function untilInterrupted<T>(
   seconds: number | undefined,
   work: () => T,
 ): T | typeof tooLate | typeof interrupted {
   const timeout = seconds === undefined ? {} : { timeout: Math.max(1, Math.ceil(seconds * 1000)) };
   try {
-    return runInContext('work()', createContext({ work }), {
+    // The question is asked inside the run, so that no signal fits between it and the work.
+    const unlessInterrupted = () => (wasInterrupted() ? interrupted : work());
+    return runInContext('work()', createContext({ work: unlessInterrupted }), {
       ...timeout,
       breakOnSigint: true,
     }) as T;

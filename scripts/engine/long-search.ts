@@ -1,7 +1,9 @@
 /**
  * Runs a breadth-first search with checkpoints and states on disk. Node delivers SIGTERM only to
- * the event loop, so the search returns to it between slices of its steps.
+ * the event loop, so the search returns to it between slices of its steps. The caller keeps Ctrl-C
+ * from ending the process between two slices, with `holdingInterrupts`.
  */
+
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { totalmem } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -22,6 +24,7 @@ import { exitCodes } from '../command/exit-codes.ts';
 import { count } from '../command/output.ts';
 import { shortPath } from '../repository.ts';
 import { interrupted, type tooLate, untilInterrupted } from './deadline.ts';
+import { wasInterrupted } from './held-interrupts.ts';
 import { checkpointFile, readCheckpoint, SearchFolder } from './search-folder.ts';
 import { SearchInputs } from './search-inputs.ts';
 
@@ -180,7 +183,7 @@ class LongSearch {
         if (typeof slice === 'symbol') return this.stopped(slice);
         if (slice === 'searched' ? this.store.hasWorkLeft : this.isDue()) this.save();
         if (this.isListening) await deliverSignals();
-        if (this.isSignalled) {
+        if (this.isSignalled || wasInterrupted()) {
           steps.return(undefined as never);
           return this.stopped(interrupted);
         }
@@ -203,7 +206,7 @@ class LongSearch {
   }
 
   private stopped(ending: Ending): Ending {
-    // `npx` forwards Ctrl-C, which must not end the write.
+    // A second SIGTERM must not end the write.
     this.listen(true);
     if (this.store.hasWorkLeft) this.save();
     return ending;
@@ -258,8 +261,7 @@ class LongSearch {
   private listen(isListening: boolean): void {
     if (isListening === this.isListening) return;
     this.isListening = isListening;
-    for (const signal of ['SIGINT', 'SIGTERM'] as const)
-      process[isListening ? 'on' : 'off'](signal, this.onSignal);
+    process[isListening ? 'on' : 'off']('SIGTERM', this.onSignal);
   }
 }
 

@@ -60,6 +60,7 @@ export function forwardedFlags(flags: readonly TypedFlag[], jar: Jar): Forwarded
       'A later release may have it: name its jar with --jar.',
     );
   }
+  refuseFractionalMinutes(taken);
   const config = taken.find(({ name }) => name === '-config')?.value;
   const workers = taken.find(({ name }) => name === '-workers')?.value ?? '1';
   const other = taken.find(({ name }) => incomparable.includes(name))?.name;
@@ -73,6 +74,17 @@ export function forwardedFlags(flags: readonly TypedFlag[], jar: Jar): Forwarded
     workers: workers.toLowerCase() === 'auto' ? Number.POSITIVE_INFINITY : Number(workers),
     ...(other === undefined ? {} : { incomparable: other }),
   };
+}
+
+/** `check` takes a fraction of a minute, and both commands share one parser of TLC's flags. */
+function refuseFractionalMinutes(flags: readonly TypedFlag[]): void {
+  const flag = flags.find(({ name, value }) => name === '-checkpoint' && value?.includes('.'));
+  if (flag === undefined) return;
+  throw new CommandError(
+    exitCodes.usage,
+    `TLC needs a whole number of minutes after -checkpoint, not ${flag.value}`,
+    'Only lockstep check takes a fraction of a minute.',
+  );
 }
 
 function withWholePath(flag: TypedFlag): readonly string[] {

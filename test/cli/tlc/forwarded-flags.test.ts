@@ -33,6 +33,11 @@ describe("TLC's flags on the way to TLC", () => {
     expect(typed('-dump x').incomparable).toBeUndefined();
   });
 
+  test('take only whole minutes between checkpoints, as TLC does', () => {
+    expect(typed('-checkpoint 5').words).toEqual(['-checkpoint', '5']);
+    expect(() => typed('-checkpoint 0.5')).toThrow('whole number of minutes');
+  });
+
   test('of later releases go to another jar, and what the release does anyway to none', () => {
     expect(typed('-noTE').words).toEqual([]);
     expect(typed('-noTE', later).words).toEqual(['-noTE']);

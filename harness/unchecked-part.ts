@@ -3,8 +3,9 @@
 import type { Model } from './conformance/model/model.ts';
 import { branchesTaken } from './conformance/mutants/branch-coverage.ts';
 import type { UncheckedResult, Unobserved } from './conformance/result/unchecked-result.ts';
-import { comparedModules, moduleOfFile } from './conformance/unchecked/compared-modules.ts';
+import { comparedModules } from './conformance/unchecked/compared-modules.ts';
 import { unobservedIn } from './conformance/unchecked/unobserved.ts';
+import { moduleOfFile } from './file-name.ts';
 import { sourceFilesOf, specSideOf } from './mutant-files.ts';
 import { loadFor, type ProjectPaths } from './project-paths.ts';
 import { withStatedConfigs } from './stated-configs.ts';

@@ -47,8 +47,8 @@ export async function main(argv: readonly string[]): Promise<void> {
 
 /** Like `main`, but installs no process-wide handler. For tests. */
 export function run(argv: readonly string[]): Promise<void> {
-  return runProgram(argv, async (json) => {
-    const { words, ...tlc } = withTlcFlags(argv);
+  return runProgram(argv, async (typed, json) => {
+    const { words, ...tlc } = withTlcFlags(typed);
     await commands(json, tlc).parseAsync(words);
   });
 }

@@ -5,7 +5,8 @@
  */
 
 import { existsSync, mkdirSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { dirname, join } from 'node:path';
+import { isInside } from '../harness/files.ts';
 import { communityLibrary, nativeModules, proofLibrary } from '../harness/tla/api.ts';
 import { CommandError } from './command/command-error.ts';
 import { nothing } from './command/evidence.ts';
@@ -41,7 +42,7 @@ export function create(
   if (copy === true && !spec)
     throw new CommandError(exitCodes.usage, '--copy and --no-spec cannot be combined');
   const lab = copy !== true && spec && labNames.includes(name) ? labFolder(name) : undefined;
-  const isOurs = !relative(root, process.cwd()).startsWith('..');
+  const isOurs = isInside(root, '.');
   const top = isOurs && spec && !lab ? root : process.cwd();
   const template: (name: string, module: string, isFull: boolean) => Files = spec
     ? isOurs

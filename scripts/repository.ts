@@ -3,9 +3,16 @@
  * files.
  */
 import { existsSync, readdirSync, statSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { readData, readSource, rootModuleOf } from '../harness/files.ts';
+import {
+  isInside,
+  pathFrom,
+  readData,
+  readSource,
+  rootModuleOf,
+  withSlashes,
+} from '../harness/files.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodes } from './command/exit-codes.ts';
 
@@ -29,11 +36,10 @@ export function version(): string {
 
 /**
  * The path relative to the working folder, such as `specs/raft/Raft.tla`. A path outside it is
- * returned unchanged.
+ * not shortened. The result has slashes on every system.
  */
 export function shortPath(path: string): string {
-  const inside = relative(process.cwd(), path) || '.';
-  return inside.startsWith('..') ? path : inside;
+  return isInside('.', path) ? pathFrom('.', path) || '.' : withSlashes(path);
 }
 
 /** The nearest folder with a `.git`, or else the working folder. */

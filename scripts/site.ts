@@ -212,11 +212,17 @@ function sharedFiles(): ReadonlyMap<string, string> {
 /** Opens the URL in the default browser, or prints it if that fails. */
 function open(address: string): void {
   const openers: Readonly<Partial<Record<NodeJS.Platform, readonly string[]>>> = {
-    darwin: ['open'],
-    win32: ['cmd', '/c', 'start', ''],
+    darwin: ['open', address],
+    // Without the quotes, cmd.exe would end the command at an `&` in the URL.
+    win32: ['cmd', '/c', 'start', '""', `"${address}"`],
   };
-  const [program = 'xdg-open', ...words] = openers[process.platform] ?? ['xdg-open'];
-  const child = spawn(program, [...words, address], { detached: true, stdio: 'ignore' });
+  const [program = '', ...words] = openers[process.platform] ?? ['xdg-open', address];
+  const child = spawn(program, words, {
+    detached: true,
+    stdio: 'ignore',
+    windowsHide: true,
+    windowsVerbatimArguments: true,
+  });
   child.on('error', () => print(`Open ${address} in a browser.`));
   child.unref();
 }

@@ -37,6 +37,7 @@ import { shortPath } from './repository.ts';
 import { type Caveat, caveatsOn } from './tlc/caveats.ts';
 import { disagreements } from './tlc/compare.ts';
 import { type DistributedCommandOptions, distributed } from './tlc/distributed-command.ts';
+import { dryRunFolder, javaIn, preparation } from './tlc/dry-run.ts';
 import {
   type ForwardedFlags,
   forwardedFlags,
@@ -336,11 +337,12 @@ function reproduce(
 }
 
 function dryRun(targets: readonly Target[], common: Common): number {
-  const folder = '/tmp/lockstep-tlc';
-  print(command('mkdir', '-p', folder));
+  print(preparation());
   for (const target of targets) {
-    const words = tlcArguments(runOf(target, common), folder).filter((word) => word !== '-tool');
-    print(`(${command('cd', dirname(target.spec))} && ${command(common.java, ...words)})`);
+    const words = tlcArguments(runOf(target, common), dryRunFolder).filter(
+      (word) => word !== '-tool',
+    );
+    print(javaIn(dirname(target.spec), common.java, words));
   }
   return exitCodes.ok;
 }

@@ -9,8 +9,9 @@ import { stripVTControlCharacters } from 'node:util';
 import Table from 'cli-table3';
 import pc from 'picocolors';
 import type { Verdict } from '../../harness/conformance/api.ts';
-import { printable, printableLines } from '../../harness/printable.ts';
+import { printableLines } from '../../harness/printable.ts';
 import { type ReasonCode, reasonLine } from '../../harness/reasons.ts';
+import { commandLine } from '../../harness/shell-words.ts';
 
 const colourful =
   process.stdout.isTTY === true &&
@@ -224,15 +225,7 @@ export function table(
     .join('\n');
 }
 
-/** Joins and quotes the words for a POSIX shell. */
+/** Joins and quotes the words for the user's shell. Every printed command goes through here. */
 export function command(...words: readonly string[]): string {
-  return words.map(quoted).join(' ');
-}
-
-function quoted(word: string): string {
-  if (/^[\w@%+=:,./-]+$/.test(word)) return word;
-  if (printable(word) === word) return `'${word.replaceAll("'", "'\\''")}'`;
-  const bytes = (text: string): string =>
-    [...Buffer.from(text)].map((byte) => `\\${byte.toString(8).padStart(3, '0')}`).join('');
-  return `$'${word.replace(/[^\w ./-]+/g, bytes)}'`;
+  return commandLine(words, process.platform === 'win32' ? 'windows' : 'posix');
 }

@@ -1,5 +1,7 @@
 /** What every command line of Lockstep shares: how it is set up, and how it reports an error. */
+
 import { Command, CommanderError } from 'commander';
+import { unescapedWord } from '../../harness/shell-words.ts';
 import { version } from '../repository.ts';
 import { commandErrorOf } from './command-error.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
@@ -20,16 +22,19 @@ export function newProgram(description: string, json: boolean): Command {
     });
 }
 
-/** Parses a command line with `parse`, and turns its error into a message and an exit code. */
+/**
+ * Parses a command line with `parse`, and turns its error into a message and an exit code. `parse`
+ * gets the words without the escapes that a printed command may have.
+ */
 export async function runProgram(
   argv: readonly string[],
-  parse: (json: boolean) => Promise<unknown>,
+  parse: (words: readonly string[], json: boolean) => Promise<unknown>,
 ): Promise<void> {
   const json = argv
     .slice(0, argv.includes('--') ? argv.indexOf('--') : undefined)
     .includes('--json');
   try {
-    await parse(json);
+    await parse(argv.map(unescapedWord), json);
   } catch (error) {
     process.exitCode = report(error, json);
   }

@@ -4,7 +4,7 @@
  * two copies of the harness would not know each other's values.
  */
 import Module from 'node:module';
-import { dirname, resolve } from 'node:path';
+import { dirname, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { InvalidModelError, placesIn } from '../../harness/conformance/api.ts';
 import { CommandError } from '../command/command-error.ts';
@@ -66,7 +66,7 @@ export async function requireFrom(
  */
 function why(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
-  const message = error.message.replaceAll(`${process.cwd()}/`, '');
+  const message = error.message.replaceAll(process.cwd() + sep, '');
   const compiled = /^Error transforming (.*?): (.*) \((\d+:\d+)\)$/s.exec(message);
   if (compiled !== null) return `${compiled[1]}:${compiled[3]}: ${compiled[2]}`;
   if ('code' in error && error.code === 'MODULE_NOT_FOUND') return notFound(message);

@@ -4,9 +4,9 @@
  * a part of the implementation.
  */
 import { existsSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { withImports } from '../../harness/conformance/api.ts';
-import { filesBelow, textOf } from '../../harness/files.ts';
+import { filesBelow, pathFrom, textOf } from '../../harness/files.ts';
 import { foldersFile } from '../../harness/spec-layout.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
@@ -24,7 +24,7 @@ export function bundledFiles(name: string): ReadonlyMap<string, string> {
   }
   const specs = ['.tla', '.cfg', foldersFile]
     .flatMap((ending) => filesBelow(join(root, 'specs', name), ending))
-    .map((path) => [relative(root, path), readText(path)] as const);
+    .map((path) => [pathFrom(root, path), readText(path)] as const);
   const models = [name, ...textbookOf(name)].map(modelPathOf);
   const code = withImports(models, (file) => textOf(join(root, file)));
   return new Map([...specs, ...code]);

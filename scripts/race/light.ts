@@ -2,8 +2,8 @@
 import { newProgram, runProgram } from '../command/program.ts';
 import { addRace } from '../definitions/services.ts';
 
-void runProgram(process.argv, (json) => {
+void runProgram(process.argv, (words, json) => {
   const program = newProgram('Finds races in Node services. The guide is race.md.', json);
   addRace(program);
-  return program.parseAsync(process.argv);
+  return program.parseAsync(words);
 });

@@ -13,6 +13,7 @@ import {
   type Variation,
   variationOf,
 } from '../../harness/conformance/api.ts';
+import { withSlashes } from '../../harness/files.ts';
 import { JsonError, parseJson } from '../../harness/json.ts';
 import { deepFreeze, type Event } from '../../harness/simulation/api.ts';
 import { CommandError, commandErrorOf } from '../command/command-error.ts';
@@ -65,7 +66,7 @@ export function saveFailure(protocol: string, failure: Failure): string | undefi
 
 /** Turns a protocol's name, or the path of its model, into part of a file name. */
 export function fileNameOf(protocol: string): string {
-  const path = resolve(protocol).replace(/\/textbook(\.ts)?$/, '-textbook');
+  const path = withSlashes(resolve(protocol)).replace(/\/textbook(\.ts)?$/, '-textbook');
   const name = basename(path.replace(/\/model\.[mc]?[jt]s$/, ''));
   return name.replace(/[^\w.-]+/g, '-').slice(0, 100);
 }

@@ -40,6 +40,7 @@ import {
   workerArguments,
 } from './distributed.ts';
 import { withCause } from './distributed-outcome.ts';
+import { dryRunFolder, javaIn, preparation } from './dry-run.ts';
 import { interruption } from './interruption.ts';
 import type { Jar } from './jar.ts';
 import { hasCompiler } from './java.ts';
@@ -127,9 +128,8 @@ async function runOne(
     ...modules,
   };
   if (options.dryRun === true) {
-    const folder = '/tmp/lockstep-tlc';
-    print(`${command('mkdir', '-p', folder)} && ${command('cp', config, configCopy(folder))}`);
-    print(`(${command('cd', dirname(spec))} && ${command(java, ...serverArguments(run, folder))})`);
+    print(preparation([config, configCopy(dryRunFolder)]));
+    print(javaIn(dirname(spec), java, serverArguments(run, dryRunFolder)));
     print(elsewhere(run));
     return undefined;
   }

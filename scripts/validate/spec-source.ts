@@ -2,7 +2,7 @@
  * The specification that `validate` checks against: a .tla file, or that of a protocol. A trace's
  * header adjusts it.
  */
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { specInScope } from '../../harness/conformance/api.ts';
 import { grammarFiles, locateConfig, topFolder } from '../../harness/files.ts';
 import { DiagnosticError, loadGrammar, loadSpec } from '../../harness/tla/api.ts';
@@ -48,7 +48,8 @@ export async function findSpec(name: string, config: string | undefined): Promis
   if (file !== undefined)
     return {
       modelOf: async ({ protocol = '' }) =>
-        protocolNames().includes(protocol) && topFolder(dirname(file)) === specFolder(protocol)
+        protocolNames().includes(protocol) &&
+        resolve(topFolder(dirname(file))) === specFolder(protocol)
           ? locateModel(protocol)
           : undefined,
       load: (header) => loadFile(file, header, config),

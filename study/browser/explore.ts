@@ -2,9 +2,11 @@
  * The Explore view: renders the run that the URL selects, and turns the reader's events and faults
  * into new URLs.
  */
+
 import type { Model } from '../../harness/conformance/model/model.ts';
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
 import { variationOf } from '../../harness/conformance/run/variation.ts';
+import { commandLine } from '../../harness/shell-words.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 import type { World } from '../../harness/simulation/world.ts';
 import { bugView } from '../page/bug-view.ts';
@@ -229,7 +231,8 @@ export class Explore {
         ...variation,
         events,
       });
-      void copyFrom(one('#replay'), `${view.dataset.command} '${token.replaceAll("'", "'\\''")}'`);
+      const shell = navigator.userAgent.includes('Windows') ? 'windows' : 'posix';
+      void copyFrom(one('#replay'), `${view.dataset.command} ${commandLine([token], shell)}`);
     };
     addEventListener('keydown', (event) => {
       if (!view.hidden && this.#shown !== undefined) this.#stepper.press(event);

@@ -2,12 +2,15 @@
  * The files of one protocol that its page shows, by their paths in the project. Nothing else is
  * published.
  */
+
 import { join, posix } from 'node:path';
 import type { Model } from '../../harness/conformance/model/model.ts';
 import { withImports } from '../../harness/conformance/mutants/imported-file.ts';
+import { fileName, moduleOfFile } from '../../harness/file-name.ts';
 import {
   configsIn,
   filesBelow,
+  isInside,
   modulesIn,
   pathFrom,
   rootModuleOf,
@@ -31,8 +34,7 @@ const linkable = /^(?!\.|.*\/\.).*\.(tla|cfg|ts|txt)$/;
 export function sourcesOf(model: Model, project: ProjectPaths): Sources {
   const { specs, sources = [], root = '.' } = project;
   const nameOf = (path: string): string => {
-    const short = pathFrom(root, path);
-    return short.startsWith('..') ? `lib/${short.split('/').at(-1)}` : short;
+    return isInside(root, path) ? pathFrom(root, path) : `lib/${fileName(path)}`;
   };
   const read = (file: string) =>
     file.startsWith('harness/') ? undefined : textOf(join(root, file));
@@ -82,9 +84,7 @@ function sizeOf({ configs }: Model, name: string): Pick<ConfigData, 'states'> {
 function modulesOf({ specs, libraries = [] }: ProjectPaths): ReadonlySet<string> {
   const shared = libraries.flatMap(modulesIn).reverse();
   const own = modulesIn(specs);
-  const byName = new Map(
-    [...shared, ...own].map((path) => [path.replace(/^.*[/\\]|\.tla$/g, ''), path]),
-  );
+  const byName = new Map([...shared, ...own].map((path) => [moduleOfFile(path), path]));
   const found = new Set(own);
   for (const path of found) {
     for (const word of new Set(

@@ -44,6 +44,7 @@ function partOf(path: string): string {
 }
 
 const closedParts = ['harness/tla', 'harness/simulation', 'harness/consistency'];
+const sharedByAllParts = ['harness/printable.ts', 'harness/file-name.ts', 'harness/reasons.ts'];
 const openParts = ['scripts', 'study', 'test', 'bench', 'bin', 'vitest.config.ts'];
 
 /** May a file import another one of the repository? */
@@ -59,9 +60,9 @@ function allows(from: string, to: string): boolean {
   if (to === 'impl/protocol.ts' || to === 'impl/adapter.ts') return true;
   // The simulator holds programs to the runtime's own encoding.
   if (to === 'impl/runtime/cbor.ts' && part === 'harness/simulation') return true;
-  // All parts share one JSON parser, one way to escape text, and one table of reasons.
-  if (['harness/printable.ts', 'harness/reasons.ts'].includes(to) && from.startsWith('harness/'))
-    return true;
+  // All parts share one JSON parser, one way to escape text, one way to name a file, and one table
+  // of reasons.
+  if (sharedByAllParts.includes(to) && from.startsWith('harness/')) return true;
   // Outside conformance, so that a process that only hands out jobs need not load all of that.
   if (to === 'harness/invalid-model.ts' && part === 'harness/conformance') return true;
   if (to === 'harness/json.ts') return from.startsWith('harness/');

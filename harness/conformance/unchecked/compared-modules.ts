@@ -1,13 +1,9 @@
 /** Finds the modules that take part when the code is compared with a specification. */
+import { moduleOfFile } from '../../file-name.ts';
 import type { LoadedSpec } from '../../tla/engine.ts';
 import type { Argument, Definition, Expr } from '../../tla/semantics/ir.ts';
 import { parts } from '../../tla/semantics/walk.ts';
 import type { Spec } from '../../tla/spec.ts';
-
-/** `specs/raft/Raft.tla` is `Raft`. */
-export function moduleOfFile(file: string): string {
-  return file.replace(/^.*[/\\]|\.tla$/g, '');
-}
 
 /**
  * The modules that Init, Next, the invariants and the action properties use. An instance that none

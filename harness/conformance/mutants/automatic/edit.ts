@@ -4,6 +4,7 @@
  * valid when other parts of the file change.
  */
 
+import { fileName } from '../../../file-name.ts';
 export interface Edit {
   /** Relative to the repository, or to the folder of the specifications. */
   readonly file: string;
@@ -41,7 +42,7 @@ export function named(text: string, edits: readonly Edit[]): readonly NamedEdit[
   const found: NamedEdit[] = [];
   for (const edit of sorted) {
     const original = text.slice(edit.start, edit.end);
-    const base = `${shortName(edit.file)} ${describe(edit, original)}`;
+    const base = `${fileName(edit.file)} ${describe(edit, original)}`;
     // Count before dropping duplicates, so that a key does not depend on what other operators
     // produce.
     const count = (counts.get(base) ?? 0) + 1;
@@ -57,10 +58,6 @@ export function named(text: string, edits: readonly Edit[]): readonly NamedEdit[
 
 function describe({ within, replacement }: Edit, original: string): string {
   return `${within}: ${shorten(original)} => ${replacement === '' ? 'nothing' : shorten(replacement)}`;
-}
-
-function shortName(file: string): string {
-  return file.slice(file.lastIndexOf('/') + 1);
 }
 
 const shownMax = 90;

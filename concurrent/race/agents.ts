@@ -10,6 +10,8 @@ import {
 } from './protocol.ts';
 
 export class Agents {
+  /** Whether any Node process has loaded the agent. */
+  hasConnected = false;
   readonly #server = net.createServer();
   readonly #all = new Map<net.Socket, Remote<AgentMethods>>();
   readonly #byId = new Map<string, Remote<AgentMethods>>();
@@ -17,6 +19,7 @@ export class Agents {
 
   async listen(path: string, listener: CommandMethods): Promise<void> {
     this.#server.on('connection', (socket) => {
+      this.hasConnected = true;
       const open = new Set<string>();
       const methods: CommandMethods = {
         begin: (id) => {
@@ -32,6 +35,7 @@ export class Agents {
           open.delete(id);
           listener.abandon(id);
         },
+        blindSpot: (spot) => listener.blindSpot(spot),
       };
       const ask = connectMethods<AgentMethods>(socket, methods);
       this.#all.set(socket, ask);

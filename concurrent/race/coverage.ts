@@ -2,6 +2,7 @@
  * What has been raced, and what has been skipped. Variants of a pair are counted under one name.
  */
 import { haveOneCause, type Race } from './describe-race.ts';
+import type { BlindSpot } from './protocol.ts';
 
 /** From the least to the most that is known. A later variant never lowers the outcome. */
 const outcomes = ['skipped', 'ok', 'unknown', 'same cause', 'accepted', 'violation'] as const;
@@ -29,6 +30,9 @@ export class Coverage {
   readonly writing = new Set<string>();
   /** The routes whose method is meant to write, whether or not they did. */
   readonly unsafe = new Set<string>();
+  /** The servers that requests have reached without the proxy, and other reasons for seeing less. */
+  readonly outside = new Set<string>();
+  readonly blindSpots: BlindSpot[] = [];
   readonly pairs = new Map<string, PairAccount>();
   /** One for each cause, with the accepted ones. */
   readonly races: Race[] = [];

@@ -3,17 +3,20 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { hasOtherClient, Ownership } from '../services/databases/ownership.ts';
 import { Refusal } from '../services/databases/server.ts';
 import type { Adapter } from './databases/adapter.ts';
-import type { DatabaseProxy } from './proxy.ts';
+import type { DatabaseProxy, Link } from './proxy.ts';
 
 /** A server still lists a connection for a moment after its client has closed it. */
 const closingMillis = 300;
 
 const encrypted = 'a connection to the database is encrypted or compressed';
 
-/** Throws a Refusal if the database looks like somebody's work. */
-export async function requireOwnDatabase(adapter: Adapter, isDisposable: boolean): Promise<void> {
+/** Throws a Refusal if the database looks like somebody's work. Returns whether it exists. */
+export async function requireOwnDatabase(
+  adapter: Adapter,
+  isDisposable: boolean,
+): Promise<boolean> {
   const server = await adapter.server();
-  if (server === undefined) return;
+  if (server === undefined) return false;
   try {
     await server.usage();
     await new Ownership(server)
@@ -22,6 +25,7 @@ export async function requireOwnDatabase(adapter: Adapter, isDisposable: boolean
         const advice = /give env\.database the option disposable: true/;
         throw new Refusal(error.message.replace(advice, 'add --disposable'));
       });
+    return true;
   } finally {
     server.close();
   }
@@ -30,10 +34,18 @@ export async function requireOwnDatabase(adapter: Adapter, isDisposable: boolean
 /** A write that the proxy cannot hold back would be lost when the rows are put back. */
 export async function requireNoBypass(adapter: Adapter, proxy: DatabaseProxy): Promise<void> {
   if ([...proxy.links].some(({ wire }) => wire.isOpaque)) throw new Refusal(encrypted);
+  // A connection to another database must not make up for a stranger's connection to this one.
+  const mayBeConnected = ({ last, adapter: login }: Link): boolean =>
+    (last?.statement.database ?? adapter.database) === adapter.database ||
+    // A statement of MySQL may name another database than that of its connection.
+    (login.name === 'MySQL' && login.database === adapter.database);
   const isBypassed = async (): Promise<boolean> => {
     const ports = await adapter.clientPorts();
     // Connections over a Unix socket have no ports, and can only be counted. One is the adapter's.
-    return ports.length > proxy.links.size + 1 || hasOtherClient(adapter.address, ports);
+    return (
+      ports.length > proxy.linksTo(adapter).filter(mayBeConnected).length + 1 ||
+      hasOtherClient(adapter.address, ports)
+    );
   };
   if ((await isBypassed()) && (await sleep(closingMillis).then(isBypassed)))
     throw new Refusal('another program is connected to the database, and its writes could be lost');

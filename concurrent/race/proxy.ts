@@ -1,14 +1,25 @@
 /** The proxy between the application and its database. It holds statements, and changes none. */
+import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import net from 'node:net';
 import { setImmediate as turn } from 'node:timers/promises';
 import { Backlog } from '../services/databases/server.ts';
 import type { Address } from '../services/network.ts';
 import type { Adapter, Statement, Wire } from './databases/adapter.ts';
+import { adapterFor } from './databases/adapters.ts';
 import { framesOf } from './frames.ts';
+import { type Relay, serverKey } from './protocol.ts';
 
 /** The time that a new connection gets to send its first statement. */
 const loginMillis = 300;
+/** The first frame of a connection to the relay holds only a URL. */
+const firstFrameBytesMax = 1 << 16;
+
+/** A server, with a login for it. */
+export interface Endpoint {
+  readonly url: string;
+  readonly adapter: Adapter;
+}
 
 /** A statement that has reached the proxy. */
 export interface Held {
@@ -30,6 +41,9 @@ interface Listener {
 /** One connection of the application, and the proxy's own to the server. */
 export class Link {
   readonly wire: Wire;
+  /** See `Endpoint`. The statements of the connection may use another database of that server. */
+  readonly url: string;
+  readonly adapter: Adapter;
   /** The statements that have not been forwarded, in order. */
   readonly queue: Held[] = [];
   /** The statement that was forwarded last. */
@@ -40,12 +54,19 @@ export class Link {
   readonly #server: net.Socket;
   #hasEnded = false;
 
-  constructor(client: net.Socket, adapter: Adapter, listener: Listener, onClose: () => void) {
-    const { host, port } = adapter.address;
+  constructor(
+    client: net.Socket,
+    endpoint: Endpoint & { wire: Wire },
+    listener: Listener,
+    onClose: () => void,
+  ) {
+    const { host, port } = endpoint.adapter.address;
     const [, number] = /^tcp (\d+)$/.exec(port) ?? [];
     const backlog = new Backlog();
     let isRaw = false;
-    this.wire = adapter.wire();
+    this.wire = endpoint.wire;
+    this.url = endpoint.url;
+    this.adapter = endpoint.adapter;
     this.#client = client;
     this.#server = net.connect(
       number ? { host, port: Number(number), noDelay: true } : { path: port },
@@ -135,31 +156,75 @@ export class Link {
 export class DatabaseProxy {
   readonly links = new Set<Link>();
   onStatement: (held: Held) => void = (held) => held.link.release(held);
-  readonly #adapter: Adapter;
-  readonly #server = net.createServer({ noDelay: true, allowHalfOpen: true });
+  readonly #listeners: net.Server[] = [];
+  /** The first adapter of each server. It makes all wires, because they share that server's state. */
+  readonly #servers = new Map<string, Adapter>();
   #waiting: (() => void)[] = [];
 
-  constructor(adapter: Adapter) {
-    this.#adapter = adapter;
+  /**
+   * Listens for the connections to one server. A server on a Unix socket may trust this user, so
+   * its proxy is at the private `path`.
+   */
+  async listen(endpoint: Endpoint, path: string): Promise<Address> {
+    const isTcp = endpoint.adapter.address.port.startsWith('tcp ');
+    const port = await this.#serve(
+      (client) => this.#link(client, endpoint),
+      isTcp ? undefined : path,
+    );
+    return { host: '127.0.0.1', port: isTcp ? `tcp ${port}` : path };
+  }
+
+  /** Listens for the connections to any server. See `Relay`. */
+  async relay(): Promise<Pick<Relay, 'port' | 'token'>> {
+    const token = randomBytes(16).toString('hex');
+    const port = await this.#serve((client) => {
+      const backlog = new Backlog();
+      const read = (bytes: Buffer): void => {
+        backlog.add(bytes);
+        const [first] = framesOf(backlog, false);
+        if (first === undefined && backlog.bytes.length < firstFrameBytesMax) return;
+        client.off('data', read).off('end', abandon);
+        if (first?.owner !== token) return abandon();
+        const url = String(first.bytes);
+        try {
+          this.#link(client, { url, adapter: adapterFor(url) });
+        } catch {
+          // A bad URL must not end the command, which may have rows to put back.
+          return abandon();
+        }
+        if (backlog.bytes.length > 0) client.emit('data', backlog.bytes);
+      };
+      const abandon = (): void => void client.destroy();
+      client.on('data', read).on('end', abandon).on('error', abandon);
+    });
+    return { port, token };
+  }
+
+  async #serve(onClient: (client: net.Socket) => void, path?: string): Promise<number> {
+    const listener = net.createServer({ noDelay: true, allowHalfOpen: true }, onClient);
+    this.#listeners.push(listener);
+    await once(listener.listen(path ? { path } : { host: '127.0.0.1', port: 0 }), 'listening');
+    return (listener.address() as net.AddressInfo).port;
+  }
+
+  #link(client: net.Socket, endpoint: Endpoint): void {
+    const key = serverKey(endpoint.adapter.address);
+    if (!this.#servers.has(key)) this.#servers.set(key, endpoint.adapter);
+    const wire = this.#servers.get(key)!.wire();
     const listener: Listener = {
       onStatement: (held) => this.onStatement(held),
       onChange: () => this.notify(),
     };
-    this.#server.on('connection', (client) => {
-      const link = new Link(client, adapter, listener, () => {
-        this.links.delete(link);
-        this.notify();
-      });
-      this.links.add(link);
+    const link = new Link(client, { ...endpoint, wire }, listener, () => {
+      this.links.delete(link);
+      this.notify();
     });
+    this.links.add(link);
   }
 
-  /** A server on a Unix socket may trust this user, so its proxy is at the private `path`. */
-  async listen(path: string): Promise<Address> {
-    const isTcp = this.#adapter.address.port.startsWith('tcp ');
-    await once(this.#server.listen(isTcp ? { host: '127.0.0.1', port: 0 } : { path }), 'listening');
-    const { port } = this.#server.address() as net.AddressInfo;
-    return { host: '127.0.0.1', port: isTcp ? `tcp ${port}` : path };
+  /** The connections to the server of this database. */
+  linksTo({ address }: Adapter): readonly Link[] {
+    return [...this.links].filter((link) => serverKey(link.adapter.address) === serverKey(address));
   }
 
   /** Resolves with true at the next traffic or `notify`, and with false after this time. */
@@ -195,7 +260,7 @@ export class DatabaseProxy {
   }
 
   close(): void {
-    this.#server.close();
+    for (const listener of this.#listeners) listener.close();
     for (const link of this.links) link.destroy();
   }
 }

@@ -329,7 +329,11 @@ export class Run {
     const request = known ?? inTransaction ?? this.#running;
     held.owner = request.id;
     request.isStalled = false;
-    const other = otherDatabaseOf(this.#stage.adapter, statement);
+    const { adapter, traffic } = this.#stage;
+    const other =
+      statement.mayWrite && traffic.isElsewhere(held)
+        ? (statement.database ?? 'of another server')
+        : otherDatabaseOf(adapter, statement);
     if (other !== undefined) {
       this.#failure = `a repetition would write to the database ${other}`;
       link.destroy();

@@ -3,8 +3,9 @@
  * a request's first write, and keeps everybody else out of the database during a race.
  */
 import type { Adapter, Saved } from './databases/adapter.ts';
-import { agentOf, isRepetition } from './protocol.ts';
+import { agentOf, isRepetition, serverKey } from './protocol.ts';
 import type { DatabaseProxy, Held } from './proxy.ts';
+import type { SuiteDatabases } from './suite-databases.ts';
 
 /** The time that other requests and transactions get to end before a race. */
 const othersMillis = 2000;
@@ -14,6 +15,8 @@ export interface Observed {
   readonly id: string;
   readonly began: number;
   readonly statements: Held[];
+  /** The database that it writes to. */
+  adapter?: Adapter;
   /** The committed rows before its first write. */
   before?: Promise<Saved>;
   isAnswered: boolean;
@@ -25,7 +28,7 @@ export interface Observed {
 }
 
 export class Traffic {
-  /** The other databases of the server that the suite has written to. */
+  /** The databases that requests have written to, and that may not be raced. */
   readonly otherDatabases = new Set<string>();
   statementCount = 0;
   /** Whether a repetition has written when its race was over. */
@@ -35,16 +38,20 @@ export class Traffic {
   claim: ((held: Held) => boolean) | undefined;
   /** During a race: the statements of everybody else. */
   deferred: Held[] | undefined;
-  readonly #adapter: Adapter;
+  /** Called when a statement waits for the guard. Returns the function to call afterwards. */
+  onWait: () => () => void = () => () => {};
+  readonly #databases: SuiteDatabases;
+  /** The database of the current race, or of the last one. */
+  #raced: Adapter | undefined;
   readonly #proxy: DatabaseProxy;
   readonly #open = new Map<string, Observed>();
   readonly #closed = new Set<string>();
   #lastUse: Promise<unknown> = Promise.resolve();
 
-  constructor(adapter: Adapter, proxy: DatabaseProxy) {
-    this.#adapter = adapter;
+  constructor(databases: SuiteDatabases, proxy: DatabaseProxy) {
+    this.#databases = databases;
     this.#proxy = proxy;
-    proxy.onStatement = (held) => this.#route(held);
+    proxy.onStatement = (held) => this.#receive(held);
   }
 
   /** A request's first statement may overtake the news of its beginning. */
@@ -65,10 +72,10 @@ export class Traffic {
     this.#proxy.notify();
   }
 
-  /** Gives the action the only use of Lockstep's own connection. */
-  withDatabase<T>(action: () => Promise<T>): Promise<T> {
+  /** Gives the action the only use of Lockstep's own connections, and then closes the adapter's. */
+  withDatabase<T>(adapter: Adapter | undefined, action: () => Promise<T>): Promise<T> {
     const result = this.#lastUse.then(action);
-    const use = result.catch(() => {}).then(() => this.#adapter.release());
+    const use = result.catch(() => {}).then(() => adapter?.release());
     this.#lastUse = use;
     return use.then(() => result);
   }
@@ -81,7 +88,8 @@ export class Traffic {
   }
 
   /** Defers all statements until `admitOthers`. Returns false if a transaction does not end. */
-  excludeOthers(): Promise<boolean> {
+  excludeOthers(adapter: Adapter): Promise<boolean> {
+    this.#raced = adapter;
     this.deferred = [];
     const isQuiet = (): boolean =>
       [...this.#proxy.links].every(
@@ -97,8 +105,18 @@ export class Traffic {
     for (const held of deferred) this.#route(held);
   }
 
-  isElsewhere({ statement: { database } }: Held): boolean {
-    return database !== undefined && database !== this.#adapter.database;
+  /** During a race: whether the statement uses another database. */
+  isElsewhere({ link, statement: { database } }: Held): boolean {
+    const raced = this.#raced!;
+    if (serverKey(link.adapter.address) !== serverKey(raced.address)) return true;
+    return database !== undefined && database !== raced.database;
+  }
+
+  #receive(held: Held): void {
+    if (this.claim?.(held)) return;
+    const prepared = this.#databases.prepare(held);
+    if (prepared === undefined) return this.#route(held);
+    void prepared.then(this.onWait()).then(() => this.#route(held));
   }
 
   #route(held: Held): void {
@@ -112,7 +130,7 @@ export class Traffic {
     const request = this.#requestOf(held);
     request?.statements.push(held);
     if (request?.isAnswered) request.isLate = true;
-    if (!this.isElsewhere(held)) this.statementCount++;
+    this.statementCount++;
     if (statement.mayWrite) this.#beforeWrite(held, request);
     if (request?.before === undefined) return link.release(held);
     const resume = (): unknown =>
@@ -125,10 +143,17 @@ export class Traffic {
   #beforeWrite(held: Held, request: Observed | undefined): void {
     this.hasLateWrites ||= isRepetition(held.owner) && request === undefined;
     if (request === undefined) return;
-    if (this.isElsewhere(held)) {
-      this.otherDatabases.add(held.statement.database!);
-      request.obstacle = `it writes to the database ${held.statement.database}`;
-    } else if (this.savesRows) request.before ??= this.withDatabase(() => this.#adapter.save());
+    const { adapter, refusal } = this.#databases.admissionOf(held) ?? {};
+    const { database } = held.statement;
+    if (refusal !== undefined) {
+      this.otherDatabases.add(database!);
+      request.obstacle = refusal;
+    }
+    if (adapter === undefined) return;
+    request.adapter ??= adapter;
+    if (request.adapter !== adapter)
+      request.obstacle = `it writes to two databases, ${request.adapter.database} and ${database}`;
+    else if (this.savesRows) request.before ??= this.withDatabase(adapter, () => adapter.save());
   }
 
   #requestOf({ owner }: Held): Observed | undefined {

@@ -1,7 +1,7 @@
 /** A request of the suite that has changed rows, and which other such requests it may race with. */
 import type { Tables } from '../oracles/generated.ts';
 import { isValue } from './agent/describe-request.ts';
-import type { Saved } from './databases/adapter.ts';
+import type { Adapter, Saved } from './databases/adapter.ts';
 import { type Answer, agentOf } from './protocol.ts';
 
 /** The rows that were added or removed, by table. A changed row is both. */
@@ -9,6 +9,8 @@ export type Changes = ReadonlyMap<string, readonly unknown[]>;
 
 export interface Write extends Answer {
   readonly id: string;
+  /** The database that it has changed. */
+  readonly adapter: Adapter;
   readonly before: Saved;
   readonly changes: Changes;
   /** Its statements. */
@@ -92,7 +94,7 @@ function retargeted(earlier: Write, later: Write): string | undefined {
 export function partnersOf(write: Write, earlier: readonly Write[]): readonly Member[] {
   const ids = idsOf(write);
   return earlier
-    .filter((other) => agentOf(other.id) === agentOf(write.id))
+    .filter((other) => agentOf(other.id) === agentOf(write.id) && other.adapter === write.adapter)
     .filter((other) => mayConflict(other, write))
     .flatMap((other): Member[] => {
       const path = retargeted(other, write);

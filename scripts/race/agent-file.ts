@@ -1,8 +1,18 @@
 /** The agent as one CommonJS file, which `--require` can load on every version of Node. */
-import { existsSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { nodeLauncher } from '../../concurrent/race/preload.ts';
+
+/** Makes the folder that goes to the front of PATH. Windows needs none. */
+export function launcherFolder(folder: string): string | undefined {
+  if (process.platform === 'win32') return undefined;
+  const bin = join(folder, 'bin');
+  mkdirSync(bin);
+  writeFileSync(join(bin, 'node'), nodeLauncher, { mode: 0o700 });
+  return bin;
+}
 
 /** A package has it beside its command line. A checkout builds it into the folder. */
 export function agentFile(folder: string): string {

@@ -1,14 +1,12 @@
 /** The result of `lockstep race`, as `--json` prints it. */
 import type { PairAccount } from '../../concurrent/race/coverage.ts';
-import type { Adapter } from '../../concurrent/race/databases/adapter.ts';
 import type { Race } from '../../concurrent/race/describe-race.ts';
 import type { Racer } from '../../concurrent/race/racer.ts';
-import { showAddress } from '../../concurrent/services/network.ts';
 import type { Verdict } from '../../harness/conformance/api.ts';
 import { codeFor, type ReasonCode } from '../../harness/reasons.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { exitCodeOf } from '../command/verdict-codes.ts';
-import type { RaceOptions } from './race-options.ts';
+import { type Setting, whyNothingWasRaced } from './nothing-raced.ts';
 import type { Ending } from './suite.ts';
 
 /** The commands that repeat a race, and that accept it. */
@@ -39,29 +37,12 @@ export interface RaceResult {
   readonly remarks: readonly string[];
 }
 
-interface Circumstances {
+interface Circumstances extends Setting {
   readonly ending: Ending;
-  readonly adapter: Adapter;
-  readonly options: RaceOptions;
   commands(name: string): Commands;
 }
 
 export const isRaced = ({ outcome }: PairAccount): boolean => outcome !== 'skipped';
-
-function whyNothingWasRaced({ coverage, traffic }: Racer, { adapter }: Circumstances): string {
-  const database = `${adapter.database} at ${showAddress(adapter.address)}`;
-  const others = [...traffic.otherDatabases].join(', ');
-  if (coverage.requestCount === 0)
-    return 'No Node process of the command received an HTTP request. The command must start the service too.';
-  if (others !== '')
-    return `The requests write to ${others}, and not to ${database}. Name that with --database.`;
-  if (traffic.statementCount === 0)
-    return (
-      `No statement for ${database} was seen. The tests may use another server, a mock, or TLS. ` +
-      'SQLite is not supported: run them on a database server.'
-    );
-  return coverage.writing.size === 0 ? 'No request changed a row.' : 'No pair could be raced.';
-}
 
 function problemsOf(racer: Racer, { ending, options }: Circumstances): readonly string[] {
   const { pairs } = racer.coverage;

@@ -12,6 +12,8 @@ import {
   type Settings,
   settingsVariable,
 } from '../protocol.ts';
+import { watchBlindSpots } from './blind-spots.ts';
+import { followChildren } from './children.ts';
 import { catchCrashes } from './crashes.ts';
 import { redirectDatabase } from './database-sockets.ts';
 import { recordHttpCalls } from './http-calls.ts';
@@ -22,7 +24,7 @@ import { recorded, watchRequests } from './requests.ts';
 import { adjustRunner } from './runners.ts';
 import { lastPlaces } from './source-lines.ts';
 import { awaitWorkers, endRace, raceStrays, watchServers } from './strays.ts';
-import { type Work, works } from './work.ts';
+import { current, type Work, works } from './work.ts';
 
 /** Taken now, because a test's fake timers replace it. */
 const { setImmediate: turn } = timers;
@@ -60,13 +62,16 @@ function start(settings: Settings): void {
     setPaused(false);
     void endRace();
   });
+  const ask = connectMethods<CommandMethods>(socket, methods);
+  watchBlindSpots((spot) => current.run(undefined, () => ask('blindSpot', spot).catch(() => {})));
+  followChildren(settings);
   watchOutsideCalls();
   redirectDatabase(settings);
   recordHttpCalls();
   patchTimers();
   watchServers();
   catchCrashes();
-  watchRequests(connectMethods<CommandMethods>(socket, methods), socket);
+  watchRequests(ask, socket);
   adjustRunner();
 }
 

@@ -16,7 +16,7 @@ export const exempt = new WeakSet<object>();
 export const recordedRequests = new WeakSet<object>();
 const targets = new WeakMap<object, string>();
 
-interface ConnectOptions {
+export interface ConnectOptions {
   readonly host?: string;
   readonly port?: unknown;
   readonly path?: string;

@@ -31,7 +31,7 @@ export function requireUndoable(
 
 /** Notifications that were sent before this call are treated as they were before it. */
 async function setMuted(adapter: Adapter, proxy: DatabaseProxy, isMuted: boolean): Promise<void> {
-  const asked = [...proxy.links].filter((link) => {
+  const asked = proxy.linksTo(adapter).filter((link) => {
     const roundTrip = link.wire.setMuted?.(adapter.database, isMuted);
     if (roundTrip !== undefined) link.inject(roundTrip);
     return roundTrip !== undefined;
@@ -46,7 +46,7 @@ async function setMuted(adapter: Adapter, proxy: DatabaseProxy, isMuted: boolean
  * reads a log of changes, because it could resume from before the race.
  */
 export async function muteListeners(adapter: Adapter, proxy: DatabaseProxy): Promise<void> {
-  const streams = [...proxy.links].map(({ wire }) => wire.changeStream?.(adapter.database));
+  const streams = proxy.linksTo(adapter).map(({ wire }) => wire.changeStream?.(adapter.database));
   const stream = streams.find((one) => one !== undefined) ?? (await adapter.changeStream?.());
   if (stream !== undefined)
     throw new Refusal(`${stream} is open, and would report the repetitions and the restore`);

@@ -96,12 +96,9 @@ describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
   });
 });
 
-test.each([
-  ['file:./dev.db', /SQLite/],
-  ['', /Set DATABASE_URL/],
-])('lockstep race refuses the database %j', async (database, message) => {
-  const { code, stderr } = await race(folder, database, fixture('rows'));
-  expect(stderr).toMatch(message);
+test('lockstep race refuses SQLite', async () => {
+  const { code, stderr } = await race(folder, 'file:./dev.db', fixture('rows'));
+  expect(stderr).toMatch(/SQLite/);
   expect(code).toBe(64);
 });
 

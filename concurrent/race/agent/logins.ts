@@ -1,0 +1,166 @@
+/**
+ * Tells whether a socket belongs to a database driver, and how that driver logs in. The clients of
+ * pg, mysql, mysql2 and mongodb are event emitters, so they are found without a hook in a module
+ * loader, and therefore also inside Jest and Vitest.
+ */
+import EventEmitter from 'node:events';
+import { Stream } from 'node:stream';
+import { isLoopback } from '../../services/network.ts';
+import type { Scheme } from '../protocol.ts';
+import type { ConnectOptions } from './outside-calls.ts';
+import { patch } from './work.ts';
+
+// biome-ignore lint/suspicious/noExplicitAny: these are the private fields of several drivers.
+type Client = any;
+
+export interface Login {
+  readonly scheme: Scheme;
+  /** The server, the user, the password and the first database of the connection. */
+  readonly url: string;
+  readonly isEncrypted: boolean;
+}
+
+/** An emitter has no fields when it is first seen, so this many wait to be examined. */
+const unexaminedMax = 100;
+const defaultPorts: Readonly<Record<Scheme, number>> = {
+  postgres: 5432,
+  mysql: 3306,
+  mongodb: 27_017,
+};
+const asksForTls = /[?&]((ssl|tls)=(?!false)|sslmode=(require|verify))|^mongodb\+srv:/i;
+
+const unexamined: Client[] = [];
+/** The clients of pg, by their sockets. */
+const postgresClients = new WeakMap<object, Client>();
+/** The other clients, the oldest first. */
+let clients: WeakRef<Client>[] = [];
+
+/** Reading a property could run a getter of the application. */
+const fieldOf = (object: unknown, name: string): Client =>
+  Object.getOwnPropertyDescriptor(Object(object), name)?.value;
+
+const isOfMysql = (client: Client): boolean =>
+  !!fieldOf(fieldOf(client, 'config'), 'charsetNumber');
+const isOfMongo = (client: Client): boolean =>
+  String(fieldOf(fieldOf(client, 's'), 'url')).startsWith('mongodb');
+
+function examine(emitter: Client): void {
+  const socket = fieldOf(emitter, 'connectionParameters') && emitter.connection?.stream;
+  if (socket) postgresClients.set(socket, emitter);
+  else if (isOfMysql(emitter) || isOfMongo(emitter)) clients.push(new WeakRef(emitter));
+}
+
+export function watchClients(): void {
+  patch(
+    EventEmitter,
+    'init',
+    (init) =>
+      function (...args) {
+        const isFull = !(this instanceof Stream) && unexamined.push(this) > unexaminedMax;
+        if (isFull) examine(unexamined.shift());
+        return init.apply(this, args);
+      },
+  );
+}
+
+export const isSameHost = (first: string, second: string): boolean =>
+  first === second || (isLoopback(first) && isLoopback(second));
+
+function authorityOf(user: unknown, password: unknown, target: ConnectOptions): string {
+  const { host = 'localhost', port, path } = target;
+  const words = [user, password].filter((word) => typeof word === 'string' && word !== '');
+  const login = words.map((word) => encodeURIComponent(word as string)).join(':');
+  const server = path ? 'localhost' : `${host.includes(':') ? `[${host}]` : host}:${port}`;
+  return user ? `${login}@${server}` : server;
+}
+
+function postgresLogin(client: Client, target: ConnectOptions): Login {
+  const { user, database = user, host, port, ssl } = client.connectionParameters;
+  const query = target.path ? `?${new URLSearchParams({ host, port })}` : '';
+  const authority = authorityOf(user, client.password, target);
+  const url = `postgres://${authority}/${encodeURI(database)}${query}`;
+  return { scheme: 'postgres', url, isEncrypted: !!ssl };
+}
+
+/** Every user may open `information_schema`, so it stands in for a missing database. */
+function mysqlLogin({ config }: Client, target: ConnectOptions): Login {
+  const database = encodeURIComponent(config.database || 'information_schema');
+  const query = target.path ? `?${new URLSearchParams({ socketPath: target.path })}` : '';
+  const url = `mysql://${authorityOf(config.user, config.password, target)}/${database}${query}`;
+  return { scheme: 'mysql', url, isEncrypted: !!config.ssl };
+}
+
+/** Version 3 of the driver keeps the login only in its URL, or in the option `auth`. */
+function mongoLogin(
+  { s: { url, options }, options: parsed }: Client,
+  target: ConnectOptions,
+): Login {
+  const [, name = '', secret = '', database, query] =
+    /\/\/(?:([^/:]*):?([^/]*)@)?[^/?]*\/?([^?]*)(.*)/.exec(url)!;
+  const given = parsed?.credentials ?? options?.auth ?? {};
+  const user = given.username ?? given.user ?? decodeURIComponent(name);
+  const authority = authorityOf(user, given.password ?? decodeURIComponent(secret), target);
+  const source =
+    given.source ?? options?.authSource ?? new URLSearchParams(query).get('authSource');
+  const search = user ? `?authSource=${source ?? (database || 'admin')}` : '';
+  return {
+    scheme: 'mongodb',
+    url: `mongodb://${authority}/${database}${search}`,
+    isEncrypted: !!parsed?.tls || asksForTls.test(url),
+  };
+}
+
+function loginOfClient(target: ConnectOptions): Login | undefined {
+  const { host = 'localhost', port, path } = target;
+  clients = clients.filter((client) => client.deref() !== undefined);
+  const known = clients.map((client) => client.deref());
+  const isTarget = ({ config }: Client): boolean =>
+    path ? config.socketPath === path : `${config.port}` === `${port}` && config.host === host;
+  const mysql = known.findLast((client) => isOfMysql(client) && isTarget(client));
+  if (mysql !== undefined) return mysqlLogin(mysql, target);
+  // A member of a replica set may announce another host name than the URL has.
+  const atPort = known.filter(
+    (client) => isOfMongo(client) && serversIn(client.s.url).some(([, at]) => at === `${port}`),
+  );
+  const mongo =
+    atPort.findLast(({ s }) => serversIn(s.url).some(([name]) => isSameHost(name, host))) ??
+    atPort.at(-1);
+  return mongo && mongoLogin(mongo, target);
+}
+
+function schemeOf(url: string): Scheme | undefined {
+  const name = /^(postgres(?=(ql)?:)|mysql(?=:)|mariadb(?=:)|mongodb(?=[:+]))/.exec(url)?.[0];
+  return name === 'mariadb' ? 'mysql' : (name as Scheme | undefined);
+}
+
+function serversIn(url: string): readonly (readonly [host: string, port: string])[] {
+  const servers = /\/\/(?:[^/]*@)?([^/?]*)/.exec(url)?.[1]?.split(',') ?? [];
+  return servers.map((server) => {
+    const [, host = '', port] = /^\[?(.*?)]?(?::(\d+))?$/s.exec(server)!;
+    return [host, port ?? String(defaultPorts[schemeOf(url)!])];
+  });
+}
+
+/** Another driver, such as the package `postgres`, usually has its URL from the environment. */
+function loginInEnvironment({ host = 'localhost', port }: ConnectOptions): Login | undefined {
+  const isTarget = ([name, at]: readonly [string, string]): boolean =>
+    isSameHost(name, host) && at === `${port}`;
+  const url = Object.values(process.env).find(
+    (value = '') => schemeOf(value) && URL.canParse(value) && serversIn(value).some(isTarget),
+  );
+  if (url === undefined) return undefined;
+  return { scheme: schemeOf(url)!, url, isEncrypted: asksForTls.test(url) };
+}
+
+/** Undefined if the socket belongs to no known driver. */
+export function loginOf(socket: object, target: ConnectOptions): Login | undefined {
+  try {
+    for (const emitter of unexamined.splice(0)) examine(emitter);
+    const postgres = postgresClients.get(socket);
+    if (postgres !== undefined) return postgresLogin(postgres, target);
+    return loginOfClient(target) ?? loginInEnvironment(target);
+  } catch {
+    // A driver with other fields must still be able to connect.
+    return undefined;
+  }
+}

@@ -1,0 +1,53 @@
+/**
+ * Keeps the agent in every Node process of the suite. NODE_OPTIONS loads it, but test scripts often
+ * set that variable themselves. A Node program that does so is corrected when it starts its child.
+ * A shell that does so gets help: a POSIX shell finds a `node` of ours in PATH, and a command for
+ * cmd.exe is rewritten.
+ */
+import { delimiter } from 'node:path';
+import { type Settings, settingsVariable } from './protocol.ts';
+
+/** Holds the option that loads the agent, so that no shell has to quote its path. */
+const optionVariable = 'LOCKSTEP_RACE_PRELOAD';
+
+/**
+ * It removes its own folder from PATH, so the project's version of Node runs, and a version manager
+ * that searches PATH does not come back here.
+ */
+export const nodeLauncher = `#!/bin/sh
+case $NODE_OPTIONS in
+  *"$${optionVariable}"*) ;;
+  *) export NODE_OPTIONS="$${optionVariable} $NODE_OPTIONS" ;;
+esac
+set -f
+IFS=:
+rest=
+for folder in $PATH; do [ "$folder/node" -ef "$0" ] || rest=$rest:$folder; done
+PATH=\${rest#:}
+exec node "$@"
+`;
+
+export const setsNodeOptions = (command: string): boolean => /\bNODE_OPTIONS=/.test(command);
+
+/** For the scripts that none of this reaches. */
+export const nodeOptionsAdvice =
+  'A script sets NODE_OPTIONS. If it starts Node by its full path, keep the old value in the new one.';
+
+/** The environment of a child process, with the agent in it. */
+export function withAgent(env: NodeJS.ProcessEnv, settings: Settings): NodeJS.ProcessEnv {
+  const { agent, launcherFolder } = settings;
+  const { NODE_OPTIONS: given = '', PATH: path } = env;
+  const option = `--require ${JSON.stringify(agent)}`;
+  const folders = path?.split(delimiter).filter((folder) => folder !== launcherFolder);
+  return {
+    ...env,
+    ...(launcherFolder && folders && { PATH: [launcherFolder, ...folders].join(delimiter) }),
+    NODE_OPTIONS: given.includes(option) ? given : `${option} ${given}`,
+    [optionVariable]: option,
+    [settingsVariable]: JSON.stringify(settings),
+  };
+}
+
+/** For cmd.exe. A `node.cmd` in PATH would not do: a batch file that runs it never continues. */
+export const withAgentInCmd = (command: string): string =>
+  command.replace(/\bset +"?NODE_OPTIONS=(?!%LOCKSTEP)/gi, `$&%${optionVariable}% `);

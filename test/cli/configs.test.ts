@@ -34,6 +34,12 @@ INVARIANTS SafeInv
 CHECK_DEADLOCK FALSE
 `;
 
+test('a comment may wrap directly after "with"', () => {
+  const wrapped = smaller.replace('with Server', 'with\n\\*   Server');
+  expect(corrected(wrapped, () => base)).toBeUndefined();
+  expect(corrected(wrapped.replace('Max = 3', 'Max = 4'), () => base)).toContain('Max = 3');
+});
+
 test('every configuration of the protocols is what it says', () => {
   const specs = join(root, 'specs');
   const files = readdirSync(specs, { recursive: true, encoding: 'utf8' });

@@ -1,11 +1,17 @@
 /** `npm test` and CI verify what a change can affect. */
+
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { changedFiles, forkPoint, recentPoint, upstreamPoint } from '../scripts/dev/ci/changes.ts';
+import { changedFiles, forkPoint, testedPoint, upstreamPoint } from '../scripts/dev/ci/changes.ts';
 import { chooseProtocols } from '../scripts/dev/ci/choose-protocols.ts';
-import { slowSuites, untouchedSuites } from '../scripts/dev/ci/choose-suites.ts';
+import {
+  omittedInFreshClone,
+  slowSuites,
+  untouchedSuites,
+} from '../scripts/dev/ci/choose-suites.ts';
+import { ImportGraph } from '../scripts/dev/ci/import-graph.ts';
 import { protocolNames, root } from '../scripts/repository.ts';
 import { temporaryFolder } from './runtime/temporary-folder.ts';
 import { readTree } from './tidy/tree.ts';
@@ -35,8 +41,12 @@ test('every changed protocol is verified, and the most changed one joins the sam
   expect(sampled.length).toBeLessThan(verified.length / 2);
 });
 
+const graph = new ImportGraph(root);
+const unrelated = 'scripts/repl.ts';
 const isOmitted = (file: string, changed: string) =>
-  untouchedSuites([changed]).some(({ tests }) => tests.some((start) => file.startsWith(start)));
+  untouchedSuites(graph, [changed]).some(({ tests }) =>
+    tests.some((start) => file.startsWith(start)),
+  );
 
 test.each([
   ['test/cli/fuzz-async.test.ts', 'concurrent/control/watchdog.ts'],
@@ -45,16 +55,26 @@ test.each([
   ['test/package.test.ts', 'test/package/install.ts'],
   ['test/package.test.ts', 'package-lock.json'],
   ['test/cli/test-drive/system.test.ts', 'test/cli/own-folder.ts'],
+  ['test/cli/race/safety.test.ts', 'scripts/definitions/services.ts'],
+  ['test/cli/race/safety.test.ts', 'scripts/command/owned-path.ts'],
+  ['test/concurrent/observe.test.ts', 'harness/tla/engine.ts'],
+  ['test/cli/cluster/run.test.ts', 'scripts/models/located-model.ts'],
+  ['test/study/site.test.ts', 'harness/simulation/apply.ts'],
+  ['test/study/site.test.ts', 'scripts/a-file-that-nothing-imports.ts'],
+  ['test/package.test.ts', 'tsconfig.build.json'],
 ])('CI runs %s after a change of %s, but not of an unrelated file', (file, changed) => {
-  expect([isOmitted(file, changed), isOmitted(file, 'scripts/judge.ts')]).toEqual([false, true]);
+  expect([isOmitted(file, changed), isOmitted(file, unrelated)]).toEqual([false, true]);
 });
 
 test('the slow suites name only paths that exist, and no test of the harness', () => {
   const paths = [...readTree().keys()];
-  const starts = slowSuites.flatMap(({ tests, sources }) => [...tests, ...sources]);
+  const starts = slowSuites
+    .flatMap(({ tests, sources }) => [...tests, ...sources])
+    .concat(omittedInFreshClone);
   expect(starts.filter((start) => !paths.some((path) => path.startsWith(start)))).toEqual([]);
   const ofHarness = paths.filter((path) => path.startsWith('test/harness/'));
-  expect(ofHarness.filter((path) => isOmitted(path, 'scripts/judge.ts'))).toEqual([]);
+  const slow = slowSuites.flatMap(({ tests }) => tests);
+  expect(ofHarness.filter((path) => slow.some((start) => path.startsWith(start)))).toEqual([]);
 });
 
 function checkout() {
@@ -78,14 +98,53 @@ function checkout() {
   return { cwd, git, write, commit };
 }
 
-test('for CI, the change is what followed the base, or else the recent commits', () => {
-  const { cwd, commit } = checkout();
-  commit('old', 10);
-  expect(changedFiles(cwd, recentPoint(cwd))).toEqual(['old']);
-  commit('recent', 19);
+test('for CI, the change is all that followed the fork from upstream, however old', () => {
+  const { cwd, git, commit } = checkout();
+  commit('tested', 10);
+  git('checkout -q --track -b topic main');
+  commit('old', 11);
   commit('last', 20);
-  expect(changedFiles(cwd, recentPoint(cwd))).toEqual(['last', 'recent']);
+  expect(changedFiles(cwd, testedPoint(cwd) as string)).toEqual(['last', 'old']);
   expect(changedFiles(cwd, forkPoint(cwd, 'HEAD~1'))).toEqual(['last']);
+});
+
+test('git cannot tell the change without an upstream branch, or in a fresh clone', () => {
+  const { cwd, git, commit } = checkout();
+  commit('first');
+  commit('second');
+  expect(testedPoint(cwd)).toBeUndefined();
+  const clone = temporaryFolder();
+  git(`clone -q . ${clone}`);
+  writeFileSync(join(clone, 'left by the CI system'), '');
+  expect(testedPoint(clone)).toBeUndefined();
+  commit('later');
+  git(`-C ${clone} fetch -q`);
+  expect(testedPoint(clone)).toBeUndefined();
+  writeFileSync(join(clone, 'first'), 'edited');
+  expect(changedFiles(clone, testedPoint(clone) as string)).toContain('first');
+});
+
+test('a branch that has been pushed is compared with the default branch', () => {
+  const { git, commit } = checkout();
+  commit('tested');
+  git('checkout -q -b topic');
+  commit('pushed');
+  git('checkout -q main');
+  const clone = temporaryFolder();
+  git(`clone -q -b topic . ${clone}`);
+  expect(changedFiles(clone, testedPoint(clone) as string)).toEqual(['pushed']);
+});
+
+test('where git cannot tell the change, CI says so and verifies every protocol', () => {
+  const output = execFileSync(process.execPath, ['--import', 'tsx', 'scripts/dev/ci/choose.ts'], {
+    cwd: root,
+    env: { ...process.env, BASE: '', GIT_DIR: temporaryFolder() },
+    encoding: 'utf8',
+  });
+  const [verified, , omitted, reason] = output.split('\n');
+  expect(verified).toBe(protocolNames().join(','));
+  expect(omitted).toBe(omittedInFreshClone.join(' '));
+  expect(reason).toContain('cannot tell');
 });
 
 test('for npm test, it is what differs from the upstream branch, committed or not', () => {

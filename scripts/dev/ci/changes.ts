@@ -4,9 +4,6 @@
  */
 import { execFileSync } from 'node:child_process';
 
-/** Without a base, .ci/run counts the commits of this many hours before the last one. */
-const recentHours = 3;
-
 function git(root: string, ...words: readonly string[]): string {
   const options = { cwd: root, encoding: 'utf8', maxBuffer: 2 ** 28, stdio: 'pipe' } as const;
   return execFileSync('git', words, options).trim();
@@ -25,22 +22,39 @@ export function forkPoint(root: string, base: string): string {
   return git(root, 'merge-base', base, 'HEAD');
 }
 
+/** Where HEAD left its upstream branch, and the default branch of the remote, if git knows them. */
+function upstreamForks(root: string): readonly string[] {
+  return ['@{upstream}', 'origin/HEAD'].flatMap(
+    (base) => gitIfPossible(root, 'merge-base', base, 'HEAD') ?? [],
+  );
+}
+
+/** Undefined if `root` is not the top of a git checkout. */
+function headOf(root: string): string | undefined {
+  const isTop = gitIfPossible(root, 'rev-parse', '--show-prefix') === '';
+  return isTop ? gitIfPossible(root, 'rev-parse', '--verify', 'HEAD') : undefined;
+}
+
 /**
  * The commit at which HEAD left its upstream branch, or else the default branch of the remote, or
  * else HEAD itself. Undefined if `root` is not the top of a git checkout.
  */
 export function upstreamPoint(root: string): string | undefined {
-  if (gitIfPossible(root, 'rev-parse', '--show-prefix') !== '') return undefined;
-  return ['@{upstream}', 'origin/HEAD', 'HEAD']
-    .map((base) => gitIfPossible(root, 'merge-base', base, 'HEAD'))
-    .find((commit) => commit !== undefined);
+  const head = headOf(root);
+  return head && (upstreamForks(root)[0] ?? head);
 }
 
-/** The last commit before the recent ones. A shallow clone may have none: then the empty tree. */
-export function recentPoint(root: string): string {
-  const before = Number(git(root, 'log', '-1', '--format=%ct')) - recentHours * 3600;
-  const older = git(root, 'rev-list', '-1', '--first-parent', `--min-age=${before}`, 'HEAD');
-  return older === '' ? git(root, 'hash-object', '-t', 'tree', '/dev/null') : older;
+/**
+ * The commit after which the untested changes begin. Undefined if git cannot tell: there is no
+ * upstream branch, or nothing differs from it, as in a fresh clone. An untracked file alone tells
+ * nothing, because a CI system may have put it there.
+ */
+export function testedPoint(root: string): string | undefined {
+  const head = headOf(root);
+  const forks = head === undefined ? [] : upstreamForks(root);
+  const earlier = forks.find((commit) => commit !== head);
+  if (earlier !== undefined || forks.length === 0) return earlier;
+  return git(root, 'diff', '--name-only', 'HEAD') === '' ? undefined : head;
 }
 
 /**

@@ -8,7 +8,12 @@ import { isOwnFile } from './changes.ts';
  * Unlike designs, which between them use settings, clocks, further mappings, disk faults and
  * listeners.
  */
-const sample: readonly string[] = ['two-phase-commit', 'raft', 'dns-resolution', 'write-ahead-log'];
+export const sample: readonly string[] = [
+  'two-phase-commit',
+  'raft',
+  'dns-resolution',
+  'write-ahead-log',
+];
 
 /**
  * The most changed protocols that join the sample. Each costs about as much again as its `verify`.

@@ -1,22 +1,26 @@
 /**
  * Chooses the slow suites that .ci/run leaves to the full suite, because their subject is
- * unchanged.
+ * unchanged. The subject of a suite is all that its tests and its `sources` import.
  */
+import type { ImportGraph } from './import-graph.ts';
 
 export interface Suite {
   /** The paths of its files begin with one of these. */
   readonly tests: readonly string[];
-  /** The same for the files that it is about. */
+  /** The same for what it uses without an import: the commands that it runs, and its data. */
   readonly sources: readonly string[];
+  /** The files whose change does not start it, although they belong to its subject. */
+  readonly except?: RegExp;
 }
 
 const protocols = ['specs/', 'impl/', 'models/'];
+const commandLine = ['bin/', 'scripts/lockstep.ts'];
 
 export const slowSuites: readonly Suite[] = [
   {
     tests: ['test/package'],
     sources: [
-      'bin/',
+      ...commandLine,
       'scripts/new',
       'scripts/race/light',
       'harness/lockstep',
@@ -26,42 +30,86 @@ export const slowSuites: readonly Suite[] = [
   },
   {
     tests: ['test/study/site.test'],
-    sources: ['test/study/', 'study/', 'scripts/site', ...protocols],
+    sources: [
+      ...commandLine,
+      'test/study/',
+      'study/',
+      'scripts/site',
+      'examples/labs/',
+      ...protocols,
+    ],
   },
   {
     tests: ['test/study/labs.test', 'test/study/lab-modules.test'],
-    sources: ['test/study/lab', 'study/', 'examples/labs/'],
+    sources: ['test/study/drafts/', 'study/', 'examples/labs/'],
   },
   {
     tests: ['test/runtime/', 'test/cli/cluster/'],
-    sources: ['impl/', 'scripts/cluster/', 'scripts/run', 'scripts/call'],
+    sources: [
+      ...commandLine,
+      'impl/',
+      'scripts/cluster/',
+      'scripts/run',
+      'scripts/call',
+      'scripts/test-drive.ts',
+    ],
   },
   {
     tests: ['test/cli/test-drive/'],
-    sources: ['scripts/test-drive', 'harness/consistency/', 'examples/systems/'],
+    sources: [...commandLine, 'scripts/test-drive', 'examples/systems/'],
   },
   {
-    tests: ['test/concurrent/', 'test/cli/fuzz-async', 'test/cli/race/'],
+    tests: ['test/concurrent/', 'test/cli/fuzz-async'],
     sources: [
+      ...commandLine,
       'concurrent/',
-      'harness/consistency/',
-      'harness/validation/',
       'scripts/fuzz',
-      'scripts/race',
       'examples/concurrent/',
       'examples/services/',
-      'examples/race/',
     ],
   },
-  // The short suite has already run those of the protocols that a change can affect.
-  { tests: ['test/protocols/'], sources: ['impl/runtime/', 'impl/lib/', 'test/figures/'] },
+  {
+    tests: ['test/cli/race/'],
+    sources: [...commandLine, 'concurrent/race/', 'scripts/race', 'examples/race/'],
+  },
+  // The short suite has already run those of the protocols whose own code a change can affect.
+  {
+    tests: ['test/protocols/'],
+    sources: [],
+    except: /^(models|test\/protocols|impl(?!\/(runtime|lib)\/))\//,
+  },
 ];
+
+/**
+ * The beginnings of the paths of the tests that .ci/run omits when git cannot tell what has
+ * changed. That run should take at most 30 minutes on two cores. If it outgrows them, add its
+ * slowest files here: `npm run test:all` still runs them.
+ */
+export const omittedInFreshClone: readonly string[] = [];
 
 /** The dependencies, the configuration, and the helpers that many tests share. */
 const everything = /^(package(-lock)?\.json|vitest\.config\.ts|test\/(cli\/)?[\w-]+\.[jt]s)$/;
 
-export function untouchedSuites(changed: readonly string[]): readonly Suite[] {
-  if (changed.some((path) => everything.test(path))) return [];
-  const isTouched = (start: string): boolean => changed.some((path) => path.startsWith(start));
-  return slowSuites.filter(({ tests, sources }) => ![...tests, ...sources].some(isTouched));
+/** Files that are data of the other tests, or of none. */
+const harmless = /^(test|docs|bench|examples|\.github|\.vscode)\//;
+
+export function untouchedSuites(graph: ImportGraph, changed: readonly string[]): readonly Suite[] {
+  const subjects = slowSuites.map((suite) => ({ suite, has: subjectOf(graph, suite) }));
+  const loaded = graph.loadedBy(['test/', 'scripts/dev/', ...graph.commands()]);
+  // A file that nothing is known to load or read may be started by any suite.
+  const isUnlisted = (path: string): boolean =>
+    !harmless.test(path) && !loaded.has(path) && !subjects.some(({ has }) => has(path));
+  if (changed.some((path) => everything.test(path) || isUnlisted(path))) return [];
+  return subjects.filter(({ has }) => !changed.some(has)).map(({ suite }) => suite);
+}
+
+function subjectOf(
+  graph: ImportGraph,
+  { tests, sources, except }: Suite,
+): (path: string) => boolean {
+  const starts = [...tests, ...sources];
+  const loaded = graph.loadedBy(starts);
+  return (path) =>
+    except?.test(path) !== true &&
+    (loaded.has(path) || starts.some((start) => path.startsWith(start)));
 }

@@ -1,14 +1,39 @@
 /**
- * Prints three lines for .ci/run: the protocols to verify, the sample for the other tests, and the
- * beginnings of the paths of the tests to omit. `BASE` names the branch or commit to compare with.
+ * Prints four lines for .ci/run: the protocols to verify, the sample for the other tests, the
+ * beginnings of the paths of the tests to omit, and the reason for this choice. `BASE` names the
+ * branch or commit to compare with.
  */
 import { protocolNames, root } from '../../repository.ts';
-import { changedFiles, forkPoint, recentPoint } from './changes.ts';
-import { chooseProtocols } from './choose-protocols.ts';
-import { untouchedSuites } from './choose-suites.ts';
+import { changedFiles, forkPoint, testedPoint } from './changes.ts';
+import { type Choice, chooseProtocols, sample } from './choose-protocols.ts';
+import { omittedInFreshClone, untouchedSuites } from './choose-suites.ts';
+import { ImportGraph } from './import-graph.ts';
+
+interface Plan extends Choice {
+  readonly omitted: readonly string[];
+  readonly reason: string;
+}
+
+function planSince(commit: string): Plan {
+  const changed = changedFiles(root, commit);
+  const choice = chooseProtocols(root, protocolNames(), changed);
+  return {
+    ...choice,
+    omitted: untouchedSuites(new ImportGraph(root), changed).flatMap(({ tests }) => tests),
+    reason: `Changed files since ${commit.slice(0, 9)}: ${changed.length}. Protocols that they can affect: ${choice.verified.length}.`,
+  };
+}
+
+const freshClone: Plan = {
+  verified: protocolNames(),
+  sampled: sample,
+  omitted: omittedInFreshClone,
+  reason:
+    'Git cannot tell what has changed: BASE is not set, and no upstream branch differs from this checkout. So every protocol is verified.',
+};
 
 const { BASE } = process.env;
-const changed = changedFiles(root, BASE ? forkPoint(root, BASE) : recentPoint(root));
-const { verified, sampled } = chooseProtocols(root, protocolNames(), changed);
-const omitted = untouchedSuites(changed).flatMap(({ tests }) => tests);
-console.log([verified.join(','), sampled.join(','), omitted.join(' ')].join('\n'));
+const commit = BASE ? forkPoint(root, BASE) : testedPoint(root);
+const { verified, sampled, omitted, reason } =
+  commit === undefined ? freshClone : planSince(commit);
+console.log([verified.join(','), sampled.join(','), omitted.join(' '), reason].join('\n'));

@@ -12,5 +12,10 @@ AreAddressed(nodes) ==
     /\ {m.source, m.dest} \subseteq nodes
 
 \* `changed` has the nodes whose given variables change in this step.
-IsLocalStep(changed) == Cardinality(changed \cup {m.source : m \in Sent}) <= 1
+Actors(changed) == changed \cup {m.source : m \in Sent}
+IsLocalStep(changed) == Cardinality(Actors(changed)) <= 1
+
+\* The variable f, with another value at every node but one. A step that reads
+\* only its own node's values is also a step when the others are replaced.
+Masked(f, node, other) == [n \in DOMAIN f |-> IF n = node THEN f[n] ELSE other]
 ====

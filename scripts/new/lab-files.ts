@@ -5,7 +5,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { readText, root } from '../repository.ts';
-import type { LabStage } from './lab-stage.ts';
+import { type LabStage, narrowConfig, randomConfig, randomRunCount } from './lab-stage.ts';
 
 /** In the order in which they are taught. */
 export const labNames = ['lock', 'counter', 'register', 'commit', 'election', 'log'].map(
@@ -81,22 +81,34 @@ export const model = ${list}[${Number(id) - 1}];
 /** Far more states than a solution has, so that a variable that grows for ever ends the search. */
 export const labStatesMax = 200_000;
 
-/** The commands that check a stage. All must pass. */
-export function labCommands(name: string, { check, comparison }: LabStage): readonly string[] {
-  const module = check.replace(/\d*\.cfg$/, '.tla');
-  const commands =
-    comparison === undefined
-      ? [`check ${name}/${module} --config ${name}/${check} --states ${labStatesMax}`]
-      : [
-          `replay ${name}/${check}`,
-          `replay ${name}/${comparison}`,
-          `fuzz ${name}/${check} --events 50000`,
-        ];
-  return commands.map((words) => `npx lockstep ${words}`);
+export const moduleOfConfig = (config: string): string =>
+  config.replace(/(?:\d+|Narrow|Random)?\.cfg$/, '.tla');
+
+const checkCommand = (name: string, config: string, options: string): string =>
+  `npx lockstep check ${name}/${moduleOfConfig(config)} --config ${name}/${config} ${options}`;
+
+/** How to check a stage, as Markdown. All commands in its code block must pass. */
+function commandsText({ name, files }: LabFolder, { id, check, comparison }: LabStage): string {
+  const block = (...commands: readonly string[]) => `\`\`\`sh\n${commands.join('\n')}\n\`\`\`\n`;
+  const search = (config: string) => checkCommand(name, config, `--states ${labStatesMax}`);
+  if (comparison !== undefined)
+    return block(
+      `npx lockstep replay ${name}/${check}`,
+      `npx lockstep replay ${name}/${comparison}`,
+      `npx lockstep fuzz ${name}/${check} --events 50000`,
+    );
+  if (id !== 'module' || !files.has(narrowConfig)) return block(search(check));
+  return `${block(search(narrowConfig))}
+That search is narrow, so that it ends for large modules too. Two more checks look further. They may end with \`[unknown]\`, but must find no violation:
+
+- \`${search(check)}\`
+- \`${checkCommand(name, randomConfig, `--simulate --count ${randomRunCount}`)}\`
+`;
 }
 
 /** The files for a terminal, by path. Their one README has the commands of each stage. */
-export function filesOfLab({ name, files, stages }: LabFolder): Readonly<Record<string, string>> {
+export function filesOfLab(lab: LabFolder): Readonly<Record<string, string>> {
+  const { name, files, stages } = lab;
   const readme = ['README.md', 'tla.md', 'module.md', 'node.md']
     .flatMap((file) => files.get(file) ?? [])
     .join('\n')
@@ -104,8 +116,7 @@ export function filesOfLab({ name, files, stages }: LabFolder): Readonly<Record<
     .replace(/^> /gm, '> Hint: ')
     .replace(stageHeading, (heading, id: string) => {
       const stage = stages.find((each) => each.id === id.toLowerCase()) as LabStage;
-      const commands = labCommands(name, stage).join('\n');
-      return `${heading}\nEdit \`${stage.file}\`. If the hints do not help, \`${solutionOf(stage)}\` has a solution. Check your work with:\n\n\`\`\`sh\n${commands}\n\`\`\`\n`;
+      return `${heading}\nEdit \`${stage.file}\`. If the hints do not help, \`${solutionOf(stage)}\` has a solution. Check your work with:\n\n${commandsText(lab, stage)}`;
     });
   const written = [
     ['README.md', readme] as const,

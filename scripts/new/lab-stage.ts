@@ -11,3 +11,11 @@ export interface LabStage {
   /** For code: the model that compares it with the learner's module. */
   readonly comparison?: string;
 }
+
+/**
+ * The further configurations of a lab whose module may be too large to search: a search within
+ * narrower bounds, and random runs within wider ones.
+ */
+export const narrowConfig = 'CheckNarrow.cfg';
+export const randomConfig = 'CheckRandom.cfg';
+export const randomRunCount = 1000;

@@ -1,6 +1,6 @@
 /** The data of a lab's page. */
 import { transpile } from '../../harness/conformance/mutants/transpile.ts';
-import { type LabFolder, labStatesMax } from '../../scripts/new/lab-files.ts';
+import { type LabFolder, labStatesMax, moduleOfConfig } from '../../scripts/new/lab-files.ts';
 import type { ProtocolData } from '../player/data.ts';
 import { readmeParts } from './readme-parts.ts';
 
@@ -22,7 +22,7 @@ export async function collectLab({ name, files, stages }: LabFolder): Promise<Pr
     configs: ending(/\.cfg$/).map(([path]) => ({
       name: path,
       path,
-      root: path.replace(/\d*\.cfg$/, '.tla'),
+      root: moduleOfConfig(path),
     })),
     modules: await Promise.all(compiled),
     properties: readmeParts(files.get('README.md'), name).properties,

@@ -13,7 +13,7 @@ import {
 import type { Failure, ReplayResult } from '../../harness/conformance/result/result.ts';
 import { roundsMax } from '../../harness/conformance/run/rounds.ts';
 import { variationOf } from '../../harness/conformance/run/variation.ts';
-import { check } from '../../harness/tla/check.ts';
+import { type CheckOptions, check } from '../../harness/tla/check.ts';
 import type { DisabledAction } from '../../harness/tla/explore/deadlock.ts';
 import type { CheckOutcome } from '../../harness/tla/outcomes.ts';
 import { counterexampleOf } from './counterexample.ts';
@@ -47,7 +47,10 @@ export interface CheckResult {
 }
 
 export type Report = (result: CheckResult) => void;
-export type Outcome = Omit<CheckResult, 'subject'>;
+export interface Outcome extends Omit<CheckResult, 'subject'> {
+  /** The model checker has reached a limit without finding a violation. */
+  readonly isUnfinished?: true;
+}
 type OnProgress = (words: string) => void;
 export type Check = readonly [
   subject: string,
@@ -75,7 +78,10 @@ export function runChecks(
 ): Promise<void> {
   const checks: readonly Check[] = [
     ...configs.map(
-      (config): Check => [config, (onProgress) => modelCheck(player, config, onProgress, true)],
+      (config): Check => [
+        config,
+        (onProgress) => modelCheck(player, config, { onProgress, showsFormula: true }),
+      ],
     ),
     ...(code === undefined
       ? []
@@ -106,19 +112,24 @@ export async function runInOrder(
   }
 }
 
-/** With `showsFormula`, a violation comes with the definition of its property. */
+interface ModelCheckOptions extends Pick<CheckOptions, 'mode' | 'simulation' | 'seed'> {
+  readonly onProgress?: OnProgress | undefined;
+  /** A violation comes with the definition of its property. */
+  readonly showsFormula?: boolean;
+}
+
 export function modelCheck(
   player: Player,
   config: string,
-  onProgress: OnProgress,
-  showsFormula = false,
+  { onProgress, showsFormula = false, ...search }: ModelCheckOptions,
 ): Outcome {
   const spec = player.spec(config);
   const printed: string[] = [];
   const outcome = check(spec.specification, {
     ...limits,
+    ...search,
     statesMax: player.data.statesMax ?? limits.statesMax,
-    onProgress: ({ distinct }) => onProgress(`${plural(distinct, 'state')} so far`),
+    onProgress: ({ distinct }) => onProgress?.(`${plural(distinct, 'state')} so far`),
     host: { print: (text) => void (printed.length <= printedMax && printed.push(text)) },
   });
   const shown = shownOutcome(player, config, outcome, showsFormula);
@@ -135,7 +146,9 @@ function shownOutcome(
 ): Outcome {
   const spec = player.spec(config);
   const { verdict, violation, distinct, seconds, limit = 'nothing was checked' } = outcome;
-  const effort = `${plural(distinct, 'state')} in ${seconds.toFixed(1)} s`;
+  const { traces } = outcome.simulation ?? {};
+  const amount = traces === undefined ? plural(distinct, 'state') : plural(traces, 'random run');
+  const effort = `${amount} in ${seconds.toFixed(1)} s`;
   const remarks = [
     outcome.properties.length === 0 && 'the configuration names no INVARIANT or PROPERTY',
     ...(outcome.remarks ?? []),
@@ -145,7 +158,11 @@ function shownOutcome(
   if (verdict === 'vacuous') return { verdict: 'unknown', words: remarks.join('').trim() };
   const advice = outcome.overBudget ? ' Can a variable grow without bound?' : '';
   if (violation === undefined)
-    return { verdict: 'unknown', words: `${sentence(limit)}; ${effort}.${advice}` };
+    return {
+      verdict: 'unknown',
+      words: `${sentence(limit)}; ${effort}.${advice}`,
+      isUnfinished: true,
+    };
   const goal = wordsOfProperty(violation.name, player.data.properties);
   if (violation.kind === 'postcondition' && goal !== '') {
     const words = `No run reaches this goal: “${goal}” Is an action missing from Next, or a guard too strong? Searched all ${effort}.`;

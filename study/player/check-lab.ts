@@ -69,7 +69,9 @@ export function checkLab(lab: Player, plan: LabPlan, report: Report): Promise<vo
   const byChecker = (config: string): Check => [
     subjects.checker,
     (onProgress) =>
-      id === 'invariant' ? checkInvariant(lab, config) : checkModule(lab, config, onProgress),
+      id === 'invariant'
+        ? checkInvariant(lab, config)
+        : checkModule(lab, config, { seed: plan.seed, onProgress }),
   ];
   if (comparison === undefined) return runInOrder(lab, [byChecker(check)], report);
   const player = lab.withModel(check);

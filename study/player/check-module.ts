@@ -1,6 +1,8 @@
 /** The model checker's verdict on a lab's invariant or module, in the words of the lab. */
+import { narrowConfig, randomConfig, randomRunCount } from '../../scripts/new/lab-stage.ts';
 import { modelCheck, type Outcome } from './check-edits.ts';
 import type { Player } from './player.ts';
+import { plural } from './words.ts';
 
 /** The checks prefix their names, so that the learner may use any. Readers need not see that. */
 export function withoutPrefixes<T>(shown: T): T {
@@ -9,17 +11,36 @@ export function withoutPrefixes<T>(shown: T): T {
   return JSON.parse(JSON.stringify(shown, strip));
 }
 
-export function checkModule(
-  lab: Player,
-  config: string,
-  onProgress: (words: string) => void,
-): Outcome {
-  const outcome = modelCheck(lab, config, onProgress);
+function search(...given: Parameters<typeof modelCheck>): Outcome {
+  const outcome = modelCheck(...given);
   return outcome.verdict === 'error' ? outcome : withoutPrefixes(outcome);
 }
 
+/**
+ * A correct design may have too many states. If the lab provides for that, such a module gets a
+ * narrower search, and every module gets random runs.
+ */
+export function checkModule(
+  lab: Player,
+  config: string,
+  options: { readonly seed: number; readonly onProgress: (words: string) => void },
+): Outcome {
+  const whole = search(lab, config, options);
+  if (!lab.data.configs.some(({ name }) => name === narrowConfig)) return whole;
+  const searched = whole.isUnfinished ? search(lab, narrowConfig, options) : whole;
+  if (searched.verdict !== 'ok') return searched;
+  const simulation = { traces: randomRunCount };
+  const random = search(lab, randomConfig, { seed: options.seed, mode: 'simulate', simulation });
+  if (!random.isUnfinished) return random;
+  const bounds = whole.isUnfinished
+    ? 'This module has too many states for the usual search, so it was searched within narrower bounds. '
+    : '';
+  const sample = `No violation in ${plural(randomRunCount, 'random run')} beyond the bounds either, which are only a sample.`;
+  return { ...searched, words: `${bounds}${searched.words} ${sample}` };
+}
+
 export function checkInvariant(lab: Player, config: string): Outcome {
-  const outcome = checkModule(lab, config, () => {});
+  const outcome = search(lab, config, {});
   const { verdict, recording } = outcome;
   if (verdict === 'ok')
     return {

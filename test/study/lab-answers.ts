@@ -157,6 +157,18 @@ export const answers: Readonly<Record<string, Answers>> = {
       ],
       'follows an old leader': [3, ['if (term < this.term) return;', '']],
       'answers for the entry of another leader': [3, [' && term === this.awaited.term', '']],
+      'answers a get from its own store': [
+        3,
+        [
+          'this.log.push',
+          "if (operation.type === 'get' && this.log[this.commit - 1]?.term === this.term) return this.answer(this.store[operation.key] ?? null); $&",
+        ],
+      ],
+      'confirms a replaced put when it leads again': [
+        3,
+        ['term === this.awaited.term', "this.role === 'leader'"],
+        ['this.commit === this.awaited.index', 'this.commit >= this.awaited.index'],
+      ],
       'counts a reply of an earlier term': [5, ["'leader' || term !== this.term", "'leader'"]],
       'compares only the lengths of logs': [5, ['lastTerm - this.lastTerm() || ', '']],
     },

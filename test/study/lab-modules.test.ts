@@ -8,6 +8,7 @@ import { loadGrammar } from '../../harness/tla/syntax/grammar.ts';
 import { labFolder, labNames } from '../../scripts/new/lab-files.ts';
 import { linesOfFrame } from '../../study/browser/lab-marks.ts';
 import { collectLab } from '../../study/collect/lab-data.ts';
+import { isNightly } from '../effort.ts';
 import { type Edit, edited } from './lab-answers.ts';
 import { draft, grade, indexOf, solvedText, withModule } from './lab-grade.ts';
 
@@ -72,6 +73,11 @@ test.each([
   ['log', '\\A s \\in Server : commit[s] <= Len(log[s])', /too weak/],
   [
     'log',
+    '\\A s, t \\in Server : commit[s] <= Len(log[s]) /\\ (commit[s] \\in 1..commit[t] => commit[s] <= Len(log[t]) /\\ log[s][commit[s]] = log[t][commit[s]])',
+    /too weak.*without comparing/,
+  ],
+  [
+    'log',
     '\\A s, t \\in Server : log[s] # <<>> /\\ log[t] # <<>> => log[s][1] = log[t][1]',
     /too strong/,
   ],
@@ -88,6 +94,28 @@ test('the register refutes a module that counts old acknowledgements', async () 
   const text = edited(draft('register-module'), [['"store" /\\ m.id = id[c]', '"store"']]);
   const { words } = await grade(lab, text, { stage: indexOf(lab, 'module') });
   expect(words).toMatch(/^LinearizableProp/);
+});
+
+describe('a log with nextIndex, as in figure 2 of the Raft paper', () => {
+  const lab = labFolder('lab-log');
+  const plan = { stage: indexOf(lab, 'module') };
+
+  test.runIf(isNightly)('passes, and is told that the search was narrower', async () => {
+    const { verdict, words } = await grade(lab, draft('log-module'), plan);
+    expect([verdict, words]).toEqual(['ok', expect.stringMatching(/narrower bounds.*random runs/)]);
+  });
+
+  test('fails in a random run if a follower does not compare the preceding entry', async () => {
+    const text = edited(draft('log-module'), [['log[s][m.prev].term = m.prevTerm', 'TRUE']]);
+    // The searches cannot find this mistake, so the test cuts them short.
+    const config = edited(lab.files.get('Check.cfg')!, [
+      [/_POSSIBLE[\s\S]*Goal/, 'CONSTRAINT Small'],
+    ]);
+    const small = edited(text, [['\n====', '\nSmall == term["s1"] = 0$&']]);
+    const files = new Map(lab.files).set('Check.cfg', config);
+    const { verdict, words } = await grade({ ...lab, files }, small, plan);
+    expect([verdict, words]).toEqual(['violation', expect.stringMatching(/Inv.*random run/)]);
+  });
 });
 
 const consume: Edit = [
@@ -142,6 +170,30 @@ test.each<[string, string, RegExp, ...Edit[]]>([
   ['election', 'votes twice', /^OneLeaderInv/, ['m.term > term', 'm.term >= term']],
   ['election', 'counts an old vote', /^OneLeaderInv/, ['m.term = term[m.dest]', 'TRUE']],
   ['election', 'lets only s1 stand', /^MayStandInv/, ['\\E s \\in Server', '\\E s \\in {"s1"}']],
+  [
+    'lock',
+    "reads a client's phase at the server",
+    /^OwnStateProp.*another node/,
+    ['owner = m.source', '$& /\\ phase[m.source] = "done"'],
+  ],
+  [
+    'commit',
+    "reads the databases' status at the coordinator",
+    /^OwnStateProp/,
+    ['heard \\cup {m.source} = Database', '$& /\\ \\A d \\in Database : status[d] # "working"'],
+  ],
+  [
+    'election',
+    'looks for another leader before it leads',
+    /^OwnStateProp/,
+    ['m.term = term[m.dest]', '$& /\\ \\A o \\in Server : role[o] = "leader" => term[o] # m.term'],
+  ],
+  [
+    'log',
+    "reads a follower's log at the leader",
+    /^OwnStateProp/,
+    ['m.length > commit[m.dest]', '$& /\\ Len(log[m.source]) >= m.length'],
+  ],
   ['log', 'votes for any log', /^DurableInv/, ['IF IsUpToDate(m)', 'IF TRUE']],
   ['log', 'ignores the length of a log', /^DurableInv/, [' /\\ m.length >= Len(log[m.dest])', '']],
   [
@@ -271,4 +323,15 @@ test("the last unit refutes figure 8 of the Raft paper in the learner's code", a
   ]);
   const { verdict, words } = await grade(lab, text, { stage: 4, shrinkTriesMax: 0 });
   expect([verdict, words]).toEqual(['violation', expect.stringMatching(/committed.*figure 8/)]);
+});
+
+test('a shrunk run calls only servers that lead', async () => {
+  const lab = labFolder('lab-log');
+  const text = edited(solvedText(lab, '5'), [
+    ['if (this.log[length - 1]?.term === this.term) ', ''],
+    ['this.log.push', "if (this.role !== 'leader') this.wasMisled = true; $&"],
+  ]);
+  const { verdict, recording } = await grade(lab, text, { stage: 4 });
+  expect(verdict).toBe('violation');
+  expect(JSON.stringify(recording?.frames.at(-1)?.picture)).toMatch(/^(?!.*wasMisled).*votedFor/);
 });

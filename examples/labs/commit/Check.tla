@@ -16,4 +16,13 @@ Lab_Scope == Lab_!Scope
 Lab_MayAbortInv ==
   \A d_ \in Lab_!Database :
     status[d_] = "working" => ENABLED (Next /\ status'[d_] = "aborted")
+
+Lab_Masked(n_, s_) == INSTANCE Commit WITH
+  status <- Lab_!Masked(status, n_, s_),
+  answer <- IF n_ = "coordinator" THEN answer
+            ELSE IF s_ \in Lab_!Final THEN s_ ELSE "none"
+Lab_OwnStateProp ==
+  [][\A n_ \in Lab_!Actors(Lab_!Changed) :
+       \A s_ \in Lab_!Final \cup {"working", "prepared"} :
+         Lab_Masked(n_, s_)!Next]_(Lab_!Given)
 ====

@@ -15,4 +15,12 @@ Lab_Scope == Lab_!Scope
 Lab_MayStandInv ==
   \A s_ \in Lab_!Nodes :
     ENABLED (Next /\ role'[s_] = "candidate" /\ term'[s_] = term[s_] + 1)
+
+Lab_Masked(n_, t_, r_) == INSTANCE Election WITH
+  term <- Lab_!Masked(term, n_, t_), role <- Lab_!Masked(role, n_, r_)
+Lab_OwnStateProp ==
+  [][\A n_ \in Lab_!Actors(Lab_!Changed) :
+       /\ Lab_Masked(n_, 0, "follower")!Next
+       /\ \A t_ \in 1..2, r_ \in {"candidate", "leader"} :
+            Lab_Masked(n_, t_, r_)!Next]_(Lab_!Given)
 ====

@@ -11,4 +11,10 @@ Lab_MutualExclusionInv == Lab_!MutualExclusionInv
 Lab_PhasesProp == Lab_!PhasesProp
 Lab_AllServedGoal == Lab_!AllServedGoal
 Lab_Scope == Lab_!Scope
+
+Lab_Masked(n_, p_) == INSTANCE LockServer WITH
+  phase <- Lab_!Masked(phase, n_, p_)
+Lab_OwnStateProp ==
+  [][\A n_ \in Lab_!Actors(Lab_!Changed), i_ \in DOMAIN Lab_!Phases :
+       Lab_Masked(n_, Lab_!Phases[i_])!Next]_(Lab_!Given)
 ====

@@ -1,5 +1,5 @@
 ---- MODULE Designs ----
-\* One correct log and three broken ones. Each run keeps to one of them.
+\* One correct log and four broken ones. Each run keeps to one of them.
 \* Each term has at most one entry, which is written as that term.
 EXTENDS Naturals, Sequences
 VARIABLES design, log, commit, term, leader
@@ -8,9 +8,10 @@ Server == {"s1", "s2", "s3"}
 Alone == "commits an entry that only the leader has"
 AnyLog == "elects a server that lacks a committed entry"
 OldEntry == "commits an entry of an earlier term because two servers have it"
+Unchecked == "stores an entry without comparing the entry before it"
 
 Init ==
-  /\ design \in {"correct", Alone, AnyLog, OldEntry}
+  /\ design \in {"correct", Alone, AnyLog, OldEntry, Unchecked}
   /\ log = [s \in Server |-> <<>>] /\ commit = [s \in Server |-> 0]
   /\ term = 0 /\ leader = "none"
 
@@ -29,19 +30,31 @@ Propose(s) ==
 
 Copy(s, follower) ==
   /\ s = leader /\ Len(log[s]) >= Len(log[follower])
-  /\ log' = [log EXCEPT ![follower] = log[s]]
+  /\ log' = [log EXCEPT ![follower] =
+       IF design = Unchecked
+       THEN log[follower] \o SubSeq(log[s], Len(log[follower]) + 1, Len(log[s]))
+       ELSE log[s]]
   /\ UNCHANGED <<design, commit, term, leader>>
+
+Has(s, t, i) == i <= Len(log[t]) /\ log[t][i] = log[s][i]
 
 Commit(s) ==
   /\ s = leader /\ Len(log[s]) > commit[s]
-  /\ design = Alone \/ \E t \in Server \ {s} : log[t] = log[s]
+  /\ design = Alone \/ \E t \in Server \ {s} : Has(s, t, Len(log[s]))
   /\ design = OldEntry \/ LastTerm(s) = term
   /\ commit' = [commit EXCEPT ![s] = Len(log[s])]
   /\ UNCHANGED <<design, log, term, leader>>
 
+Learn(s, follower) ==
+  /\ s = leader /\ commit[s] \in (commit[follower] + 1)..Len(log[s])
+  /\ Has(s, follower, commit[s])
+  /\ commit' = [commit EXCEPT ![follower] = commit[s]]
+  /\ UNCHANGED <<design, log, term, leader>>
+
 Next ==
   \E s \in Server :
-    Propose(s) \/ Commit(s) \/ \E t \in Server : Elect(s, t) \/ Copy(s, t)
+    \/ Propose(s) \/ Commit(s)
+    \/ \E t \in Server : Elect(s, t) \/ Copy(s, t) \/ Learn(s, t)
 
 IsHarmed ==
   \E s, t \in Server :

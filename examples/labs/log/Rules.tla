@@ -57,4 +57,23 @@ Scope ==
        /\ term'[s] >= Latest
        /\ \/ s = "s3" \/ term'[s] > term[s]
           \/ role'[s] = "leader" /\ (s \in Changed \/ log[s] # <<>>)
+
+\* A leader that keeps a nextIndex for each follower has too many runs even
+\* so. In these runs, s1 writes to s2 only in term 1, and nobody writes to s1.
+\* Term 4 ends with its election.
+NarrowScope ==
+  /\ Scope
+  /\ \A s \in {m.source : m \in Sent} \ Changed :
+       s \in Leaders =>
+         /\ term[s] < 4
+         /\ term[s] = 1 \/ \E m \in Sent : m.dest = "s3"
+
+\* Random runs go further: any server stands, and each term has entries. Without
+\* these bounds, nearly every step would begin another election.
+RandomScope ==
+  /\ \A s \in Changed :
+       /\ Stands(s) => /\ term[s] = Latest
+                       /\ Latest = 0 \/ \E t \in Leaders :
+                            term[t] = Latest /\ EntriesOf(t, Latest) # {}
+       /\ Proposes(s) => Cardinality(EntriesOf(s, term[s])) < 2
 ====

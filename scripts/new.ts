@@ -62,7 +62,7 @@ export function create(
     for (const path of paths) print(path);
     print(
       lab
-        ? (labCommands(name, lab.stages.at(-1) as LabStage)[0] ?? '')
+        ? (labCommands(lab, lab.stages.at(-1) as LabStage)[0] ?? '')
         : command(
             'npx',
             'lockstep',

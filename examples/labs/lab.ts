@@ -129,7 +129,7 @@ export function comparedWith(
     defineModel({
       ...checks,
       name: `${name}-module`,
-      mapping: mapByName({ variables }),
+      mapping: mapByName({ variables, includesRestartMessages: true }),
       replay: {
         ...(replay as Scope),
         ...module,

@@ -87,21 +87,30 @@ export const moduleOfConfig = (config: string): string =>
 const checkCommand = (name: string, config: string, options: string): string =>
   `npx lockstep check ${name}/${moduleOfConfig(config)} --config ${name}/${config} ${options}`;
 
-/** How to check a stage, as Markdown. All commands in its code block must pass. */
-function commandsText({ name, files }: LabFolder, { id, check, comparison }: LabStage): string {
-  const block = (...commands: readonly string[]) => `\`\`\`sh\n${commands.join('\n')}\n\`\`\`\n`;
-  const search = (config: string) => checkCommand(name, config, `--states ${labStatesMax}`);
+const searchCommand = (name: string, config: string): string =>
+  checkCommand(name, config, `--states ${labStatesMax}`);
+
+/** The commands that check a stage. All must pass. */
+export function labCommands({ name, files }: LabFolder, stage: LabStage): readonly string[] {
+  const { id, check, comparison } = stage;
   if (comparison !== undefined)
-    return block(
+    return [
       `npx lockstep replay ${name}/${check}`,
       `npx lockstep replay ${name}/${comparison}`,
       `npx lockstep fuzz ${name}/${check} --events 50000`,
-    );
-  if (id !== 'module' || !files.has(narrowConfig)) return block(search(check));
-  return `${block(search(narrowConfig))}
+    ];
+  return [searchCommand(name, id === 'module' && files.has(narrowConfig) ? narrowConfig : check)];
+}
+
+/** How to check a stage, as Markdown. */
+function commandsText(lab: LabFolder, stage: LabStage): string {
+  const { name } = lab;
+  const block = `\`\`\`sh\n${labCommands(lab, stage).join('\n')}\n\`\`\`\n`;
+  if (!block.includes(narrowConfig)) return block;
+  return `${block}
 That search is narrow, so that it ends for large modules too. Two more checks look further. They may end with \`[unknown]\`, but must find no violation:
 
-- \`${search(check)}\`
+- \`${searchCommand(name, stage.check)}\`
 - \`${checkCommand(name, randomConfig, `--simulate --count ${randomRunCount}`)}\`
 `;
 }

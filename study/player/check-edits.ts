@@ -13,6 +13,7 @@ import {
 import type { Failure, ReplayResult } from '../../harness/conformance/result/result.ts';
 import { roundsMax } from '../../harness/conformance/run/rounds.ts';
 import { variationOf } from '../../harness/conformance/run/variation.ts';
+import { remarksOnAssignments } from '../../harness/tla/assignments/assignments.ts';
 import { type CheckOptions, check } from '../../harness/tla/check.ts';
 import type { DisabledAction } from '../../harness/tla/explore/deadlock.ts';
 import type { CheckOutcome } from '../../harness/tla/outcomes.ts';
@@ -134,7 +135,11 @@ export function modelCheck(
   });
   const shown = shownOutcome(player, config, outcome, showsFormula);
   const output = printed.map((text, index) => (index < printedMax ? text : '…'));
-  const detail = [shown.detail ?? [], output].flat().join('\n');
+  // A forgotten variable often explains a failure. A pass has all remarks in its words.
+  const mistakes = remarksOnAssignments(spec.specification)
+    .filter((remark) => !shown.words.includes(sentence(remark)))
+    .map((remark) => `${sentence(remark)}.`);
+  const detail = [shown.detail ?? [], mistakes, output].flat().join('\n');
   return detail === '' ? shown : { ...shown, detail };
 }
 

@@ -13,7 +13,11 @@ export function withoutPrefixes<T>(shown: T): T {
 
 function search(...given: Parameters<typeof modelCheck>): Outcome {
   const outcome = modelCheck(...given);
-  return outcome.verdict === 'error' ? outcome : withoutPrefixes(outcome);
+  // The words of an error quote the files as they are.
+  return {
+    ...withoutPrefixes(outcome),
+    ...(outcome.verdict === 'error' && { words: outcome.words }),
+  };
 }
 
 /**

@@ -37,7 +37,7 @@ export function adviceOn(
   { events }: Failure,
 ): Pick<Outcome, 'words' | 'detail'> {
   const advice = /crash|restart/.test(events.at(-1)?.type ?? '')
-    ? 'A crash takes the fields back to the last save. Save them earlier, or give your module an action for this step.'
+    ? 'This step takes the fields back to the last save, and then runs onRestart. If it loses a change, save that earlier. Otherwise give your module an action for this step.'
     : 'Change the code, or the module if the step is right.';
   const changes =
     recording?.frames.at(-1)?.changes.flatMap(({ spec }) => spec.map(plainText)) ?? [];

@@ -2,6 +2,7 @@
  * A walk through a specification by hand: the state after a list of choices, and the steps that
  * are enabled in it. It evaluates the reader's text, so a page runs it in a worker.
  */
+import { remarksOnAssignments } from '../../harness/tla/assignments/assignments.ts';
 import { EvaluationError, evaluationFailure, orError } from '../../harness/tla/diagnostic.ts';
 import type { LoadedSpec } from '../../harness/tla/engine.ts';
 import { explainDeadlock } from '../../harness/tla/explore/deadlock.ts';
@@ -20,7 +21,7 @@ import type { Lamp, Verdict } from './playback.ts';
 import type { Player } from './player.ts';
 import { type StateTable, stateTables } from './state-tables.ts';
 import { violationOf, wordsOfProperty } from './verdicts.ts';
-import { strong, value, type Words } from './words.ts';
+import { sentence, strong, value, type Words } from './words.ts';
 
 export interface WalkPlan {
   readonly config: string;
@@ -110,6 +111,7 @@ function positionAfter(data: ProtocolData, spec: LoadedSpec, path: readonly stri
     remarks: [
       run.length < path.length && 'The rest of your run is no longer possible, so it ends here.',
       ...remarksOn(spec, state, next),
+      ...remarksOnAssignments(spec.specification).map((remark) => `${sentence(remark)}.`),
     ].filter((each) => each !== false),
     ...(next.error && { error: next.error }),
   };

@@ -174,7 +174,7 @@ test.each<[string, string, RegExp, ...Edit[]]>([
     'lock',
     "reads a client's phase at the server",
     /^OwnStateProp.*another node/,
-    ['owner = m.source', '$& /\\ phase[m.source] = "done"'],
+    ['m.type = "Request"', '$& /\\ phase[m.source] = "waiting"'],
   ],
   [
     'commit',
@@ -213,6 +213,12 @@ test.each<[string, string, RegExp, ...Edit[]]>([
     verdict: 'violation',
     words: expect.stringMatching(words),
   });
+});
+
+test('names the action that a missing prime disables', async () => {
+  const { words, detail } = await gradeEdited('lock', 'module', ["owner' = None", 'owner = None']);
+  expect(words).toMatch(/No run reaches this goal/);
+  expect(detail).toMatch(/OnRelease.*owner.*LockServer\.tla:\d+/);
 });
 
 test("locates an error below ENABLED in the learner's file", async () => {

@@ -82,6 +82,8 @@ test.each([
   ['lab-lock', 'owner = None\n', 'owner != c\n', /is written #/],
   ['lab-lock', 'owner = None\n', 'owner == None\n', /equality is written =/],
   ['lab-lock', 'UNCHANGED owner', 'TRUE', /UNCHANGED owner/],
+  ['lab-lock', "queue' = Append(queue, c)", 'Append(queue, c)', /write queue' = Append/],
+  ['lab-election', '<<term, votedFor, messages>>', 'term, votedFor', /UNCHANGED <<a, b>>/],
   ['lab-counter', 'm.id > last[m.source]', 'm.id != 0', /is written #/],
   ['lab-counter', 'm.id > last[m.source]', 'm.id !== 0', /is written #/],
   ['lab-counter', 'm.id > last[m.source]', 'last[m.source] == m.id - 1', /equality is written =/],
@@ -113,6 +115,13 @@ describe.each(seeds)('a register with two types of reply, with seed %i', (seed) 
     const { verdict, words } = await grade(lab, wrong, { seed, events: 500, shrinkTriesMax: 0 });
     expect([verdict, words]).toEqual(['violation', expect.stringMatching(/not linearizable/)]);
   });
+});
+
+test('passes a coordinator that aborts in onRestart, as one action of its module does', async () => {
+  const lab = withModule(labFolder('lab-commit'), draft('commit-module'));
+  const plan = { stage: 3, module: 'edited', events: 500 } as const;
+  const { verdict, words } = await grade(lab, draft('commit-code'), plan);
+  expect(verdict, words).toBe('ok');
 });
 
 describe('the counter', () => {

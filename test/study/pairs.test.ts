@@ -107,7 +107,7 @@ Returns == []<>(x = 0)
   ];
   const configs = [{ name: 'Ring.cfg', path: 'Ring.cfg', root: 'Ring.tla' }];
   const player = createPlayer({ ...lockData, configs, texts }, async () => ({}));
-  const { recording, words } = modelCheck(player, 'Ring.cfg', () => {});
+  const { recording, words } = modelCheck(player, 'Ring.cfg', {});
   const { timeline, loop = 0 } = recording ?? {};
   const rows = timeline?.kind === 'sequence' ? timeline.rows : [];
   const repeated = ['Move(1, 2)', 'Move(2, 3)', 'Move(3, 1)'];

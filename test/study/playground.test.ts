@@ -15,7 +15,7 @@ beforeAll(() => loadGrammar(grammarFiles));
 function checked(body: string, config: string) {
   const module = `---- MODULE Mine ----\nEXTENDS Integers, TLC\n${body}\n====`;
   const player = createPlayer(dataOf({ module, config }), async () => ({}));
-  return modelCheck(player, 'Mine.cfg', () => {}, true);
+  return modelCheck(player, 'Mine.cfg', { showsFormula: true });
 }
 
 const counter = (next: string, config = '', more = '') =>

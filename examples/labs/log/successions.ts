@@ -39,6 +39,13 @@ export const propose =
 const replicate = (leader: string, follower: string): Moves =>
   [1, 2, 3].flatMap(() => [timeout(leader), among([leader, follower])]);
 
+/** The follower's replies stay in flight. A draft may send its entry at the call, or at a timeout. */
+const copyOnly = (leader: string, follower: string): Moves => [
+  link(leader, follower),
+  timeout(leader),
+  link(leader, follower),
+];
+
 export const opening = [suspect('s1'), calm(), propose('s1', put('x', 'a'))];
 
 /** A replaced leader is called before any message can tell it so. */
@@ -61,7 +68,7 @@ const firstTerms: readonly Prefix[] = [
     { name: `s1 copies its entry to ${follower}`, moves: replicate('s1', follower) },
     {
       name: `s1 copies its entry to ${follower}, whose reply is late`,
-      moves: [link('s1', follower), timeout('s1'), link('s1', follower)],
+      moves: copyOnly('s1', follower),
       late: follower,
     },
   ]),
@@ -78,15 +85,15 @@ const secondPut: Move = (world) => propose('s2', put(isFree(world, 's1') ? 'x' :
 
 const secondTerms: readonly Prefix[] = firstTerms.flatMap((first) =>
   othersOf('s2').flatMap((voter) =>
-    [[], [voter], othersOf('s2')].map((followers) => ({
+    Object.entries({
+      'keeps its entry': [],
+      [`copies its entry to ${voter}`]: replicate('s2', voter),
+      'copies its entry to both': othersOf('s2').flatMap((other) => replicate('s2', other)),
+      'copies its entry to s1, whose reply is lost': copyOnly('s2', 's1'),
+    }).map(([name, moves]) => ({
       ...first,
-      name: `${first.name}; s2 asks ${voter} for its vote, and writes to ${followers.join(' and ') || 'nobody'}`,
-      moves: [
-        ...first.moves,
-        ...elect('s2', voter, first.late),
-        secondPut,
-        ...followers.flatMap((follower) => replicate('s2', follower)),
-      ],
+      name: `${first.name}; s2 asks ${voter} for its vote, and ${name}`,
+      moves: [...first.moves, ...elect('s2', voter, first.late), secondPut, ...moves],
     })),
   ),
 );

@@ -137,7 +137,7 @@ function abstractionBy(
     }
   };
   return (given) => {
-    const world = withUnsentMessages(withRecoveredStates(given));
+    const world = withUnsentMessages(withRecoveredStates(given, byName));
     return Object.fromEntries(origins.map((origin) => [origin.variable, read(origin, world)]));
   };
 }
@@ -162,7 +162,7 @@ function withUnsentMessages(world: World): World {
 }
 
 /** Throws ProgramError if a program cannot start from its records. */
-function withRecoveredStates(world: World): World {
+function withRecoveredStates(world: World, byName: Mapping['byName']): World {
   const nodes = new Map<NodeId, NodeWorld>();
   for (const [node, own] of world.nodes) {
     if (own.up) continue;
@@ -171,7 +171,9 @@ function withRecoveredStates(world: World): World {
     const started = ask({ ...world, clock }, node, (program, now) =>
       program.start(node, own.records, filesOf(own.disk), now),
     );
-    nodes.set(node, { ...own, state: started?.state });
+    const effects = (byName?.includesRestartMessages && started?.effects) || [];
+    const sent = effects.flatMap((effect) => (effect.kind === 'send' ? effect.message : []));
+    nodes.set(node, { ...own, state: started?.state, unsent: [...(own.unsent ?? []), ...sent] });
   }
   return nodes.size === 0 ? world : { ...world, nodes: new Map([...world.nodes, ...nodes]) };
 }

@@ -21,6 +21,7 @@ const definition = 'a definition is written Name(a, b) == e, without braces';
 export const forms: Readonly<Record<'invalid' | 'mayBeValid' | 'evaluated', readonly Form[]>> = {
   /** These explain any syntax error that follows them in their line. */
   invalid: [
+    [/\bUNCHANGED +\w+ *,/, 'several variables are written UNCHANGED <<a, b>>'],
     [/\/\/.*/, 'a comment begins with \\*'],
     [/\/\*.*|\*\/(?!\\)/, 'a comment is written (* like this *)'],
     [/!==?/, '"not equal" is written # or /='],
@@ -145,6 +146,10 @@ export const forms: Readonly<Record<'invalid' | 'mayBeValid' | 'evaluated', read
     [
       /non-enumerable quantifier bound\n<</,
       'a sequence is not a set: write \\A i \\in DOMAIN s, and s[i] for the element',
+    ],
+    [
+      /should be TRUE or FALSE.*\/\\ *((?:Append|Tail)\((\w+)[^()]*\))\s*$/s,
+      "an operator only computes a value and changes nothing: write $2' = $1",
     ],
     [/argument of \+ should be an integer.*"/s, 'strings are joined by \\o'],
     [

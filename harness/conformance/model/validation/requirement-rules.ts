@@ -49,7 +49,11 @@ export const mapping: Rule = section<Mapping>({
     mapping: callback,
   }),
   at: text,
-  byName: section<ByName>({ variables: recordOf(callback), actions: rules }),
+  byName: section<ByName>({
+    variables: recordOf(callback),
+    actions: rules,
+    includesRestartMessages: flag,
+  }),
   origins: listOf(anyObject),
 });
 

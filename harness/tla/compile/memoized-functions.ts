@@ -20,7 +20,11 @@ export function keysOfParameters(parameters: readonly string[], { memo }: MemoCo
   return parameters.map((name) => `keyOf(${name}, ${memo})`);
 }
 
-function now({ name, parameters, out, js }: Part, extra: readonly string[] = []): string[] {
+/** The function that computes a part, which its memo calls on a miss. */
+export function unmemoized(
+  { name, parameters, out, js }: Part,
+  extra: readonly string[] = [],
+): string[] {
   const names = [...parameters, ...extra].join(', ');
   return [`function ${name}_now(${names}) {`, ...out, js === '' ? '' : `return ${js};`, '}'];
 }
@@ -69,7 +73,7 @@ function memoLookup(
 export function memoizedDefinition(memoized: MemoizedDefinition): string[] {
   return [
     ...memoLookup(memoized, memoized.name, (value) => `return ${value};`, ''),
-    ...now(memoized),
+    ...unmemoized(memoized),
   ];
 }
 
@@ -92,12 +96,12 @@ export function perState(
   if (memoized !== undefined) {
     const found = (value: string): string =>
       `${name}_at = ${count}; return (${name}_kept = ${value});`;
-    return [...head, ...memoLookup(memoized, `${name}_ask`, found, made), ...now(part)];
+    return [...head, ...memoLookup(memoized, `${name}_ask`, found, made), ...unmemoized(part)];
   }
   return [
     ...head,
     `function ${name}_ask() { const value = ${name}_now(); ${made} return value; }`,
-    ...now(part),
+    ...unmemoized(part),
   ];
 }
 
@@ -119,7 +123,7 @@ export function memoizedPredicate(
     storeFound(memo, keys, 'true'),
     'return true;',
     '}',
-    ...now({ ...part, out: ['if (stale) settle();', ...part.out] }),
+    ...unmemoized({ ...part, out: ['if (stale) settle();', ...part.out] }),
   ];
 }
 
@@ -153,6 +157,6 @@ export function memoizedAction(
     `${name}_now(${withRecord});`,
     storeFound(memo, keys, 'record.length === 0 ? NOTHING : record'),
     '}',
-    ...now(part, ['record']),
+    ...unmemoized(part, ['record']),
   ];
 }

@@ -43,11 +43,13 @@ export interface TlaModel {
 }
 
 /**
- * bench/tla/*.cfg, and the protocols' large configurations that `check --thorough` expects to pass.
+ * bench/tla/*.cfg, bench/large/Terms.cfg, and the protocols' large configurations that
+ * `check --thorough` expects to pass.
  */
 export async function tlaModels(): Promise<readonly TlaModel[]> {
   const own = readdirSync(join(root, 'bench', 'tla')).filter((file) => file.endsWith('.cfg'));
   const configs = own.sort().map((file) => join(root, 'bench', 'tla', file));
+  configs.push(join(root, 'bench', 'large', 'Terms.cfg'));
   for (const protocol of protocolNames())
     for (const { file, expect } of (await locateModel(protocol)).configs)
       if (file.endsWith('Large.cfg') && 'distinct' in expect)

@@ -19,17 +19,20 @@ import { expressionOf } from './expressions.ts';
 import { judge, verdictOn } from './judge.ts';
 import { moduleOf } from './modules.ts';
 import { difference, isEvaluation, kindOfExit, readTlc } from './runs.ts';
+import { symmetricModuleOf } from './symmetric-modules.ts';
 import { type Files, findJar, hasJdk, NoAnswer, Tlc } from './tlc.ts';
 
 const options = scriptCommand('fuzz:tla', 'random expressions and modules: the engine against TLC')
   .option('--expressions <n>', 'how many', natural, 4_000)
   .option('--modules <n>', 'how many', natural, 400)
+  .option('--symmetric <n>', 'how many modules with SYMMETRY, a VIEW and messages', natural, 20)
   .option('--seed <n>', 'the random seed', natural, 1)
   .option('--jar <file>', 'tla2tools.jar')
   .parse()
   .opts<{
     readonly expressions: number;
     readonly modules: number;
+    readonly symmetric: number;
     readonly seed: number;
     readonly jar?: string;
   }>();
@@ -136,11 +139,15 @@ async function askTlc(tlc: Tlc, files: Files): Promise<Run | string | undefined>
   return typeof answer === 'object' ? readTlc(answer.exit, answer.output) : answer;
 }
 
+/** Makes the module that a tape describes. With `forced`, TLC evaluates its lazy values. */
+type ModuleGenerator = (tape: Tape, forced?: boolean) => Files;
+
 async function runBoth(
   tlc: Tlc,
+  generate: ModuleGenerator,
   tape: Tape,
 ): Promise<{ kind: string; known?: string; different?: string }> {
-  const files = moduleOf(tape);
+  const files = generate(tape);
   const theirs = await askTlc(tlc, files);
   // Sometimes there are too many states, because an ill-typed value grows with each step.
   if (theirs === undefined) return { kind: 'no answer in time' };
@@ -149,24 +156,30 @@ async function runBoth(
   const found = difference(theirs, ours);
   if (ours.exit < 0) return { kind, different: ours.text };
   if (found === undefined) return { kind };
-  const known = found.known ?? ((await isOursIfForced(tlc, tape, ours)) ? notComputed : undefined);
+  const forced = generate(tape, true);
+  const known = found.known ?? ((await agreesOn(tlc, forced, ours)) ? notComputed : undefined);
   if (known !== undefined) return { kind, known };
   const words = typeof theirs === 'string' ? theirs : theirs.text;
   return { kind, different: `${found.what}; TLC says ${words.slice(0, 400)}` };
 }
 
-async function isOursIfForced(tlc: Tlc, tape: Tape, ours: Run): Promise<boolean> {
-  const theirs = await askTlc(tlc, moduleOf(tape, true));
+async function agreesOn(tlc: Tlc, files: Files, ours: Run): Promise<boolean> {
+  const theirs = await askTlc(tlc, files);
   if (typeof theirs !== 'object') return false;
   const bothFail = isEvaluation(theirs.exit) && isEvaluation(ours.exit);
   return bothFail || difference(theirs, ours) === undefined;
 }
 
-async function fuzzModules(tlc: Tlc, count: number, seed: number): Promise<Tally> {
+async function fuzzModules(
+  tlc: Tlc,
+  generate: ModuleGenerator,
+  count: number,
+  seed: number,
+): Promise<Tally> {
   const tally = new Tally();
   const drawn = fc.sample(tapes(150), { seed, numRuns: count });
   for (const [i, tape] of drawn.entries()) {
-    const { kind, known, different } = await runBoth(tlc, tape);
+    const { kind, known, different } = await runBoth(tlc, generate, tape);
     tally.add(kind);
     if (known !== undefined) tally.add(`known difference "${known}"`);
     if (different !== undefined) {
@@ -174,9 +187,9 @@ async function fuzzModules(tlc: Tlc, count: number, seed: number): Promise<Tally
       if ((tally.counts.get('disagreements') as number) <= shrunkMax) {
         const least = await shrink(
           tape,
-          async (candidate) => (await runBoth(tlc, candidate)).different !== undefined,
+          async (candidate) => (await runBoth(tlc, generate, candidate)).different !== undefined,
         );
-        const { spec, config } = moduleOf(least);
+        const { spec, config } = generate(least);
         tally.find(
           `they differ (${different}) on\n${spec.slice(spec.indexOf('VARIABLES'))}${config}`,
         );
@@ -207,9 +220,11 @@ async function main(): Promise<number> {
   try {
     const expressions = await fuzzExpressions(tlc, options.expressions, seed);
     console.log(`expressions, seed ${seed}: ${expressions}`);
-    const modules = await fuzzModules(tlc, options.modules, seed);
+    const modules = await fuzzModules(tlc, moduleOf, options.modules, seed);
     console.log(`modules, seed ${seed}: ${modules}`);
-    const failed = expressions.failed || modules.failed;
+    const symmetric = await fuzzModules(tlc, symmetricModuleOf, options.symmetric, seed);
+    console.log(`symmetric modules, seed ${seed}: ${symmetric}`);
+    const failed = expressions.failed || modules.failed || symmetric.failed;
     console.log(failed ? '[violation] the engine and TLC do not agree' : '[ok]');
     return failed ? 1 : 0;
   } finally {

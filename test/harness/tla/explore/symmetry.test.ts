@@ -6,7 +6,7 @@ import {
   type Permutation,
   symmetricSets,
 } from '../../../../harness/tla/explore/permutation.ts';
-import { smallestImage } from '../../../../harness/tla/explore/smallest-image.ts';
+import { byValue, smallestImage } from '../../../../harness/tla/explore/smallest-image.ts';
 import { sortedImage } from '../../../../harness/tla/explore/sorted-image.ts';
 import {
   codeOf,
@@ -23,7 +23,14 @@ import {
   str,
 } from '../../../../harness/tla/values/make.ts';
 import { compare } from '../../../../harness/tla/values/order.ts';
-import type { ModelValue, Value } from '../../../../harness/tla/values/value.ts';
+import {
+  argumentAt,
+  imagesOf,
+  isFunction,
+  type ModelValue,
+  Tag,
+  type Value,
+} from '../../../../harness/tla/values/value.ts';
 
 useVocabulary(new Vocabulary());
 const nodes = ['n1', 'n2', 'n3', 'n4'].map((name) => modelValue(name) as ModelValue);
@@ -76,7 +83,7 @@ const imageOf = (state: Int32Array, each: Permutation): Int32Array => {
 
 describe('the sorted image', () => {
   const byCode = (a: number, b: number) => a - b;
-  const byValue = (a: number, b: number) => compare(valueOfCode(a), valueOfCode(b));
+
   const sorted = sortedImage([nodes, items], 3, byCode);
 
   it('is the same for all images of a state, and one of them', () => {
@@ -105,6 +112,42 @@ describe('the sorted image', () => {
           }
       }),
       { numRuns: 30 },
+    );
+  });
+});
+
+describe('the smallest image', () => {
+  const pairs = fc.tuple(node, node, item).map((parts) => makeTuple(parts));
+  const largeSets = fc
+    .oneof(...[records, pairs].map((each) => fc.array(each, { minLength: 6, maxLength: 12 })))
+    .map(makeSet);
+  const bags = fc
+    .tuple(largeSets, fc.array(fc.nat(1), { minLength: 12, maxLength: 12 }))
+    .map(([domain, counts]) => makeFunction(domain, counts.slice(0, domain.items.length)));
+  const overIntegers = fc.tuple(node, node, node).map((images) => over([0, 5, 7], images));
+  const anyValue = fc.oneof(values, largeSets, bags, overIntegers);
+
+  /** Applies a permutation by the definition, without any memo. */
+  function renamed(value: Value, permutation: Permutation): Value {
+    const inside = (part: Value) => valueOfCode(codeOf(renamed(part, permutation)));
+    if (typeof value !== 'object') return value;
+    if (value.tag === Tag.model) return permutation.get(value) ?? value;
+    if (value.tag === Tag.set) return makeSet(value.items.map(inside));
+    if (!isFunction(value)) return value;
+    const domain = imagesOf(value).map((_, i) => inside(argumentAt(value, i)));
+    return over(domain, imagesOf(value).map(inside));
+  }
+
+  it("is the first of all images in TLC's order, also for large sets and bags", () => {
+    const smallest = smallestImage(group, [0, 1, 2], byValue);
+    fc.assert(
+      fc.property(fc.tuple(anyValue, anyValue, anyValue), (state) => {
+        const [first] = [new Map(), ...group]
+          .map((permutation) => makeTuple(state.map((value) => renamed(value, permutation))))
+          .sort(compare);
+        expect([...smallest(Int32Array.from(state, codeOf))]).toEqual(first!.items.map(codeOf));
+      }),
+      { numRuns: 150 },
     );
   });
 });

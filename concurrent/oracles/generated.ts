@@ -5,6 +5,7 @@
  * compared. So are times that only moved with the clock, as exactly as the runs allow.
  */
 import { contentKey } from '../../harness/consistency/plain.ts';
+import { GeneratedKeys, type KeysByField } from './generated-keys.ts';
 
 /** The rows of each table, or the entries of each kind of Redis key. */
 export type Tables = Readonly<Record<string, readonly unknown[]>>;
@@ -66,33 +67,37 @@ function parsed(value: unknown): unknown {
   }
 }
 
+/** Whether this key of an object in this field is generated. */
+type KeyTest = (field: string, key: string) => boolean;
+
 /**
  * Replaces the strings and numbers, also within JSON text. The objects of an array share their
- * fields.
+ * fields, and so do the values under generated keys. These keys become `*1`, `*2` and so on.
  */
 function mapLeaves(
-  [field, given]: Item,
+  [name, item]: Item,
+  isGenerated: KeyTest,
   leaf: (field: string, value: unknown) => unknown,
 ): unknown {
-  const value = parsed(given) ?? null;
-  if (value === null || typeof value === 'boolean') return value;
-  if (typeof value !== 'object') return leaf(field, value);
-  if (Array.isArray(value))
-    return value.map((part, at) =>
-      mapLeaves([`${field}[${typeof part === 'object' ? '' : at}]`, part], leaf),
-    );
-  return Object.fromEntries(
-    Object.entries(value).map(([key, part]) => [key, mapLeaves([`${field}.${key}`, part], leaf)]),
-  );
+  const map = (field: string, given: unknown): unknown => {
+    const value = parsed(given) ?? null;
+    if (value === null || typeof value === 'boolean') return value;
+    if (typeof value !== 'object') return leaf(field, value);
+    if (Array.isArray(value))
+      return value.map((part, at) => map(`${field}[${typeof part === 'object' ? '' : at}]`, part));
+    const named: [string, unknown][] = [];
+    const unnamed: unknown[] = [];
+    for (const [key, part] of Object.entries(value))
+      if (field !== name && isGenerated(field, key)) unnamed.push(map(`${field}.*`, part));
+      else named.push([key, map(`${field}.${key}`, part)]);
+    unnamed.sort((first, second) => contentKey(first).localeCompare(contentKey(second)));
+    return Object.fromEntries([...named, ...unnamed.map((part, at) => [`*${at + 1}`, part])]);
+  };
+  return map(name, item);
 }
 
-function valuesByField(items: readonly Item[]): ReadonlyMap<string, readonly string[]> {
-  const fields = new Map<string, string[]>();
-  for (const item of items)
-    mapLeaves(item, (field, value) =>
-      (fields.get(field) ?? fields.set(field, []).get(field)!).push(String(value)),
-    );
-  return fields;
+function append(lists: Map<string, string[]>, name: string, value: string): void {
+  (lists.get(name) ?? lists.set(name, []).get(name)!).push(value);
 }
 
 export class Generated {
@@ -102,14 +107,17 @@ export class Generated {
   readonly #opaque = new Set<string>();
   /** The fields whose times have moved further than the clock, such as an expiry with jitter. */
   readonly #erratic = new Set<string>();
+  readonly #keys = new GeneratedKeys();
+  readonly #isGeneratedKey: KeyTest = (field, key) => this.#keys.has(field, key);
 
   /**
    * `other` comes from a run at another time, with other random numbers. Neither took more than
    * `millis`.
    */
   learnFromRepeat(one: readonly Item[], other: readonly Item[], millis: number): void {
-    const repeated = valuesByField(other);
-    for (const [field, values] of valuesByField(one)) {
+    while (this.#keys.learn(this.#keysByField(one), this.#keysByField(other)));
+    const repeated = this.#valuesByField(other);
+    for (const [field, values] of this.#valuesByField(one)) {
       const others = repeated.get(field);
       if (others?.length !== values.length || areEqual(values, others)) continue;
       this.fields.add(field);
@@ -122,8 +130,8 @@ export class Generated {
    * `other` comes from a run with marked sequences. It may differ in more, if the test names an id.
    */
   learnFromSequences(one: readonly Item[], other: readonly Item[]): void {
-    const usual = valuesByField(one);
-    for (const [field, values] of valuesByField(other)) {
+    const usual = this.#valuesByField(one);
+    for (const [field, values] of this.#valuesByField(other)) {
       if (!values.some((value) => marked.test(value) && !usual.get(field)?.includes(value)))
         continue;
       this.fields.add(field);
@@ -142,7 +150,7 @@ export class Generated {
       seen.push(`${field} ${value}`);
       return seen.indexOf(seen.at(-1)!);
     };
-    return items.map((item) => contentKey(mapLeaves(item, numbered)));
+    return items.map((item) => contentKey(mapLeaves(item, this.#isGeneratedKey, numbered)));
   }
 
   /** One sorted line for each row. */
@@ -167,7 +175,7 @@ export class Generated {
   #timed(items: readonly Item[]): ReadonlyMap<string, readonly string[]> {
     const places = new Map<string, string[]>();
     for (const item of this.fields.size > 0 ? items : [])
-      for (const [field, values] of valuesByField([item])) {
+      for (const [field, values] of this.#valuesByField([item])) {
         if (!this.fields.has(field) || this.#opaque.has(field) || this.#erratic.has(field))
           continue;
         const place = `${field} of ${this.#line(item)}`;
@@ -176,8 +184,25 @@ export class Generated {
     return places;
   }
 
+  #valuesByField(items: readonly Item[]): ReadonlyMap<string, readonly string[]> {
+    const fields = new Map<string, string[]>();
+    for (const item of items)
+      mapLeaves(item, this.#isGeneratedKey, (field, value) => append(fields, field, String(value)));
+    return fields;
+  }
+
+  #keysByField(items: readonly Item[]): KeysByField {
+    const fields = new Map<string, string[]>();
+    const collect: KeyTest = (field, key) => {
+      append(fields, field, key);
+      return this.#isGeneratedKey(field, key);
+    };
+    for (const item of items) mapLeaves(item, collect, () => null);
+    return fields;
+  }
+
   #line(item: Item): string {
-    return `${item[0]} ${JSON.stringify(mapLeaves(item, (field, value) => this.#masked(field, value)))}`;
+    return `${item[0]} ${JSON.stringify(mapLeaves(item, this.#isGeneratedKey, (field, value) => this.#masked(field, value)))}`;
   }
 
   #masked(field: string, value: unknown): unknown {

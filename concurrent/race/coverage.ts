@@ -16,6 +16,8 @@ export interface PairAccount {
   /** Why it was skipped or is unknown, or the name of the race with the same cause. */
   reason?: string | undefined;
   runs: number;
+  /** The schedules that were left out, to keep time for other routes. */
+  untriedSchedules?: number;
   seconds: number;
   readonly remarks: string[];
 }
@@ -30,9 +32,10 @@ export class Coverage {
   readonly writing = new Set<string>();
   /** The routes whose method is meant to write, whether or not they did. */
   readonly unsafe = new Set<string>();
-  /** The servers that requests have reached without the proxy, and other reasons for seeing less. */
+  /** What requests have called without the proxy. */
   readonly outside = new Set<string>();
   readonly blindSpots: BlindSpot[] = [];
+  readonly changedTables = new Set<string>();
   readonly pairs = new Map<string, PairAccount>();
   /** One for each cause, with the accepted ones. */
   readonly races: Race[] = [];
@@ -62,6 +65,11 @@ export class Coverage {
     if (account === undefined) return;
     account.runs += runs;
     account.seconds += seconds;
+  }
+
+  noteUntried(name: string, schedules: number): void {
+    const account = this.account(name);
+    account.untriedSchedules = (account.untriedSchedules ?? 0) + schedules;
   }
 
   remark(name: string, text: string): void {

@@ -3,6 +3,8 @@ import { shortened } from '../services/databases/sql-text.ts';
 import { describeCrash } from './describe-crash.ts';
 import type { Failure } from './pair.ts';
 import type { Crash, Place } from './protocol.ts';
+import { type RaceRow, rowsOf } from './race-rows.ts';
+import type { Sent } from './run.ts';
 import { redact, redactRow } from './secrets.ts';
 import { type Member, mentions } from './write.ts';
 
@@ -19,14 +21,6 @@ export interface RaceStep {
   readonly places: readonly Place[];
 }
 
-export interface RaceRow {
-  readonly table: string;
-  /** How many more of it the run leaves than the closest serial order. Negative if fewer. */
-  readonly surplus: number;
-  /** `*` stands for a generated value, and `***` for one that may be secret. */
-  readonly row: unknown;
-}
-
 export interface Race {
   readonly name: string;
   readonly requests: readonly { readonly route: string; readonly status: number }[];
@@ -34,6 +28,15 @@ export interface Race {
   readonly rows: readonly RaceRow[];
   /** If it is set, the finding is this crash, and there are no rows. */
   readonly crash?: Crash | undefined;
+  /**
+   * If it is set, the rows are right, and the finding is that both requests were accepted. Every
+   * serial order refuses the second one, with this status.
+   */
+  readonly refusal?: number | undefined;
+  /** The table of all wrong rows, if there is only one. */
+  readonly table?: string | undefined;
+  /** Whether the requests only add rows to `table`, and never read it, as with an audit log. */
+  readonly isInLog: boolean;
   readonly advice: string;
   /** The hosts whose answers came from the first call. */
   readonly recorded: readonly string[];
@@ -47,11 +50,28 @@ export function nameOf([one, other]: readonly [Member, Member]): string {
 const tablesOf = ({ rows }: Pick<Race, 'rows'>): readonly string[] =>
   [...new Set(rows.map(({ table }) => table))].sort();
 
-function adviceFor(
-  rows: readonly RaceRow[],
-  { errors, sent, crash }: Failure,
-  server: string,
-): string {
+function isOnlyAppendedTo(table: string, { sent }: Failure): boolean {
+  const texts = sent
+    .map(({ held }) => held.statement.text!)
+    .filter((text) => mentions(text, table));
+  return texts.length > 0 && texts.every((text) => /^(\S+\.)?insert\b/i.test(text));
+}
+
+/** The verb of a statement that removed or changed a row for one request, and none for the other. */
+function ignoredWrite({ sent }: Failure): string | undefined {
+  const verbOf = ({ held }: Sent): string | undefined =>
+    /^(?:\S+\.)?(delete|update)\b/i.exec(held.statement.text!)?.[1]?.toLowerCase();
+  const hasWon = (winner: Sent, loser: Sent): boolean =>
+    winner.side !== loser.side &&
+    winner.held.statement.text === loser.held.statement.text &&
+    /^[1-9]/.test(winner.held.result ?? '');
+  const losers = sent.filter((step) => verbOf(step) && step.held.result?.startsWith('0 '));
+  const loser = losers.find((step) => sent.some((other) => hasWon(other, step)));
+  return loser && verbOf(loser);
+}
+
+function adviceFor(rows: readonly RaceRow[], failure: Failure, server: string): string {
+  const { errors, sent, crash, refusal } = failure;
   const lock =
     server === 'MongoDB'
       ? 'let an atomic update of one document decide (findOneAndUpdate, findOneAndDelete)'
@@ -73,6 +93,11 @@ function adviceFor(
     return `Catch the error, and answer the request.\nTo avoid the error, ${lock}.`;
   if (errors.includes(true))
     return 'A request failed, and left some of its writes.\nA transaction around them usually closes this.';
+  const ignored = ignoredWrite(failure);
+  if (ignored !== undefined)
+    return `The ${ignored} of one request changed nothing, and that request went on. Test the count that it\nreturns, and refuse the request if that is 0. Or ${lock}.`;
+  if (refusal !== undefined)
+    return `Both requests passed the check before either wrote. Put the check into the write, and test the\ncount that it returns. Or ${lock}.`;
   if (checked.length > 0 && rows.every(({ table }) => doubled.includes(table)))
     return `A unique index on ${checked.join(' or ')} usually closes this.\nIf no columns are unique, ${lock}.`;
   return `A write rests on a read that was out of date. Put the check and the change in one statement,\nor ${lock}.`;
@@ -84,14 +109,11 @@ export function describeRace(
   server: string,
 ): Race {
   const secrets = members.flatMap(({ write }) => write.secrets);
-  const rows = [...failure.surplus].map(([line, surplus]): RaceRow => {
-    const at = line.indexOf(' {');
-    return {
-      table: line.slice(0, at),
-      surplus,
-      row: redactRow(JSON.parse(line.slice(at)), secrets),
-    };
-  });
+  const rows = rowsOf(failure.surplus).map((found) => ({
+    ...found,
+    row: redactRow(found.row, secrets),
+  }));
+  const [table, ...otherTables] = tablesOf({ rows });
   return {
     name: nameOf(members),
     requests: members.map(({ write }, at) => ({
@@ -108,6 +130,9 @@ export function describeRace(
     })),
     rows: rows.slice(0, rowsMax),
     crash: failure.crash && describeCrash(failure.crash, members),
+    refusal: failure.refusal,
+    table: otherTables.length === 0 ? table : undefined,
+    isInLog: table !== undefined && otherTables.length === 0 && isOnlyAppendedTo(table, failure),
     advice: adviceFor(rows, failure, server),
     recorded: [...new Set(members.flatMap(({ write }) => write.recorded))],
   };
@@ -122,6 +147,9 @@ export function haveOneCause(one: Race, other: Race): boolean {
   const writes = writesOf(one);
   const sharesWrite = writesOf(other).some((write) => writes.includes(write));
   return (
-    sharesWrite && !one.crash === !other.crash && String(tablesOf(one)) === String(tablesOf(other))
+    sharesWrite &&
+    !one.crash === !other.crash &&
+    !one.refusal === !other.refusal &&
+    String(tablesOf(one)) === String(tablesOf(other))
   );
 }

@@ -41,6 +41,8 @@ export interface Stage {
   readonly ask: Remote<AgentMethods>;
   /** The request whose answer is held back. */
   readonly beside: string;
+  /** The tables in which any difference is harmless, in the user's view. */
+  readonly acceptedTables: readonly string[];
   /** Why the race must end now, if it must. */
   stopReason(): string | undefined;
 }

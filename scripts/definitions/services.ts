@@ -6,8 +6,8 @@ import { jsonCommand, repeated } from './define.ts';
 export function addRace(program: Command): void {
   jsonCommand(program, 'race <command...>', "find a service's races with the tests that it has")
     .usage('[options] -- <command...>')
-    .option('--database <url>', 'the database that the command uses (default: DATABASE_URL)')
-    .option('--disposable', 'use the database even if it does not look like one for tests')
+    .option('--database <url>', 'race only this database (default: those that the command uses)')
+    .option('--disposable', 'use a database even if it does not look like one for tests')
     .option(
       '--seconds <n>',
       'time limit for racing; after it the verdict is unknown',
@@ -18,6 +18,11 @@ export function addRace(program: Command): void {
     .option(
       '--accept <name>',
       'accept the race of this pair as harmless; may be repeated',
+      repeated,
+    )
+    .option(
+      '--accept-table <name>',
+      'accept any difference in this table; may be repeated',
       repeated,
     )
     .action(async (words, options) => {

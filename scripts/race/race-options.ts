@@ -8,6 +8,7 @@ export interface RaceOptions {
   readonly seconds: number;
   readonly only?: readonly string[];
   readonly accept?: readonly string[];
+  readonly acceptTable?: readonly string[];
   readonly json?: boolean;
 }
 
@@ -35,12 +36,22 @@ function withoutSecrets(word: string, at: number, words: readonly string[]): str
 /** The command line with these flags. */
 export function commandWith(
   words: readonly string[],
-  { database, disposable }: RaceOptions,
+  { database, disposable, acceptTable = [] }: RaceOptions,
   flags: readonly string[],
 ): string {
   const usual = [
     ...(database === undefined ? [] : ['--database', database]),
     ...(disposable ? ['--disposable'] : []),
   ].map(withoutSecrets);
-  return command('npx', 'lockstep', 'race', ...usual, ...flags, '--', ...words.map(withoutSecrets));
+  const tables = acceptTable.flatMap((table) => ['--accept-table', table]);
+  return command(
+    'npx',
+    'lockstep',
+    'race',
+    ...usual,
+    ...tables,
+    ...flags,
+    '--',
+    ...words.map(withoutSecrets),
+  );
 }

@@ -1,7 +1,8 @@
 /** The text of a race, and the summary of what was covered. */
 import type { PairAccount } from '../../concurrent/race/coverage.ts';
-import type { Race, RaceRow, RaceStep } from '../../concurrent/race/describe-race.ts';
+import type { Race, RaceStep } from '../../concurrent/race/describe-race.ts';
 import type { Place } from '../../concurrent/race/protocol.ts';
+import type { RaceRow } from '../../concurrent/race/race-rows.ts';
 import { excerpt } from '../../concurrent/services/world.ts';
 import { printable } from '../../harness/printable.ts';
 import { bracket, plural } from '../command/output.ts';
@@ -15,7 +16,9 @@ const idleRoutesMax = 10;
 
 export const letterOf = (request: number): string => 'AB'[request]!;
 
-export function summaryOf({ name, crash }: Race): string {
+export function summaryOf({ name, crash, refusal }: Race): string {
+  if (refusal !== undefined)
+    return `${name}: two requests at once are both accepted, but every serial order refuses one`;
   const effect = crash ? 'crash the process' : 'leave rows that no serial order gives';
   return `${name}: two requests at once ${effect}`;
 }
@@ -49,7 +52,11 @@ function rowLine({ table, surplus, row }: RaceRow, all: readonly RaceRow[]): str
   return `  ${amount} ${table} {${excerpt(columns.join(', '), rowLengthMax)}}`;
 }
 
-function effectLines({ rows, crash }: Race): readonly string[] {
+function effectLines({ rows, crash, refusal }: Race): readonly string[] {
+  if (refusal !== undefined)
+    return [
+      `One at a time, the second request is refused with ${refusal < 400 ? 'an error' : refusal}. The rows do not show this race.`,
+    ];
   if (crash !== undefined)
     return [
       'Nothing catches this error, so Node ends the process, unless that has a global handler:',
@@ -88,13 +95,30 @@ export function detailLines(race: ReportedRace): readonly string[] {
   ].map(printable);
 }
 
-export function raceLines(race: ReportedRace): readonly string[] {
-  return [`${bracket('violation')} ${printable(summaryOf(race))}`, ...detailLines(race)];
+/** One log can be wrong for every route, so only the first race in a log is shown in full. */
+export function raceLines(race: ReportedRace, earlier: readonly Race[]): readonly string[] {
+  const first = earlier.find(({ table, isInLog }) => isInLog && table === race.table);
+  const details =
+    race.isInLog && first !== undefined
+      ? [
+          `Only the table ${race.table} differs, as for ${first.name}.`,
+          `Repeat it:  ${race.repeat}`,
+        ].map(printable)
+      : detailLines(race);
+  return [`${bracket('violation')} ${printable(summaryOf(race))}`, ...details];
 }
 
-function pairLines({ name, outcome, reason, runs, remarks }: PairAccount): readonly string[] {
+function pairLines({
+  name,
+  outcome,
+  reason,
+  runs,
+  remarks,
+  untriedSchedules,
+}: PairAccount): readonly string[] {
+  const untried = untriedSchedules ? `, ${plural(untriedSchedules, 'schedule')} left out` : '';
   const cause = outcome === 'same cause' ? `as ${reason}` : reason;
-  const first = `  ${outcome.padEnd(10)}  ${name}: ${cause ?? plural(runs, 'run')}`;
+  const first = `  ${outcome.padEnd(10)}  ${name}: ${cause ?? plural(runs, 'run') + untried}`;
   return [first, ...remarks.map((remark) => `${' '.repeat(16)}${remark}`)];
 }
 

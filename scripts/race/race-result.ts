@@ -1,12 +1,14 @@
 /** The result of `lockstep race`, as `--json` prints it. */
-import type { PairAccount } from '../../concurrent/race/coverage.ts';
+import type { Coverage, PairAccount } from '../../concurrent/race/coverage.ts';
 import type { Race } from '../../concurrent/race/describe-race.ts';
 import type { Racer } from '../../concurrent/race/racer.ts';
 import type { Verdict } from '../../harness/conformance/api.ts';
 import { codeFor, type ReasonCode } from '../../harness/reasons.ts';
 import { exitCodes } from '../command/exit-codes.ts';
+import { command, plural } from '../command/output.ts';
 import { exitCodeOf } from '../command/verdict-codes.ts';
 import { type Setting, whyNothingWasRaced } from './nothing-raced.ts';
+import type { RaceOptions } from './race-options.ts';
 import type { Ending } from './suite.ts';
 
 /** The commands that repeat a race, and that accept it. */
@@ -69,6 +71,37 @@ function problemsOf(racer: Racer, { ending, options }: Circumstances): readonly 
   ].filter((text) => typeof text === 'string');
 }
 
+/** A line for each table that is all that is wrong in several races, or in a log. */
+function groupRemarks(races: readonly Race[]): readonly string[] {
+  return [...new Set(races.flatMap(({ table }) => table ?? []))].flatMap((table) => {
+    const group = races.filter((race) => race.table === table);
+    if (group.length === 1 && !group[0]!.isInLog) return [];
+    const names = group.map(({ name }) => name).join(', ');
+    return `Only the table ${table} differs in ${names}. If that does no harm, add ${command('--accept-table', table)}.`;
+  });
+}
+
+function remarksOf({ pairs, changedTables }: Coverage, options: RaceOptions): readonly string[] {
+  const { accept = [], acceptTable = [] } = options;
+  const unused = accept.filter((name) => pairs.get(name)?.outcome !== 'accepted');
+  const shallow = [...pairs.values()].filter(
+    (pair) => pair.outcome === 'ok' && pair.untriedSchedules,
+  );
+  return [
+    ...unused.map((name) => `${name} is accepted, but no race of that name was found.`),
+    ...acceptTable.map((table) =>
+      changedTables.has(table)
+        ? `The table ${table} is accepted, and was not compared.`
+        : `The table ${table} is accepted, but no request changed a table of that name.`,
+    ),
+    ...(shallow.length > 0
+      ? [
+          `${plural(shallow.length, 'pair')} got only some schedules, to keep time for other routes. For the rest, raise --seconds or use --only.`,
+        ]
+      : []),
+  ];
+}
+
 export function resultOf(racer: Racer, circumstances: Circumstances): RaceResult {
   const { ending, options, commands } = circumstances;
   const { coverage } = racer;
@@ -84,7 +117,6 @@ export function resultOf(racer: Racer, circumstances: Circumstances): RaceResult
   const passed = raced.length === 0 ? 'vacuous' : isDoubtful ? 'unknown' : 'ok';
   const verdict = races.length > 0 ? 'violation' : passed;
   const isCutShort = ending.isInterrupted && verdict !== 'violation';
-  const unused = (options.accept ?? []).filter((name) => outcomeOf(name) !== 'accepted');
   return {
     verdict,
     exitCode: isCutShort ? exitCodes.interrupted : exitCodeOf(verdict),
@@ -100,7 +132,7 @@ export function resultOf(racer: Racer, circumstances: Circumstances): RaceResult
     pairs,
     races: races.map((race) => ({ ...race, ...commands(race.name) })),
     problems,
-    remarks: unused.map((name) => `${name} is accepted, but no race of that name was found.`),
+    remarks: [...groupRemarks(races), ...remarksOf(coverage, options)],
   };
 }
 

@@ -61,12 +61,32 @@ const hiddenFromSinon = (invoke: Method): Method =>
     return isRepeating() ? behaviour.apply(self, args) : invoke.call(this, behaviour, self, args);
   };
 
+/** Jest's consoles collect their lines, and print them when no repetition is running. */
+function hideLogsFromJest(consoles: Record<string, { prototype: object } | undefined>): void {
+  for (const { prototype } of [consoles.BufferedConsole, consoles.CustomConsole].filter(
+    (kind) => !!kind,
+  ))
+    for (const name of ['_log', '_logError'].filter((method) => method in prototype))
+      patch(
+        prototype,
+        name,
+        (log) =>
+          function (...args) {
+            if (!isRepeating()) log.apply(this, args);
+          },
+      );
+}
+
 function hideCallsFromMocks(): void {
   const known = new WeakSet<object>();
   patch(Module, '_load', (load) => (name, parent, ...rest) => {
     const loaded = load.call(Module, name, parent, ...rest);
     const isOfSinon = /^\.\/proxy-invoke(\.js)?$/.test(name) && /\bsinon\b/.test(parent?.filename);
     if (isOfSinon && typeof loaded === 'function') return hiddenFromSinon(loaded);
+    if (name === '@jest/console' && !known.has(loaded)) {
+      known.add(loaded);
+      hideLogsFromJest(loaded);
+    }
     const prototype = name === 'jest-mock' ? loaded.ModuleMocker?.prototype : undefined;
     if (!prototype?._ensureMockConfig || !prototype._defaultMockState || known.has(prototype))
       return loaded;

@@ -1,11 +1,12 @@
 /** The command on the other servers. Each group is skipped without its server. */
 import mysql from 'mysql2/promise';
-import { beforeAll, describe, expect, test } from 'vitest';
+import { afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { findServer, startMariadb, startMongo } from '../../../scripts/dev/bench/databases.ts';
 import { serve, url } from '../../concurrent/servers.ts';
 import { fixture, outcomesOf, race, resultOf, workingFolder } from './support.ts';
 
 const folder = workingFolder();
+afterEach(() => vi.unstubAllEnvs());
 
 describe.runIf(findServer('mariadbd'))('lockstep race on MariaDB', () => {
   serve(startMariadb);
@@ -44,6 +45,14 @@ describe.runIf(findServer('mariadbd'))('lockstep race on MariaDB', () => {
     },
   );
 
+  test('needs no URL', async () => {
+    vi.stubEnv('SUITE', JSON.stringify(await newDatabase('found_test')));
+    const result = resultOf(
+      await race(folder, '', fixture('mysql'), '--json', '--only', 'POST /lossy'),
+    );
+    expect(outcomesOf(result)).toEqual({ 'POST /lossy': 'violation' });
+  });
+
   test('is vacuous while another program is connected over a Unix socket', async () => {
     const database = await newDatabase('shared_test');
     const settings = { socketPath: await socketPath(), user: 'owner', database: 'shared_test' };
@@ -66,5 +75,13 @@ describe.runIf(findServer('mongod'))('lockstep race on MongoDB', () => {
       advice: expect.stringContaining('findOneAndDelete'),
     });
     expect(result.command.exitCode).toBe(0);
+  });
+
+  test('needs no URL', async () => {
+    vi.stubEnv('SUITE', JSON.stringify(`${url}_found`));
+    const result = resultOf(
+      await race(folder, '', fixture('mongodb'), '--json', '--only', 'POST /lossy'),
+    );
+    expect(outcomesOf(result)).toEqual({ 'POST /lossy': 'violation' });
   });
 });

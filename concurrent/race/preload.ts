@@ -27,11 +27,12 @@ PATH=\${rest#:}
 exec node "$@"
 `;
 
-export const setsNodeOptions = (command: string): boolean => /\bNODE_OPTIONS=/.test(command);
+/** None of this reaches a shell that starts Node without searching PATH. */
+export const dropsAgent = (command: string): boolean =>
+  /\bNODE_OPTIONS=.*\/node\b(?![-./])/.test(command);
 
-/** For the scripts that none of this reaches. */
 export const nodeOptionsAdvice =
-  'A script sets NODE_OPTIONS. If it starts Node by its full path, keep the old value in the new one.';
+  'A script sets NODE_OPTIONS, and starts Node by its path. Add $NODE_OPTIONS to the new value.';
 
 /** The environment of a child process, with the agent in it. */
 export function withAgent(env: NodeJS.ProcessEnv, settings: Settings): NodeJS.ProcessEnv {

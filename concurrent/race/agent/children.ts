@@ -1,12 +1,12 @@
 /** Passes the agent on to child processes, whatever environment their parent gives them. */
 import childProcess from 'node:child_process';
-import { nodeOptionsAdvice, setsNodeOptions, withAgent, withAgentInCmd } from '../preload.ts';
+import { dropsAgent, nodeOptionsAdvice, withAgent, withAgentInCmd } from '../preload.ts';
 import type { Settings } from '../protocol.ts';
 import { reportBlindSpot } from './blind-spots.ts';
 import { patch } from './work.ts';
 
 function adjusted(word: string): string {
-  if (setsNodeOptions(word)) reportBlindSpot('agent', nodeOptionsAdvice);
+  if (dropsAgent(word)) reportBlindSpot('agent', nodeOptionsAdvice);
   return process.platform === 'win32' ? withAgentInCmd(word) : word;
 }
 

@@ -61,20 +61,18 @@ const hiddenFromSinon = (invoke: Method): Method =>
     return isRepeating() ? behaviour.apply(self, args) : invoke.call(this, behaviour, self, args);
   };
 
-/** Jest's consoles collect their lines, and print them when no repetition is running. */
+/**
+ * Jest's consoles collect their lines, and print them when no repetition is running. They count
+ * stack frames to find the caller, so a getter replaces their method, and no wrapper.
+ */
 function hideLogsFromJest(consoles: Record<string, { prototype: object } | undefined>): void {
-  for (const { prototype } of [consoles.BufferedConsole, consoles.CustomConsole].filter(
-    (kind) => !!kind,
-  ))
-    for (const name of ['_log', '_logError'].filter((method) => method in prototype))
-      patch(
-        prototype,
-        name,
-        (log) =>
-          function (...args) {
-            if (!isRepeating()) log.apply(this, args);
-          },
-      );
+  for (const kind of ['BufferedConsole', 'CustomConsole'])
+    for (const name of ['_log', '_logError']) {
+      const { prototype = {} } = consoles[kind] ?? {};
+      const log = Reflect.get(prototype, name);
+      const get = (): Method => (isRepeating() ? () => {} : log);
+      if (log !== undefined) Object.defineProperty(prototype, name, { get, configurable: true });
+    }
 }
 
 function hideCallsFromMocks(): void {

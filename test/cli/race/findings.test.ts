@@ -55,16 +55,20 @@ describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
     const ran = await race(folder, database, fixture('racy'), '--json', '--database', database);
     const result = resultOf(ran);
     const cross = 'POST /invitations/:id/accept + POST /invitations/:id/decline';
-    expect(result.races.map(({ name }) => name)).toEqual(['POST /:id/login', cross, 'POST /guess']);
+    expect(result.races.map(({ name }) => name)).toEqual([
+      'POST /:id/login',
+      'POST /invitations/:id/decline',
+      cross,
+      'POST /guess',
+    ]);
     expect(outcomesOf(result)).toMatchObject({
       'POST /alias': 'same cause',
       'POST /invitations/:id/accept': 'ok',
-      'POST /invitations/:id/decline': 'ok',
     });
     const [junit, sarif] = ['junit.xml', 'results.sarif'].map((name) =>
       readFileSync(join(folder, 'out/race', name), 'utf8'),
     );
-    expect(junit).toMatch(/<testsuites [^>]*failures="3"/);
+    expect(junit).toMatch(/<testsuites [^>]*failures="4"/);
     expect(JSON.parse(sarif!).runs[0].results[0].locations[0].physicalLocation).toMatchObject({
       artifactLocation: { uri: expect.stringMatching(/racy\.js$/) },
     });

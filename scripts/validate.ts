@@ -35,6 +35,7 @@ import { estimatedBytes } from './judge/history-source.ts';
 import { shortPath } from './repository.ts';
 import { writeEmitted } from './validate/emitted-files.ts';
 import { type AsRecorded, inItsRevision } from './validate/older-trace.ts';
+import { skewAdvice } from './validate/skew-advice.ts';
 import { findSpec } from './validate/spec-source.ts';
 import {
   type LogOptions,
@@ -82,23 +83,36 @@ export async function validate(
   const again = command('npx', 'lockstep', 'validate', name, ...files.map(shortPath), ...typed);
   const check = async (opened: OpenedTrace, asRecorded: AsRecorded): Promise<Validated> => {
     const { spec, config } = await source.load(opened.header);
-    const { trace, remarks, skipped, reading } = opened.read(asRecorded(spec));
+    const { trace, remarks, skipped, reading, merge } = opened.read(asRecorded(spec));
     const emit = (folder: string): string =>
       writeEmitted(emitTrace(spec.specification, trace, config), folder, [
         ...spec.specification.texts.keys(),
       ]);
     const emitted = options.emit === undefined ? {} : { emitted: emit(options.emit) };
-    const checked = validateTrace(spec, trace, {
+    const limits = {
       onProgress: watchingMemory(line.update),
+      ...(frontier === undefined ? {} : { frontierMax: frontier }),
+    };
+    const checked = validateTrace(spec, trace, {
+      ...limits,
       seconds: secondsLeft(),
       ...(json === true ? { reproduce: again } : {}),
-      ...(frontier === undefined ? {} : { frontierMax: frontier }),
     });
+    const advice =
+      merge && checked.verdict === 'violation'
+        ? skewAdvice({
+            passes: (skew, seconds) =>
+              validateTrace(spec, merge.traceWith(skew), { ...limits, seconds }).verdict === 'ok',
+            skew: merge.skew,
+            secondsUsed: checked.seconds,
+            secondsLeft: secondsLeft(),
+          })
+        : undefined;
     return {
       ...checked,
       skipped,
       ...(reading && { reading }),
-      remarks: [...remarks, ...(checked.remarks ?? [])],
+      remarks: [...remarks, ...(checked.remarks ?? []), ...(advice === undefined ? [] : [advice])],
       ...emitted,
     };
   };

@@ -25,6 +25,11 @@ import { duration, plural } from '../command/output.ts';
 import { progressLine } from '../command/progress.ts';
 import { type AccountedReport, withAccounts } from './accounts.ts';
 import { withNegativeBalances, withParameters } from './bank-parameters.ts';
+import {
+  describePartitions,
+  type FailingPartitions,
+  failingPartitions,
+} from './failing-partitions.ts';
 import { fittedTo } from './fitted-object.ts';
 import { printNotes, readHistoryFile, withRepliesOf } from './history-file.ts';
 import { flagsOf, type HistoryReport } from './history-report.ts';
@@ -98,7 +103,15 @@ function judgeAtLevel(
     verdict.verdict === 'violation'
       ? shrinkViolation(history, object, verdict, { millisMax: limits.millisLeft() })
       : undefined;
-  const known = { history, faults, judged, limits, verdict, contradiction };
+  const partitions =
+    verdict.verdict === 'violation' && object.partition !== undefined
+      ? failingPartitions(verdict.partition, {
+          history: ordered.loose ? overlapping() : history,
+          object,
+          limits,
+        })
+      : undefined;
+  const known = { history, faults, judged, limits, verdict, contradiction, partitions };
   const report = { name, options, seconds, ...known };
   const found: HistoryReport = {
     verdict: verdict.verdict,
@@ -120,6 +133,7 @@ interface Report {
   readonly limits: Limits;
   readonly verdict: Verdict;
   readonly contradiction: Contradiction | undefined;
+  readonly partitions: FailingPartitions | undefined;
   /** The time to reach the verdict, without the explanation. */
   readonly seconds: number;
 }
@@ -220,6 +234,7 @@ function dataOf(report: Report): object {
     strongest: verdict.verdict === 'ok' ? level : null,
     weakestViolated: verdict.verdict === 'violation' ? level : null,
     witness,
+    ...(report.partitions && { partitions: report.partitions }),
     ...(verdict.verdict === 'unknown' && {
       reason: reasonOf(report, verdict),
       problems: verdict.problems,
@@ -229,7 +244,8 @@ function dataOf(report: Report): object {
 
 function linesOf(report: Report): readonly string[] {
   const { verdict } = report;
-  if (verdict.verdict === 'violation') return [`${explanationOf(report)}\n`];
+  const others = report.partitions === undefined ? [] : describePartitions(report.partitions);
+  if (verdict.verdict === 'violation') return [`${explanationOf(report)}\n`, ...others];
   return verdict.verdict === 'unknown' ? [reasonOf(report, verdict)] : [];
 }
 

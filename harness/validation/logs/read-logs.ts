@@ -288,9 +288,9 @@ class LogReader {
     const ascending = new Set(
       files.filter((file) => file.backwardSteps === 0).map(({ name }) => name),
     );
-    const interpreted = (how: Interpretation) => {
+    const interpreted = (how: Interpretation, millis = skew) => {
       // Such numbers are read as milliseconds, so the skew shrinks instead.
-      const skewNanos = BigInt(Math.ceil(skew * (how.countsSeconds ? 1e3 : 1e6)));
+      const skewNanos = BigInt(Math.ceil(millis * (how.countsSeconds ? 1e3 : 1e6)));
       const writers = writersOf(how, this.#scratch);
       const { remarks, decoded } = mergeByTime(writers, skewNanos, this.#scratch);
       const order = { isFileOrder: writers.length <= 1, ascending, skewNanos, clocks };
@@ -322,6 +322,7 @@ class LogReader {
     const silent = this.#files.filter(({ length }) => length === 0);
     return {
       trace: { ...trace, rivals },
+      ...(writers > 1 && { merge: { skew, traceWith: (ms) => interpreted(chosen, ms).trace } }),
       skipped: this.#skipped.count,
       reading: this.#sources.lines(evidence, chosen, strings, writers),
       remarks: [

@@ -15,6 +15,8 @@ export interface ReadTrace {
   readonly remarks: readonly string[];
   /** The number of records that are neither events nor headers. */
   readonly skipped: number;
+  /** For several writers: the skew in milliseconds, and the trace that another skew gives. */
+  readonly merge?: { readonly skew: number; traceWith(skew: number): Trace };
 }
 
 export interface OpenedTrace {

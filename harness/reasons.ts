@@ -173,7 +173,7 @@ const unknownInCommands = {
   },
   'undecided-spec': {
     meaning:
-      'More time would not give a verdict: a [PlusCal translation is stale](../coming-from-tlc.md), or a [temporal property cannot be checked soundly](../differences-from-tlc.md#different-behaviour).',
+      'More time would not give a verdict: a [PlusCal translation is stale](../coming-from-tlc.md), a module has a [Java override](../coming-from-tlc.md#java-overrides), or a [temporal property cannot be checked soundly](../differences-from-tlc.md#different-behaviour).',
     advice: 'Change the specification or its configuration, as the message says.',
   },
   'no-result': {

@@ -34,7 +34,7 @@ import { exitCodeOfCheck, reported, verdictOf } from './command/verdict-codes.ts
 import { type EngineInput, inputOfFiles, runFile } from './engine/engine.ts';
 import { findTargets, type Target } from './engine/target.ts';
 import { shortPath } from './repository.ts';
-import { type Caveat, caveatsOn } from './tlc/caveats.ts';
+import { type Caveat, caveatsOn, javaObstacle } from './tlc/caveats.ts';
 import { disagreements } from './tlc/compare.ts';
 import { type DistributedCommandOptions, distributed } from './tlc/distributed-command.ts';
 import { dryRunFolder, javaIn, preparation } from './tlc/dry-run.ts';
@@ -87,6 +87,7 @@ export async function tlc(argument: string, options: TlcCommandOptions): Promise
   const { flags = [] } = options;
   const named = flags.find(({ name }) => name === '-config')?.value ?? options.config;
   const targets = await findTargets(argument, { ...options, config: named });
+  for (const target of targets) refuseToolboxModel(target);
   if (options.dryRun !== true)
     for (const { spec } of targets) refuseOutputsOfTlc(flags, dirname(spec));
   const modules = librariesOf(options.library);
@@ -123,6 +124,17 @@ export async function tlc(argument: string, options: TlcCommandOptions): Promise
   printReason(reasonCode);
   if (exitCode !== exitCodes.ok) print(reproduce(comparisons, argument, common.repeated));
   return exitCode;
+}
+
+/** TLC would read the XML of a .launch file as a .cfg. Throws CommandError. */
+function refuseToolboxModel({ spec, config }: Target): void {
+  if (!config.endsWith('.launch')) return;
+  const check = command('npx', 'lockstep', 'check', shortPath(spec), '--config', shortPath(config));
+  throw new CommandError(
+    exitCodes.usage,
+    `${shortPath(config)} is a Toolbox model, which TLC cannot read`,
+    `Give TLC the MC.tla that the Toolbox generates in the model's folder, or run: ${check}`,
+  );
 }
 
 /** Of TLC's flags, those that its distributed mode has too. Throws CommandError for others. */
@@ -198,7 +210,10 @@ async function compareWithEngine(
   options: TlcCommandOptions,
 ): Promise<Pick<Comparison, 'engine' | 'differences'> & { readonly caveats: readonly Caveat[] }> {
   const missing = missingModule(result.verdict === 'unknown' ? result.error : undefined);
-  const other = result.exitCode === exitCodes.system ? 'TLC did not finish' : typed.incomparable;
+  const other =
+    result.exitCode === exitCodes.system
+      ? 'TLC did not finish'
+      : (typed.incomparable ?? (await javaObstacle(input, modules.libraries)));
   if (!options.compare || missing !== undefined || other !== undefined) {
     const remarks = [
       ...(missing === undefined ? [] : [missing]),

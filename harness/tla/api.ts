@@ -32,6 +32,7 @@ export { locateError } from './explore/locate.ts';
 export { variableOrder } from './explore/variable-order.ts';
 export { type Violation, sceneOf } from './explore/violation.ts';
 export { checkInductive, type Induction } from './induction.ts';
+export { doubtAboutJava, refuseJava } from './java-overrides.ts';
 export { communityLibrary } from './modules/community-library.ts';
 export { FileError } from './modules/file-access.ts';
 export { setHost, silentHost, type Host, type WriteMode } from './modules/host.ts';

@@ -2,12 +2,15 @@
 import { remarksOnAssignments } from './assignments/assignments.ts';
 import { isRandom } from './compile/purity.ts';
 import type { StateTable } from './explore/state-table.ts';
+import { remarksOnJava } from './java-overrides.ts';
+import type { CheckOutcome } from './outcomes.ts';
+import { findAlgorithm } from './pluscal/algorithm.ts';
 import type { Specification } from './specification.ts';
 import { refuseMerged } from './temporal/merging.ts';
 
 /** The remarks for every verdict, including runs that were refused or had only assumptions. */
 export function remarksOn(spec: Specification, mode: string): readonly string[] {
-  const remarks = [...spec.remarks, ...remarksOnAssignments(spec)];
+  const remarks = [...spec.remarks, ...remarksOnAssignments(spec), ...remarksOnJava(spec)];
   if (mode === 'simulate' && spec.postconditions.length + spec.possible.length > 0)
     remarks.push('POSTCONDITION and _POSSIBLE are not checked in simulation mode');
   if (mode !== 'simulate' && [spec.init, spec.next].some((expr) => expr && isRandom(expr)))
@@ -31,4 +34,19 @@ export function remarksOnMerging(
   if (table.hasMerged && unsound && refuseMerged(spec) !== undefined)
     remarks.push('unsound: temporal properties were checked on merged states');
   return remarks;
+}
+
+/** Without fairness a behaviour may stop anywhere, which violates most liveness properties. */
+export function remarksOnStuttering(
+  spec: Specification,
+  { trace, loop }: Pick<CheckOutcome, 'trace' | 'loop'>,
+): readonly string[] {
+  if (spec.fairness.length > 0 || loop !== trace.length - 1) return [];
+  const isPlusCal = [...spec.texts.values()].some((text) => findAlgorithm(text) !== undefined);
+  const remedy = isPlusCal
+    ? 'write `fair process` or `--fair algorithm`'
+    : 'check a SPECIFICATION with fairness, such as Init /\\ [][Next]_vars /\\ WF_vars(Next)';
+  return [
+    `the counterexample stops and stutters forever, which is allowed without fairness; if the system must keep running, ${remedy}`,
+  ];
 }

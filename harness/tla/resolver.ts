@@ -11,6 +11,11 @@ export interface FileResolver {
    * `undefined`. It is not called for the built-in standard modules.
    */
   find(name: string, from: string): string | undefined;
+  /**
+   * The path of a file that is no module, such as `Digest.class`, beside one of the files `near` or
+   * in the library folders.
+   */
+  findOther?(file: string, near: readonly string[]): string | undefined;
 }
 
 /**

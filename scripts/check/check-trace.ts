@@ -8,6 +8,7 @@ import {
   loadSpecification,
   orError,
   readTrace,
+  refuseJava,
   refuseStale,
   type Specification,
   setHost,
@@ -32,7 +33,7 @@ export async function judgeTraceFile(
   let specification: Specification;
   let steps: ReturnType<typeof readTrace>;
   try {
-    specification = refuseStale(loadSpecification(filesOfInput(input, library ?? [])));
+    specification = refuseJava(refuseStale(loadSpecification(filesOfInput(input, library ?? []))));
     steps = readTrace(readText(resolve(file)), specification);
   } catch (error) {
     if (!(error instanceof DiagnosticError) && !(error instanceof FormatError)) throw error;

@@ -114,7 +114,7 @@ function replaced(text: string, from: Span, to: Span, by: string): string {
 /** The resolver with one more module, which has no file. */
 export function withModule(resolver: FileResolver, path: string, text: string): FileResolver {
   return {
+    ...resolver,
     read: (asked) => (asked === path ? text : resolver.read(asked)),
-    find: (name, from) => resolver.find(name, from),
   };
 }

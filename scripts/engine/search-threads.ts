@@ -58,6 +58,7 @@ export function withThreads(
     return answer;
   };
   const recording: SpecificationFiles['resolver'] = {
+    ...resolver,
     read: (path) => noted(recorded.texts, path, resolver.read(path)),
     find: (name, from) => noted(recorded.paths, lookupKey(name, from), resolver.find(name, from)),
   };

@@ -3,7 +3,13 @@
  * PlusCal algorithm.
  */
 import { grammarFiles } from '../../harness/files.ts';
-import { loadGrammar, loadModules, noInitialState, parseConfig } from '../../harness/tla/api.ts';
+import {
+  doubtAboutJava,
+  loadGrammar,
+  loadModules,
+  noInitialState,
+  parseConfig,
+} from '../../harness/tla/api.ts';
 import { translateCommand } from '../check/pluscal-remarks.ts';
 import { type EngineInput, filesOfInput } from '../engine/engine.ts';
 import type { TlcResult } from './outcome.ts';
@@ -39,4 +45,14 @@ export async function caveatsOn(
   if (isEmpty && (specification ?? init) !== undefined)
     caveats.push({ remark: noInitialState, verdict: 'vacuous' });
   return caveats;
+}
+
+/** Why the engine cannot repeat TLC's run, if the specification has a Java override. */
+export async function javaObstacle(
+  input: EngineInput,
+  libraries: readonly string[],
+): Promise<string | undefined> {
+  await loadGrammar(grammarFiles);
+  const { specPath, resolver } = filesOfInput(input, libraries);
+  return doubtAboutJava(loadModules(specPath, resolver, true));
 }

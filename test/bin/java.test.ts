@@ -54,9 +54,15 @@ test.each([
 });
 
 test('a missing Java is named', () => {
-  const { status, stderr } = run(['-version'], library);
+  const { status, stderr } = run(['-cp', 'tla2tools.jar', 'tla2sany.SANY', 'Count.tla'], library);
   expect(stderr).toContain('Java was not found');
   expect(status).toBe(1);
+});
+
+test('without Java, the extension still gets the version that it asks for before a check', () => {
+  const { status, stderr } = run(['-version'], library);
+  expect(/version "(.+)"/.exec(stderr)?.[1]).toBe('11.0.0');
+  expect(status).toBe(0);
 });
 
 test('only a usage error has an exit code below 10, for which the extension shows standard error', () => {

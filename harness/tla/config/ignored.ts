@@ -1,4 +1,7 @@
-/** Parts of a configuration that have no effect. */
+/** Parts of a configuration that have no effect, or less effect than they seem to have. */
+import type { Diagnostic } from '../diagnostic.ts';
+import { definitionLevel } from '../semantics/levels.ts';
+import type { ResolvedModule } from '../semantics/unfolding.ts';
 import type { Identifier } from '../syntax/ast.ts';
 import type { Config } from './config.ts';
 
@@ -24,4 +27,16 @@ export function remarksOn({ semicolon, reward }: Config): readonly string[] {
   if (reward !== undefined)
     remarks.push('_RL_REWARD has no effect: a simulation chooses its steps uniformly');
   return remarks;
+}
+
+/** Warnings about state predicates under PROPERTY. As temporal formulas, they mean "at first". */
+export function initialOnlyProperties(config: Config, { scope }: ResolvedModule): Diagnostic[] {
+  return config.properties.flatMap(({ name, span }) => {
+    const entity = scope.find(name);
+    if (entity?.kind !== 'definitionEntity' || definitionLevel(entity.definition) !== 1) return [];
+    const message = `PROPERTY ${name} is a state predicate, so only the initial states are checked`;
+    return [
+      { code: 'CFG501', message, span, hint: `to check all states, write INVARIANT ${name}` },
+    ];
+  });
 }

@@ -7,6 +7,7 @@ import { declaresVariable, isConstantModule } from './constant-module.ts';
 import { type Context, report, within } from './context.ts';
 import { declareWeak } from './declare.ts';
 import { type Definition, type Expr, makeLocal, nextDefinitionId } from './ir.ts';
+import { arityOf, isCommunity } from './name-clashes.ts';
 import { type ExportingInstance, exportedScope } from './override-keys.ts';
 import { type Entity, Scope } from './scope.ts';
 import type { Unfolder, Unfolding } from './unfolding.ts';
@@ -47,6 +48,7 @@ export function instantiate(
       const explicit = given.get(declaration.name);
       if (explicit !== undefined) {
         used.add(declaration.name);
+        refuseShadowed(declaration, context, instance.span);
         limitSubstitution(
           self,
           declaration,
@@ -120,6 +122,21 @@ export function instantiate(
     const isNew = self.declare(scope, key, { ...entity, order }, instance.span, 'instantiated');
     if (local && isNew) scope.hidden.add(key);
   }
+}
+
+/**
+ * SANY first substitutes the outer entity of the same name, and only then applies WITH. So it
+ * rejects `WITH Value <- e` beside an outer `Value(a, b)` or an instance named Value.
+ */
+function refuseShadowed({ name, arity }: Declaration, context: Context, span: Span): void {
+  const outer = context.scope.find(name);
+  if (arity > 0 || outer === undefined || outer.kind === 'local' || isCommunity(outer)) return;
+  if ('order' in outer && outer.order >= context.order) return;
+  const isInstance = outer.kind === 'instanceEntity';
+  if (!isInstance && arityOf(outer) === 0) return;
+  const what = isInstance ? 'an instance' : 'an operator with arguments';
+  const message = `WITH cannot substitute for ${name}, because ${name} is ${what} here`;
+  report(context, 'TLA302', message, span, `TLC rejects this: rename the outer ${name}`);
 }
 
 /**

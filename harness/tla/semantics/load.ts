@@ -3,6 +3,7 @@
  * instantiated.
  */
 import type { Diagnostic } from '../diagnostic.ts';
+import { findJavaOverrides, type JavaOverride } from '../java-overrides.ts';
 import { communityLibrary } from '../modules/community-library.ts';
 import type { NativeModule } from '../modules/native.ts';
 import { proofLibrary } from '../modules/proof-library.ts';
@@ -24,6 +25,7 @@ export interface LoadedModules {
   /** The files whose PlusCal algorithm was translated in memory. */
   readonly translations: ReadonlyMap<string, Translated>;
   readonly stale: readonly StaleTranslation[];
+  readonly javaOverrides: readonly JavaOverride[];
   readonly diagnostics: readonly Diagnostic[];
 }
 
@@ -97,7 +99,9 @@ export function loadModules(
     if (module?.name === name.name) modules.set(name.name, module);
   }
   const stale = [...files.values()].flatMap((file) => file.stale ?? []);
-  return { root, source: { modules, natives }, texts, translations, stale, diagnostics };
+  const source = { modules, natives };
+  const javaOverrides = findJavaOverrides(root ? [root, ...modules.values()] : [], resolver);
+  return { root, source, texts, translations, stale, javaOverrides, diagnostics };
 }
 
 /** The translations whose definitions the root module has under their own names. */

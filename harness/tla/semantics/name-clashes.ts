@@ -33,7 +33,7 @@ export function isCommunity(entity: Entity): boolean {
   );
 }
 
-function arityOf(entity: Entity): number {
+export function arityOf(entity: Entity): number {
   switch (entity.kind) {
     case 'definitionEntity':
       return entity.definition.parameters.length - entity.leading.length;

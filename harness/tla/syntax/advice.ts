@@ -20,6 +20,7 @@ export function adviceFor(source: Source, unit: Place, at: number): void {
   const found = next !== undefined && next.start < unit.end ? next : undefined;
   const advice =
     commonMistake(before) ??
+    (found?.text === '=' ? commonMistake([...before, found]) : undefined) ??
     borrowedOperator(source, found === undefined ? before : [...before, found]) ??
     (found === undefined ? incomplete(before, at) : unexpected(source, before, found));
   source.report('TLA102', advice.at.start, advice.at.end, advice.message, advice.hint);
@@ -28,11 +29,12 @@ export function adviceFor(source: Source, unit: Place, at: number): void {
 // The grammar may fail some tokens after the mistake: `A = 1` could still be the definition of an
 // operator named =, and `x != y` begins like the name `x!=`.
 function commonMistake(before: readonly Token[]): Advice | undefined {
-  const [first, second] = before;
-  if (first !== undefined && second?.text === '=') {
+  const [first] = before;
+  const head = headLength(before);
+  if (before[head]?.text === '=') {
     return {
-      at: second,
-      message: `unexpected = after ${first.text}`,
+      at: before[head],
+      message: unexpectedly(before, head),
       hint: 'a definition is written ==',
     };
   }
@@ -41,6 +43,19 @@ function commonMistake(before: readonly Token[]): Advice | undefined {
     return { at: first, message: `unexpected ${first.text}`, hint };
   }
   return undefined;
+}
+
+/** The number of tokens in `Name` or `Name(a, b)` at the start of a unit. */
+function headLength(tokens: readonly Token[]): number {
+  const start = tokens[0]?.text === 'LOCAL' ? 2 : 1;
+  let depth = 0;
+  for (let i = start; i < tokens.length; i++) {
+    const { text } = tokens[i] as Token;
+    if (text === '(') depth++;
+    else if (depth === 0) return i;
+    else if (text === ')') depth--;
+  }
+  return tokens.length;
 }
 
 /**

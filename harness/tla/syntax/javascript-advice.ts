@@ -86,6 +86,11 @@ export function withNameAdvice(
     const { message, span } = diagnostic;
     const name = /^the (?:name|operator) (\S+) is not defined/.exec(message)?.[1];
     if (name === undefined) return diagnostic;
+    if (isBoundBeforeArrow(name, span, texts))
+      return {
+        ...diagnostic,
+        hint: `a function is written [${name} \\in S |-> e]; -> makes a set of functions`,
+      };
     // The span of an operator includes its operands, which may be in other lines.
     for (let line = span.line; line <= Math.min(span.endLine, span.line + linesMax); line++) {
       const all = formsIn(lineAt({ ...span, line }, texts), [
@@ -103,6 +108,16 @@ export function withNameAdvice(
     }
     return diagnostic;
   });
+}
+
+/**
+ * The grammar reads `[k \in S -> e]` as a set of functions whose domain is `k \in S`, so the error
+ * is that k is not defined.
+ */
+function isBoundBeforeArrow(name: string, span: Span, texts: ReadonlyMap<string, string>): boolean {
+  const line = lineAt(span, texts).slice(0, columnsMax);
+  const binders = [...line.matchAll(/\[\s*(\w+)\s*(?:\\in\b|∈)[^|]*?(?:->|→)/g)];
+  return binders.some(({ 1: bound, index }) => bound === name && index < span.column);
 }
 
 function hintOn(text: string, table: readonly Form[]): string | undefined {

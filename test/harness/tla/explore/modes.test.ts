@@ -70,7 +70,10 @@ Sym == Permutations(P) \\cup Permutations(Q)`;
       expect.stringContaining('merges states'),
     ]);
     const unsound = run(body, config, {}, { unsound: true });
-    expect(unsound.remarks).toEqual([expect.stringContaining('unsound')]);
+    expect(unsound.remarks).toEqual([
+      expect.stringContaining('unsound'),
+      expect.stringContaining('without fairness'),
+    ]);
     expect(unsound.verdict).toBe('violation');
   });
 
@@ -79,7 +82,8 @@ Sym == Permutations(P) \\cup Permutations(Q)`;
     const verdict = (spec: string): unknown => {
       const found = run(body, `SPECIFICATION ${spec}\nCONSTRAINT C\nPROPERTY Live`);
       expect(found.remarks?.[0]).toContain('constrained state graph');
-      return [found.verdict, found.exitCode, found.remarks?.length];
+      const remarks = found.remarks?.filter((remark) => remark.includes('constrained'));
+      return [found.verdict, found.exitCode, remarks?.length];
     };
     expect(verdict('Free')).toEqual(['violation', 13, 1]);
     expect(verdict('Rising')).toEqual(['ok', 0, 1]);

@@ -193,7 +193,10 @@ describe('a value for a name that is nowhere', () => {
     expect(run('ASSUME 1 = 1', 'CONSTANT d = 2').remarks).toEqual(told);
     expect(run('ASSUME 1 = 2', 'CONSTANT d = 2').remarks).toEqual(told);
     const simulation = { mode: 'simulate', simulation: { traces: 1, depth: 2 } } as const;
-    expect(run(body, `${stray}\nPROPERTY Live`, {}, simulation).remarks).toEqual(told);
+    expect(run(body, `${stray}\nPROPERTY Live`, {}, simulation).remarks).toEqual([
+      ...told,
+      expect.stringContaining('without fairness'),
+    ]);
   });
 });
 

@@ -78,6 +78,8 @@ class Coverer {
   #taken = 0;
   #worlds = 0;
   #steps = 0;
+  /** Whether the search for the actions of some step was cut. */
+  #isCut = false;
   #wrong: readonly Event[] | undefined;
 
   constructor(session: Session, { edges }: SpecGraph, options: CoverOptions) {
@@ -115,7 +117,7 @@ class Coverer {
       }
       this.#expand(next);
     }
-    return this.#result(complete);
+    return this.#result(complete && !this.#isCut);
   }
 
   #expand(visit: Visit): void {
@@ -130,6 +132,10 @@ class Coverer {
   }
 
   #take(visit: Visit, { event, step, to, answer }: Option): void {
+    if (answer.kind === 'forbidden' && answer.isCut) {
+      this.#isCut = true;
+      return;
+    }
     if (answer.kind === 'forbidden') {
       for (const { name } of answer.actions) this.#named.add(name);
       return this.#fail(visit, event);

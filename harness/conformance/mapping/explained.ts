@@ -67,6 +67,11 @@ export interface Forbidden {
 
 export type Explained = Stutter | Allowed | Forbidden;
 
+/** Why a run is `unknown` if the search for the actions of one of its steps was cut. */
+export function cutReason(time: number): string {
+  return `the search for the actions of event ${time} reached its limit, so the step may be a longer sequence of actions; give such an event a rule in \`mapByName\``;
+}
+
 /** The actions that the specification has confirmed for a step. */
 export function checkedActions(answer: Explained): Reading {
   if (answer.kind === 'stutter') return answer.checked ?? [];

@@ -53,7 +53,8 @@ export interface ForwardOptions extends WalkOptions {
 
 export function walkForward(session: Session, options: ForwardOptions): Forward {
   const checker = new StepChecker(session, options);
-  const walk = walkWorlds(session.scope, session.initial, checker, options);
+  const walked = walkWorlds(session.scope, session.initial, checker, options);
+  const walk = checker.isCut ? { ...walked, complete: false } : walked;
   const { coverage, reached, expanded, explained, wrong, named } = checker;
   return { walk, coverage, reached, expanded, explained, wrong, named };
 }
@@ -69,6 +70,8 @@ class StepChecker implements Visitor {
   readonly expanded = new Set<State>();
   readonly named = new Map<State, Set<string>>();
   explained = 0;
+  /** Whether the search for the actions of some step was cut, which leaves that step unchecked. */
+  isCut = false;
   wrong: Forward['wrong'];
   /** The states within the constraints, however they were reached. */
   readonly #within = new Set<State>();
@@ -131,6 +134,10 @@ class StepChecker implements Visitor {
     if (target === undefined) return this.#fail(from, step.event);
     const answer = guarded(() => this.#session.explainsBetween(step, source, target));
     if (answer === undefined) return this.#fail(from, step.event);
+    if (answer.kind === 'forbidden' && answer.isCut) {
+      this.isCut = true;
+      return 'turn back';
+    }
     if (answer.kind === 'forbidden') {
       for (const { name } of answer.actions) this.#note(source, name);
       return this.#fail(from, step.event);

@@ -1,7 +1,11 @@
 /** A model without a mapping: variables are the nodes' fields, and actions are inferred. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { refine } from '../../../../harness/conformance/checks/refine.ts';
-import { replay, replayEvents } from '../../../../harness/conformance/checks/replay.ts';
+import {
+  checkRecorded,
+  replay,
+  replayEvents,
+} from '../../../../harness/conformance/checks/replay.ts';
 import { mapByName } from '../../../../harness/conformance/model/by-name.ts';
 import { defineModel } from '../../../../harness/conformance/model/define-model.ts';
 import type { Mapping } from '../../../../harness/conformance/model/mapping.ts';
@@ -249,16 +253,44 @@ Next == (\E v \in Voter : Vote(v)) \/ \E n \in 1..8 : Seat(n)`,
     expect(failureOf({ mapping }, [{ type: 'crash', node: 'v1' }], spec)).toBeUndefined();
   });
 
-  it('that a limit of the search may have hidden are mentioned in the refusal', () => {
+  it('may change a variable several times and then restore it', () => {
     const detour = String.raw`Pass == /\ winner' = CASE winner = None -> "a" [] winner = "a" -> "b" [] OTHER -> "c"
         /\ UNCHANGED <<voted, ballots, messages>>
 Take == winner = "c" /\ winner' = None /\ ballots' = {CHOOSE v \in Voter : voted[v]} /\ UNCHANGED <<voted, messages>>
 Next == Pass \/ Take \/ \E v \in Voter : Vote(v)`;
     const events = [votes('v1'), arrives('v1')];
-    expect(failureOf({}, events, specOf([/Next == .*/g, detour]))?.story).toMatch(
-      /limit.* a rule/s,
+    expect(failureOf({}, events, specOf([/Next == .*/g, detour]))).toBeUndefined();
+  });
+
+  const withSeats = (actions: string, count: number) => {
+    const spec = specOf(
+      ['winner, messages\nBallot', 'winner, messages, seats\nBallot'],
+      ['CONSTANTS', 'EXTENDS Integers\nCONSTANTS'],
+      ['Init ==', 'Init == seats = 0 /\\'],
+      [/Next == .*/g, 'Next == Seat'],
+      [
+        'Restart ==',
+        `Seat == ${actions} /\\ UNCHANGED <<voted, ballots, winner, messages>>\nRestart ==`,
+      ],
     );
-    expect(failureOf({ quorum: 1 }, events)?.story).not.toMatch(/limit/);
+    const seats = ({ nodes }: World) => (nodes.get('v1')?.crashes ? count : 0);
+    const model = modelOf({ mapping: mapByName({ variables: { seats } }) });
+    return checkRecorded(model, spec, [{ type: 'crash', node: 'v1' }]);
+  };
+
+  it('may be many, and may wrap a counter around', () => {
+    expect(withSeats(`seats' = seats + 1`, 300)).toEqual({});
+    expect(withSeats(`seats' = (IF seats = 20 THEN 0 - 5 ELSE seats + 1)`, -5)).toEqual({});
+  });
+
+  it('are refused if they can only move further beyond the new value', () => {
+    expect(withSeats(`seats' = seats + 2`, 7).failure?.kind).toBe('step');
+  });
+
+  it('are unknown, and no violation, if their search is cut', () => {
+    const { failure, unjudged } = withSeats(`seats' = seats + 1`, 5000);
+    expect(failure).toBeUndefined();
+    expect(unjudged).toMatch(/reached its limit/);
   });
 
   it('are held to a rule where the model has one', () => {

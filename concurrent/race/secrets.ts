@@ -4,16 +4,44 @@ const secretName =
 /** A shorter secret, such as `1`, would hide unrelated text. */
 const secretLengthMin = 4;
 /** Long runs of letters and digits: keys, digests, UUIDs and the parts of a JWT. */
-const randomText = /[\w+/=-]{20,}/g;
+const randomText = /[\w+/=-]{20}[\w+/=-]*/g;
+/** The password of a URL, which may itself contain `@` or `/`. */
+const urlPassword = /(:\/\/[^:/@\s]*:)\S{0,999}@/g;
+/** A parameter of a URL or a connection string, a header, or a field of JSON inside a text. */
+const nameAndSign = /(?<![\w-])([\w-]+)\\?["']?(?:=|: ?)/g;
+const valueAfterSign =
+  /"(?:[^"\\]|\\.){0,999}"|'[^']*'|[{[].*|(?:Bearer |Basic |Token )?[^\s&;,}]+/sy;
+/** An uncaught error of a driver repeats the server's message, which may quote a stored value. */
+const quotedByServer =
+  /(?<=Duplicate entry ).*(?= for key)|(?<=dup key: ).*|(?<=(?:syntax for|value for|literal|value)[\w ]{0,40}: )["'].*/gs;
 
 export const isSecretName = (name: string): boolean => secretName.test(name);
 
+export const withoutUrlPassword = (text: string): string => text.replace(urlPassword, '$1***@');
+
+function withoutNamedValues(text: string): string {
+  let result = '';
+  let end = 0;
+  for (const { 0: head, 1: name, index } of text.matchAll(nameAndSign)) {
+    const start = index + head.length;
+    valueAfterSign.lastIndex = start;
+    const isSecret = isSecretName(name!) && !name!.endsWith('Error');
+    if (index < end || !isSecret || !valueAfterSign.test(text)) continue;
+    result += `${text.slice(end, start)}***`;
+    end = valueAfterSign.lastIndex;
+  }
+  return result + text.slice(end);
+}
+
 export function redact(text: string, secrets: readonly string[]): string {
-  return secrets
+  const withoutKnown = secrets
     .filter(({ length }) => length >= secretLengthMin)
     .sort((one, other) => other.length - one.length)
-    .reduce((rest, secret) => rest.replaceAll(secret, '***'), text)
-    .replace(randomText, (run) => (/\d|([A-Z].*){6}/.test(run) ? '***' : run));
+    .reduce((rest, secret) => rest.replaceAll(secret, '***'), withoutUrlPassword(text));
+  return withoutNamedValues(withoutKnown.replace(quotedByServer, '***')).replace(
+    randomText,
+    (run) => (/\d/.test(run) || run.replace(/[^A-Z]/g, '').length >= 6 ? '***' : run),
+  );
 }
 
 /** A row, without the values of columns that are named like secrets, and without these secrets. */
@@ -23,6 +51,9 @@ export function redactRow(value: unknown, secrets: readonly string[], name = '')
   if (Array.isArray(value)) return value.map((part) => redactRow(part, secrets));
   if (typeof value !== 'object') return typeof value === 'string' ? redact(value, secrets) : value;
   return Object.fromEntries(
-    Object.entries(value).map(([key, part]) => [key, redactRow(part, secrets, key)]),
+    Object.entries(value).map(([key, part]) => [
+      withoutUrlPassword(key),
+      redactRow(part, secrets, key),
+    ]),
   );
 }

@@ -1,5 +1,5 @@
 /** The options of `lockstep race`, and the commands that a report offers. */
-import { isSecretName, redact } from '../../concurrent/race/secrets.ts';
+import { isSecretName, redact, withoutUrlPassword } from '../../concurrent/race/secrets.ts';
 import { command } from '../command/output.ts';
 
 export interface RaceOptions {
@@ -21,11 +21,10 @@ function takesSecret(flag: string, value: string): boolean {
 /** A password in a URL, and the value of a flag or a variable that is named like a secret. */
 function withoutSecrets(word: string, at: number, words: readonly string[]): string {
   if (takesSecret(words[at - 1] ?? '', word)) return '***';
-  return word
+  return withoutUrlPassword(word)
     .replace(/(?<=(?:^|\s)(--?[\w-]+)\s+)('[^']*'|"[^"]*"|\S+)/g, (value, flag) =>
       takesSecret(flag, value) ? '***' : value,
     )
-    .replace(/(:\/\/[^:/@\s]*:)\S*@/g, '$1***@')
     .replace(
       /([\w-]+)(=|: )((?:Bearer |Basic |Token )?[^\s&'"=]+)(?![^\s&]*=\w)/g,
       (all, name, sign) => (isSecretName(name) ? `${name}${sign}***` : all),

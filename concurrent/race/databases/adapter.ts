@@ -84,15 +84,15 @@ export interface Adapter<State extends Saved = Saved> {
    */
   restore(state: State, marksSequences?: boolean): Promise<void>;
   /**
-   * After the last `restore`, on a server that reuses the places of deleted rows: stores the rows
-   * in their former order, with no gaps, which a query without `ORDER BY` would show.
+   * After the last `restore`: removes the traces that the rows do not show. One such trace is the
+   * order in which the rows are stored, which a query without `ORDER BY` would show.
    */
   reorder?(state: State): Promise<void>;
   /**
    * After the last `restore` of a rehearsed state: throws a Refusal that names the table unless the
    * server's checksums of rows, sequences and triggers are what they were.
    */
-  verify?(state: State): Promise<void>;
+  verify(state: State): Promise<void>;
   /** Closes Lockstep's connection, so that the suite may drop the database. */
   release(): Promise<void>;
 }

@@ -1,7 +1,12 @@
 /** The adapter for MongoDB. */
+
+import { type Checksums, lasting, requireSame } from '../../services/databases/checksums.ts';
 import { openMongo } from '../../services/databases/mongodb.ts';
 import { MongoAdmin } from '../../services/databases/mongodb-admin.ts';
 import {
+  checksumsOf,
+  dropNewCollections,
+  reasonOf,
   rehearseDocuments,
   restoreDocuments,
   type SavedDocuments,
@@ -27,6 +32,18 @@ function mayWrite({ name, body }: Message): boolean {
   return !onlyReads.test(name) || ($out ?? $merge) !== undefined;
 }
 
+/** The open cursors that wait for changes, with the connection that has used each last. */
+type Tails = Map<unknown, { readonly namespace: string; wire: Wire }>;
+
+/** The databases that each statement names. */
+const named = new WeakMap<Statement, readonly string[]>();
+
+/** A stream of `admin` has the changes of all databases, and so has the log in `local`. */
+function streamAmong(namespaces: readonly string[], database: string): string | undefined {
+  const found = namespaces.find((one) => [database, 'admin', 'local'].includes(one.split('.')[0]!));
+  return found && `a change stream or tailable cursor on ${found.replace(/\.\$cmd.*/, '')}`;
+}
+
 class MongoWire implements Wire {
   id = 0;
   isOpaque = false;
@@ -35,14 +52,14 @@ class MongoWire implements Wire {
   readonly #transactions: Set<string>;
   readonly #messages = new WeakMap<Statement, Message>();
   readonly #owed = new Set<number>();
-  /** The open cursors that wait for changes. */
-  readonly #tailing: Set<unknown>;
-  readonly #opensTail = new Set<number>();
+  readonly #tailing: Tails;
+  /** The messages that open or continue such a cursor, with its id if that is known. */
+  readonly #usesTail = new Map<number, unknown>();
   readonly #fromClient = new Backlog();
   readonly #fromServer = new Backlog();
   #session = '';
 
-  constructor(transactions: Set<string>, tailing: Set<unknown>) {
+  constructor(transactions: Set<string>, tailing: Tails) {
     this.#transactions = transactions;
     this.#tailing = tailing;
   }
@@ -67,6 +84,7 @@ class MongoWire implements Wire {
         database: isStatement ? databasesOf(message).findLast((name) => name !== '*') : undefined,
       };
       this.#messages.set(statement, message);
+      if (statement.mayWrite) named.set(statement, databasesOf(message));
       return statement;
     });
   }
@@ -75,7 +93,7 @@ class MongoWire implements Wire {
     const message = this.#messages.get(statement)!;
     const { id, body, hasMoreToCome } = message;
     if (!hasMoreToCome && !this.#waitsOnPurpose(message)) this.#owed.add(id);
-    if (body.tailable || listOf(body.pipeline)[0]?.$changeStream) this.#opensTail.add(id);
+    this.#followTail(message);
     this.#session = JSON.stringify(body.lsid) ?? '';
     if (body.autocommit === false && !endsTransaction(message))
       this.#transactions.add(this.#session);
@@ -88,7 +106,7 @@ class MongoWire implements Wire {
     for (const reply of messagesOf(this.#fromServer)) {
       const { connectionId, cursor } = reply.body;
       if (typeof connectionId === 'number') this.id = connectionId;
-      if (this.#opensTail.delete(reply.responseTo)) this.#tailing.add(Object(cursor).id);
+      if (this.#usesTail.has(reply.responseTo)) this.#noteTail(reply.responseTo, Object(cursor));
       if (!this.#owed.delete(reply.responseTo)) continue;
       // The message of an error may quote a value.
       const { error, count } = outcomeOf(reply);
@@ -97,6 +115,31 @@ class MongoWire implements Wire {
         : counted(count);
     }
     return bytes;
+  }
+
+  changeStream(database: string): string | undefined {
+    const tails = [...this.#tailing.values()].filter(({ wire }) => wire === this);
+    return streamAmong(
+      tails.map(({ namespace }) => namespace),
+      database,
+    );
+  }
+
+  #followTail({ id, name, body }: Message): void {
+    const continued = this.#tailing.get(body.getMore);
+    if (continued !== undefined) continued.wire = this;
+    if (continued || body.tailable || listOf(body.pipeline)[0]?.$changeStream)
+      this.#usesTail.set(id, body.getMore);
+    if (name === 'killCursors')
+      for (const cursor of [body.cursors].flat()) this.#tailing.delete(cursor);
+  }
+
+  /** A cursor has ended if the answer is an error, or gives it the id 0. */
+  #noteTail(messageId: number, { id, ns }: { id?: unknown; ns?: string }): void {
+    const known = this.#usesTail.get(messageId);
+    this.#usesTail.delete(messageId);
+    if (!id) this.#tailing.delete(known);
+    else if (known === undefined) this.#tailing.set(id, { namespace: String(ns), wire: this });
   }
 
   /** A driver's monitor, or a change stream. */
@@ -108,13 +151,10 @@ class MongoWire implements Wire {
 export function mongoAdapter(url: string): Adapter<SavedDocuments> {
   const admin = new MongoAdmin(url);
   const transactions = new Set<string>();
-  const tailing = new Set<unknown>();
-  const refuse = (error: Error): Promise<never> =>
-    Promise.reject(
-      error instanceof Refusal
-        ? error
-        : new Refusal(`MongoDB says: ${error.message.replace(/ dup key: .*/s, '')}`),
-    );
+  const tailing: Tails = new Map();
+  const rehearsed = new Set<string>();
+  const checksums = new WeakMap<SavedDocuments, Checksums>();
+  const refuse = (error: Error): Promise<never> => Promise.reject(new Refusal(reasonOf(error)));
   return {
     name: 'MongoDB',
     address: admin.address,
@@ -125,8 +165,22 @@ export function mongoAdapter(url: string): Adapter<SavedDocuments> {
     clientPorts: async () => [],
     areWaiting: (ids) => admin.areWaiting(ids),
     save: () => saveDocuments(admin).catch(refuse),
-    rehearse: () => rehearseDocuments(admin).catch(refuse),
+    namedDatabases: (statement) => named.get(statement)?.filter((name) => name !== '*') ?? [],
+    lastingEffect(before, { definitions }) {
+      const [name] =
+        [...before.definitions].find(([key, old]) => definitions.get(key) !== old) ?? [];
+      return lasting(name && `the definition of ${name}`);
+    },
+    changeStream: async () =>
+      streamAmong(await admin.tailedNamespaces().catch(refuse), admin.database),
+    async rehearse(state) {
+      await rehearseDocuments(admin, state, rehearsed).catch(refuse);
+      checksums.set(state, await checksumsOf(admin).catch(refuse));
+    },
     restore: (state) => restoreDocuments(admin, state).catch(refuse),
+    reorder: (state) => dropNewCollections(admin, state),
+    verify: async (state) =>
+      requireSame(checksums.get(state)!, await checksumsOf(admin).catch(refuse)),
     release: () => admin.close(),
   };
 }

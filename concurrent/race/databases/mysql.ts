@@ -1,14 +1,36 @@
 /** The adapter for MySQL and MariaDB. */
+
+import { mysqlErrorText } from '../../services/databases/error-text.ts';
 import { openMysql } from '../../services/databases/mysql.ts';
+import { linkedDatabases, readCatalogue } from '../../services/databases/mysql-catalogue.ts';
 import { type Command, MysqlProtocol } from '../../services/databases/mysql-protocol.ts';
-import { MysqlRows, type SavedRows } from '../../services/databases/mysql-rows.ts';
-import { keywordsOf, withoutValues } from '../../services/databases/mysql-text.ts';
+import {
+  lastingEffect,
+  MysqlRows,
+  reasonOf,
+  type SavedRows,
+} from '../../services/databases/mysql-rows.ts';
+import {
+  type Catalogue,
+  keywordsOf,
+  namedDatabases,
+  withoutValues,
+} from '../../services/databases/mysql-text.ts';
 import { Backlog, Refusal } from '../../services/databases/server.ts';
 import type { Adapter, Statement, Wire } from './adapter.ts';
 
 /** A write that names the database of its table, which need not be that of the connection. */
 const qualifiedTarget =
   /^\s*(?:update|insert|replace|delete)(?:\s+(?:ignore|into|from))*\s+`?([\w$-]+)`?\./i;
+
+/** A later statement of the same request may write to the connection's database. */
+function targetOf(sql: string): string | undefined {
+  const [, target] = qualifiedTarget.exec(sql) ?? [];
+  return target === undefined || /; [^;]/.test(keywordsOf(sql)) ? undefined : target;
+}
+
+/** The SQL of each statement that may write, with its quoted names. */
+const sources = new WeakMap<Statement, string>();
 
 const noSuchDatabase = 1049;
 /** A query may write through a stored function, so only the usual built-in ones are trusted. */
@@ -44,11 +66,9 @@ class MysqlWire implements Wire {
     return this.#protocol.opacity !== undefined;
   }
 
-  /** An error may quote a value. */
   get result(): string {
     const { error, count } = this.#protocol.answer;
-    if (error !== undefined)
-      return `error: ${error.message.replace(/['"`].*(?= for key )|['"`].*/s, (text, at, all) => (at + text.length < all.length ? '?' : '...'))}`;
+    if (error !== undefined) return `error: ${mysqlErrorText(error.code, error.message)}`;
     return count === undefined ? '' : `${count} row${count === 1 ? '' : 's'}`;
   }
 
@@ -63,9 +83,10 @@ class MysqlWire implements Wire {
         bytes: command.bytes,
         text: sql && withoutValues(sql),
         mayWrite: sql !== undefined && mayWrite(sql),
-        database: qualifiedTarget.exec(sql ?? '')?.[1] ?? command.database,
+        database: targetOf(sql ?? '') ?? command.database,
       };
       this.#commands.set(statement, command);
+      if (statement.mayWrite) sources.set(statement, sql!);
       return statement;
     });
   }
@@ -84,10 +105,23 @@ class MysqlWire implements Wire {
 export function mysqlAdapter(url: string): Adapter<SavedRows> {
   const rows = new MysqlRows(url);
   const { admin } = rows;
-  const refuse = (error: Error): Promise<never> =>
-    Promise.reject(error instanceof Refusal ? error : new Refusal(`MySQL says: ${error.message}`));
+  const refuse = (error: Error): Promise<never> => Promise.reject(new Refusal(reasonOf(error)));
+  let catalogue: Catalogue = new Map();
+  let hasNewCatalogue = false;
+  const save = async (): Promise<SavedRows> => {
+    if (!hasNewCatalogue) catalogue = await readCatalogue(admin, true);
+    hasNewCatalogue = true;
+    return rows.save();
+  };
+  const rehearse = async (state: SavedRows): Promise<void> => {
+    const [linked] = await linkedDatabases(admin, true);
+    if (linked !== undefined)
+      throw new Refusal(`a view, a trigger or a routine may write to the database ${linked}`);
+    await rows.rehearse(state);
+  };
   const release = (): Promise<void> => {
     rows.forgetSchema();
+    hasNewCatalogue = false;
     return admin.close();
   };
   return {
@@ -105,8 +139,11 @@ export function mysqlAdapter(url: string): Adapter<SavedRows> {
         ),
     clientPorts: () => admin.clientPorts(),
     areWaiting: (ids) => admin.areWaiting(ids),
-    save: () => rows.save().catch(refuse),
-    rehearse: () => rows.rehearse().catch(refuse),
+    save: () => save().catch(refuse),
+    namedDatabases: (statement) => namedDatabases(sources.get(statement) ?? '', catalogue),
+    lastingEffect,
+    rehearse: (state) => rehearse(state).catch(refuse),
+    verify: (state) => rows.verify(state).catch(refuse),
     restore: (state, marksSequences) => rows.restore(state, marksSequences).catch(refuse),
     release,
   };

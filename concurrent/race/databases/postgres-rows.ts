@@ -5,11 +5,17 @@
  */
 import type { Client } from 'pg';
 import { sequenceMark } from '../../oracles/generated.ts';
-import { parseRow, tablesQuery } from '../../services/databases/postgres-tables.ts';
-import { Refusal } from '../../services/databases/server.ts';
+import {
+  type Checksums,
+  differing,
+  lasting,
+  requireSame,
+} from '../../services/databases/checksums.ts';
+import { postgresErrorText } from '../../services/databases/error-text.ts';
+import { parseRow } from '../../services/databases/postgres-tables.ts';
+import { Refusal, savedRowsMax } from '../../services/databases/server.ts';
 import type { Saved } from './adapter.ts';
-
-const rowsMax = 100_000;
+import { digestQuery, readSchema, type Schema } from './postgres-schema.ts';
 
 interface Content {
   readonly digest: string;
@@ -29,33 +35,34 @@ export interface PostgresState extends Saved {
   readonly sequences: readonly Sequence[];
   /** For each table, a digest of where its rows are stored. */
   readonly layouts: ReadonlyMap<string, string>;
+  readonly schema: Schema;
 }
 
-interface Schema {
-  readonly tables: readonly { name: string; isReadable: boolean; columns: string | null }[];
-  /** `other` must be rewritten with `name`: it refers to it, or they are parent and partition. */
-  readonly ties: readonly { name: string; other: string }[];
-  readonly triggers: readonly { name: string; disable: string; enable: string }[];
-  readonly sequences: readonly { name: string; isMarkable: boolean }[];
+const positionOf = ({ value, isCalled }: Sequence): string => `${value} ${isCalled}`;
+
+function checksumsOf({ contents, sequences, schema }: PostgresState): Checksums {
+  return new Map([
+    ...[...contents].map(([name, { digest }]) => [`the rows of ${name}`, digest] as const),
+    ...sequences.map((one) => [`the sequence ${one.name}`, positionOf(one)] as const),
+    ...schema.fixed,
+  ]);
 }
 
-const schemaQuery = `select t.*, (select string_agg(quote_ident(attname), ', ' order by attnum) from pg_attribute
-    where attrelid = t.name::regclass and attnum > 0 and not attisdropped and attgenerated = '') as columns
-  from (${tablesQuery}) t;
-  select a::regclass::text as name, b::regclass::text as other from (
-    select confrelid, conrelid from pg_constraint where contype = 'f'
-    union select inhrelid, inhparent from pg_inherits union select inhparent, inhrelid from pg_inherits) ties (a, b);
-  select tgrelid::regclass::text as name, format('alter table only %s disable trigger %I', tgrelid::regclass, tgname) as disable,
-    format('alter table only %s enable %s trigger %I', tgrelid::regclass, case tgenabled when 'A' then 'always' end, tgname) as enable
-  from pg_trigger where (not tgisinternal or tgconstraint = 0) and tgenabled in ('O', 'A');
-  select format('%I.%I', schemaname, sequencename) as name, ${sequenceMark} between min_value and max_value as "isMarkable",
-    cache_size > 1 as "isCached"
-  from pg_sequences where schemaname !~ '^pg_' and (schemaname, sequencename) not in (select nspname, relname
-    from pg_class c, pg_namespace n, pg_depend where n.oid = relnamespace and objid = c.oid and deptype = 'e')`;
+export function lastingEffect(before: PostgresState, after: PostgresState): string | undefined {
+  const changed = differing(checksumsOf(before), checksumsOf(after));
+  const cached = after.schema.sequences.find(
+    ({ name, isCached, tables }) =>
+      isCached &&
+      (changed.includes(`the sequence ${name}`) ||
+        tables.some((table) => changed.includes(`the rows of ${table}`))),
+  );
+  if (cached !== undefined)
+    return `it may use the sequence ${cached.name}, whose cache cannot be put back. Give it CACHE 1`;
+  return lasting(differing(before.schema.fixed, after.schema.fixed)[0]);
+}
 
-const digestOf = (table: string): string =>
-  `select count(*) || ' ' || coalesce(sum(hash), 0) as digest, sum(hashtextextended(place::text, hash)) as layout
-    from (select hashtextextended((t.*)::text, 0), t.ctid from only ${table} t limit ${rowsMax + 1}) t (hash, place)`;
+export const reasonOf = (error: Error): string =>
+  error instanceof Refusal ? error.message : `PostgreSQL says: ${postgresErrorText(error)}`;
 
 export class PostgresRows {
   readonly #admin: Client;
@@ -69,37 +76,21 @@ export class PostgresRows {
   }
 
   static async open(admin: Client): Promise<PostgresRows> {
-    const [tables, ties, triggers, sequences] = [await admin.query(schemaQuery)].flat();
-    const hidden = tables!.rows.find(({ isReadable }) => !isReadable);
-    if (hidden !== undefined)
-      throw new Refusal(`the database's user may not read all rows of ${hidden.name}`);
-    // A session would keep the numbers that it has drawn ahead, and hand them out a second time.
-    const cached = sequences!.rows.find(({ isCached }) => isCached);
-    if (cached !== undefined) throw new Refusal(`the sequence ${cached.name} has a cache`);
-    const schema: Schema = {
-      tables: tables!.rows,
-      ties: ties!.rows,
-      triggers: triggers!.rows,
-      sequences: sequences!.rows,
-    };
-    return new PostgresRows(admin, schema);
+    return new PostgresRows(admin, await readSchema(admin));
   }
 
   save(): Promise<PostgresState> {
     return this.#transaction('begin isolation level repeatable read', 'commit', async () => {
       const { digests, layouts } = await this.#digests();
       const total = [...digests.values()].reduce((sum, one) => sum + Number.parseInt(one, 10), 0);
-      if (total > rowsMax) throw new Refusal('the database has more than 100,000 rows');
+      if (total > savedRowsMax) throw new Refusal('the database has more than 100,000 rows');
       const changed = [...digests].filter(([name, one]) => this.#known.get(name)?.digest !== one);
       const results = await this.#all([
         ...changed.map(
           ([name]) =>
             `select (t.*)::text as record, to_jsonb(t.*)::text as json from only ${name} t`,
         ),
-        ...this.#schema.sequences.map(
-          ({ name }) =>
-            `select ${this.#admin.escapeLiteral(name)} as name, last_value::text as value, is_called as "isCalled" from ${name}`,
-        ),
+        ...this.#sequenceQueries(),
       ]);
       for (const [name, digest] of changed) {
         const all = results.shift()!;
@@ -111,14 +102,28 @@ export class PostgresRows {
         contents: new Map(this.#known),
         layouts,
         sequences: results.flat() as unknown as Sequence[],
+        schema: this.#schema,
       };
     });
   }
 
+  /** Rewrites all tables in a transaction that is rolled back. */
   async rehearse(state: PostgresState): Promise<void> {
-    await this.#transaction('begin', 'rollback', () =>
-      this.#rewrite(state, [...state.contents.keys()]),
-    );
+    const names = [...state.contents.keys()];
+    const attempt = (tables: readonly string[]): Promise<void> =>
+      this.#transaction('begin', 'rollback', async () => {
+        await this.#rewrite(state, tables);
+        requireSame(state.schema.fixed, (await readSchema(this.#admin)).fixed);
+      });
+    await attempt(names).catch(async (error) => {
+      // The server seldom names the table, so each is tried with as few others as possible.
+      const size = (name: string): number => this.#withTied([name]).size;
+      for (const name of names.sort((one, other) => size(one) - size(other)))
+        await attempt([name]).catch((cause) => {
+          throw new Refusal(`the rows of ${name} could not be put back: ${reasonOf(cause)}`);
+        });
+      throw error;
+    });
     await this.#setSequences(state, false);
   }
 
@@ -130,8 +135,9 @@ export class PostgresRows {
   }
 
   /** `delete` leaves gaps, into which later rows go. `truncate` does not, but is slower. */
-  reorder(state: PostgresState): Promise<void> {
-    return this.#transaction('begin', 'commit', async () => {
+  async reorder(state: PostgresState): Promise<void> {
+    await this.#resetCachedSequences(state);
+    await this.#transaction('begin', 'commit', async () => {
       const { layouts } = await this.#digests();
       const moved = [...layouts].filter(([name, layout]) => state.layouts.get(name) !== layout);
       await this.#rewrite(
@@ -142,62 +148,99 @@ export class PostgresRows {
     });
   }
 
+  /** Call it on a new reader, which has read the schema anew. */
+  async verify(state: PostgresState): Promise<void> {
+    // A table with an unchanged digest is not read again.
+    for (const { name } of this.#schema.tables)
+      if (state.contents.has(name)) this.#known.set(name, state.contents.get(name)!);
+    requireSame(checksumsOf(state), checksumsOf(await this.save()));
+  }
+
+  #withTied(tables: readonly string[]): ReadonlySet<string> {
+    const names = new Set(tables);
+    for (const table of names)
+      for (const { name, other } of this.#schema.ties) if (name === table) names.add(other);
+    return names;
+  }
+
   async #rewrite(
     state: PostgresState,
     changed: readonly string[],
     truncates = false,
   ): Promise<void> {
     if (changed.length === 0) return;
-    const names = new Set(changed);
-    for (const table of names)
-      for (const { name, other } of this.#schema.ties) if (name === table) names.add(other);
+    const names = this.#withTied(changed);
     const tables = this.#schema.tables.filter(({ name }) => names.has(name));
-    const triggers = this.#schema.triggers.filter(({ name }) => names.has(name));
+    const obstacles = this.#schema.obstacles.filter(({ name }) => names.has(name));
     const together = (statements: readonly string[]): string[] =>
       statements.length === 0
         ? []
         : [`with ${statements.map((one, at) => `lockstep${at} as (${one})`).join(', ')} select`];
-    const inserts = tables.flatMap(({ name, columns }) => {
+    const inserts = tables.flatMap(({ name, type, columns }) => {
       const { records = [] } = state.contents.get(name) ?? {};
       if (records.length === 0) return [];
       const values = records.map((record) => this.#admin.escapeLiteral(record)).join(',');
       return `insert into ${name} ${columns ? `(${columns})` : ''} overriding system value
-        select ${columns ?? ''} from unnest(array[${values}]::${name}[])`;
+        select ${columns ?? ''} from unnest(array[${values}]::${type}[])`;
     });
     await this.#all([
       'set constraints all immediate',
-      ...triggers.map(({ disable }) => disable),
+      ...obstacles.map(({ disable }) => disable),
       ...(truncates
         ? [`truncate ${tables.map(({ name }) => `only ${name}`).join(', ')}`]
         : together(tables.map(({ name }) => `delete from only ${name}`))),
       ...together(inserts),
-      ...triggers.map(({ enable }) => enable),
+      ...obstacles.map(({ enable }) => enable),
     ]);
     const [wrong] = await this.#differing(state);
-    if (wrong !== undefined) throw new Refusal(`the rows of ${wrong} cannot be put back exactly`);
+    if (wrong !== undefined) throw new Refusal(`the checksum of ${wrong} differs after a restore`);
+  }
+
+  #sequenceQueries(): readonly string[] {
+    return this.#schema.sequences.map(
+      ({ name }) =>
+        `select ${this.#admin.escapeLiteral(name)} as name, last_value::text as value, is_called as "isCalled" from ${name}`,
+    );
+  }
+
+  #setval({ name, value, isCalled }: Sequence): string {
+    return `select setval(${this.#admin.escapeLiteral(name)}, ${value}, ${isCalled})`;
   }
 
   async #setSequences({ sequences }: PostgresState, marks: boolean): Promise<void> {
-    const markable = this.#schema.sequences.filter(({ isMarkable }) => marks && isMarkable);
     await this.#all(
-      sequences.map(({ name, value, isCalled }) => {
-        const next = markable.some((one) => one.name === name) ? sequenceMark : value;
-        return `select setval(${this.#admin.escapeLiteral(name)}, ${next}, ${isCalled})`;
+      sequences.flatMap((sequence) => {
+        const definition = this.#schema.sequences.find(({ name }) => name === sequence.name);
+        if (definition === undefined || definition.isCached) return [];
+        const value = marks && definition.isMarkable ? String(sequenceMark) : sequence.value;
+        return this.#setval({ ...sequence, value });
       }),
     );
   }
 
+  /** RESTART empties the sessions' caches, whose numbers would otherwise be handed out twice. */
+  async #resetCachedSequences({ sequences }: PostgresState): Promise<void> {
+    if (!this.#schema.sequences.some(({ isCached }) => isCached)) return;
+    const current = (await this.#all(this.#sequenceQueries())).flat() as unknown as Sequence[];
+    const moved = sequences.filter((saved) =>
+      current.some((one) => one.name === saved.name && positionOf(one) !== positionOf(saved)),
+    );
+    await this.#all(
+      moved.flatMap((one) => [`alter sequence ${one.name} restart`, this.#setval(one)]),
+    );
+  }
+
+  /** A table that is newer than the state must be empty. */
   async #differing({ contents }: PostgresState): Promise<readonly string[]> {
     const { digests } = await this.#digests();
-    const isSame =
-      digests.size === contents.size && [...contents.keys()].every((name) => digests.has(name));
-    if (!isSame) throw new Refusal('its tables have changed');
-    return [...digests.keys()].filter((name) => contents.get(name)!.digest !== digests.get(name));
+    return [...digests.keys()].filter(
+      (name) => (contents.get(name)?.digest ?? '0 0') !== digests.get(name),
+    );
   }
 
   async #digests(): Promise<Record<'digests' | 'layouts', ReadonlyMap<string, string>>> {
     const { tables } = this.#schema;
-    const results = await this.#all(tables.map(({ name }) => digestOf(name)));
+    const results = await this.#all(tables.map(({ name }) => digestQuery(name)));
     const column = (key: string): ReadonlyMap<string, string> =>
       new Map(tables.map(({ name }, at) => [name, results[at]![0]![key]!]));
     return { digests: column('digest'), layouts: column('layout') };

@@ -1,6 +1,7 @@
 /**
  * Follows one connection to PostgreSQL. https://www.postgresql.org/docs/current/protocol-flow.html
  */
+import { postgresErrorText } from '../../services/databases/error-text.ts';
 import { mayWrite } from '../../services/databases/postgres-commit.ts';
 import {
   messagesOf,
@@ -121,8 +122,9 @@ export class PostgresWire implements Wire {
     if ('123TnCIs'.includes(type)) this.#answersLeft = Math.max(0, this.#answersLeft - 1);
     if (type === 'E' || type === 'Z') this.#answersLeft = 0;
     if (type === 'E') {
-      const text = stringsOf(message).find((field) => field[0] === 'M');
-      this.result = `error: ${text?.slice(1).replace(/: ".*/s, '')}`;
+      const fields = Object.fromEntries(stringsOf(message).map((one) => [one[0], one.slice(1)]));
+      const error = { message: fields.M ?? '', code: fields.C, routine: fields.R };
+      this.result = `error: ${postgresErrorText(error)}`;
     }
     const count = type === 'C' && / (\d+)$/.exec(stringsOf(message)[0]!)?.[1];
     if (count) this.result = count === '1' ? '1 row' : `${count} rows`;

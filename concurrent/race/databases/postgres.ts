@@ -3,8 +3,9 @@ import type pg from 'pg';
 import { driverModules } from '../../services/databases/drivers.ts';
 import { openPostgres } from '../../services/databases/postgres.ts';
 import { Refusal } from '../../services/databases/server.ts';
+import { mentions } from '../write.ts';
 import type { Adapter } from './adapter.ts';
-import { PostgresRows, type PostgresState } from './postgres-rows.ts';
+import { lastingEffect, PostgresRows, type PostgresState, reasonOf } from './postgres-rows.ts';
 import { PostgresWire } from './postgres-wire.ts';
 
 /**
@@ -16,6 +17,7 @@ const portsQuery = `select coalesce(client_port, 0) as port from pg_stat_activit
   where datname = current_database() and usesysid is not null and coalesce(backend_type, 'client backend') = 'client backend'`;
 const waitingQuery = `select bool_and(cardinality(pg_blocking_pids(id) || pg_safe_snapshot_blocking_pids(id)) > 0) as waits
   from unnest($1::int[]) id`;
+const slotsQuery = 'select slot_name from pg_replication_slots where database = current_database()';
 const noSuchDatabase = '3D000';
 
 export function postgresAdapter(url: string): Adapter<PostgresState> {
@@ -24,6 +26,7 @@ export function postgresAdapter(url: string): Adapter<PostgresState> {
   const { host, port, database = '' } = newClient();
   let connection: Promise<pg.Client> | undefined;
   let reader: Promise<PostgresRows> | undefined;
+  let foreignTables: readonly string[] = [];
   const connect = async (): Promise<pg.Client> => {
     const client = newClient();
     await client.connect();
@@ -31,11 +34,10 @@ export function postgresAdapter(url: string): Adapter<PostgresState> {
     return client;
   };
   const admin = (): Promise<pg.Client> => (connection ??= connect());
-  /** The server's detail may quote a row, so only its message is kept. */
   const withRows = <T>(use: (rows: PostgresRows) => Promise<T>): Promise<T> => {
     reader ??= admin().then(PostgresRows.open);
     return reader.then(use).catch((error) => {
-      throw error instanceof Refusal ? error : new Refusal(`PostgreSQL says: ${error.message}`);
+      throw new Refusal(reasonOf(error));
     });
   };
   const release = async (): Promise<void> => {
@@ -60,10 +62,27 @@ export function postgresAdapter(url: string): Adapter<PostgresState> {
         ),
     clientPorts: async () => (await (await admin()).query(portsQuery)).rows.map((row) => row.port),
     areWaiting: async (ids) => (await (await admin()).query(waitingQuery, [ids])).rows[0].waits,
-    save: () => withRows((rows) => rows.save()),
+    async save() {
+      const state = await withRows((rows) => rows.save());
+      ({ foreignTables } = state.schema);
+      return state;
+    },
+    namedDatabases: ({ text = '' }) => [
+      ...foreignTables.filter((name) => mentions(text, name)).map((name) => `behind ${name}`),
+      ...(/\bdblink\w* ?\(/i.test(text) ? ['behind dblink'] : []),
+    ],
+    lastingEffect,
+    async changeStream() {
+      const [slot] = (await (await admin()).query(slotsQuery)).rows;
+      return slot && `the replication slot ${slot.slot_name}`;
+    },
     rehearse: (state) => withRows((rows) => rows.rehearse(state)),
     restore: (state, marks = false) => withRows((rows) => rows.restore(state, marks)),
     reorder: (state) => withRows((rows) => rows.reorder(state)),
+    verify(state) {
+      reader = undefined;
+      return withRows((rows) => rows.verify(state));
+    },
     release,
   };
 }

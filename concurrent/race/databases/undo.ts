@@ -64,7 +64,7 @@ export async function putBack(adapter: Adapter, state: Saved): Promise<void> {
   const attempt = async (): Promise<void> => {
     await adapter.restore(state);
     await adapter.reorder?.(state).catch(() => {});
-    await adapter.verify?.(state);
+    await adapter.verify(state);
   };
   await attempt().catch(() => adapter.release().then(attempt));
 }

@@ -13,6 +13,11 @@ interface Operation {
   readonly client?: string;
   readonly waitingForLock?: boolean;
   readonly writeConflicts?: number;
+  readonly ns?: string;
+  readonly cursor?: {
+    readonly tailable?: boolean;
+    readonly originatingCommand?: { readonly term?: unknown };
+  };
   readonly clientMetadata?: { readonly driver?: { readonly name?: string } };
 }
 
@@ -75,6 +80,13 @@ export class MongoAdmin {
     return (await this.#operations({ idleConnections: true }))
       .filter((one) => one.client && !isInternal.test(one.clientMetadata?.driver?.name ?? ''))
       .map(({ client }) => Number(/:(\d+)$/.exec(client!)?.[1] ?? 0));
+  }
+
+  /** The namespaces of the open cursors that wait for changes, less those of the replica set. */
+  async tailedNamespaces(): Promise<readonly string[]> {
+    return (await this.#operations({ idleCursors: true }))
+      .filter(({ cursor }) => cursor?.tailable && cursor.originatingCommand?.term === undefined)
+      .map(({ ns = '' }) => ns);
   }
 
   /**

@@ -1,17 +1,24 @@
 /** Saves the documents of a MongoDB database as their bytes, and puts them back. Indexes stay. */
+import { createHash } from 'node:crypto';
 import type { CollectionInfo } from 'mongodb';
 import type { Tables } from '../../oracles/generated.ts';
 import { decode } from './bson.ts';
+import type { Checksums } from './checksums.ts';
+import { mongoErrorText } from './error-text.ts';
 import type { MongoAdmin } from './mongodb-admin.ts';
 import { Refusal, savedRowsMax, tooManyRows } from './server.ts';
 
 export interface SavedDocuments {
   readonly tables: Tables;
   readonly documents: ReadonlyMap<string, readonly Buffer[]>;
+  /** The identity and the options of each collection. */
+  readonly definitions: ReadonlyMap<string, string>;
 }
 
 /** The collection that marks a test's database. */
 export const markName = 'lockstep_disposable';
+/** The collection in which a restore is rehearsed. */
+const scratchName = 'lockstep_rehearsal';
 /** A command has at most 16 MiB, which one document may fill. */
 const insertBytesMax = 1 << 20;
 
@@ -19,7 +26,8 @@ const insertBytesMax = 1 << 20;
 export async function collectionsOf(admin: MongoAdmin): Promise<readonly CollectionInfo[]> {
   const all = await (await admin.db()).listCollections({}, { nameOnly: false }).toArray();
   return all
-    .filter(({ name, type }) => type !== 'view' && name !== markName && !name.startsWith('system.'))
+    .filter(({ name, type }) => type !== 'view' && !name.startsWith('system.'))
+    .filter(({ name }) => name !== markName && name !== scratchName)
     .sort((one, other) => (one.name < other.name ? -1 : 1));
 }
 
@@ -35,13 +43,15 @@ async function read(admin: MongoAdmin, name: string, limit: number): Promise<rea
 export async function saveDocuments(admin: MongoAdmin): Promise<SavedDocuments> {
   const documents = new Map<string, readonly Buffer[]>();
   let left = savedRowsMax;
-  for (const { name } of await collectionsOf(admin)) {
+  const definitions = new Map<string, string>();
+  for (const { name, options, info } of await collectionsOf(admin)) {
+    definitions.set(name, JSON.stringify([info?.uuid, options]));
     documents.set(name, await read(admin, name, left + 1));
     left -= documents.get(name)!.length;
     if (left < 0) throw tooManyRows();
   }
   const tables = Object.fromEntries([...documents].map(([name, all]) => [name, all.map(decode)]));
-  return { tables, documents };
+  return { tables, documents, definitions };
 }
 
 async function write(admin: MongoAdmin, command: object): Promise<void> {
@@ -53,45 +63,111 @@ async function write(admin: MongoAdmin, command: object): Promise<void> {
 const bypassOf = (collection: CollectionInfo | undefined): object =>
   collection?.options?.validator ? { bypassDocumentValidation: true } : {};
 
-/** Throws a Refusal if the user could not restore every collection. */
-export async function rehearseDocuments(admin: MongoAdmin): Promise<void> {
+async function holds(admin: MongoAdmin, name: string, wanted: readonly Buffer[]): Promise<boolean> {
+  const found = await read(admin, name, wanted.length + 1);
+  return found.length === wanted.length && found.every((one, at) => one.equals(wanted[at]!));
+}
+
+/** Replaces the documents, and throws unless the server then returns the same bytes. */
+async function fill(
+  admin: MongoAdmin,
+  name: string,
+  wanted: readonly Buffer[],
+  options: object = {},
+): Promise<void> {
+  const batches: unknown[][] = [];
+  let room = 0;
+  for (const bytes of wanted) {
+    room -= bytes.length;
+    if (room < 0) batches.push([]);
+    if (room < 0) room = insertBytesMax - bytes.length;
+    batches.at(-1)!.push(admin.exact(bytes));
+  }
+  await write(admin, { delete: name, deletes: [{ q: {}, limit: 0 }] });
+  for (const documents of batches) await write(admin, { insert: name, documents, ...options });
+  if (!(await holds(admin, name, wanted)))
+    throw new Refusal('a document has other bytes after it is inserted again');
+}
+
+export const reasonOf = (error: Error): string =>
+  error instanceof Refusal ? error.message : `MongoDB says: ${mongoErrorText(error)}`;
+
+const notPutBack = (name: string, error: Error): Refusal =>
+  new Refusal(
+    `the documents of ${name} could not be put back: ${reasonOf(error)}`,
+    'database-setup',
+  );
+
+async function requirePrivileges(admin: MongoAdmin, collection: CollectionInfo): Promise<void> {
+  const { name, type } = collection;
   const none = { _id: { $in: [] } };
-  for (const collection of await collectionsOf(admin)) {
-    const { name, type } = collection;
-    try {
-      if (type === 'timeseries') throw new Error('it is a time series');
-      await write(admin, { delete: name, deletes: [{ q: none, limit: 0 }] });
-      const updates = [{ q: none, u: {} }];
-      await write(admin, { update: name, updates, ...bypassOf(collection) });
-    } catch (error) {
-      throw new Refusal(
-        `The documents of ${name} could not be put back: ${Object(error).message}.`,
-        'database-setup',
-      );
+  if (type === 'timeseries') throw new Refusal('it is a time series');
+  await write(admin, { delete: name, deletes: [{ q: none, limit: 0 }] });
+  await write(admin, { update: name, updates: [{ q: none, u: {} }], ...bypassOf(collection) });
+}
+
+/**
+ * Throws a Refusal unless the documents of every collection can be inserted into a scratch
+ * collection unchanged. `rehearsed` keeps the digests of the contents that have passed.
+ */
+export async function rehearseDocuments(
+  admin: MongoAdmin,
+  saved: SavedDocuments,
+  rehearsed: Set<string>,
+): Promise<void> {
+  try {
+    for (const collection of await collectionsOf(admin)) {
+      const documents = saved.documents.get(collection.name) ?? [];
+      const digest = createHash('sha256').update(Buffer.concat(documents)).digest('hex');
+      try {
+        await requirePrivileges(admin, collection);
+        if (documents.length > 0 && !rehearsed.has(digest))
+          await fill(admin, scratchName, documents);
+        rehearsed.add(digest);
+      } catch (error) {
+        throw notPutBack(collection.name, error as Error);
+      }
     }
+  } finally {
+    // An older server refuses to drop a collection that does not exist.
+    await (await admin.db()).command({ drop: scratchName }).catch(() => {});
   }
 }
 
 /**
  * A collection that has changed is written anew, because a query without a sort returns its
- * documents in that order.
+ * documents in that order. One failure does not keep the other collections from being restored.
  */
 export async function restoreDocuments(admin: MongoAdmin, saved: SavedDocuments): Promise<void> {
   const collections = new Map((await collectionsOf(admin)).map((one) => [one.name, one]));
+  const failures: Refusal[] = [];
   for (const name of new Set([...collections.keys(), ...saved.documents.keys()])) {
     const wanted = saved.documents.get(name) ?? [];
-    const now = await read(admin, name, wanted.length + 1);
-    if (now.length === wanted.length && now.every((one, at) => one.equals(wanted[at]!))) continue;
-    const batches: unknown[][] = [];
-    let room = 0;
-    for (const bytes of wanted) {
-      room -= bytes.length;
-      if (room < 0) batches.push([]);
-      if (room < 0) room = insertBytesMax - bytes.length;
-      batches.at(-1)!.push(admin.exact(bytes));
-    }
-    await write(admin, { delete: name, deletes: [{ q: {}, limit: 0 }] });
-    for (const documents of batches)
-      await write(admin, { insert: name, documents, ...bypassOf(collections.get(name)) });
+    if (await holds(admin, name, wanted)) continue;
+    await fill(admin, name, wanted, bypassOf(collections.get(name))).catch((error) =>
+      failures.push(notPutBack(name, error)),
+    );
   }
+  if (failures.length > 0) throw failures[0];
+}
+
+/** An insert creates its collection, which a restore only empties. */
+export async function dropNewCollections(admin: MongoAdmin, saved: SavedDocuments): Promise<void> {
+  for (const { name } of await collectionsOf(admin))
+    if (!saved.documents.has(name)) await (await admin.db()).command({ drop: name });
+}
+
+/** Some servers, such as a router, have no `dbHash`. There `fill` alone has compared the bytes. */
+export async function checksumsOf(admin: MongoAdmin): Promise<Checksums> {
+  const db = await admin.db();
+  const collections = await collectionsOf(admin);
+  const names = collections.map(({ name }) => name);
+  const hashes = await db.command({ dbHash: 1, collections: names }).catch(() => undefined);
+  const checksums = new Map<string, string>();
+  for (const { name, options } of collections) {
+    const indexes = (await db.collection(name).indexes()).map((one) => JSON.stringify(one));
+    checksums.set(`the documents of ${name}`, String(hashes?.collections[name]));
+    checksums.set(`the indexes or options of ${name}`, JSON.stringify([indexes.sort(), options]));
+  }
+  return checksums;
 }

@@ -15,6 +15,9 @@ const wakeMillis = 10;
 const lockTimeouts = 'set lock_wait_timeout = 10, innodb_lock_wait_timeout = 10';
 const lockStates = /^(Waiting for .*lock|User lock)$/i;
 
+/** A column that is selected under this name comes as hexadecimal text. */
+export const bytesColumn = 'lockstep_bytes';
+
 export const quoted = (name: string): string => `\`${name.replaceAll('`', '``')}\``;
 
 export class MysqlAdmin {
@@ -92,7 +95,10 @@ export class MysqlAdmin {
       charset: 'utf8mb4_general_ci',
       multipleStatements: true,
       rowsAsArray: true,
-      typeCast: (field) => field.buffer()?.toString() ?? null,
+      typeCast: (field) =>
+        (field.name === bytesColumn
+          ? field.buffer()?.toString('hex').toUpperCase()
+          : field.buffer()?.toString()) ?? null,
     });
     connection.on('error', () => {});
     await connection.query(`${lockTimeouts}; ${this.#setup}`);

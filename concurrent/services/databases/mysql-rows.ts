@@ -1,21 +1,35 @@
-/** Saves the rows and the AUTO_INCREMENT counters of a MySQL database, and puts them back. */
+/**
+ * Saves the rows, counters and sequences of a MySQL database, and puts them back. A table is
+ * rewritten only after a rehearsal has given the checksum of its saved rows.
+ */
 import { sequenceMark, type Tables } from '../../oracles/generated.ts';
+import { type Checksums, differing, lasting, requireSame } from './checksums.ts';
+import { mysqlErrorText } from './error-text.ts';
+import { type Position, positionOf, readSequence, setSequence } from './mariadb-sequences.ts';
 import { MysqlAdmin, quoted, type Rows } from './mysql-admin.ts';
+import { readSchema, type Schema, scratchName, type Table, tableFilter } from './mysql-schema.ts';
+import { tablesOf } from './mysql-tables.ts';
+import { firedTriggers, MysqlTriggers } from './mysql-triggers.ts';
 import {
-  literalOf,
-  plainOf,
-  readSchema,
+  checksumQuery,
+  emptyChecksum,
+  insertsOf,
   selected,
   stringLiteral,
-  type Table,
-  tableFilter,
-} from './mysql-schema.ts';
+} from './mysql-values.ts';
 import { Refusal, savedRowsMax, tooManyRows } from './server.ts';
 
-export interface SavedRows {
+/** What the server reports of a state. The keys are the names of tables and sequences. */
+interface Summary {
+  readonly schema: Schema;
+  readonly checksums: Checksums;
+  readonly counters: ReadonlyMap<string, string>;
+  readonly sequences: ReadonlyMap<string, string>;
+}
+
+export interface SavedRows extends Summary {
   readonly tables: Tables;
   readonly rows: ReadonlyMap<string, Rows>;
-  readonly counters: ReadonlyMap<string, string | null>;
 }
 
 const mode = 'NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES';
@@ -25,172 +39,316 @@ const mode = 'NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES';
 const setup = `set sql_mode = '${mode}', time_zone = '+00:00', foreign_key_checks = 0, autocommit = 1,
   sql_safe_updates = 0 /*!80003 , information_schema_stats_expiry = 0 */;
   set session transaction isolation level read committed`;
-/** Well below the smallest usual `max_allowed_packet`. */
-const insertLengthMax = 1 << 18;
+const snapshot =
+  'set transaction isolation level repeatable read; start transaction with consistent snapshot';
 
-function* insertsOf({ name, columns }: Table, rows: Rows): Generator<string> {
-  const stored = [...columns.entries()].filter(([, { isGenerated }]) => !isGenerated);
-  const head = `insert into ${quoted(name)} (${stored.map(([, one]) => quoted(one.name))}) values `;
-  let values = '';
-  for (const [index, row] of rows.entries()) {
-    values += `,(${stored.map(([at, column]) => literalOf(column, row[at] ?? null))})`;
-    if (values.length < insertLengthMax && index < rows.length - 1) continue;
-    yield head + values.slice(1);
-    values = '';
-  }
-}
+const labelled = (label: string, values: Checksums): [string, string][] =>
+  [...values].map(([name, value]) => [`${label} ${name}`, value]);
 
-/** A generated id cannot be compared, so each row includes the rows that it refers to. */
-function tablesOf(schema: readonly Table[], saved: ReadonlyMap<string, Rows>): Tables {
-  const plain = new Map(
-    schema.map(({ name, columns }) => [
-      name,
-      saved
-        .get(name)!
-        .map((row) =>
-          Object.fromEntries(columns.map((one, at) => [one.name, plainOf(one, row[at] ?? null)])),
-        ),
-    ]),
-  );
-  const withReferences = ({ name, foreignKeys }: Table): readonly object[] => {
-    const rows = plain.get(name)!.map((row) => ({ ...row }));
-    for (const [key, { table, columns }] of foreignKeys) {
-      const keyOf = (row: Record<string, unknown>, side: 0 | 1): string =>
-        JSON.stringify(columns.map((pair) => row[pair[side]]));
-      const others = new Map(plain.get(table)?.map((row) => [keyOf(row, 1), row]));
-      // MySQL lets a constraint have the name of a column.
-      for (const row of rows)
-        row[key in row ? `${key} row` : key] = columns.some(([own]) => row[own] === null)
-          ? null
-          : (others.get(keyOf(row, 0)) ?? null);
-    }
-    return rows;
+const rowsOf = (checksums: Checksums): Checksums => new Map(labelled('the rows of', checksums));
+
+const allChecksums = ({ schema, checksums, counters, sequences }: Summary): Checksums =>
+  new Map([
+    ...rowsOf(checksums),
+    ...labelled('the counter of', counters),
+    ...labelled('the sequence', sequences),
+    ...schema.tables.map(
+      (table) => [`the triggers or columns of ${table.name}`, definitionOf(table)] as const,
+    ),
+  ]);
+
+const definitionOf = ({ columns, triggers }: Table): string => JSON.stringify([columns, triggers]);
+
+/** A table that is newer than a state is empty in that state. */
+const checksumIn = ({ checksums }: Summary, { name }: Table): string =>
+  checksums.get(name) ?? emptyChecksum;
+
+export const reasonOf = (error: Error & { errno?: number }): string =>
+  error instanceof Refusal
+    ? error.message
+    : `MySQL says: ${mysqlErrorText(error.errno, error.message)}`;
+
+const refusing =
+  (what: string) =>
+  (error: Error): never => {
+    throw new Refusal(`${what} could not be put back: ${reasonOf(error)}`, 'database-setup');
   };
-  return Object.fromEntries(schema.map((table) => [table.name, withReferences(table)]));
+
+export function lastingEffect(before: SavedRows, after: SavedRows): string | undefined {
+  const now = new Map(after.schema.tables.map((table) => [table.name, definitionOf(table)]));
+  const altered = before.schema.tables.find((one) => now.get(one.name) !== definitionOf(one));
+  if (altered !== undefined) return lasting(`the definition of ${altered.name}`);
+  const fixed = after.schema.tables.find(
+    (table) => table.obstacle && checksumIn(before, table) !== checksumIn(after, table),
+  );
+  return lasting(fixed && `${fixed.name}, a table with ${fixed.obstacle}`);
 }
 
 export class MysqlRows {
   readonly admin: MysqlAdmin;
-  #schema: readonly Table[] | undefined;
+  readonly #triggers: MysqlTriggers;
+  #schema: Schema | undefined;
+  /** The rows that were read last, under the table's name and checksum. */
+  #known = new Map<string, Rows>();
+  /** For each table, the definition and the checksum of its last successful rehearsal. */
+  readonly #rehearsed = new Map<string, string>();
+  #positions: readonly Position[] = [];
 
   constructor(url: string) {
     this.admin = new MysqlAdmin(url, setup);
+    this.#triggers = new MysqlTriggers(this.admin, mode);
   }
 
   forgetSchema(): void {
     this.#schema = undefined;
+    this.#known.clear();
   }
 
   async save(): Promise<SavedRows> {
-    const rows = await this.#read();
-    return { tables: tablesOf(this.#schema!, rows), rows, counters: await this.#counters() };
+    const { tables } = await this.#readSchema();
+    const rows = new Map<string, Rows>();
+    const known = new Map<string, Rows>();
+    return this.#transaction(snapshot, 'commit', async () => {
+      const summary = await this.#summary();
+      const counts = [...summary.checksums.values()].map((one) => Number.parseInt(one, 10));
+      if (counts.reduce((sum, count) => sum + count, 0) > savedRowsMax) throw tooManyRows();
+      for (const { name, columns } of tables) {
+        const key = `${name} ${summary.checksums.get(name)}`;
+        const query = `select ${columns.map(selected)} from ${quoted(name)}`;
+        known.set(key, this.#known.get(key) ?? (await this.admin.rows(query)));
+        rows.set(name, known.get(key)!);
+      }
+      this.#known = known;
+      return { ...summary, tables: tablesOf(tables, rows), rows };
+    });
   }
 
-  /** Throws a Refusal if the user could not restore every table. */
-  async rehearse(): Promise<void> {
-    for (const { name, columns, triggers } of await this.#tables()) {
-      const foreign = triggers.find(({ isOwn }) => !isOwn);
+  /** Throws a Refusal if the user lacks a privilege that a restore needs. */
+  async requirePrivileges(): Promise<void> {
+    for (const table of (await this.#readSchema()).tables) {
+      const { name, columns } = table;
+      const foreign = firedTriggers(table).find(({ isOwn }) => !isOwn);
       if (foreign !== undefined)
         throw new Refusal(
-          `The trigger ${foreign.name} would fire when rows are put back, and another user has defined it. Connect as that user.`,
+          `the trigger ${foreign.name} of ${name} would fire when rows are put back, and another user has defined it. Connect as that user`,
           'database-setup',
         );
-      const table = quoted(name);
       const column = quoted(columns.find(({ isGenerated }) => !isGenerated)!.name);
       const needs = [
-        `delete from ${table} where false`,
-        `insert into ${table} (${column}) select ${column} from ${table} where false`,
-        ...(columns.some(({ isCounter }) => isCounter) ? [`alter table ${table}`] : []),
+        `delete from ${quoted(name)} where false`,
+        `insert into ${quoted(name)} (${column}) select ${column} from ${quoted(name)} where false`,
+        ...(columns.some(({ isCounter }) => isCounter) ? [`alter table ${quoted(name)}`] : []),
       ];
       // The server checks the privileges of a statement when it prepares it.
       await this.admin
         .all(needs.map((sql) => `prepare rehearsal from ${stringLiteral(sql)}`).join(';'))
-        .catch(({ message }) => {
-          throw new Refusal(
-            `The rows of ${name} could not be put back: ${message}.`,
-            'database-setup',
-          );
-        });
+        .catch(refusing(`the rows of ${name}`));
     }
   }
 
-  /** With `marksSequences`, new ids continue from `sequenceMark`. */
+  /** Throws a Refusal unless this state, the current one, can be put back exactly. */
+  async rehearse(saved: SavedRows): Promise<void> {
+    await this.requirePrivileges();
+    const tables = saved.schema.tables.filter(({ obstacle }) => obstacle === undefined);
+    // A trigger that the user may not see can move a counter, which no rollback undoes.
+    await this.#rehearseTables(tables, saved).finally(() => this.#setCounters(saved, false));
+    const [problem] = await this.findSequences();
+    if (problem !== undefined) throw problem;
+  }
+
+  /** Notes where later restores put the sequences. Returns the reason for each that they cannot. */
+  async findSequences(): Promise<readonly Error[]> {
+    const positions: Position[] = [];
+    const problems: Error[] = [];
+    for (const name of (await this.#readSchema()).sequences)
+      await positionOf(this.admin, name)
+        .catch(refusing(`the sequence ${name}`))
+        .then(
+          (position) => positions.push(position),
+          (error) => problems.push(error),
+        );
+    this.#positions = positions;
+    return problems;
+  }
+
+  /** The triggers must have been rehearsed. With `marksSequences`, ids continue from the mark. */
   async restore(saved: SavedRows, marksSequences = false): Promise<void> {
-    const now = await this.#read();
-    const changed = this.#schema!.filter(
-      ({ name }) => JSON.stringify(now.get(name)) !== JSON.stringify(saved.rows.get(name) ?? []),
-    );
-    if (changed.length > 0) await this.#withoutTriggers(changed, () => this.#write(changed, saved));
+    if (await this.#triggers.createDropped()) this.forgetSchema();
+    let changed = await this.#changed(saved);
+    // A second pass undoes the writes of a trigger that the user may not see.
+    for (let pass = 0; pass < 2 && changed.length > 0; pass++) {
+      await this.#write(
+        changed.filter(({ obstacle }) => obstacle === undefined),
+        saved,
+      );
+      changed = await this.#changed(saved);
+    }
+    await this.setSequences(saved, marksSequences);
+    if (changed.length > 0)
+      throw new Refusal(`the checksum of ${changed[0]!.name} differs after a restore`);
+  }
+
+  /**
+   * Undoes `setSequences` with the mark. A counter cannot go back below the ids in its table, so
+   * the rows go back too. A table that would not come back exactly only loses its marked rows.
+   */
+  async unmark(saved: SavedRows): Promise<void> {
+    const exact: Table[] = [];
+    for (const table of await this.#changed(saved)) {
+      const { name, columns, obstacle } = table;
+      const counter = columns.find(({ isCounter }) => isCounter);
+      const isExact =
+        obstacle === undefined &&
+        (await this.#rehearseTables([table], saved).then(
+          () => true,
+          () => false,
+        ));
+      if (isExact) exact.push(table);
+      else if (counter !== undefined && Number(saved.counters.get(name)) <= sequenceMark)
+        await this.admin.all(
+          `delete from ${quoted(name)} where ${quoted(counter.name)} > ${sequenceMark}`,
+        );
+    }
+    await this.#write(exact, saved);
+    await this.setSequences(saved, false);
+    const [wrong] = (await this.#changed(saved)).filter((table) => exact.includes(table));
+    if (wrong !== undefined)
+      throw new Refusal(`the checksum of ${wrong.name} differs after a restore`, 'database-setup');
+  }
+
+  async setSequences(saved: SavedRows, isMarked: boolean): Promise<void> {
+    await this.#setCounters(saved, isMarked);
+    for (const position of this.#positions) await setSequence(this.admin, position, isMarked);
+  }
+
+  async verify(saved: SavedRows): Promise<void> {
+    this.#schema = undefined;
+    requireSame(allChecksums(saved), allChecksums(await this.#summary()));
+  }
+
+  async #readSchema(): Promise<Schema> {
+    this.#schema ??= await readSchema(this.admin);
+    return this.#schema;
+  }
+
+  async #summary(): Promise<Summary> {
+    const schema = await this.#readSchema();
+    const sequences = new Map<string, string>();
+    for (const name of schema.sequences)
+      sequences.set(name, await readSequence(this.admin, name).then(String, () => 'hidden'));
+    const checksums = await this.#checksums(schema.tables);
+    return { schema, checksums, counters: await this.#counters(), sequences };
+  }
+
+  async #checksums(tables: readonly Table[]): Promise<Checksums> {
+    const results = tables.length ? await this.admin.all(tables.map(checksumQuery).join(';')) : [];
+    return new Map(tables.map(({ name }, at) => [name, String(results[at])]));
+  }
+
+  async #changed(saved: SavedRows): Promise<readonly Table[]> {
+    const { tables } = await this.#readSchema();
+    const checksums = await this.#checksums(tables);
+    return tables.filter((table) => checksums.get(table.name) !== checksumIn(saved, table));
+  }
+
+  /** MySQL may show no counter for a table that has never had a row. */
+  async #counters(): Promise<Summary['counters']> {
+    const query = `select table_name, auto_increment from information_schema.tables where ${tableFilter}`;
+    return new Map((await this.admin.rows(query)).map(([name, next]) => [name!, next ?? '1']));
+  }
+
+  async #setCounters(saved: SavedRows, marks: boolean): Promise<void> {
     const counters = await this.#counters();
-    for (const { name, columns } of this.#schema!) {
-      const own = saved.counters.get(name);
+    for (const { name, columns } of (await this.#readSchema()).tables) {
+      const counter = saved.counters.get(name);
       const fitsMark = columns.some(({ isCounter, type }) => isCounter && /^(big)?int$/.test(type));
-      const isMarked = marksSequences && fitsMark && Number(own) <= sequenceMark;
-      const wanted = isMarked ? String(sequenceMark + 1) : own;
+      const isMarked = marks && fitsMark && Number(counter) <= sequenceMark;
+      const wanted = isMarked ? String(sequenceMark + 1) : counter;
       if (wanted && wanted !== counters.get(name))
         await this.admin.all(`alter table ${quoted(name)} auto_increment = ${wanted}`);
     }
   }
 
-  async #tables(): Promise<readonly Table[]> {
-    this.#schema ??= await readSchema(this.admin);
-    return this.#schema;
+  /**
+   * A table is rewritten in a transaction that is rolled back, which also shows the effects of
+   * triggers that the user may not see. If that would harm it, a scratch table takes its place.
+   */
+  async #rehearseTables(tables: readonly Table[], saved: SavedRows): Promise<void> {
+    const keyOf = (table: Table): string => definitionOf(table) + checksumIn(saved, table);
+    const due = tables.filter((table) => this.#rehearsed.get(table.name) !== keyOf(table));
+    const inPlace = due.filter((one) => one.isTransactional && firedTriggers(one).length === 0);
+    for (const table of due.filter((one) => !inPlace.includes(one)))
+      await this.#rehearseOnCopy(table, saved).catch(refusing(`the rows of ${table.name}`));
+    if (inPlace.length > 0) await this.#rehearseInPlace(inPlace, saved);
+    for (const table of due) this.#rehearsed.set(table.name, keyOf(table));
   }
 
-  async #read(): Promise<ReadonlyMap<string, Rows>> {
-    const rows = new Map<string, Rows>();
-    let left = savedRowsMax;
-    for (const { name, columns } of await this.#tables()) {
-      const query = `select ${columns.map(selected)} from ${quoted(name)} limit ${left + 1}`;
-      rows.set(name, await this.admin.rows(query));
-      left -= rows.get(name)!.length;
-      if (left < 0) throw tooManyRows();
-    }
-    return rows;
+  async #rehearseInPlace(tables: readonly Table[], saved: SavedRows): Promise<void> {
+    const all = (await this.#readSchema()).tables;
+    const wanted = new Map(await this.#checksums(all));
+    const found = await this.#transaction('begin', 'rollback', async () => {
+      for (const table of tables) {
+        wanted.set(table.name, checksumIn(saved, table));
+        await this.#fill(table, saved.rows.get(table.name)).catch(
+          refusing(`the rows of ${table.name}`),
+        );
+      }
+      return this.#checksums(all);
+    });
+    const [wrong] = differing(wanted, found);
+    if (wrong !== undefined) refusing(`the rows of ${wrong}`)(inexact(all, wrong));
   }
 
-  async #counters(): Promise<SavedRows['counters']> {
-    const query = `select table_name, auto_increment from information_schema.tables where ${tableFilter}`;
-    return new Map((await this.admin.rows(query)).map(([name, next = null]) => [name!, next]));
-  }
-
-  async #write(tables: readonly Table[], saved: SavedRows): Promise<void> {
-    const { admin } = this;
-    const write = async (table: Table): Promise<void> => {
-      await admin.all(`delete from ${quoted(table.name)}`);
-      for (const sql of insertsOf(table, saved.rows.get(table.name) ?? [])) await admin.all(sql);
-    };
-    // With GTIDs, MySQL refuses a transaction that also changes a table such as MyISAM's.
-    for (const table of tables) if (!table.isTransactional) await write(table);
-    await admin.all('begin');
+  async #rehearseOnCopy(table: Table, saved: SavedRows): Promise<void> {
+    const copy = { ...table, name: scratchName };
+    const drop = `drop table if exists ${scratchName}`;
+    await this.admin.all(`${drop}; create table ${scratchName} like ${quoted(table.name)}`);
     try {
-      for (const table of tables) if (table.isTransactional) await write(table);
-      await admin.all('commit');
+      await this.#fill(copy, saved.rows.get(table.name));
+      const checksum = (await this.#checksums([copy])).get(scratchName);
+      if (checksum !== checksumIn(saved, table)) throw inexact([table], table.name);
+      await this.#triggers.rehearse(table);
+    } finally {
+      await this.admin.all(drop);
+    }
+  }
+
+  async #fill(table: Table, rows: Rows = []): Promise<void> {
+    await this.admin.all(`delete from ${quoted(table.name)}`);
+    for (const sql of insertsOf(table, rows)) await this.admin.all(sql);
+  }
+
+  #write(tables: readonly Table[], saved: SavedRows): Promise<void> {
+    const fill = async (isTransactional: boolean): Promise<void> => {
+      for (const table of tables.filter((one) => one.isTransactional === isTransactional))
+        await this.#fill(table, saved.rows.get(table.name)).catch(
+          refusing(`the rows of ${table.name}`),
+        );
+    };
+    return this.#triggers.without(tables, async () => {
+      // With GTIDs, MySQL refuses a transaction that also changes a table such as MyISAM's.
+      await fill(false);
+      await this.#transaction('begin', 'commit', () => fill(true));
+    });
+  }
+
+  async #transaction<T>(begin: string, end: string, action: () => Promise<T>): Promise<T> {
+    await this.admin.all(begin);
+    try {
+      const result = await action();
+      await this.admin.all(end);
+      return result;
     } catch (error) {
-      await admin.all('rollback').catch(() => {});
+      await this.admin.all('rollback').catch(() => {});
       throw error;
     }
   }
+}
 
-  /** MySQL cannot disable a trigger, so it is dropped and created again. */
-  async #withoutTriggers(tables: readonly Table[], work: () => Promise<void>): Promise<void> {
-    const { admin } = this;
-    const definitions: Rows[number][] = [];
-    if (tables.some(({ triggers }) => triggers.length > 0)) await this.rehearse();
-    try {
-      for (const { name } of tables.flatMap(({ triggers }) => triggers)) {
-        const [definition] = await admin.rows(`show create trigger ${quoted(name)}`);
-        await admin.all(`drop trigger ${quoted(name)}`);
-        definitions.push(definition!);
-      }
-      await work();
-    } finally {
-      for (const [, ownMode, sql, , collation] of definitions) {
-        await admin.all(`set sql_mode = '${ownMode}', collation_connection = '${collation}'`);
-        await admin
-          .all(sql!)
-          .finally(() => admin.all(`set sql_mode = '${mode}'; set names utf8mb4`));
-      }
-    }
-  }
+function inexact(tables: readonly Table[], name: string): Refusal {
+  const json = tables.find((one) => one.name === name)?.columns.find(({ type }) => type === 'json');
+  const cause = json
+    ? `A decimal or a date in the JSON column ${json.name} does not survive its text form`
+    : 'The cause may be a generated column, or a trigger that the user may not see';
+  return new Refusal(`a rehearsal changes their checksum. ${cause}`);
 }

@@ -1,10 +1,12 @@
-/** The tables of a MySQL database, and how their values become text and return unchanged. */
-import { type MysqlAdmin, quoted } from './mysql-admin.ts';
+/** The tables, triggers and sequences of a MySQL database. */
+import type { MysqlAdmin } from './mysql-admin.ts';
 
 export interface Column {
   readonly name: string;
   readonly type: string;
   readonly isGenerated: boolean;
+  /** It is generated, and is not stored. */
+  readonly isVirtual: boolean;
   readonly isCounter: boolean;
 }
 
@@ -14,39 +16,77 @@ interface ForeignKey {
   readonly columns: [own: string, other: string][];
 }
 
+interface Trigger {
+  readonly name: string;
+  readonly event: string;
+  readonly isOwn: boolean;
+  /** A checksum of everything but its name and its table. */
+  readonly definition: string;
+}
+
 export interface Table {
   readonly name: string;
   readonly isTransactional: boolean;
+  readonly isVersioned: boolean;
+  /** What keeps a restore from rewriting it. */
+  readonly obstacle: string | undefined;
   readonly columns: Column[];
   readonly foreignKeys: Map<string, ForeignKey>;
-  /** Those for insert and delete, in the order in which they fire. */
-  readonly triggers: { readonly name: string; readonly isOwn: boolean }[];
+  /** For each event, in the order in which they fire. */
+  readonly triggers: Trigger[];
 }
 
-const binaryTypes = /binary|blob|geom|point|linestring|polygon|vector/;
-const numberTypes = /^((tiny|small|medium|big)?int|bit|float|double|year)$/;
+export interface Schema {
+  readonly tables: readonly Table[];
+  /** Only MariaDB has sequences. */
+  readonly sequences: readonly string[];
+}
 
-export const tableFilter =
-  "table_schema = database() and table_type in ('BASE TABLE', 'SYSTEM VERSIONED')";
+/** The table, and the trigger, on which a restore is rehearsed. */
+export const scratchName = 'lockstep_rehearsal';
+/** Another engine may keep its rows elsewhere, where a copy of the table would change them too. */
+const localEngines = /^(InnoDB|MyISAM|Aria|MEMORY|CSV|RocksDB)$/i;
 
-const schemaQueries = `select table_name, engine from information_schema.tables where ${tableFilter} order by 1;
+export const tableFilter = `table_schema = database() and table_type in ('BASE TABLE', 'SYSTEM VERSIONED')
+  and table_name <> '${scratchName}'`;
+
+export const triggerDefinition = `sha2(concat_ws(' ', ${[
+  'action_timing',
+  'event_manipulation',
+  'action_statement',
+  'sql_mode',
+  'definer',
+  'character_set_client',
+  'collation_connection',
+  'database_collation',
+].map((column) => `cast(${column} as binary)`)}), 256)`;
+
+function obstacleOf(engine: string, kind: string | undefined): string | undefined {
+  if (kind === 'SYSTEM VERSIONED') return 'a history of versions';
+  return localEngines.test(engine) ? undefined : `the engine ${engine}`;
+}
+
+const schemaQueries = `select table_name, engine, table_type from information_schema.tables where ${tableFilter} order by 1;
   select table_name, column_name, data_type, extra from information_schema.columns
     where table_schema = database() order by ordinal_position;
   select table_name, constraint_name, referenced_table_name, column_name, referenced_column_name
     from information_schema.key_column_usage
     where table_schema = database() and referenced_table_schema = database() order by 2, ordinal_position;
-  select event_object_table, trigger_name, binary definer = binary current_user() from information_schema.triggers
-    where trigger_schema = database() and event_manipulation <> 'UPDATE' order by action_order`;
+  select event_object_table, trigger_name, event_manipulation, binary definer = binary current_user(), ${triggerDefinition}
+    from information_schema.triggers where trigger_schema = database() order by action_timing, event_manipulation, action_order;
+  select table_name from information_schema.tables where table_schema = database() and table_type = 'SEQUENCE' order by 1`;
 
-export async function readSchema(admin: MysqlAdmin): Promise<readonly Table[]> {
+export async function readSchema(admin: MysqlAdmin): Promise<Schema> {
   const results = (await admin.all(schemaQueries)) as (readonly string[])[][];
-  const [names = [], columns = [], keys = [], triggers = []] = results;
+  const [names = [], columns = [], keys = [], triggers = [], sequences = []] = results;
   const tables = new Map<unknown, Table>(
-    names.map(([name = '', engine]) => [
+    names.map(([name = '', engine = '', kind]) => [
       name,
       {
         name,
         isTransactional: engine === 'InnoDB',
+        isVersioned: kind === 'SYSTEM VERSIONED',
+        obstacle: obstacleOf(engine, kind),
         columns: [],
         foreignKeys: new Map(),
         triggers: [],
@@ -58,6 +98,7 @@ export async function readSchema(admin: MysqlAdmin): Promise<readonly Table[]> {
       name,
       type,
       isGenerated: /(virtual|stored) generated/i.test(String(extra)),
+      isVirtual: /virtual generated/i.test(String(extra)),
       isCounter: /auto_increment/i.test(String(extra)),
     });
   for (const [own, name = '', table = '', column = '', other = ''] of keys) {
@@ -66,27 +107,7 @@ export async function readSchema(admin: MysqlAdmin): Promise<readonly Table[]> {
     key.columns.push([column, other]);
     foreignKeys?.set(name, key);
   }
-  for (const [table, name = '', isOwn] of triggers)
-    tables.get(table)?.triggers.push({ name, isOwn: isOwn === '1' });
-  return [...tables.values()];
-}
-
-/** The server prints only six digits of a float. */
-export function selected({ name, type }: Column): string {
-  if (binaryTypes.test(type)) return `hex(${quoted(name)})`;
-  return quoted(name) + ({ bit: ' + 0', float: ' + 0e0' }[type] ?? '');
-}
-
-/** It needs an `sql_mode` without NO_BACKSLASH_ESCAPES. */
-export const stringLiteral = (text: string): string => `'${text.replace(/['\\]/g, '\\$&')}'`;
-
-export function literalOf({ type }: Column, value: string | null): string {
-  if (value === null) return 'null';
-  if (binaryTypes.test(type)) return `x'${value}'`;
-  return numberTypes.test(type) ? value : stringLiteral(value);
-}
-
-/** A number with more digits than a double holds stays a text. */
-export function plainOf({ type }: Column, value: string | null): unknown {
-  return value !== null && numberTypes.test(type) && value.length < 16 ? Number(value) : value;
+  for (const [table, name = '', event = '', isOwn, definition = ''] of triggers)
+    tables.get(table)?.triggers.push({ name, event, isOwn: isOwn === '1', definition });
+  return { tables: [...tables.values()], sequences: sequences.map(String) };
 }

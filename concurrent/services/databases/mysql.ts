@@ -3,10 +3,12 @@
  * statements wait for locks.
  */
 import { MysqlAdmin, quoted } from './mysql-admin.ts';
+import { linkedDatabases, readCatalogue } from './mysql-catalogue.ts';
 import { MysqlRows, type SavedRows } from './mysql-rows.ts';
-import { stringLiteral, tableFilter } from './mysql-schema.ts';
+import { tableFilter } from './mysql-schema.ts';
 import { examine, MysqlSession, type Settings, timeSetting } from './mysql-session.ts';
 import type { Catalogue } from './mysql-text.ts';
+import { stringLiteral } from './mysql-values.ts';
 import { countedRowsMax, migrationLogs } from './ownership.ts';
 import { Refusal, type RunContext, realYears, type Server } from './server.ts';
 
@@ -17,36 +19,6 @@ import { Refusal, type RunContext, realYears, type Server } from './server.ts';
 const markName = 'lockstep_disposable';
 const markQueries = `select concat('Lockstep: tests may reset ', database(), ' (', sha2(concat(@@hostname, @@datadir), 256), ').');
   select routine_comment from information_schema.routines where routine_schema = database() and routine_name = '${markName}'`;
-
-/** Drivers and ORMs read the system's databases. */
-const catalogueQuery = `select schema_name, table_name from information_schema.schemata
-  left join information_schema.tables on table_schema = schema_name
-  where schema_name not in ('information_schema', 'performance_schema', 'sys', database())`;
-
-async function readCatalogue(admin: MysqlAdmin): Promise<Catalogue> {
-  const catalogue = new Map<string, Set<string>>();
-  for (const row of await admin.rows(catalogueQuery)) {
-    const [database = '', table = ''] = row.map((name) => name?.toLowerCase());
-    catalogue.set(database, (catalogue.get(database) ?? new Set<string>()).add(table));
-  }
-  return catalogue;
-}
-
-const definitionsQuery = `select view_definition from information_schema.views
-    where table_schema = database() and is_updatable = 'YES'
-  union all select action_statement from information_schema.triggers where trigger_schema = database()`;
-
-/** The other databases whose tables an updatable view or a trigger names. */
-async function linkedDatabases(admin: MysqlAdmin): Promise<readonly string[]> {
-  const definitions = (await admin.rows(definitionsQuery)).join(' ').toLowerCase();
-  if (definitions === '') return [];
-  const catalogue = await readCatalogue(admin);
-  return [...definitions.matchAll(/(`[^`]+`|[\w$]+)\s*\.\s*(`[^`]+`|[\w$]+)/g)]
-    .map((names) => names.map((name) => name.replaceAll('`', '')))
-    .flatMap(([, database = '', table = '']) =>
-      catalogue.get(database)?.has(table) ? [database] : [],
-    );
-}
 
 async function readMark(admin: MysqlAdmin): Promise<{ identity: string; isMarked: boolean }> {
   const [identity = '', mark] = (await admin.all(markQueries)).map(String);
@@ -80,6 +52,15 @@ async function countRows(admin: MysqlAdmin): Promise<number> {
   return total;
 }
 
+function requireRestorable(rows: MysqlRows): Promise<void> {
+  return rows.requirePrivileges().catch(({ message }) => {
+    throw new Refusal(
+      `'serial' changes the counters and restores the rows, but ${message}.`,
+      'database-setup',
+    );
+  });
+}
+
 export function openMysql(url: string, hasRealClock: boolean): Server {
   const rows = new MysqlRows(url);
   const { admin } = rows;
@@ -89,12 +70,11 @@ export function openMysql(url: string, hasRealClock: boolean): Server {
   const sessions: MysqlSession[] = [];
   let catalogue: Promise<Catalogue> | undefined;
   let run: RunContext;
-  /** A counter cannot go back below the ids in its table, so the rows go back too. */
   let unmarked: SavedRows | undefined;
   const unmark = async (): Promise<void> => {
     const saved = unmarked;
     unmarked = undefined;
-    if (saved !== undefined) await rows.restore(saved);
+    if (saved !== undefined) await rows.unmark(saved);
   };
   const save = (): Promise<SavedRows> => {
     rows.forgetSchema();
@@ -140,14 +120,10 @@ export function openMysql(url: string, hasRealClock: boolean): Server {
     tables: async () => (await save()).tables,
     async markSequences() {
       const saved = await save();
-      await rows.rehearse().catch(({ message }) => {
-        throw new Refusal(
-          `'serial' changes the counters and restores the rows. ${message}`,
-          'database-setup',
-        );
-      });
+      await requireRestorable(rows);
       unmarked = saved;
-      await rows.restore(saved, true);
+      await rows.findSequences();
+      await rows.setSequences(saved, true);
     },
     hasRealDates: async () => settings.hasReadClock && hasRealDates(await save()),
     restore: unmark,

@@ -16,7 +16,7 @@ const deferLock = "hashtext('lockstep_sequences')";
 const searchedRowsMax = 10_000;
 
 /** Without the tables of the system and of extensions. */
-const relationsQuery = (kinds: string): string => `select c.oid::regclass::text as name,
+export const relationsQuery = (kinds: string): string => `select c.oid::regclass::text as name,
     has_schema_privilege(n.oid, 'usage') and has_table_privilege(c.oid, 'select') and not row_security_active(c.oid) as "isReadable",
     greatest(reltuples, pg_stat_get_live_tuples(c.oid))::float8 as estimate
   from pg_class c join pg_namespace n on n.oid = relnamespace
@@ -90,12 +90,17 @@ export async function hasRealDates(admin: Client): Promise<boolean> {
   return false;
 }
 
-/** A number with more digits than a double holds stays a text. */
+/**
+ * A number with more digits than a double holds stays a text. A pattern for whole strings would
+ * overflow the stack on a long one, so this follows their quotes.
+ */
 export function parseRow(json: string): unknown {
+  let isInString = false;
   return JSON.parse(
-    json.replace(/"(?:[^"\\]|\\.)*"|(-?[\d.]{16,})/g, (text, digits) =>
-      digits ? `"${digits}"` : text,
-    ),
+    json.replace(/\\.|"|(-?[\d.]{16}[\d.]*)/g, (text, digits) => {
+      if (text === '"') isInString = !isInString;
+      return digits && !isInString ? `"${digits}"` : text;
+    }),
   );
 }
 

@@ -1,0 +1,114 @@
+/** What a restore must know of a PostgreSQL database, and checksums of what it does not write. */
+import type { Client } from 'pg';
+import { sequenceMark } from '../../oracles/generated.ts';
+import { relationsQuery, tablesQuery } from '../../services/databases/postgres-tables.ts';
+import { Refusal, savedRowsMax } from '../../services/databases/server.ts';
+
+interface Table {
+  readonly name: string;
+  /** Its row type, with the schema, because a built-in type such as `box` may have its name. */
+  readonly type: string;
+  readonly columns: string | null;
+}
+
+/** A trigger, a rule or a constraint that would change or reject the rows of a restore. */
+interface Obstacle {
+  readonly name: string;
+  readonly disable: string;
+  readonly enable: string;
+}
+
+interface SequenceDefinition {
+  readonly name: string;
+  readonly isMarkable: boolean;
+  /** Each session keeps the numbers that it has drawn ahead, and no query shows them. */
+  readonly isCached: boolean;
+  /** The tables whose columns draw from it. */
+  readonly tables: readonly string[];
+}
+
+export interface Schema {
+  readonly tables: readonly Table[];
+  /** `other` must be rewritten with `name`: it refers to it, or they are parent and partition. */
+  readonly ties: readonly { name: string; other: string }[];
+  readonly obstacles: readonly Obstacle[];
+  readonly sequences: readonly SequenceDefinition[];
+  readonly foreignTables: readonly string[];
+  /** A checksum for each thing that a restore does not write, under its name in a message. */
+  readonly fixed: ReadonlyMap<string, string>;
+}
+
+const tablesWithDefinitions = `select t.*,
+    (select format('%s.%I', relnamespace::regnamespace, relname) from pg_class where oid = id) as type,
+    (select string_agg(quote_ident(attname), ', ' order by attnum) from pg_attribute
+      where attrelid = id and attnum > 0 and not attisdropped and attgenerated = '') as columns,
+    (select encode(sha256(convert_to(coalesce(string_agg(line, ';' order by line), ''), 'utf8')), 'hex') from (
+      select concat_ws(' ', attname, atttypid, atttypmod) from pg_attribute where attrelid = id and attnum > 0
+      union all select concat(pg_get_triggerdef(oid), tgenabled) from pg_trigger where tgrelid = id and not tgisinternal
+      union all select concat(rulename, ev_enabled) from pg_rewrite where ev_class = id
+      union all select concat_ws(' ', conname, conislocal, pg_get_constraintdef(oid), obj_description(oid, 'pg_constraint'))
+        from pg_constraint where conrelid = id and not convalidated) lines (line)) as definition
+  from (${tablesQuery}) t, lateral (select t.name::regclass::oid as id) ids`;
+
+const tiesQuery = `select a::regclass::text as name, b::regclass::text as other from (
+  select confrelid, conrelid from pg_constraint where contype = 'f'
+  union select inhrelid, inhparent from pg_inherits union select inhparent, inhrelid from pg_inherits) ties (a, b)`;
+
+/** Older rows may violate a constraint that is NOT VALID, which cannot be disabled. */
+const obstaclesQuery = `select id::regclass::text as name,
+    format('alter table only %s disable %s %I', id::regclass, kind, name) as disable,
+    format('alter table only %s enable %s %s %I', id::regclass, case mode when 'A' then 'always' end, kind, name) as enable
+  from (select tgrelid, 'trigger', tgname, tgenabled from pg_trigger where not tgisinternal or tgconstraint = 0
+    union all select ev_class, 'rule', rulename, ev_enabled from pg_rewrite where ev_type <> '1') o (id, kind, name, mode)
+  join pg_class c on c.oid = id where mode in ('O', 'A') and relkind = 'r'
+  union all select conrelid::regclass::text,
+    format('alter table %s drop constraint %I', conrelid::regclass, conname),
+    format('alter table %1$s add constraint %2$I %3$s; comment on constraint %2$I on %1$s is %4$L',
+      conrelid::regclass, conname, pg_get_constraintdef(oid), obj_description(oid, 'pg_constraint'))
+  from pg_constraint where not convalidated and conrelid <> 0 and coninhcount = 0 and conparentid = 0`;
+
+const sequencesQuery = `select name, ${sequenceMark} between min_value and max_value as "isMarkable", cache_size > 1 as "isCached",
+    case when cache_size > 1 then array(
+      select refobjid::regclass::text from pg_depend
+        where classid = 'pg_class'::regclass and objid = c.oid and refclassid = 'pg_class'::regclass
+      union select adrelid::regclass::text from pg_depend join pg_attrdef a on a.oid = objid
+        where classid = 'pg_attrdef'::regclass and refobjid = c.oid) else '{}' end as tables
+  from pg_sequences join pg_namespace n on nspname = schemaname
+    join pg_class c on (relnamespace, relname) = (n.oid, sequencename), format('%I.%I', schemaname, sequencename) name
+  where schemaname !~ '^pg_' and c.oid not in (select objid from pg_depend where deptype = 'e')`;
+
+const viewsQuery = `select name from (${relationsQuery('m')}) v
+  where "isReadable" and (select relispopulated from pg_class where oid = name::regclass)`;
+
+const largeObjectsQuery = `select count(*) || ' ' || coalesce(sum(oid::int8), 0) as digest from pg_largeobject_metadata`;
+
+/** The digest begins with the number of rows. The layout also depends on where they are stored. */
+export const digestQuery = (table: string): string =>
+  `select count(*) || ' ' || coalesce(sum(hash), 0) as digest, sum(hashtextextended(place::text, hash)) as layout
+    from (select hashtextextended((t.*)::text, 0), t.ctid from only ${table} t limit ${savedRowsMax + 1}) t (hash, place)`;
+
+export async function readSchema(admin: Client): Promise<Schema> {
+  const queries = [
+    tablesWithDefinitions,
+    tiesQuery,
+    obstaclesQuery,
+    sequencesQuery,
+    relationsQuery('f'),
+    viewsQuery,
+    largeObjectsQuery,
+  ];
+  const results = [await admin.query(queries.join(';'))].flat().map(({ rows }) => rows);
+  const [tables = [], ties = [], obstacles = [], sequences = [], ...others] = results;
+  const [foreignTables = [], views = [], largeObjects = []] = others;
+  const hidden = tables.find(({ isReadable }) => !isReadable);
+  if (hidden !== undefined)
+    throw new Refusal(`the database's user may not read all rows of ${hidden.name}`);
+  const fixed = new Map([['the large objects', largeObjects[0].digest]]);
+  for (const { name, definition } of tables) fixed.set(`the definition of ${name}`, definition);
+  for (const { name } of views) {
+    const { rows } = await admin.query(digestQuery(name));
+    fixed.set(`the materialized view ${name}`, rows[0].digest);
+  }
+  const foreignNames = foreignTables.map(({ name }) => name);
+  return { tables, ties, obstacles, sequences, foreignTables: foreignNames, fixed };
+}

@@ -74,7 +74,7 @@ export function startRedis(): Promise<Database> {
 }
 
 /** The URL's user is `root`, without a password. */
-export function startMariadb(): Promise<Database> {
+export function startMariadb(...flags: readonly string[]): Promise<Database> {
   const settings = (folder: string): readonly string[] => [
     '--no-defaults',
     `--datadir=${folder}/data`,
@@ -98,6 +98,31 @@ export function startMariadb(): Promise<Database> {
       `--socket=${site.folder(node)}/socket`,
       `--port=${site.port(node)}`,
       '--bind-address=127.0.0.1',
+      ...flags,
+    ],
+  };
+  return start(system, (port) => `mysql://root@127.0.0.1:${port}/mysql`);
+}
+
+/** `mysqld` is that of MySQL 8 or later. The URL's user is `root`, without a password. */
+export function startMysql(mysqld: string): Promise<Database> {
+  const command = (folder: string): readonly string[] => [
+    mysqld,
+    '--no-defaults',
+    `--datadir=${folder}/data`,
+    '--innodb-flush-log-at-trx-commit=0',
+  ];
+  const system: System = {
+    ...single,
+    refusesRoot: true,
+    prepare: (node, site) =>
+      site.run(node, [...command(site.folder(node)), '--initialize-insecure']),
+    start: (node, site) => [
+      ...command(site.folder(node)),
+      `--socket=${site.folder(node)}/socket`,
+      `--port=${site.port(node)}`,
+      '--bind-address=127.0.0.1',
+      '--mysqlx=OFF',
     ],
   };
   return start(system, (port) => `mysql://root@127.0.0.1:${port}/mysql`);

@@ -31,11 +31,15 @@ describe.runIf(findServer('mariadbd'))('lockstep race on MariaDB', () => {
     async (kind) => {
       const query = kind === 'unix' ? `?socketPath=${await socketPath()}` : '';
       const database = (await newDatabase(`${kind}_test`)) + query;
-      const flags = ['lossy', 'audited', 'locked'].flatMap((one) => ['--only', `POST /${one}`]);
+      const flags = ['lossy', 'audited', 'commented', 'locked'].flatMap((one) => [
+        '--only',
+        `POST /${one}`,
+      ]);
       const result = resultOf(await race(folder, database, fixture('mysql'), '--json', ...flags));
       expect(result.pairs).toMatchObject([
         { name: 'POST /lossy', outcome: 'violation' },
         { name: 'POST /audited', outcome: 'skipped', reason: 'it writes to the database archive' },
+        { name: 'POST /commented', reason: 'it writes to the database archive' },
         { name: 'POST /locked', outcome: 'ok' },
       ]);
       expect(result.races[0]!.steps.map(({ statement }) => statement)).toContain(

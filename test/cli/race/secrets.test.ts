@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import { redact, redactRow } from '../../../concurrent/race/secrets.ts';
+import {
+  mongoErrorText,
+  mysqlErrorText,
+  postgresErrorText,
+} from '../../../concurrent/services/databases/error-text.ts';
+
+test.each([
+  ['amqp://app:hunter2@queue.example/x', 'amqp://app:***@queue.example/x'],
+  ['redis://:hun@ter/2@cache', 'redis://:***@cache'],
+  ['https://a.example/?page=2&token=hunter2&x=1', 'https://a.example/?page=2&token=***&x=1'],
+  ['Server=db;Password=hunter2;Port=1', 'Server=db;Password=***;Port=1'],
+  ['{"user": "ann", "password": "hunter 2"}', '{"user": "ann", "password": ***}'],
+  ['Authorization: Bearer hunter2', 'Authorization: ***'],
+  ['https://a.example:8080/ann', 'https://a.example:8080/ann'],
+])('a row shows %j as %j', (text, shown) => {
+  expect(redactRow({ note: text, list: [text] }, [])).toEqual({ note: shown, list: [shown] });
+});
+
+test.each([
+  "Error: Duplicate entry 'hunter2' for key 'word'",
+  'MongoServerError: E11000 duplicate key error collection: a.b dup key: { word: "hunter2" }',
+  'error: invalid input syntax for type uuid: "hunter2"',
+])('the uncaught error %j loses its value', (message) => {
+  expect(redact(message, [])).not.toContain('hunter2');
+});
+
+test("a server's message keeps the names that it quotes, and loses the values", () => {
+  const unique = 'duplicate key value violates unique constraint "users_pkey"';
+  const texts = [
+    postgresErrorText({ code: '22P02', message: 'malformed record literal: "(1,hunter2)"' }),
+    postgresErrorText({ code: '22003', message: 'value "hunter2" is out of range' }),
+    postgresErrorText({ code: '42601', message: `syntax error at or near "'hunter2'"` }),
+    postgresErrorText({ code: '23514', message: 'bad hunter2', routine: 'exec_stmt_raise' }),
+    mysqlErrorText(1366, "Incorrect integer value: 'hunter2' for column 'n' at row 1"),
+    mysqlErrorText(1644, 'bad hunter2'),
+    mongoErrorText({ message: 'not authorized on app to execute command { a: "hunter2" }' }),
+  ];
+  expect(texts.filter((text) => text.includes('hunter2'))).toEqual([]);
+  expect(postgresErrorText({ code: '23505', message: unique })).toBe(unique);
+});

@@ -38,6 +38,9 @@ export interface PostgresState extends Saved {
   readonly schema: Schema;
 }
 
+/** The driver's `escapeLiteral` builds its result by single characters, which is slow. */
+const literalOf = (text: string): string => `E'${text.replace(/['\\]/g, '$&$&')}'`;
+
 const positionOf = ({ value, isCalled }: Sequence): string => `${value} ${isCalled}`;
 
 function checksumsOf({ contents, sequences, schema }: PostgresState): Checksums {
@@ -179,7 +182,7 @@ export class PostgresRows {
     const inserts = tables.flatMap(({ name, type, columns }) => {
       const { records = [] } = state.contents.get(name) ?? {};
       if (records.length === 0) return [];
-      const values = records.map((record) => this.#admin.escapeLiteral(record)).join(',');
+      const values = records.map(literalOf).join(',');
       return `insert into ${name} ${columns ? `(${columns})` : ''} overriding system value
         select ${columns ?? ''} from unnest(array[${values}]::${type}[])`;
     });
@@ -199,12 +202,12 @@ export class PostgresRows {
   #sequenceQueries(): readonly string[] {
     return this.#schema.sequences.map(
       ({ name }) =>
-        `select ${this.#admin.escapeLiteral(name)} as name, last_value::text as value, is_called as "isCalled" from ${name}`,
+        `select ${literalOf(name)} as name, last_value::text as value, is_called as "isCalled" from ${name}`,
     );
   }
 
   #setval({ name, value, isCalled }: Sequence): string {
-    return `select setval(${this.#admin.escapeLiteral(name)}, ${value}, ${isCalled})`;
+    return `select setval(${literalOf(name)}, ${value}, ${isCalled})`;
   }
 
   async #setSequences({ sequences }: PostgresState, marks: boolean): Promise<void> {

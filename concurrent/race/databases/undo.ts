@@ -7,6 +7,8 @@ import type { DatabaseProxy } from '../proxy.ts';
 import type { Adapter, Saved, Statement } from './adapter.ts';
 
 const roundTripMillis = 5000;
+/** A changed table is rewritten and compared for each schedule. A byte counts as two characters. */
+const tableLengthMax = 64e6;
 
 /** The database, other than the adapter's, that this statement may change. */
 export function otherDatabaseOf(adapter: Adapter, statement: Statement): string | undefined {
@@ -20,6 +22,7 @@ export function requireUndoable(
   adapter: Adapter,
   [before, after]: readonly [Saved, Saved],
   writes: readonly { readonly statement: Statement }[],
+  changed: Iterable<string>,
 ): void {
   for (const { statement } of writes) {
     const other = otherDatabaseOf(adapter, statement);
@@ -27,6 +30,11 @@ export function requireUndoable(
   }
   const effect = adapter.lastingEffect?.(before, after);
   if (effect !== undefined) throw new Refusal(effect);
+  for (const table of changed) {
+    const lengths = (after.tables[table] ?? []).map((row) => JSON.stringify(row).length);
+    if (lengths.reduce((sum, length) => sum + length, 0) > tableLengthMax)
+      throw new Refusal(`it changes ${table}, which is too large to be put back for each schedule`);
+  }
 }
 
 /** Notifications that were sent before this call are treated as they were before it. */

@@ -84,8 +84,9 @@ export class MysqlTriggers {
     await admin.all(
       `set sql_mode = '${mode}', character_set_client = '${charset}', collation_connection = '${collation}'`,
     );
+    // MySQL keeps the semicolon in the body only if another statement follows it.
     await admin
-      .all(sql)
+      .all(sql.endsWith(';') ? `${sql} do 0` : sql)
       .finally(() => admin.all(`set sql_mode = '${this.#usualMode}'; set names utf8mb4`));
   }
 }

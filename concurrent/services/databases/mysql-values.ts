@@ -27,15 +27,16 @@ function literalOf({ type }: Column, value: string | null): string {
   return numberTypes.test(type) ? value : stringLiteral(value);
 }
 
-/** Yields the statements that build a long value in a variable, and returns its expression. */
-function* inVariable({ type }: Column, value: string, variable: string): Generator<string, string> {
+/** Yields the statements that put a long value into variables, and returns its expression. */
+function* inVariables({ type }: Column, value: string, prefix: string): Generator<string, string> {
   const isBinary = binaryTypes.test(type);
   const hex = isBinary ? value : Buffer.from(value).toString('hex');
+  const parts: string[] = [];
   for (let at = 0; at < hex.length; at += insertLengthMax) {
-    const part = `x'${hex.slice(at, at + insertLengthMax)}'`;
-    yield `set ${variable} = ${at === 0 ? part : `concat(${variable}, ${part})`}`;
+    parts.push(`${prefix}_${parts.length}`);
+    yield `set ${parts.at(-1)} = x'${hex.slice(at, at + insertLengthMax)}'`;
   }
-  return isBinary ? variable : `convert(${variable} using utf8mb4)`;
+  return isBinary ? `concat(${parts})` : `convert(concat(${parts}) using utf8mb4)`;
 }
 
 export function* insertsOf({ name, columns }: Table, rows: Rows): Generator<string> {
@@ -50,7 +51,7 @@ export function* insertsOf({ name, columns }: Table, rows: Rows): Generator<stri
       const isLong = value !== null && value.length > literalLengthMax;
       hasVariable ||= isLong;
       literals.push(
-        isLong ? yield* inVariable(column, value, `@lockstep${at}`) : literalOf(column, value),
+        isLong ? yield* inVariables(column, value, `@lockstep${at}`) : literalOf(column, value),
       );
     }
     values += `,(${literals})`;

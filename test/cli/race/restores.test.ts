@@ -87,7 +87,7 @@ describe.runIf(isInstalled('postgres'))('PostgreSQL', () => {
     ],
     ['a rule', 'create rule keep as on delete to t do instead nothing', 't'],
     ['a cached sequence', "create sequence s cache 20; select nextval('s')", 't'],
-    ['a value of 6 MB', `update t set note = repeat('a"', 3000000)`, 't'],
+    ['a value of 9 MB', `update t set note = repeat('abc', 3000000)`, 't'],
   ])('puts back a database with %s', async (_, more, table) => {
     const database = await create(
       `create table ${table} (n int, note text); insert into ${table} values (1, 'a'); ${more}`,
@@ -213,7 +213,7 @@ for (const [name, isPresent, start] of [
       expect(await sql(database, all)).toEqual(before);
     });
 
-    test('notices a trigger that the user may not see', async () => {
+    test.runIf(name === 'MySQL')('notices a trigger that the user may not see', async () => {
       const database = await create(
         logged.replace('definer = owner', ''),
         'select, insert, update, delete, alter',

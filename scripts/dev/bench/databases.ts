@@ -106,7 +106,7 @@ export function startMariadb(...flags: readonly string[]): Promise<Database> {
 
 /** `mysqld` is that of MySQL 8 or later. The URL's user is `root`, without a password. */
 export function startMysql(mysqld: string): Promise<Database> {
-  const command = (folder: string): readonly string[] => [
+  const command = (folder: string): readonly [string, ...string[]] => [
     mysqld,
     '--no-defaults',
     `--datadir=${folder}/data`,

@@ -1,4 +1,4 @@
-/** How the values of a MySQL table become text and return unchanged, and the checksum that proves it. */
+/** How the values of a MySQL table become text and return, and the checksum that proves it. */
 import { bytesColumn, quoted, type Rows } from './mysql-admin.ts';
 import type { Column, Table } from './mysql-schema.ts';
 import { savedRowsMax } from './server.ts';

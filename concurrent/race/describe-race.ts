@@ -57,17 +57,17 @@ function isOnlyAppendedTo(table: string, { sent }: Failure): boolean {
   return texts.length > 0 && texts.every((text) => /^(\S+\.)?insert\b/i.test(text));
 }
 
-/** The verb of a statement that removed or changed a row for one request, and none for the other. */
+/** The keyword of a statement that removed or changed a row for one request, and none for the other. */
 function ignoredWrite({ sent }: Failure): string | undefined {
-  const verbOf = ({ held }: Sent): string | undefined =>
+  const keywordOf = ({ held }: Sent): string | undefined =>
     /^(?:\S+\.)?(delete|update)\b/i.exec(held.statement.text!)?.[1]?.toLowerCase();
   const hasWon = (winner: Sent, loser: Sent): boolean =>
     winner.side !== loser.side &&
     winner.held.statement.text === loser.held.statement.text &&
     /^[1-9]/.test(winner.held.result ?? '');
-  const losers = sent.filter((step) => verbOf(step) && step.held.result?.startsWith('0 '));
+  const losers = sent.filter((step) => keywordOf(step) && step.held.result?.startsWith('0 '));
   const loser = losers.find((step) => sent.some((other) => hasWon(other, step)));
-  return loser && verbOf(loser);
+  return loser && keywordOf(loser);
 }
 
 function adviceFor(rows: readonly RaceRow[], failure: Failure, server: string): string {
@@ -95,9 +95,9 @@ function adviceFor(rows: readonly RaceRow[], failure: Failure, server: string): 
     return 'A request failed, and left some of its writes.\nA transaction around them usually closes this.';
   const ignored = ignoredWrite(failure);
   if (ignored !== undefined)
-    return `The ${ignored} of one request changed nothing, and that request went on. Test the count that it\nreturns, and refuse the request if that is 0. Or ${lock}.`;
+    return `The ${ignored} of one request changed nothing, and that request went on. Test the count that it\nreturns, and refuse the request if that is 0.\nOr ${lock}.`;
   if (refusal !== undefined)
-    return `Both requests passed the check before either wrote. Put the check into the write, and test the\ncount that it returns. Or ${lock}.`;
+    return `Both requests passed the check before either wrote. Put the check into the write, and test the\ncount that it returns.\nOr ${lock}.`;
   if (checked.length > 0 && rows.every(({ table }) => doubled.includes(table)))
     return `A unique index on ${checked.join(' or ')} usually closes this.\nIf no columns are unique, ${lock}.`;
   return `A write rests on a read that was out of date. Put the check and the change in one statement,\nor ${lock}.`;

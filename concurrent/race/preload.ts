@@ -40,8 +40,11 @@ export function withAgent(env: NodeJS.ProcessEnv, settings: Settings): NodeJS.Pr
   const { NODE_OPTIONS: given = '', PATH: path } = env;
   const option = `--require ${JSON.stringify(agent)}`;
   const folders = path?.split(delimiter).filter((folder) => folder !== launcherFolder);
+  const inherited: NodeJS.ProcessEnv = {};
+  // Node passes on the variables of a prototype too, as in `Object.create(process.env)`.
+  for (const name in env) inherited[name] = env[name];
   return {
-    ...env,
+    ...inherited,
     ...(launcherFolder && folders && { PATH: [launcherFolder, ...folders].join(delimiter) }),
     NODE_OPTIONS: given.includes(option) ? given : `${option} ${given}`,
     [optionVariable]: option,

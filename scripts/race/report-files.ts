@@ -11,7 +11,10 @@ import { outFolder, repositoryRoot, version } from '../repository.ts';
 import { detailLines, letterOf, summaryOf } from './race-report.ts';
 import { type RaceResult, type ReportedRace, reasonOfRace } from './race-result.ts';
 
-const rule = { id: 'race', claim: 'Two concurrent requests leave the rows of some serial order.' };
+const rule = {
+  id: 'race',
+  claim: 'Two concurrent requests have the outcome of some serial order.',
+};
 const ownFile = fileStarting(
   'a report of `race`',
   /<testsuites name="lockstep race"|"driver":\s*\{\s*"name":\s*"lockstep"/,
@@ -52,7 +55,7 @@ function junitText({ verdict, pairs, races, problems }: RaceResult): string {
 /** A race is located at its last write. A finding without a place would invalidate the file. */
 function sarifText({ races }: RaceResult): string {
   const findings = races.map((race) => ({
-    summary: `${summaryOf(race)}. ${race.advice.replace('\n', ' ')}`,
+    summary: `${summaryOf(race)}. ${race.advice.replaceAll('\n', ' ')}`,
     report: reportOf(race),
     at: race.steps.findLast(({ mayWrite, places }) => mayWrite && places.length > 0)?.places[0] ?? {
       file: join(process.cwd(), 'package.json'),

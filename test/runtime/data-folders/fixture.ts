@@ -41,7 +41,7 @@ export function packed(folder: string): string {
   return brotliCompressSync(JSON.stringify(files)).toString('base64');
 }
 
-export function unpack({ files }: Fixture, folder: string): void {
+export function unpack({ files }: Pick<Fixture, 'files'>, folder: string): void {
   const text = brotliDecompressSync(Buffer.from(files, 'base64')).toString();
   for (const [path, content] of JSON.parse(text) as readonly [string, string][]) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });

@@ -8,6 +8,7 @@ import type { Finding } from '../finding.ts';
 import type { Tables } from '../oracles/generated.ts';
 import { Serial, type Surplus } from '../oracles/serial.ts';
 import { type Input, Recording } from '../run/recording.ts';
+import { ChangedRows } from './changed-rows.ts';
 import type { Side } from './schedules.ts';
 
 /** Plays these requests one at a time, from the rows at the start, and returns the final rows. */
@@ -22,16 +23,15 @@ const firstSeed = 100;
 
 export class Oracle {
   readonly #serial: Serial;
-  readonly #start: Tables;
+  readonly #rows: ChangedRows;
   readonly #areTwins: boolean;
   readonly #began = performance.now();
   /** The tables that some run has changed. The others are equal in all runs, and may be large. */
   readonly #changed = new Set<string>();
-  readonly #views: Record<string, readonly unknown[]>[] = [];
   #seed = firstSeed;
 
   constructor(start: Tables, areTwins: boolean, play: PlaySerial) {
-    this.#start = start;
+    this.#rows = new ChangedRows(start);
     this.#areTwins = areTwins;
     this.#serial = new Serial(async ({ clients, seed, marksSequences = false }) => {
       const calls = clients[0]!.filter(({ type }) => type !== '');
@@ -53,11 +53,7 @@ export class Oracle {
 
   /** Must be called for each run, before its rows are compared. */
   noteChanged(tables: Iterable<string>): void {
-    for (const table of tables) {
-      if (this.#changed.has(table)) continue;
-      this.#changed.add(table);
-      for (const view of this.#views) view[table] = this.#start[table] ?? [];
-    }
+    for (const table of tables) this.#changed.add(table);
   }
 
   #recording(order: readonly Side[], errors: readonly boolean[], tables: Tables): Recording {
@@ -71,9 +67,7 @@ export class Oracle {
       recording.argumentsOf.set(input, []);
       recording.times.set(input, { start: 0, end: 0 });
     }
-    const view = Object.fromEntries([...this.#changed].map((name) => [name, tables[name] ?? []]));
-    this.#views.push(view);
-    recording.tables = view;
+    recording.tables = this.#rows.viewOf(tables, this.#changed);
     // The clock is real, so times may differ by as much as the whole race has taken.
     recording.lastMillis = performance.now() - this.#began;
     return recording;

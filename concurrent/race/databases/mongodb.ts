@@ -171,8 +171,9 @@ export function mongoAdapter(url: string): Adapter<SavedDocuments> {
         [...before.definitions].find(([key, old]) => definitions.get(key) !== old) ?? [];
       return lasting(name && `the definition of ${name}`);
     },
+    // A server before version 4.2 does not list cursors. The wires still know those of the service.
     changeStream: async () =>
-      streamAmong(await admin.tailedNamespaces().catch(refuse), admin.database),
+      streamAmong(await admin.tailedNamespaces().catch(() => []), admin.database),
     async rehearse(state) {
       await rehearseDocuments(admin, state, rehearsed).catch(refuse);
       checksums.set(state, await checksumsOf(admin).catch(refuse));

@@ -57,7 +57,7 @@ function isOnlyAppendedTo(table: string, { sent }: Failure): boolean {
   return texts.length > 0 && texts.every((text) => /^(\S+\.)?insert\b/i.test(text));
 }
 
-/** The keyword of a statement that removed or changed a row for one request, and none for the other. */
+/** The keyword of a write that changed a row for one request, and none for the other. */
 function ignoredWrite({ sent }: Failure): string | undefined {
   const keywordOf = ({ held }: Sent): string | undefined =>
     /^(?:\S+\.)?(delete|update)\b/i.exec(held.statement.text!)?.[1]?.toLowerCase();

@@ -157,7 +157,7 @@ export class DatabaseProxy {
   readonly links = new Set<Link>();
   onStatement: (held: Held) => void = (held) => held.link.release(held);
   readonly #listeners: net.Server[] = [];
-  /** The first adapter of each server. It makes all wires, because they share that server's state. */
+  /** The first adapter of each server. It makes all wires, which share that server's state. */
   readonly #servers = new Map<string, Adapter>();
   #waiting: (() => void)[] = [];
 

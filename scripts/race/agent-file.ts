@@ -1,16 +1,19 @@
 /** The agent as one CommonJS file, which `--require` can load on every version of Node. */
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { nodeLauncher } from '../../concurrent/race/preload.ts';
+import { temporary } from '../command/evidence.ts';
+import { writeOwned } from '../command/owned-path.ts';
 
 /** Makes the folder that goes to the front of PATH. Windows needs none. */
 export function launcherFolder(folder: string): string | undefined {
   if (process.platform === 'win32') return undefined;
   const bin = join(folder, 'bin');
   mkdirSync(bin);
-  writeFileSync(join(bin, 'node'), nodeLauncher, { mode: 0o700 });
+  writeOwned(join(bin, 'node'), nodeLauncher, temporary);
+  chmodSync(join(bin, 'node'), 0o700);
   return bin;
 }
 

@@ -3,6 +3,7 @@
  */
 import { haveOneCause, type Race } from './describe-race.ts';
 import type { BlindSpot } from './protocol.ts';
+import { withoutUrlPassword } from './secrets.ts';
 
 /** From the least to the most that is known. A later variant never lowers the outcome. */
 const outcomes = ['skipped', 'ok', 'unknown', 'same cause', 'accepted', 'violation'] as const;
@@ -57,7 +58,7 @@ export class Coverage {
     this.isOutOfTime ||= reason === outOfTime;
     if (outcomes.indexOf(outcome) < outcomes.indexOf(account.outcome)) return;
     if (outcome !== account.outcome || account.reason === undefined)
-      Object.assign(account, { outcome, reason });
+      Object.assign(account, { outcome, reason: reason && withoutUrlPassword(reason) });
   }
 
   addCost(name: string, runs: number, seconds: number): void {

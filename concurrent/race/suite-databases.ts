@@ -11,6 +11,7 @@ import { adapterFor } from './databases/adapters.ts';
 import { requireOwnDatabase } from './guard.ts';
 import { serverKey } from './protocol.ts';
 import type { Endpoint, Held, Link } from './proxy.ts';
+import { withoutUrlPassword } from './secrets.ts';
 import { mentions } from './write.ts';
 
 /** A database may be raced if it has an adapter. */
@@ -123,7 +124,10 @@ export class SuiteDatabases {
           const where = `${link.adapter.name} at ${showAddress(address)}`;
           const { message, code } = error;
           return {
-            refusal: error instanceof Refusal ? message : `cannot use ${where}: ${message || code}`,
+            refusal:
+              error instanceof Refusal
+                ? message
+                : `cannot use ${where}: ${withoutUrlPassword(`${message || code}`)}`,
           };
         })
         .then((admission) => {

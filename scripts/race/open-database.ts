@@ -4,6 +4,7 @@ import { adapterFor } from '../../concurrent/race/databases/adapters.ts';
 import { requireOwnDatabase } from '../../concurrent/race/guard.ts';
 import type { Relay } from '../../concurrent/race/protocol.ts';
 import type { Endpoint } from '../../concurrent/race/proxy.ts';
+import { withoutUrlPassword } from '../../concurrent/race/secrets.ts';
 import { driverModules } from '../../concurrent/services/databases/drivers.ts';
 import { Refusal } from '../../concurrent/services/databases/server.ts';
 import { showAddress } from '../../concurrent/services/network.ts';
@@ -46,6 +47,9 @@ export async function openDatabase({
     if (adapter === undefined)
       throw new CommandError(exitCodes.usage, 'the URL of the database is not valid');
     const where = `${adapter.name} at ${showAddress(adapter.address)}`;
-    throw new CommandError(exitCodes.unavailable, `cannot use ${where}: ${message || code}`);
+    throw new CommandError(
+      exitCodes.unavailable,
+      `cannot use ${where}: ${withoutUrlPassword(`${message || code}`)}`,
+    );
   }
 }

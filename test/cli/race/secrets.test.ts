@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { Coverage } from '../../../concurrent/race/coverage.ts';
 import { redact, redactRow } from '../../../concurrent/race/secrets.ts';
 import {
   mongoErrorText,
@@ -24,6 +25,12 @@ test.each([
   'error: invalid input syntax for type uuid: "hunter2"',
 ])('the uncaught error %j loses its value', (message) => {
   expect(redact(message, [])).not.toContain('hunter2');
+});
+
+test('the reason for a skipped pair has no password of a URL', () => {
+  const coverage = new Coverage([]);
+  coverage.note('POST /users', 'skipped', 'Invalid URL mongodb://app:hunter2@db/x');
+  expect(coverage.pairs.get('POST /users')!.reason).toBe('Invalid URL mongodb://app:***@db/x');
 });
 
 test("a server's message keeps the names that it quotes, and loses the values", () => {

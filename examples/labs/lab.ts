@@ -69,16 +69,22 @@ function show(value: unknown): string {
   return `{${fieldsOf(value instanceof Map ? Object.fromEntries(value) : value).join(' ')}}`;
 }
 
-const fieldsOf = (fields: object): readonly string[] =>
+export const fieldsOf = (fields: object): readonly string[] =>
   Object.entries(fields).map(([name, value]) => `${name}=${show(value)}`);
 
+/** The fields that the learner has given a node. */
+export function ownFields(state: unknown): Readonly<Record<string, unknown>> {
+  const { name: _, operation: __, [onDisk]: ___, ...own } = Object(state);
+  return own;
+}
+
 /** The picture shows whichever fields the learner's nodes and messages have. */
-const lesson: Lesson = {
+export const lesson: Lesson = {
   picture({ nodes }) {
-    const rows = [...nodes].map(([label, { state }]) => {
-      const { name: _, operation: __, [onDisk]: ___, ...own } = Object(state);
-      return { label, cells: fieldsOf(own).map((text) => ({ text })) };
-    });
+    const rows = [...nodes].map(([label, { state }]) => ({
+      label,
+      cells: fieldsOf(ownFields(state)).map((text) => ({ text })),
+    }));
     return [{ kind: 'nodes', title: 'Each node shows its fields.', rows }];
   },
   operationText: ({ type, key, value }: Operation) =>
@@ -102,12 +108,12 @@ export function codeStages(
     scenarios = [...new Map([...scenarios, ...runs].map((run) => [run.name, run])).values()];
     const operations = replay.protocol.clients.length === 0 ? 0 : 10;
     return defineModel({
+      lesson,
       ...base,
       name: `${base.name}-${index + 1}`,
       replay,
       scenarios,
       evidence: { operations, effectiveFaults: {} },
-      lesson,
     });
   });
 }

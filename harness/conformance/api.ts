@@ -75,6 +75,8 @@ export {
   fails,
   findingsOf,
 } from './report/findings.ts';
+export { counterexamplePage } from './report/counterexample-page.ts';
+export { counterexampleChart } from './explain/message-chart/message-chart.ts';
 export { junit, junitOf } from './report/junit.ts';
 export { markup } from './report/markup.ts';
 export { mermaid } from './report/mermaid.ts';

@@ -112,7 +112,7 @@ function inductionOf(options: CheckOptions): Pick<EngineOptions, 'induction' | '
       continue: options.continue,
       invlevel: tlc?.levelMax,
     },
-    ['config', 'const', 'inv', 'states', 'seconds', 'memory', 'dumpTrace'],
+    ['config', 'const', 'inv', 'states', 'seconds', 'memory', 'dumpTrace', 'html'],
     'with --inductive',
   );
   const [invariant = '', ...implied] = namedInvariants(invariantsOf(options)).names;
@@ -271,6 +271,7 @@ export function reproduce(spec: string, options: CheckOptions, ...more: string[]
   }
   for (const [flag, file] of [
     ['--dump-trace', options.dumpTrace],
+    ['--html', options.html],
     ['--dump-graph', options.dumpGraph],
     ['--load-trace', options.loadTrace],
   ] as const)

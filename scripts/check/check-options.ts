@@ -28,6 +28,7 @@ export interface CheckOptions {
   readonly keepTranslation?: boolean;
   readonly coverage?: boolean;
   readonly dumpTrace?: string;
+  readonly html?: string;
   readonly dumpGraph?: string;
   readonly loadTrace?: string;
   /** Files and folders that the specification may read besides the working folder. */

@@ -5,10 +5,12 @@
 
 import { appendFileSync } from 'node:fs';
 import { basename } from 'node:path';
+import { counterexampleChart, counterexamplePage } from '../../harness/conformance/api.ts';
 import {
   behaviourModule,
   counterexampleGraph,
   counterexampleModule,
+  describeOutcome,
   dotGraph,
   type Specification,
   stateList,
@@ -18,7 +20,13 @@ import {
 } from '../../harness/tla/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
-import { behaviour, counterexample, printedValues, stateGraph } from '../command/output-kinds.ts';
+import {
+  behaviour,
+  checkPage,
+  counterexample,
+  printedValues,
+  stateGraph,
+} from '../command/output-kinds.ts';
 import { refuseForeign, removeOwned, writeOwned } from '../command/owned-path.ts';
 import { before, tooLate } from '../engine/deadline.ts';
 import type { EngineRun } from '../engine/engine.ts';
@@ -41,6 +49,7 @@ export function writeFiles(run: EngineRun, options: CheckOptions): Unwritten {
   const refused: string[] = [];
   const late = [
     () => dumpOurTrace(run, options),
+    () => writeHtml(run, options),
     () => dumpOurGraph(run, options),
     ...(options.tlc?.files ?? []).map((file) => () => writeTlcFile(run, file, options)),
   ].flatMap((write) => {
@@ -61,6 +70,23 @@ function dumpOurTrace(
 ): readonly string[] {
   if (dumpTrace !== undefined && outcome.trace.length > 0)
     writeOwned(dumpTrace, writeTrace(dumpTrace, specification, outcome), counterexample);
+  return [];
+}
+
+// The page is written for every verdict, so that no earlier counterexample stays in the file.
+function writeHtml(
+  { specification, outcome, isStopped }: Finished,
+  { html }: CheckOptions,
+): readonly string[] {
+  if (html === undefined) return [];
+  const { verdict, violation, limit } = outcome;
+  const page = counterexamplePage({
+    module: specification.module,
+    summary: `[${verdict}] ${violation?.message ?? limit ?? 'No violation was found.'}`,
+    report: describeOutcome(specification, outcome),
+    chart: isStopped ? undefined : counterexampleChart(specification, outcome),
+  });
+  writeOwned(html, page, checkPage);
   return [];
 }
 
@@ -111,8 +137,8 @@ const traceFormats = ['json', 'tla', 'dot'];
  * Validates the outputs before the search, which may take hours. Throws CommandError for an
  * unsupported format, a missing folder, or a file that must not be replaced.
  */
-export function refuseOutputs({ tlc, dumpTrace, dumpGraph }: CheckOptions): void {
-  const files = [dumpTrace, dumpGraph, tlc?.userFile, tlc?.behaviours];
+export function refuseOutputs({ tlc, dumpTrace, dumpGraph, html }: CheckOptions): void {
+  const files = [html, dumpTrace, dumpGraph, tlc?.userFile, tlc?.behaviours];
   refuseMissingFolders(...files, ...(tlc?.files ?? []).map(({ file }) => file));
   for (const file of tlc?.files ?? []) {
     if (file.kind !== 'trace' || traceFormats.includes(file.format)) continue;
@@ -123,6 +149,7 @@ export function refuseOutputs({ tlc, dumpTrace, dumpGraph }: CheckOptions): void
     );
   }
   if (dumpTrace !== undefined) refuseForeign(dumpTrace, counterexample);
+  if (html !== undefined) refuseForeign(html, checkPage);
   if (dumpGraph !== undefined) refuseForeign(dumpGraph, stateGraph);
   if (tlc !== undefined) refuseTlcOutputs(tlc);
 }

@@ -9,6 +9,11 @@ export const violationPage = fileStarting(
   /^<!doctype html>\s.*<body><header><h1>[^<]*<\/h1><p id="caption"><\/p><\/header>/s,
 );
 
+export const checkPage = fileStarting(
+  'a page that `check --html` wrote',
+  /^<!doctype html>\s.*<meta name="generator" content="lockstep check">/s,
+);
+
 export const diagramFile = fileStarting(
   'a diagram that Lockstep drew',
   /^(<svg class="space-time" |sequenceDiagram\s+participant n_\w* as )/,

@@ -135,6 +135,7 @@ function withModes(command: Command): Command {
     )
     .option('--allow-write', 'the specification may write files beneath the working folder')
     .option('--dump-trace <file>', 'write the counterexample: x.itf.json, or x.json as TLC does')
+    .option('--html <file>', 'write a page that draws the counterexample as a message chart')
     .option('--dump-graph <file>', 'write the state graph: x.dot or x.jsonl')
     .option('--load-trace <file>', 'check each step of a saved trace instead of searching');
 }

@@ -52,3 +52,8 @@ export async function copyFrom(button: HTMLElement, text: string): Promise<void>
 }
 
 export const mayMove = (): boolean => !matchMedia('(prefers-reduced-motion: reduce)').matches;
+
+let idCount = 0;
+
+/** An ID that no element of the page has yet. */
+export const newId = (): string => `generated-${++idCount}`;

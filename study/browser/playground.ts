@@ -6,6 +6,7 @@ import { markup } from '../../harness/conformance/report/markup.ts';
 import {
   dataOf,
   emptySpecification,
+  type Link,
   type LinkProblem,
   readShared,
   type SharedSpecification,
@@ -17,12 +18,13 @@ import { copyFrom, fill, onClick, one } from './dom.ts';
 import { DraftEditor, type Drafts, storageStatus } from './draft-editor.ts';
 import { Progress } from './lab-progress.ts';
 import { forAddress, fromAddress } from './packed.ts';
-import { showWalk } from './walker.ts';
+import { presetPath, shownPath, showWalk } from './walker.ts';
 
 const moduleFile = 'module.tla';
 const configFile = 'configuration.cfg';
 
-const linkNotice = markup`<div class="banner consent"><p><b>This specification comes from a link.</b> Your own draft is unchanged, and what you edit here is kept only in the address.</p><button type="button" data-keep>Make this my draft</button> <a class="button" href="#">Open my draft</a></div>`;
+const linkNotice = ({ run }: Link) =>
+  markup`<div class="banner consent"><p><b>This specification comes from a link.</b> Your own draft is unchanged, and what you edit here is kept only in the address.</p>${run && markup`<button type="button" class="primary" data-run>Show its run</button> `}<button type="button" data-keep>Make this my draft</button> <a class="button" href="#">Open my draft</a></div>`;
 const problemNotices = {
   damaged: markup`<p class="banner lost">This link is incomplete or damaged, so the page shows your own draft.</p>`,
   newer: markup`<p class="banner lost">This link was made by a newer version of Lockstep, so the page shows your own draft. Open the link in a newer study site.</p>`,
@@ -34,6 +36,7 @@ export class Playground implements Drafts {
   readonly #config: DraftEditor;
   /** By file. Set while the page shows a link. */
   #linked: Map<string, string> | undefined;
+  #linkedRun: Link['run'];
   /** Counts the changes of the URL and the edits, so that only the latest one takes effect. */
   #version = 0;
 
@@ -47,6 +50,7 @@ export class Playground implements Drafts {
       copyFrom(one('#share'), new URL(await this.#fragment(), location.href).href);
     one('#reset').onclick = () => this.#replaceDraft(emptySpecification);
     onClick(one('#notice'), 'keep', () => this.#replaceDraft(this.#shown));
+    onClick(one('#notice'), 'run', () => this.#showLinkedRun());
     addEventListener('keydown', ({ key, ctrlKey, metaKey }) => {
       if (key === 'Enter' && (ctrlKey || metaKey)) this.#run('check');
     });
@@ -75,7 +79,18 @@ export class Playground implements Drafts {
   }
 
   async #fragment(): Promise<string> {
-    return writeAddress({ edit: await forAddress(writeShared(this.#shown)) });
+    const results = one('#results');
+    const isUnopened = this.#linked !== undefined && results.childElementCount === 0;
+    const shown = shownPath(results) ?? (results.querySelector('.stepper') ? 'check' : undefined);
+    const run = isUnopened ? this.#linkedRun : shown;
+    return writeAddress({ edit: await forAddress(writeShared({ ...this.#shown, run })) });
+  }
+
+  #showLinkedRun(): void {
+    const run = this.#linkedRun;
+    if (typeof run === 'object')
+      presetPath(one('#results'), dataOf(this.#shown).configs[0]?.name ?? '', run);
+    this.#run(run === 'check' ? 'check' : 'walk');
   }
 
   async follow(): Promise<void> {
@@ -85,7 +100,11 @@ export class Playground implements Drafts {
     if (version !== this.#version) return;
     const shared = typeof link === 'object' ? link : undefined;
     this.#linked = shared && filesOf(shared);
-    fill(one('#notice'), typeof link === 'string' ? problemNotices[link] : link && linkNotice);
+    this.#linkedRun = shared?.run;
+    fill(
+      one('#notice'),
+      typeof link === 'string' ? problemNotices[link] : link && linkNotice(link),
+    );
     one('#reset').hidden = shared !== undefined;
     one('#playground').classList.toggle('linked', shared !== undefined);
     one<HTMLFieldSetElement>('.tools').disabled = false;
@@ -130,7 +149,7 @@ function filesOf({ module, config }: SharedSpecification): Map<string, string> {
   ]);
 }
 
-async function unpacked(edit: string): Promise<SharedSpecification | LinkProblem> {
+async function unpacked(edit: string): Promise<Link | LinkProblem> {
   try {
     return readShared(JSON.parse(await fromAddress(edit)));
   } catch {

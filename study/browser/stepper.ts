@@ -1,5 +1,6 @@
 /** Shows a playback in the markup of page/stepper-view.ts, and handles its controls. */
-import { markup } from '../../harness/conformance/report/markup.ts';
+import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { messageChartView } from '../../harness/conformance/report/message-chart-view.ts';
 import type { Arrow } from '../../harness/conformance/result/scene.ts';
 import { travelMilliseconds } from '../page/cluster-view.ts';
 import { diagramView, headsView } from '../page/diagram-view.ts';
@@ -7,7 +8,7 @@ import { sequenceView } from '../page/sequence-view.ts';
 import { isRefused } from '../page/step-view.ts';
 import { frameParts } from '../page/stepper-view.ts';
 import type { Frame, Playback } from '../player/playback.ts';
-import { all, fill, isTyping, onClick, one } from './dom.ts';
+import { all, fill, isTyping, newId, onClick, one } from './dom.ts';
 
 export interface StepperOptions {
   readonly onMove?: (stop: number) => void;
@@ -25,6 +26,12 @@ export interface StepperOptions {
  */
 const stopMilliseconds = 600;
 const characterMilliseconds = 40;
+
+function timelineView(timeline: Playback['timeline']): Markup {
+  if (timeline.kind === 'chart') return messageChartView(timeline, { id: newId() });
+  if (timeline.kind === 'sequence') return sequenceView(timeline);
+  return markup`<div class="heads"></div><div class="diagram scroll" tabindex="0">${diagramView(timeline)}</div>`;
+}
 
 export class Stepper {
   readonly #root: HTMLElement;
@@ -70,12 +77,7 @@ export class Stepper {
     const root = this.#root;
     const { timeline, length } = playback;
     this.#playback = playback;
-    fill(
-      one('.timeline', root),
-      timeline.kind === 'sequence'
-        ? sequenceView(timeline)
-        : markup`<div class="heads"></div><div class="diagram scroll">${diagramView(timeline)}</div>`,
-    );
+    fill(one('.timeline', root), timelineView(timeline));
     one<HTMLFieldSetElement>('.bar', root).disabled = false;
     one<HTMLInputElement>('.bar input', root).max = String(length);
     this.go(stop);

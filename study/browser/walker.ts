@@ -3,11 +3,21 @@ import { positionView, walkerView } from '../page/walk-view.ts';
 import type { ProtocolData } from '../player/data.ts';
 import type { Position } from '../player/walk.ts';
 import { clearChecks, occupy, showError } from './checks.ts';
-import { fill, onClick, one } from './dom.ts';
+import { fill, newId, onClick, one } from './dom.ts';
 import { startWorker } from './worker.ts';
 
 /** The last run in each element. */
 const runs = new WeakMap<HTMLElement, { config: string; path: readonly string[] }>();
+
+/** The keys of the choices in the walk that `place` shows, if it shows one. */
+export function shownPath(place: HTMLElement): readonly string[] | undefined {
+  return place.querySelector('.walker') ? runs.get(place)?.path : undefined;
+}
+
+/** The next walk through this configuration in `place` begins with these choices. */
+export function presetPath(place: HTMLElement, config: string, path: readonly string[]): void {
+  runs.set(place, { config, path });
+}
 
 /**
  * Fills `place` with a walk through a configuration of `data`. An earlier run of that configuration
@@ -34,7 +44,8 @@ export function showWalk(
     if (error === undefined) runs.set(place, { config, path });
     const hadFocus = one('.position', root).contains(document.activeElement);
     const wasOpen = root.querySelector('.halves > div > details[open]') !== null;
-    fill(one('.position', root), positionView(position));
+    fill(one('.position', root), positionView(position, newId()));
+    root.querySelector('.taken .scroll')?.scrollTo(0, one('.chart-grid', root).offsetHeight);
     if (wasOpen) root.querySelector('.halves > div > details')?.setAttribute('open', '');
     status.textContent = taken.length === 0 ? '' : `${taken.length}. ${taken.at(-1)?.title}`;
     for (const name of ['undo', 'restart'])
@@ -55,7 +66,7 @@ export function showWalk(
   };
 
   onClick(root, 'choice', (key) => go([...path, key]));
-  onClick(root, 'back', (length) => go(path.slice(0, Number(length))));
+  onClick(root, 'back', (row) => go(path.slice(0, Number(row) + 1)));
   onClick(root, 'walk', (what) => {
     if (what === 'stop') showError(place, new Error('Stopped.'));
     else go(what === 'undo' ? path.slice(0, -1) : []);

@@ -1,6 +1,7 @@
 /** The frame of every page: the head, and the bar with the search. */
 import { lanesStyle } from '../../harness/conformance/report/lanes.ts';
 import { Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { messageChartStyle } from '../../harness/conformance/report/message-chart-view.ts';
 import { theme } from '../../harness/conformance/report/theme.ts';
 
 export interface Frame {
@@ -20,7 +21,7 @@ export function documentOf(
   main: Markup,
 ): string {
   return markup`<!doctype html>
-<html lang="en"><head><meta charset="utf-8"><title>${title}</title>${borrows && markup`<base href="${borrows}.html">`}<meta name="viewport" content="width=device-width,initial-scale=1"><style>${theme}${new Markup(lanesStyle)}</style><link rel="stylesheet" href="study.css"><link rel="icon" href="data:,"></head>
+<html lang="en"><head><meta charset="utf-8"><title>${title}</title>${borrows && markup`<base href="${borrows}.html">`}<meta name="viewport" content="width=device-width,initial-scale=1"><style>${theme}${new Markup(lanesStyle + messageChartStyle)}</style><link rel="stylesheet" href="study.css"><link rel="icon" href="data:,"></head>
 <body${protocol && markup` data-protocol="${protocol}"`}><header class="site wide"><nav aria-label="Place in the book"><a class="brand" href="index.html">Lockstep</a>${crumbs}</nav>
 <form class="search" role="search"><input type="search" id="search" placeholder="Search: lock, quorum, election" aria-label="Search the site" autocomplete="off"><ol id="found" hidden></ol></form></header>
 ${main}

@@ -4,6 +4,7 @@
  * either.
  */
 import type { Widget } from '../../harness/conformance/model/lesson.ts';
+import type { MessageChart } from '../../harness/conformance/result/message-chart.ts';
 import type { ChangeRow } from './changes.ts';
 import type { Cluster } from './cluster.ts';
 import type { ChangedFunction, FindingKind, Passage, TaggedFunction } from './data.ts';
@@ -97,7 +98,7 @@ export interface Frame extends View {
 }
 
 export interface Playback {
-  readonly timeline: Diagram | Sequence;
+  readonly timeline: Diagram | Sequence | ({ readonly kind: 'chart' } & MessageChart);
   readonly length: number;
   /** For a liveness counterexample: the stop that follows the last one. */
   readonly loop?: number | undefined;

@@ -29,17 +29,24 @@ const linkVersion = 1;
 /** Why a link cannot be shown. */
 export type LinkProblem = 'damaged' | 'newer';
 
+export interface Link extends SharedSpecification {
+  /** The choices of a run by hand, or `check` for the counterexample, which is found again. */
+  readonly run?: readonly string[] | 'check' | undefined;
+}
+
 /** The JSON that a link carries. */
-export function writeShared(shared: SharedSpecification): string {
+export function writeShared(shared: Link): string {
   return JSON.stringify({ version: linkVersion, ...shared });
 }
 
 /** Reads the parsed JSON of a link, which is untrusted. The first links had no version. */
-export function readShared(json: unknown): SharedSpecification | LinkProblem {
-  const { version = 1, module, config } = (json ?? {}) as Record<string, unknown>;
+export function readShared(json: unknown): Link | LinkProblem {
+  const { version = 1, module, config, run } = (json ?? {}) as Record<string, unknown>;
   if (typeof version !== 'number') return 'damaged';
   if (version > linkVersion) return 'newer';
-  return typeof module === 'string' && typeof config === 'string' ? { module, config } : 'damaged';
+  if (typeof module !== 'string' || typeof config !== 'string') return 'damaged';
+  const isPath = Array.isArray(run) && run.every((key) => typeof key === 'string');
+  return { module, config, ...((isPath || run === 'check') && { run }) };
 }
 
 /** The files are named after the first module. */

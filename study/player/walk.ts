@@ -2,6 +2,8 @@
  * A walk through a specification by hand: the state after a list of choices, and the steps that
  * are enabled in it. It evaluates the reader's text, so a page runs it in a worker.
  */
+import { messageChartOf } from '../../harness/conformance/explain/message-chart/message-chart.ts';
+import type { MessageChart } from '../../harness/conformance/result/message-chart.ts';
 import { remarksOnAssignments } from '../../harness/tla/assignments/assignments.ts';
 import { EvaluationError, evaluationFailure, orError } from '../../harness/tla/diagnostic.ts';
 import type { LoadedSpec } from '../../harness/tla/engine.ts';
@@ -41,6 +43,8 @@ export interface Choice {
 export interface Position {
   /** Empty while there are several initial states to choose from. */
   readonly taken: readonly Choice[];
+  /** The same steps, drawn. */
+  readonly chart?: MessageChart;
   readonly canUndo: boolean;
   readonly choices: readonly Choice[];
   readonly disabled: readonly { readonly action: string; readonly why: Words }[];
@@ -105,6 +109,7 @@ function positionAfter(data: ProtocolData, spec: LoadedSpec, path: readonly stri
     ...nowhere,
     ...(state && describeState(data, spec, state, run.at(-2)?.state)),
     taken: run.map((step, index) => choiceOf(step, run[index - 1]?.state)),
+    ...(state && { chart: messageChartOf(spec.specification, { steps: run, skipped: 0 }) }),
     canUndo: run.length > (initial.length === 1 ? 1 : 0),
     choices: next.steps.map((step) => choiceOf(step, state)),
     disabled: state && !next.error ? disabledIn(spec, state, next.steps) : [],

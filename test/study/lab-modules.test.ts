@@ -231,7 +231,7 @@ test("locates an error below ENABLED in the learner's file", async () => {
 
 test("names a message's nodes in a module's run", async () => {
   const { recording } = await gradeEdited('counter', 'module', ['m.id > last', 'm.id >= last']);
-  expect(JSON.stringify(recording?.timeline)).toMatch(/OnAdd\(Add from \w+ to server\)/);
+  expect(JSON.stringify(recording?.frames)).toMatch(/OnAdd\(Add from \w+ to server\)/);
 });
 
 const usualNames =

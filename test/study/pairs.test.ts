@@ -109,10 +109,10 @@ Returns == []<>(x = 0)
   const player = createPlayer({ ...lockData, configs, texts }, async () => ({}));
   const { recording, words } = modelCheck(player, 'Ring.cfg', {});
   const { timeline, loop = 0 } = recording ?? {};
-  const rows = timeline?.kind === 'sequence' ? timeline.rows : [];
+  const chart = timeline?.kind === 'chart' ? timeline : undefined;
   const repeated = ['Move(1, 2)', 'Move(2, 3)', 'Move(3, 1)'];
-  expect(rows.filter(({ repeats }) => repeats).map(({ text }) => text)).toEqual(repeated);
-  expect(rows.slice(loop).map(({ text }) => text)).toEqual(repeated);
+  expect(chart?.loop).toBe(loop);
+  expect(chart?.rows.slice(loop).map(({ title }) => title)).toEqual(repeated);
   expect(words).toContain('Steps 3 to 5 can repeat');
   const { specification } = player.spec('Ring.cfg');
   expect(describeOutcome(specification, check(specification))).toContain(

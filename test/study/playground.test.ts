@@ -1,11 +1,11 @@
 /** What the model checker of a page says about any module. playground.ts has the page itself. */
 import { beforeAll, expect, test } from 'vitest';
+import { statesShownMax } from '../../harness/conformance/explain/message-chart/message-chart.ts';
 import { grammarFiles } from '../../harness/files.ts';
 import { loadGrammar } from '../../harness/tla/syntax/grammar.ts';
 import { readAddress } from '../../study/browser/address.ts';
 import { fromAddress } from '../../study/browser/packed.ts';
 import { modelCheck } from '../../study/player/check-edits.ts';
-import { statesShownMax } from '../../study/player/counterexample.ts';
 import { createPlayer } from '../../study/player/player.ts';
 import { dataOf, readShared, writeShared } from '../../study/player/shared-specification.ts';
 import { releasedLinks } from '../released-links.ts';
@@ -65,7 +65,7 @@ test('shows the end of a long counterexample, and marks no part of a longer loop
     undefined,
     expect.stringMatching(/400 steps/),
   ]);
-  expect(looping('IF x = 399 THEN 398 ELSE x + 1').words).toMatch(/Steps 300 to 301 can repeat/);
+  expect(looping('IF x = 399 THEN 398 ELSE x + 1').words).toMatch(/Steps 400 to 401 can repeat/);
 });
 
 test.each(releasedLinks)('reads a link of a released version (%#)', async (link) => {

@@ -74,7 +74,11 @@ export function testPlayground(site: Site): void {
     await reload(page);
     await page.setViewport({ width: 420, height: 900 });
     expect(await check(page)).toBe('violation');
-    expect(await textsOf(page, '.sequence li')).toEqual(['The initial state', 'Next', 'Next']);
+    expect(await textsOf(page, '.message-chart li > div')).toEqual([
+      'The initial statex = 1 ',
+      'Nextx: 1 → 3 ',
+      'Nextx: 3 → 5 ',
+    ]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(420);
   });
 
@@ -104,6 +108,23 @@ export function testPlayground(site: Site): void {
     const other = await site.open((await attributesOf(page, 'body', 'data-link'))[0]!);
     expect(await textOf(other, '#notice')).toMatch(/comes from a link/);
     expect(await textsOf(other, '.cm-content')).toEqual(texts);
+    await other.close();
+  });
+
+  test.each(['#walk', '#check'])('copies a link that carries the run of %s', async (button) => {
+    await page.$eval('body', (body) => body.removeAttribute('data-link'));
+    if (button === '#check') await check(page);
+    else
+      for (const selector of ['#walk', '.choices button', '.choices button']) await press(selector);
+    await page.click('#share');
+    await page.waitForSelector('[data-link]');
+    const run = await textsOf(page, '.message-chart li');
+    expect(run.length).toBeGreaterThan(1);
+    const other = await site.open((await attributesOf(page, 'body', 'data-link'))[0]!);
+    expect(await textOf(other, '#results')).toBe('');
+    await other.click('[data-run]');
+    await other.waitForSelector('.message-chart');
+    expect(await textsOf(other, '.message-chart li')).toEqual(run);
     await other.close();
   });
 

@@ -151,7 +151,7 @@ export function testWaysIn(site: Site): void {
       const config = site.bugsOf('dynamo-store').find(({ spec }) => spec)?.spec?.config;
       await follow(page, `#check=${config}`);
       await page.waitForSelector('#search-result[data-verdict=violation]');
-      expect(await textOf(page, '#search-result .sequence')).not.toMatch(/\bNext\b/);
+      expect(await textOf(page, '#search-result .message-chart')).not.toMatch(/\bNext\b/);
       await page.close();
     },
   );

@@ -39,7 +39,7 @@ export const propose =
 const replicate = (leader: string, follower: string): Moves =>
   [1, 2, 3].flatMap(() => [timeout(leader), among([leader, follower])]);
 
-/** The follower's replies stay in flight. A draft may send its entry at the call, or at a timeout. */
+/** The follower's replies stay in flight. A draft may send at the call, or at a timeout. */
 const copyOnly = (leader: string, follower: string): Moves => [
   link(leader, follower),
   timeout(leader),

@@ -13,6 +13,7 @@ import type { CheckResult, DriveResult, RefineResult, ReplayResult } from '../re
 import type { SoakResult } from '../result/soak-result.ts';
 import { foldedText } from './folded-text.ts';
 import { type Markup, markup } from './markup.ts';
+import { messageChartView } from './message-chart-view.ts';
 
 /** A collapsible part, with the summary that stays visible. */
 function part(
@@ -52,6 +53,11 @@ export function checkPart(results: readonly CheckResult[], isOpen: boolean): Mar
     markup`<div class="scroll"><table><thead><tr><th>configuration<th>result
 <th class="number">distinct<th class="number">generated<th class="number">depth<th class="number">seconds<th>properties</tr></thead>
 <tbody>${results.map(checkRow)}</tbody></table></div>`,
+    ...results.map(
+      ({ config, chart }) =>
+        chart &&
+        markup`<article class="failure"><h3>The counterexample of ${config}</h3>${messageChartView(chart, { id: config.replace(/\W/g, '-') })}</article>`,
+    ),
   );
 }
 

@@ -1,5 +1,6 @@
 /** The style sheet of the report page. Its colours and type are those of the study site. */
 import { Markup } from './markup.ts';
+import { messageChartStyle } from './message-chart-view.ts';
 import { filterStyle } from './overview.ts';
 import { theme } from './theme.ts';
 
@@ -37,5 +38,5 @@ summary { cursor: pointer; color: var(--soft); } details { margin: .4rem 0; }
 [hidden] { display: none !important; } .filters { display: flex; flex-wrap: wrap; gap: .4rem 1.2rem; align-items: center; margin-bottom: .8rem; }
 .filters input[type=search] { font: inherit; padding: .25rem .6rem; border: 1px solid var(--line); border-radius: 6px; background: var(--card); color: inherit; }
 .links a { margin-right: 1.2rem; } .legend dl { display: grid; grid-template-columns: auto 1fr; gap: .2rem 1rem; font-size: .9rem; } .legend dd { margin: 0; color: var(--soft); }
-${filterStyle}
+${filterStyle}${messageChartStyle}
 `);

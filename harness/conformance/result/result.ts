@@ -12,6 +12,7 @@ import type { Variation } from '../model/settings.ts';
 import type { Accounted } from './accounts.ts';
 import type { BlameSummary } from './blame.ts';
 import type { Depth, TimedFigures } from './depth.ts';
+import type { MessageChart } from './message-chart.ts';
 import type { Outlined } from './outline.ts';
 import type { Place, Scene } from './scene.ts';
 
@@ -91,6 +92,8 @@ export interface CheckResult {
   readonly overBudget?: true;
   /** The counterexample and its explanation, as text. */
   readonly story?: string;
+  /** The counterexample for the HTML report. `verify` sets it unless the model expects one. */
+  readonly chart?: MessageChart;
   /**
    * The location of the false formula, and the action that led to each state of the counterexample.
    */

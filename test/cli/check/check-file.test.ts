@@ -265,6 +265,7 @@ describe("TLC's flags", () => {
 test('every flag that decides what is found or written is in the line that shows it again', () => {
   const options: Required<Omit<CheckOptions, 'json' | 'thorough' | 'workers' | 'tlc'>> = {
     inductive: 'Ind',
+    html: 'run.html',
     config: 'M.cfg',
     const: ['N=3'],
     inv: ['x < 3'],

@@ -1,0 +1,142 @@
+/**
+ * The node that takes each step. TLA+ has no such notion, so it is inferred: first from the
+ * addresses of messages, and then from the variables that other steps of a node have changed.
+ */
+import type { Specification } from '../../../tla/specification.ts';
+import type { TraceState } from '../../../tla/trace/label.ts';
+import { argumentAt, imagesOf, isFunction, type Value } from '../../../tla/values/value.ts';
+import { type Network, plainText } from './network.ts';
+import type { Traffic } from './traffic.ts';
+
+/** A variable other than the network that a step changes. */
+interface Change {
+  readonly variable: number;
+  /** Set if the variable is a function, and just one of its entries changes. */
+  readonly index: string | undefined;
+}
+
+interface Step extends Traffic {
+  readonly action: string;
+  readonly args: readonly Value[];
+  readonly changes: readonly Change[];
+}
+
+export interface Actors {
+  /** By step. The first state has none. */
+  readonly actors: readonly (string | undefined)[];
+  /** The variables that belong to a single node, with that node. */
+  readonly owners: ReadonlyMap<number, string>;
+}
+
+/** The lane of a process that the specification never names, such as a single coordinator. */
+const unnamed = 'other';
+
+/** Only its name tells a step that loses a message from a step that ignores it. */
+export const isLoss = (action: string): boolean => /^(drop|los[est])|Drop|Los[est]/.test(action);
+export const isDuplication = (action: string): boolean => /^dup/i.test(action);
+
+export function actorsOf(
+  spec: Specification,
+  network: Network,
+  run: readonly (TraceState & Traffic)[],
+): Actors {
+  const steps = run.map((step, i): Step => {
+    const changes = changesOf(run[i - 1]?.state ?? step.state, step.state);
+    return { ...step, changes: changes.filter(({ variable }) => !network.shapes.has(variable)) };
+  });
+  const isOfNode = ({ action, changes }: Step, index: number): boolean =>
+    index > 0 && (changes.length > 0 || !(isLoss(action) || isDuplication(action)));
+  const addressed = steps.map((step, i) => (isOfNode(step, i) ? byAddress(step) : undefined));
+  const owners = ownersOf(steps, addressed);
+  const nodes = new Set([
+    ...steps.flatMap(({ sent }) =>
+      sent.flatMap(({ source, dests }) => [source ?? [], dests].flat()),
+    ),
+    ...steps.flatMap((step) => (hasTraffic(step) ? indexesAmongArguments(step) : [])),
+  ]);
+  const actors = steps.map((step, i) =>
+    isOfNode(step, i)
+      ? (addressed[i] ?? byVariables(step, owners, nodes) ?? byAction(spec, step, nodes))
+      : undefined,
+  );
+  return { actors, owners: ownersOf(steps, actors) };
+}
+
+function changesOf(before: readonly Value[], after: readonly Value[]): readonly Change[] {
+  return after.flatMap((value, variable) => {
+    const old = before[variable] as Value;
+    if (value === old) return [];
+    if (!isFunction(value) || !isFunction(old) || imagesOf(value).length !== imagesOf(old).length)
+      return { variable, index: undefined };
+    const [index, ...more] = imagesOf(value).flatMap((image, i) =>
+      image === imagesOf(old)[i] ? [] : plainText(argumentAt(value, i)),
+    );
+    return { variable, index: more.length === 0 ? index : undefined };
+  });
+}
+
+const hasTraffic = ({ taken, read, sent }: Traffic): boolean =>
+  taken.length + read.length + sent.length > 0;
+
+const indexesAmongArguments = ({ changes, args }: Step): readonly string[] =>
+  args.map(plainText).filter((text) => changes.some(({ index }) => index === text));
+
+const soleAddressee = (messages: Traffic['taken']): string | undefined =>
+  messages.find(({ dests }) => dests.length === 1)?.dests[0];
+
+/** A forwarded message keeps its source, so the addressee of a receipt counts first. */
+function byAddress({ taken, sent }: Step): string | undefined {
+  return soleAddressee(taken) ?? sent.find(({ source }) => source !== undefined)?.source;
+}
+
+/** A server's `last[client]` is indexed by other nodes, and belongs to the server all the same. */
+function ownersOf(steps: readonly Step[], actors: Actors['actors']): Actors['owners'] {
+  const writers = new Map<number, Set<string | undefined>>();
+  for (const [i, { changes }] of steps.entries()) {
+    const actor = actors[i];
+    if (actor === undefined) continue;
+    for (const { variable, index } of changes) {
+      const writer = index === actor ? undefined : actor;
+      writers.set(variable, (writers.get(variable) ?? new Set()).add(writer));
+    }
+  }
+  return new Map(
+    [...writers].flatMap(([variable, [owner, ...others]]) =>
+      owner === undefined || others.length > 0 ? [] : [[variable, owner] as const],
+    ),
+  );
+}
+
+function byVariables(
+  { changes, read }: Step,
+  owners: Actors['owners'],
+  nodes: ReadonlySet<string>,
+): string | undefined {
+  const indexed = changes.find(
+    ({ variable, index }) => !owners.has(variable) && index !== undefined && nodes.has(index),
+  )?.index;
+  const owner = changes.map(({ variable }) => owners.get(variable)).find(Boolean);
+  // A guard may also read a message that the node has sent itself.
+  const isSender = read.some(({ source }) => source !== undefined && source === (indexed ?? owner));
+  const reader = soleAddressee(read);
+  const isConfirmed = read.some(({ dests }) => dests.includes(indexed ?? owner ?? ''));
+  return isConfirmed || (isSender && indexed === undefined)
+    ? (indexed ?? owner)
+    : (reader ?? indexed ?? owner);
+}
+
+/**
+ * A step without any variable of its own belongs to its first argument. So each ballot of Paxos
+ * gets a lane, as if it had its own proposer.
+ */
+function byAction(spec: Specification, step: Step, nodes: ReadonlySet<string>): string | undefined {
+  const { action, args, changes } = step;
+  const node = args.map(plainText).find((text) => nodes.has(text));
+  if (!hasTraffic(step)) return node;
+  const entity = spec.resolved.scope.find(action);
+  const [parameter] = entity?.kind === 'definitionEntity' ? entity.definition.parameters : [];
+  const [first] = args;
+  if (changes.length > 0 || first === undefined || parameter === undefined) return unnamed;
+  const isMessage = step.taken.some(({ value }) => value === first);
+  return node ?? (isMessage ? unnamed : `${parameter.name}=${plainText(first)}`);
+}

@@ -1,0 +1,79 @@
+/** Pairs each receipt of a message with the step that sent it. */
+import type { TraceState } from '../../../tla/trace/label.ts';
+import type { ChartRow, Receipt, Unreceived } from '../../result/message-chart.ts';
+import { type Actors, isDuplication, isLoss } from './actors.ts';
+import type { Message } from './network.ts';
+import type { Traffic } from './traffic.ts';
+
+interface Sending {
+  readonly message: Message;
+  readonly row: number;
+  readonly lane: number;
+  /** The latest row in which each node has received it. A loss has no node. */
+  readonly receipts: Map<string | undefined, number>;
+}
+
+type Run = readonly (TraceState & Traffic)[];
+
+export function arrowsOf(
+  run: Run,
+  actors: Actors['actors'],
+  lanes: readonly string[],
+): readonly Pick<ChartRow, 'received' | 'unreceived'>[] {
+  const sendings = new Map<Message, Sending[]>();
+  const receive = (message: Message, row: number): Receipt => {
+    const node = actors[row];
+    const all = sendings.get(message) ?? [];
+    // An action such as Raft's UpdateTerm reads a message, and leaves it to the node's next step.
+    const previous = actors.lastIndexOf(node, row - 1);
+    const isContinued =
+      run[previous]?.action !== run[row]?.action && run[previous]?.sent.length === 0;
+    const isOpen = ({ receipts }: Sending): boolean =>
+      !receipts.has(undefined) &&
+      (!receipts.has(node) || (isContinued && receipts.get(node) === previous));
+    const open = all.find(isOpen);
+    const sending = open ?? all.at(-1);
+    const isRepeated = open === undefined && sending?.receipts.has(node);
+    sending?.receipts.set(node, row);
+    return {
+      text: message.text,
+      ...(sending && sending.lane >= 0 && { from: { row: sending.row, lane: sending.lane } }),
+      fate: node === undefined ? 'lost' : isRepeated ? 'repeated' : 'delivered',
+    };
+  };
+  const rows = run.map(({ action, taken, read, sent }, row) => {
+    const node = actors[row];
+    const isForNode = ({ dests }: Message): boolean =>
+      node === undefined ? isLoss(action) : dests.length === 0 || dests.includes(node);
+    const isOwn = (message: Message): boolean =>
+      message.dests.length === 0 &&
+      sendings.get(message)?.[0]?.lane === lanes.indexOf(node as string);
+    const received = [...taken, ...read.filter((message) => !isOwn(message))]
+      .filter(isForNode)
+      .map((message) => receive(message, row));
+    // A copy that the network makes is no sending, so its receipt shows as a repeated delivery.
+    const own = (node === undefined && isDuplication(action) ? [] : sent).map(
+      (message): Sending => {
+        const lane = lanes.indexOf((node ?? message.source) as string);
+        const sending = { message, row, lane, receipts: new Map() };
+        sendings.set(message, [...(sendings.get(message) ?? []), sending]);
+        return sending;
+      },
+    );
+    return { received, own };
+  });
+  return rows.map(({ received, own }) => ({ received, unreceived: unreceivedAmong(own, lanes) }));
+}
+
+function unreceivedAmong(
+  sendings: readonly Sending[],
+  lanes: readonly string[],
+): readonly Unreceived[] {
+  const byText = new Map<string, readonly number[]>();
+  for (const { message, receipts } of sendings) {
+    if (receipts.size > 0) continue;
+    const to = message.dests.map((node) => lanes.indexOf(node));
+    byText.set(message.text, [...(byText.get(message.text) ?? []), ...to]);
+  }
+  return [...byText].map(([text, to]) => ({ text, to }));
+}

@@ -1,0 +1,48 @@
+/** `lockstep check --html`, and the counterexample in the report of `verify`. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { checkPart } from '../../../harness/conformance/report/page-parts.ts';
+import { checkOne } from '../../../harness/parts.ts';
+import { locateModel } from '../../../scripts/models/located-model.ts';
+import { OwnFolder } from '../own-folder.ts';
+
+const own = new OwnFolder();
+afterAll(() => own.remove());
+
+const inFolder = (file: string): string => join(own.path, file);
+
+writeFileSync(inFolder('Ping.cfg'), 'INIT Init NEXT Next');
+writeFileSync(
+  inFolder('Ping.tla'),
+  `---- MODULE Ping ----
+EXTENDS Naturals
+VARIABLES msgs, count
+Init == msgs = {[type |-> "Ping", source |-> "a", dest |-> "b"]} /\\ count = 0
+Next == \\E m \\in msgs : count' = (count + 1) % 3 /\\ UNCHANGED msgs
+====`,
+);
+
+test('draws the counterexample, and replaces the page once there is none', async () => {
+  const check = (invariant: string) =>
+    own.run('check', 'Ping.tla', '--inv', invariant, '--html', 'run.html');
+  expect((await check('count < 2')).status).toBe(12);
+  expect(readFileSync(inFolder('run.html'), 'utf8')).toMatch(/\[violation\].*<em>again<\/em>/s);
+  expect((await check('count < 3')).status).toBe(0);
+  expect(readFileSync(inFolder('run.html'), 'utf8')).toMatch(/^(?!.*<em>).*\[ok\]/s);
+});
+
+test('does not replace a file of the user', async () => {
+  expect((await own.run('check', 'Ping.tla', '--html', 'Ping.cfg')).status).not.toBe(0);
+  expect(readFileSync(inFolder('Ping.cfg'), 'utf8')).toBe('INIT Init NEXT Next');
+});
+
+test('the report of verify draws a counterexample, unless the model expects it', async () => {
+  const { project, mutants } = await locateModel('two-phase-commit/textbook');
+  const broken = mutants.find(({ spec }) => spec)!.spec!;
+  const expected = { file: broken.config, expect: { violation: broken.killedBy } };
+  expect((await checkOne(project, expected)).chart).toBeUndefined();
+  const counts = { verdict: 'ok', distinct: 1, generated: 1, depth: 1 } as const;
+  const result = await checkOne(project, { file: broken.config, expect: counts });
+  expect(checkPart([result], true).text).toContain('class="message-chart"');
+});

@@ -1,0 +1,131 @@
+/** The lanes and arrows that are inferred from the runs of specifications. */
+import { basename } from 'node:path';
+import { beforeAll, expect, test } from 'vitest';
+import { counterexampleChart } from '../../../../harness/conformance/explain/message-chart/message-chart.ts';
+import { messageChartView } from '../../../../harness/conformance/report/message-chart-view.ts';
+import type { MessageChart } from '../../../../harness/conformance/result/message-chart.ts';
+import { configsIn, grammarFiles, rootModuleOf } from '../../../../harness/files.ts';
+import { check } from '../../../../harness/tla/check.ts';
+import { memoryResolver } from '../../../../harness/tla/resolver.ts';
+import { loadSpecification, type Specification } from '../../../../harness/tla/specification.ts';
+import { loadGrammar } from '../../../../harness/tla/syntax/grammar.ts';
+import { inputOfFiles, loadFile } from '../../../../scripts/engine/engine.ts';
+
+beforeAll(() => loadGrammar(grammarFiles));
+
+const chartOf = (spec: Specification) => counterexampleChart(spec, check(spec))!;
+
+/** The run to the first state in which `Done` holds. */
+function runOf(body: string): MessageChart {
+  const text = `---- MODULE M ----\nEXTENDS Naturals, Sequences, Bags\n${body}\nGoal == ~Done\n====`;
+  const config = { text: 'INIT Init NEXT Next INVARIANT Goal CHECK_DEADLOCK FALSE', file: 'M.cfg' };
+  const resolver = memoryResolver({ 'M.tla': text });
+  return chartOf(loadSpecification({ resolver, specPath: 'M.tla', config }));
+}
+
+async function bundled(protocol: string, config: string): Promise<MessageChart> {
+  const path = configsIn(`specs/${protocol}`).find((each) => basename(each) === config)!;
+  return chartOf((await loadFile(inputOfFiles(rootModuleOf(path)!, path))) as Specification);
+}
+
+/** Each step as its node, its action, and the step from which each of its messages comes. */
+const linesOf = ({ lanes, rows }: MessageChart) =>
+  rows.slice(1).map(({ lane = -1, title, received }) => {
+    const arrows = received.map(({ from, fate }) => `${fate} from ${from?.row}`);
+    return [lanes[lane] ?? '-', title.replace(/\(.*/, ''), ...arrows].join(' ');
+  });
+
+test('takes a receipt from the guard that reads the message, and marks a second one', () => {
+  const chart = runOf(`VARIABLES msgs, count
+Ping == [type |-> "Ping", from |-> "a", to |-> "b"]
+Init == msgs = {} /\\ count = 0
+Send == msgs' = {Ping} /\\ UNCHANGED count
+Count == Ping \\in msgs /\\ count' = count + 1 /\\ UNCHANGED msgs
+Next == Send \\/ Count
+Done == count = 2`);
+  expect(linesOf(chart)).toEqual(['a Send', 'b Count delivered from 1', 'b Count repeated from 1']);
+  expect(chart.rows[2]).toMatchObject({ changes: ['count: 0 -> 1'], received: [{ text: 'Ping' }] });
+});
+
+test('does not mark the receipt of a message that was sent again', () => {
+  const chart = runOf(`VARIABLES msgs, sent, count
+Ping == [source |-> "a", dest |-> "b"]
+Init == msgs = {} /\\ sent = 0 /\\ count = 0
+Send == sent = count /\\ sent' = sent + 1 /\\ msgs' = msgs \\cup {Ping} /\\ UNCHANGED count
+Count(m) == count < sent /\\ count' = count + 1 /\\ UNCHANGED <<msgs, sent>>
+Next == Send \\/ \\E m \\in msgs : Count(m)
+Done == count = 2`);
+  expect(linesOf(chart).slice(2)).toEqual(['a Send', 'b Count delivered from 3']);
+});
+
+test('gives a lane to a coordinator that no message names', () => {
+  const chart = runOf(`VARIABLES msgs, phase, votes
+RM == {"r1", "r2"}
+Init == msgs = {} /\\ phase = [r \\in RM |-> "working"] /\\ votes = {}
+Vote(r) == /\\ phase' = [phase EXCEPT ![r] = "prepared"] /\\ UNCHANGED votes
+           /\\ msgs' = msgs \\cup {[type |-> "Yes", rm |-> r]}
+Count(r) == [type |-> "Yes", rm |-> r] \\in msgs /\\ votes' = {r} /\\ UNCHANGED <<msgs, phase>>
+Next == \\E r \\in RM : Vote(r) \\/ Count(r)
+Done == votes # {}`);
+  expect(linesOf(chart)).toEqual(['r1 Vote', 'other Count delivered from 1']);
+  expect(chart.rows[1]?.changes).toEqual(['phase: "working" -> "prepared"']);
+});
+
+test('follows equal messages through a queue for each channel in their order', () => {
+  const chart = runOf(`VARIABLES chan, got
+Init == chan = [p \\in 1..2 |-> [q \\in 1..2 |-> <<>>]] /\\ got = 0
+Send == got = 0 /\\ chan' = [chan EXCEPT ![1][2] = Append(@, "hi")] /\\ UNCHANGED got
+Take == chan[1][2] # <<>> /\\ chan' = [chan EXCEPT ![1][2] = Tail(@)] /\\ got' = got + 1
+Next == Send \\/ Take
+Done == got = 2`);
+  expect(linesOf(chart).slice(2)).toEqual(['2 Take delivered from 1', '2 Take delivered from 2']);
+});
+
+test('shows the copies and the losses of a bag', () => {
+  const chart = runOf(`VARIABLES network, step
+M == SetToBag({[msource |-> "a", mdest |-> "b"]})
+Init == network = EmptyBag /\\ step = 0
+Has(n) == BagCardinality(network) = n
+Send == step = 0 /\\ step' = 1 /\\ network' = M
+Duplicate == step = 1 /\\ network' = network (+) M /\\ UNCHANGED step
+Take == step \\in 1..2 /\\ Has(4 - step) /\\ step' = step + 1 /\\ network' = network (-) M
+Drop == step = 3 /\\ network' = network (-) M /\\ UNCHANGED step
+Next == Send \\/ Duplicate \\/ Take \\/ Drop
+Done == step = 3 /\\ Has(0)`);
+  expect(linesOf(chart).slice(2)).toEqual([
+    '- Duplicate',
+    'b Take delivered from 1',
+    'b Take repeated from 1',
+    '- Drop lost from 1',
+  ]);
+});
+
+test('lists whole values where a queue is no network, and keeps them text', () => {
+  const chart = runOf(`VARIABLE queue
+Init == queue = <<>>
+Next == queue' = Append(queue, "<img>")
+Done == queue # <<>>`);
+  expect(chart.lanes).toEqual([]);
+  expect(chart.rows.map(({ changes }) => changes)).toEqual([
+    ['queue = <<>>'],
+    ['queue: appended "<img>"'],
+  ]);
+  expect(messageChartView(chart, { id: 'run' }).text).not.toContain('<img>');
+});
+
+test('draws a quorum of Paxos, whose messages have no addressee', async () => {
+  const lines = linesOf(await bundled('paxos', 'MCPaxosBrokenAmnesia.cfg'));
+  expect(lines).toContainEqual(expect.stringMatching(/^b=1 Propose( delivered from \d+){2}$/));
+  expect(lines).toContainEqual(expect.stringMatching(/^a2 Promise delivered from 1$/));
+});
+
+test("takes Raft's UpdateTerm and the handler after it for one delivery", async () => {
+  const lines = linesOf(await bundled('raft', 'MCTextbookRaftBrokenAnyLog.cfg')).join('\n');
+  expect(lines).toMatch(/(\w+) UpdateTerm (delivered from \d+)\n\1 HandleRequestVote \2/);
+});
+
+test("puts the counting of votes on the coordinator's lane", async () => {
+  const config = 'MCTextbookTwoPhaseCommitBrokenAnnounce.cfg';
+  const lines = linesOf(await bundled('two-phase-commit', config));
+  expect(lines).toEqual(expect.arrayContaining(['tm CountVote delivered from 1', 'tm Restart']));
+});

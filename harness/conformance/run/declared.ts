@@ -37,6 +37,8 @@ export const declared: Record<AccountKind, (model: Declaring) => readonly string
   // An audit opens these.
   requirements: () => [],
   outputs: () => [],
+  updates: () => [],
+  results: () => [],
   answers: () => [],
   fields: () => [],
   modules: () => [],

@@ -3,7 +3,9 @@
  * could not have failed, fields that do not exist, malformed effects, and state in module-level
  * variables. Its work is bounded by counts. Mutants and the quick check go without it.
  */
+import { keyMistakeIn } from '../../consistency/linearizability/merged-states.ts';
 import { VacuityCheck } from '../../consistency/vacuity/vacuity.ts';
+import { changesState } from '../../consistency/vacuity/with-object.ts';
 import { InvalidModelError, warnOnce } from '../../invalid-model.ts';
 import { openOperations } from '../../simulation/history.ts';
 import { isTrue } from '../model/check-results.ts';
@@ -19,6 +21,7 @@ import type { Run } from '../run/run.ts';
 import { AbsentFields } from './absent-fields.ts';
 import { effectMistakeIn } from './effect-mistakes.ts';
 import { spread } from './sample.ts';
+import { settledName, silentChecks } from './silent-checks.ts';
 import { ignoringErrors } from './watched-state.ts';
 
 /** What an audit needs from the files of a project. */
@@ -49,7 +52,10 @@ export class Audit implements Auditor {
   readonly #fields = new AbsentFields();
   readonly #vacuity = new VacuityCheck();
   readonly #restarts: Restart[] = [];
+  readonly #silentChecks = new Set<string>();
   #runs = 0;
+  #hasObject = false;
+  #hasUpdate = false;
   #checksHistories = false;
   #checksMore = false;
   #leavesCallsOpen = false;
@@ -67,12 +73,15 @@ export class Audit implements Auditor {
     if (found !== undefined) {
       const mistake = ['settled', 'consistency'].includes(found.kind) && effectMistakeIn(steps);
       if (mistake) throw new InvalidModelError(`the model ${model.name}`, [mistake]);
+      if (found.kind === 'consistency') tryKey(run, model);
       return;
     }
     const { setting, restartSetting } = model.replay.variation ?? {};
     if (this.#runs++ < warnedRunsMax) {
       warnOfMistakes(run, model);
       tryMayCrash(run, model);
+      tryKey(run, model);
+      for (const name of silentChecks(model)) this.#silentChecks.add(name);
     }
     if (restartSetting === undefined) this.#fields.add(run, model);
     this.#addHistory(run, model);
@@ -98,6 +107,9 @@ export class Audit implements Auditor {
     return [
       ...zeroIf('requirements', !this.#checksHistories && !this.#checksMore),
       ...this.#outputs(),
+      // If no output could have failed, that account has the same cause.
+      ...zeroIf('updates', this.#hasObject && !this.#hasUpdate && this.#vacuity.isSettled),
+      ...[...this.#silentChecks].flatMap((name) => zeroIf('results', true, name)),
       ...zeroIf('answers', this.#leavesCallsOpen),
       ...this.#fields.accounts(this.#code.texts),
       ...zeroIf('modules', this.#hasReloadFailed),
@@ -121,16 +133,25 @@ export class Audit implements Auditor {
     this.#checksMore ||=
       (condition !== undefined && !isLevel) ||
       // A `settled` without parameters only waives the default.
-      (replay.settled?.length ?? 0) > 0 ||
+      ((replay.settled?.length ?? 0) > 0 && !this.#silentChecks.has(settledName)) ||
       otherKinds.some((kind) => declared[kind](model).length > 0);
+    this.#hasObject ||= object !== undefined;
+    this.#hasUpdate ||= object !== undefined && changesState(toHistory(world.history), object);
     if (this.#vacuity.isSettled || unjudged !== undefined) return;
     if (object !== undefined) this.#vacuity.add(toHistory(world.history), { object });
     if (isLevel) addIsolation(this.#vacuity, condition, world);
   }
 }
 
-function zeroIf(kind: AccountKind, isZero: boolean): readonly Account[] {
-  return isZero ? [{ kind, name: '', count: 0, required: false }] : [];
+function zeroIf(kind: AccountKind, isZero: boolean, name = ''): readonly Account[] {
+  return isZero ? [{ kind, name, count: 0, required: false }] : [];
+}
+
+/** Throws InvalidModelError if the verdict on the run's history is due to the object's `key`. */
+function tryKey({ world }: Run, { name, object }: Model): void {
+  const mistake = object && keyMistakeIn(toHistory(world.history), object);
+  if (mistake !== undefined)
+    throw new InvalidModelError(`the model ${name}`, [`has a wrong object: ${mistake}`]);
 }
 
 function warnOfMistakes({ steps }: Run, { name }: Model): void {

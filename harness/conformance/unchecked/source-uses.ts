@@ -28,7 +28,7 @@ export function usesOfField(name: string, texts: readonly string[] | undefined):
 }
 
 /** Only comments that begin a line, since `//` and `/*` elsewhere may be in a string. */
-function withoutComments(text: string): string {
+export function withoutComments(text: string): string {
   return text.replace(/^[ \t]*(?:\/\/.*|\/\*[\s\S]*?\*\/)/gm, '');
 }
 

@@ -165,6 +165,19 @@ function isUpdate(one: Operation, object: AnyObject): boolean {
 }
 
 /**
+ * Whether an acknowledged operation changes the object's state. If none does in any history, a
+ * system that stores nothing passes, even though other outputs would have been rejected.
+ */
+export function changesState(history: History, object: AnyObject): boolean {
+  try {
+    return history.some((call) => call.outcome === 'ok' && isUpdate(call, object));
+  } catch {
+    // A user's object may refuse an operation in the initial state, so it has other states.
+    return true;
+  }
+}
+
+/**
  * Operations that return data without depending on an update, as the calls of a memoized function
  * do. Their outputs can be wrong. A constant acknowledgement or an echo of an argument is no data.
  */

@@ -9,8 +9,10 @@ import { notCheckedRemark } from '../../../harness/conformance/result/accounts.t
 import { runEvents } from '../../../harness/conformance/run/run.ts';
 import { stageOf } from '../../../harness/conformance/run/stage.ts';
 import { Audit, type ModelCode } from '../../../harness/conformance/unchecked/audit.ts';
+import { isSilent } from '../../../harness/conformance/unchecked/silent-checks.ts';
 import { usesOfField } from '../../../harness/conformance/unchecked/source-uses.ts';
 import {
+  allChecks,
   call,
   clusterInvariant,
   defineModel,
@@ -20,6 +22,7 @@ import {
   loadFor,
   type Protocol,
   register,
+  scenario,
   stepProperty,
   type World,
 } from '../../../harness/lockstep.ts';
@@ -96,6 +99,80 @@ describe('a workload that only writes', () => {
     const condition = isolationLevel('serializable', writes);
     const { said } = await audited(modelWith({}, { object: undefined, condition }));
     expect(said).toMatch(/^vacuous no client history could have failed: /);
+  });
+});
+
+describe('a workload that never changes the object', () => {
+  const protocol = withOutcome({ type: 'ok', output: 0 });
+  const scope = { protocol, workload: workloadOf(() => ({ type: 'read' })) };
+
+  test('is named, since a server that stores nothing would pass', async () => {
+    const { said } = await audited(modelWith(scope, { object: register(0) }));
+    expect(said).toMatch(/^ok not checked: updates \(no acknowledged operation changed/);
+  });
+});
+
+describe('a check that never returns a value', () => {
+  const forgetful = ({ nodes }: World) => {
+    nodes.has(server);
+  };
+
+  test('is named if it is `settled`', async () => {
+    const { said } = await audited(modelWith({ settled: forgetful }));
+    expect(said).toBe('ok not checked: checks that never return a value (`settled`)');
+  });
+
+  test('is named in a scenario, also beside a correct check', async () => {
+    const correct = scenario('correct')
+      .play(call('c1', 'add'))
+      .settle()
+      .check(({ world }) => (world.nodes.has(server) ? undefined : 'no server'));
+    const silent = correct.check(
+      allChecks(({ world }): undefined => {
+        forgetful(world);
+      }),
+    );
+    const scenarios = [correct, scenario('bare').settle(), { ...silent, name: 'silent' }];
+    const { said } = await audited(modelWith({}, { scenarios }));
+    expect(said).toBe(
+      "ok not checked: checks that never return a value (a check of the scenario 'silent')",
+    );
+  });
+
+  test.each([
+    ['(w) => { w.size > 0; }', true],
+    ['w => { if (w.bad) return; }', true],
+    ['function (w) { if (w.bad) return undefined; }', true],
+    ['({ nodes }) => {\n  // We return true.\n  nodes.size > 0;\n}', true],
+    ['(w) => undefined', true],
+    ['(w) => void check(w)', true],
+    ["(w) => w.all().forEach((n) => { if (f(n)) return 'bad'; })", true],
+    ["(w) => { w.all.forEach((n) => { if (f(n)) return 'bad'; }); }", true],
+    ["(w) => { if (w.bad) return 'bad'; }", false],
+    ['(w) => { let p; w.all.forEach((n) => { p ??= f(n); }); return p; }', false],
+    ['(w) => { if (w.bad) throw new Error(); }', false],
+    ['(w) => { assert.ok(w.good); }', false],
+    ['(w) => w.good', false],
+    ['w => check(w)', false],
+    ["(w, { steps } = {}) => (w.bad ? 'bad' : undefined)", false],
+    ["(w) => { if (/['/]/.test(w)) return /'/.test(w); }", false],
+    ["(w) => { const url = 'http://a'; return url; }", false],
+  ])('%s is silent: %s', (source, expected) => {
+    expect(isSilent(Function(`return ${source}`)())).toBe(expected);
+  });
+});
+
+describe('an object whose key merges different states', () => {
+  test('is not blamed on the protocol', async () => {
+    const model = modelWith({}, { object: { ...counter, key: () => '' } });
+    await expect(audited(model)).rejects.toThrow(/same key, so the checker rejects a correct/);
+  });
+
+  test('does not hide a server that stores nothing', async () => {
+    const protocol = withOutcome({ type: 'ok', output: 1 });
+    const model = modelWith({ protocol }, { object: { ...counter, key: () => '' } });
+    await expect(audited(model)).rejects.toThrow(/same key, so the checker accepts a wrong/);
+    expect((await audited(modelWith({ protocol }))).failure?.kind).toBe('consistency');
   });
 });
 

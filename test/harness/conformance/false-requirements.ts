@@ -126,6 +126,8 @@ export type Requirement = Exclude<
   | 'sometimes'
   | 'requirements'
   | 'outputs'
+  | 'updates'
+  | 'results'
   | 'answers'
   | 'fields'
   | 'modules'

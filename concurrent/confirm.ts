@@ -7,7 +7,6 @@ import { seededRandom } from '../harness/tla/modules/host.ts';
 import { type Doubt, type Finding, unknown } from './finding.ts';
 import type { Test } from './options.ts';
 import { type Report, reportUnknown, reportViolation } from './result.ts';
-import type { Campaign } from './search/campaign.ts';
 import { planChooser, randomChooser } from './search/choosers.ts';
 import { shrinkGuided } from './search/guided/shrink.ts';
 import { randomPrograms } from './search/programs.ts';
@@ -32,7 +31,8 @@ const leakStepsMax = 10_000;
 
 export interface Confirmation {
   readonly test: Test;
-  readonly campaign: Campaign;
+  /** Asked before each run of the shrinker. */
+  mayShrink(): boolean;
   readonly attempt: Attempt;
   /** Like `attempt`, but without the serial runs of `'serial'`. */
   readonly play: Attempt;
@@ -44,7 +44,7 @@ const realDate =
   'The virtual clock starts in 2030, and this run passes if it starts today. Does a fixture have a real date, such as a token that was made at import? Make it in create.';
 
 export async function confirm(setting: Confirmation, first: Trial): Promise<Report> {
-  const { test, campaign, attempt, witnesses } = setting;
+  const { test, mayShrink, attempt, witnesses } = setting;
   const { hasOnlyPrograms } = first.recording;
   const shrinks = test.shrink !== false && test.replay === undefined;
   // The other runs come first, so that state which survives them has changed.
@@ -57,7 +57,7 @@ export async function confirm(setting: Confirmation, first: Trial): Promise<Repo
   let shrinkRuns = 0;
   // Once the time is over, the remaining candidates count as passed, and are not run.
   const limited: Attempt = async (...run) => {
-    if (campaign.mayShrink?.() === false) return { ...first, finding: undefined };
+    if (!mayShrink()) return { ...first, finding: undefined };
     shrinkRuns++;
     return attempt(...run);
   };

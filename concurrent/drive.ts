@@ -9,6 +9,7 @@ import { type ReasonCode, reasonLine } from '../harness/reasons.ts';
 import type { State } from '../harness/tla/spec.ts';
 import { atLeast, checkOptions, choice } from './check-options.ts';
 import { type Control, noCall, withControl } from './control/control.ts';
+import { requireNode } from './control/runtime.ts';
 import { watchTurns } from './control/watchdog.ts';
 import { copy } from './data.ts';
 import { type Finding, uncaught, unknown, violation } from './finding.ts';
@@ -89,6 +90,7 @@ export async function driveBySpec(
   create: CreateDriver,
   options: DriveOptions = {},
 ): Promise<DriveOutcome> {
+  requireNode();
   checkOptions(options, { depth: atLeast(1), cover: choice('paths', 'edges'), runs: atLeast(1) });
   const { depth = 6, cover = 'paths', runs: runsMax = 100_000 } = options;
   const spec = await (await loadTla()).openBehaviours(file);

@@ -17,6 +17,7 @@ export const requestFaults: Readonly<Record<Fault, RequestFault>> = {
   'error after effect': { effect: 'first', hasError: true },
   'effect after error': { effect: 'late', hasError: true },
   'no answer': { effect: 'first', hasError: false },
+  outage: { effect: 'never', hasError: true },
 };
 
 /** `stops`: the processes that end, which are the host's own or all that share its disk. */

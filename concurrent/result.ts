@@ -50,12 +50,25 @@ export interface Result {
 
 export type Report = Omit<Result, 'runs' | 'steps'>;
 
+const timeoutAdvice =
+  'The connection timed out: in this run the server was slow, and a timeout of the client fired first. If the client connects in the background, await the connection in create, or handle its error.';
+
+/** An error that nobody handles ends the run before the abandoned connection shows. */
+function hasTimedOut(recording: Recording, finding: Finding | undefined): boolean {
+  if (!recording.hasDatabase || !recording.hasDelayed || finding === undefined) return false;
+  const isUnhandled = /^(error in a timer|unhandled|uncaught)/.test(finding.kind);
+  return (
+    recording.hasConnectTimeout || (isUnhandled && /connect.*time(d )?out/i.test(finding.explain()))
+  );
+}
+
 /** The ways in which the test, and not the code, may have caused this violation. */
 function adviceFor({ program, recording, finding }: Trial): readonly string[] {
   if (finding?.kind.startsWith('assert') && recording.steps.some(({ gap }) => gap !== undefined))
     return [
       'This run has steps that share a turn. If your check only holds once all microtasks have run, set microtasks: false.',
     ];
+  if (hasTimedOut(recording, finding)) return [timeoutAdvice];
   if (recording.hasRealTarget && !recording.hasRace && program.clients.flat().length === 1)
     return ['A single call fails. Does create reset the data on the server?'];
   return recording.stepCost > 1 && program.hasTicks

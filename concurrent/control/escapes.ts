@@ -77,6 +77,8 @@ function describe(type: string, frames: readonly string[]): string {
     return `SQLite is not simulated, at ${where}. ${sqliteAdvice}`;
   if (type === 'ELDHISTOGRAM')
     return `monitorEventLoopDelay measures real time, at ${where}. Switch it off in the test.`;
+  if (frames.some((frame) => frame.includes('new BroadcastChannel')))
+    return `A BroadcastChannel is not under control, at ${where}. If no message passes through it during the test, open it before the check, and not in create. Otherwise give the code a stand-in that sends its messages through env.wrap.`;
   if (!isTimer(type))
     return `Real I/O is not under control: ${type} at ${where}. Use env.host or env.database and open connections in create, or pass it through env.wrap with { real: true }.${/TCP|socket/.test(type) ? ` ${otherServers}` : ''}`;
   return (

@@ -84,7 +84,10 @@ function timesOf(
 }
 
 export function classObject(Class: Model, recording: Recording): SequentialObject<State, Input> {
-  const { argumentsOf, times } = recording;
+  const { argumentsOf, times, history } = recording;
+  // A report omits the result of a method only if none of its calls has returned a value.
+  const hasResults = (input: Input): boolean =>
+    history.some((call) => call.input.type === input.type && call.output !== undefined);
   return {
     name: Class.name || 'the class',
     initial: { calls: [], millis: 0, key: '' },
@@ -120,7 +123,7 @@ export function classObject(Class: Model, recording: Recording): SequentialObjec
           ? ` (${outcome === 'fail' ? 'failed' : 'unknown'})`
           : output === refused
             ? ' (refused)'
-            : output === undefined
+            : output === undefined && !hasResults(input)
               ? ''
               : ` -> ${show(output)}`;
       return showCall(input.type, argumentsOf.get(input) ?? []) + result;

@@ -3,7 +3,8 @@
  * names them.
  */
 import { remarksOnObjects } from '../../harness/conformance/mapping/record-or-function.ts';
-import { orError } from '../../harness/tla/diagnostic.ts';
+import { readsOf } from '../../harness/tla/compile/reads.ts';
+import { EvaluationError, orError } from '../../harness/tla/diagnostic.ts';
 import type { LoadedSpec } from '../../harness/tla/engine.ts';
 import { reloaded, valueCount } from '../../harness/tla/reload.ts';
 import type { State } from '../../harness/tla/spec.ts';
@@ -19,8 +20,13 @@ import { searchWitness } from '../../harness/validation/trace/witness.ts';
 import { showCall } from '../data.ts';
 import { type Finding, unknown } from '../finding.ts';
 import type { Test } from '../options.ts';
-import { type Observation, type Recording, untiedResults } from '../run/recording.ts';
-import { remarksOnUndefined } from '../run/snapshot.ts';
+import {
+  type Observation,
+  observedInvariantsAccount,
+  type Recording,
+  untiedResults,
+} from '../run/recording.ts';
+import { changesOf as describeChange, remarksOnUndefined } from '../run/snapshot.ts';
 import { atEndsOfTurns, type Change, changesOf, eventsOf, withJoinedMessages } from './changes.ts';
 import { inThisRealm } from './realm.ts';
 import { wrongRepresentation } from './representation.ts';
@@ -46,6 +52,10 @@ interface Outcome extends Partial<ValidateResult> {
   readonly assumptions?: readonly string[];
   /** Set if the search reached its limit on time or states. */
   readonly advice?: string;
+  /** With `advice`: the line of the first change that the search has not explained. */
+  readonly unexplained?: number;
+  /** The failure is a false invariant of observed variables. */
+  readonly isObservedInvariant?: boolean;
 }
 
 const isAccepted = ({ failure, error }: Outcome): boolean => (failure ?? error) === undefined;
@@ -66,12 +76,20 @@ function describeNames(
   return `The change was made for ${text} of ${call.process}, which spec.actions allows only: ${listed(allowed) || 'nothing'}.`;
 }
 
+/** A search that runs out of time is often stuck at a change that is not allowed. */
+function describeUnexplained({ observations }: Recording, line: number): string {
+  const change = describeChange(observations[line - 1]!.values, observations[line]!.values);
+  return `The search did not get past the change to state:${line}, so check whether the specification allows it:\n  ${change}`;
+}
+
 export class ObservationChecker {
   #spec: LoadedSpec;
   readonly #header: TraceHeader;
   readonly #test: Test;
   readonly #seconds: number;
   readonly #outcomes = new Map<string, Outcome>();
+  /** The variables that each invariant reads. */
+  readonly #reads: readonly (readonly [invariant: string, variables: readonly number[]])[];
 
   /** Throws TypeError if the header names an unknown action. */
   constructor(spec: LoadedSpec, header: TraceHeader, test: Test, seconds: number) {
@@ -80,10 +98,14 @@ export class ObservationChecker {
     this.#seconds = seconds;
     this.#spec = spec;
     this.#header = header;
+    this.#reads = spec.specification.invariants.map(({ name, expr }) => [
+      name,
+      [...readsOf([expr], 'current').current],
+    ]);
   }
 
   /** Throws TypeError if the observations are not states of the specification. */
-  check(recording: Recording): Finding | undefined {
+  check(recording: Recording, infers: boolean): Finding | undefined {
     if (this.#outcomes.size > outcomesMax) this.#outcomes.clear();
     if (valueCount(this.#spec) > valuesMax) {
       this.#spec = reloaded(this.#spec, []).spec;
@@ -91,8 +113,16 @@ export class ObservationChecker {
     }
     const places = this.#placesOf(recording);
     const changes = changesOf(recording.observations);
-    const outcome = this.#lenientOutcomeOf(changes, places);
+    recording.observedInvariants = this.#observedInvariants(places);
+    const direct = infers ? undefined : this.#outcomeWithoutInference(changes, places, recording);
+    const start = performance.now();
+    const outcome = direct ?? this.#lenient(changes, (read) => this.#outcomeOf(read, places));
+    if (direct === undefined) recording.inferenceMillis = performance.now() - start;
+    recording.hasFalseInvariant = outcome.isObservedInvariant === true;
+    if (recording.observedInvariants.length > 0 && (outcome.events ?? 0) > 1)
+      recording.tried.add(observedInvariantsAccount);
     if (!isAccepted(outcome)) return this.#findingOf(outcome, recording, places);
+    if (direct !== undefined) return undefined;
     const { module, steps } = this.#spec;
     const { events = 0 } = outcome;
     if (events > 1) recording.tried.add('spec');
@@ -107,14 +137,40 @@ export class ObservationChecker {
     return undefined;
   }
 
+  #observedInvariants(places: readonly Place[]): readonly string[] {
+    const isObserved = (read: number): boolean => places.some(({ variable }) => variable === read);
+    const observed = this.#reads.filter(([, reads]) => reads.length > 0 && reads.every(isObserved));
+    return [...new Set(observed.map(([name]) => name))];
+  }
+
+  /**
+   * Checks only the invariants of observed variables. Returns undefined if one of them has no
+   * value, since the search of the steps explains such an error.
+   */
+  #outcomeWithoutInference(
+    changes: readonly Change[],
+    places: readonly Place[],
+    { isDetailed }: Recording,
+  ): Outcome | undefined {
+    const outcome = orError(() =>
+      this.#lenient(changes, (read) => {
+        const { events } = eventsOf({ spec: this.#spec, header: this.#header, places }, read);
+        const found = this.#falseInvariant(this.#traceOf(events), places, true) ?? {};
+        const examined = isDetailed ? this.#withWrongType(found, events, places) : found;
+        return { ...examined, events: events.length };
+      }),
+    );
+    return outcome instanceof EvaluationError ? undefined : outcome;
+  }
+
   /** The stricter reading is cheaper, and is enough for most runs. */
-  #lenientOutcomeOf(changes: readonly Change[], places: readonly Place[]): Outcome {
-    const strict = this.#outcomeOf(changes, places);
+  #lenient(changes: readonly Change[], outcomeOf: (read: readonly Change[]) => Outcome): Outcome {
+    const strict = outcomeOf(changes);
     if (isAccepted(strict) || strict.advice !== undefined) return strict;
     const joined = withJoinedMessages(changes);
     const lenient = this.#test.microtasks === false ? atEndsOfTurns(joined) : joined;
     if (lenient.every(({ count }) => count === 1)) return strict;
-    const outcome = this.#outcomeOf(lenient, places);
+    const outcome = outcomeOf(lenient);
     if (joined.every(({ count }) => count === 1)) return outcome;
     return { ...outcome, assumptions: [...(outcome.assumptions ?? []), joinedWrites] };
   }
@@ -169,8 +225,19 @@ export class ObservationChecker {
     const outcome = this.#validate(events, places);
     if (isAccepted(outcome))
       return { ...outcome, assumptions: this.#assumptionsOf(outcome, events) };
-    if (outcome.reasonCode === 'trace-limit')
-      return { ...outcome, advice: this.#adviceOnLimit(places) };
+    if (outcome.reasonCode !== 'trace-limit') return this.#withWrongType(outcome, events, places);
+    const { line } = events[outcome.explained ?? 0] ?? {};
+    const isStuck = line !== undefined && line > 0 && outcome.suspect === undefined;
+    const advice = this.#adviceOnLimit(places);
+    return { ...outcome, advice, ...(isStuck && { unexplained: line }) };
+  }
+
+  /** Blames a failure on `observe` if the rejected state differs only in type from a right one. */
+  #withWrongType(
+    outcome: Outcome,
+    events: readonly TraceEvent[],
+    places: readonly Place[],
+  ): Outcome {
     const { line } = outcome.failure ?? outcome.suspect ?? {};
     const at = events.findLastIndex((event) => event.line === line);
     if (at < 0) return outcome;
@@ -256,18 +323,20 @@ export class ObservationChecker {
 
   /**
    * An invariant of observed variables is false whatever the steps were, so no limit of the search
-   * bears on it.
+   * bears on it. An invariant that has no value throws if `isStrict`, and is otherwise left to the
+   * search.
    */
-  #falseInvariant(trace: Trace, places: readonly Place[]): Outcome | undefined {
+  #falseInvariant(trace: Trace, places: readonly Place[], isStrict = false): Outcome | undefined {
     const spec = this.#spec;
     const observed = places.map(({ variable }) => variable);
     for (const event of trace.events) {
       if (event.after.length === 0) continue;
       const state = this.#stateOf(event);
       const name = orError(() => spec.violatedInvariant(state, observed));
+      if (isStrict && name instanceof EvaluationError) throw name;
       if (typeof name !== 'string') continue;
       const fault = { kind: 'invariant', name, spec, state, event, position: event.line } as const;
-      return { failure: reportObservedInvariant(trace, fault) };
+      return { failure: reportObservedInvariant(trace, fault), isObservedInvariant: true };
     }
     return undefined;
   }
@@ -281,8 +350,10 @@ export class ObservationChecker {
     const header = this.#header;
     const seconds = this.#seconds;
     const passes = (changes: readonly Change[]): boolean => {
-      const { events } = eventsOf({ spec, header, places }, changes);
-      return isAccepted(validate(spec, this.#traceOf(events), { seconds }));
+      const trace = this.#traceOf(eventsOf({ spec, header, places }, changes).events);
+      const isWhole = changes.every(({ holes }) => holes === undefined);
+      if (isWhole && this.#falseInvariant(trace, places) !== undefined) return false;
+      return isAccepted(validate(spec, trace, { seconds }));
     };
     const isNamed = run.observations.some(({ steps, allowed }) => steps ?? allowed);
     const variables = [...run.undefinedVariables].join(', ');
@@ -303,7 +374,7 @@ export class ObservationChecker {
   }
 
   #findingOf(outcome: Outcome, run: Recording, places: readonly Place[]): Finding {
-    const { failure, suspect, error, remarks = [] } = outcome;
+    const { failure, suspect, error, unexplained, remarks = [] } = outcome;
     const spec = this.#spec;
     const found = failure ?? suspect;
     const observation: Partial<Observation> = run.observations[found?.line ?? 0] ?? {};
@@ -316,6 +387,7 @@ export class ObservationChecker {
       [
         error,
         outcome.advice && advice,
+        unexplained && describeUnexplained(run, unexplained),
         found?.story,
         found && describeNames(observation, run),
         where && `The code made the change ${where}.`,

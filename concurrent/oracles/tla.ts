@@ -43,7 +43,8 @@ const acceptedMax = 10_000;
 const secondsMin = 2;
 const defaultSeconds = 60;
 
-type TraceChecker = (recording: Recording) => Finding | undefined;
+/** Without `infers`, observed states are checked only against invariants that need no steps. */
+type TraceChecker = (recording: Recording, infers?: boolean) => Finding | undefined;
 
 /** Returns a function that validates the observed states of a run, or else its recorded actions. */
 export async function openTraceChecker(
@@ -61,12 +62,12 @@ export async function openTraceChecker(
   const header = { trace: 'lockstep', version: 1, ...limits } as const;
   const observations = observe && new ObservationChecker(spec, header, test, seconds);
   const checkActions = actionChecker(spec, JSON.stringify(header), seconds);
-  return (recording) => {
+  return (recording, infers = true) => {
     if (spec.undecided.length > 0)
       recording.remarks.push(
         `Not checked: ${spec.undecided.join(', ')} of ${spec.module}. A checked PROPERTY has the form []P or [][A]_v, alone or under \\A.`,
       );
-    const found = observations ? observations.check(recording) : checkActions(recording);
+    const found = observations ? observations.check(recording, infers) : checkActions(recording);
     if (!isSampled || found?.verdict !== 'violation') return found;
     const doubt = `${spec.module} makes a random choice, and another outcome may explain this run.`;
     const explain = (): string => `${doubt}\n\n${found.explain()}`;

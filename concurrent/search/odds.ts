@@ -9,6 +9,14 @@ export const odds = {
   noHostFault: 0.15, // no host has a fault
   longOutage: 0.1, // an outage may outlast the calls; seldom, since retries make it expensive
   faultInRecovery: 0.3, // the next fault interrupts a recovery, which is the least tested code
+  // In a random run whose dependencies have the fault `outage`,
+  allCalls: 0.6, // every client makes as many calls as it may
+  outage: 0.8, // there is an outage
+  outageWithoutRace: 0.7, // the calls then do not overlap
+  totalOutage: 0.25, // all of those dependencies are down in it
+  downInOutage: 0.6, // otherwise, each further one is
+  outageForCall: 0.7, // it lasts until the next call starts, and not for a number of requests
+  furtherOutage: 0.7, // another one follows
   // In a run with a long delay,
   longestDelay: 0.6, // the delay is the longest one, in which every lease expires
   delayPrefersWork: 0.7, // it is meant for `env.work`, which stands for the task under a lease

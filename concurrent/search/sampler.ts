@@ -12,6 +12,7 @@ import type { Corpus } from './campaign.ts';
 import { forking, randomChooser } from './choosers.ts';
 import { type Arrival, Continuations } from './continuations.ts';
 import { drawPhases, Walk } from './guided/walk.ts';
+import { odds } from './odds.ts';
 import { drawnCalls, randomPrograms, redrawnCalls } from './programs.ts';
 import { fitted, type RandomSchedule, type Recipe } from './recipe.ts';
 import type { Trial } from './trial.ts';
@@ -70,6 +71,7 @@ export class Sampler {
   #steps = 0;
   #hasPeers = false;
   #hasRealTarget = false;
+  #hasOutages = false;
 
   constructor(test: Test, accounts: Accounts, variations: Variations, corpus: Corpus | undefined) {
     this.#test = test;
@@ -118,7 +120,9 @@ export class Sampler {
     const mayVary = isDue(runs + this.#variedRuns, runsPerVariation) && !this.#accounts.isOwed;
     const variation = mayVary && this.#variations.next();
     if (variation) return this.#varied(variation);
-    const program = this.#programs.next().value;
+    // The harm of an outage often shows only several calls later.
+    const isFull = this.#hasOutages && this.#random() < odds.allCalls;
+    const program = (isFull ? this.#fullPrograms : this.#programs).next().value;
     const expected = this.#expectedLength(program);
     const schedule: RandomSchedule = {
       stream: [this.#test.seed ?? 1, this.#numbersDrawn],
@@ -219,6 +223,7 @@ export class Sampler {
     this.#steps += steps.length;
     this.#hasPeers ||= hasPeers && !hasRealTarget;
     if (hasRealTarget) this.#hasRealTarget = true;
+    this.#hasOutages ||= steps.some(({ fault }) => fault === 'outage');
     if (reached.size > 0) this.#addArrivals(recipe(), chooser, reached);
     if (program.isGuided) return;
     this.#unguided.runs++;

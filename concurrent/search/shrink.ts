@@ -11,6 +11,7 @@ import { type Call, type Chooser, isFault, type Program, type Step } from '../ru
 import type { Recording } from '../run/recording.ts';
 import { planChooser, randomChooser } from './choosers.ts';
 import { odds } from './odds.ts';
+import { faultCount } from './outages.ts';
 import { simplerValues } from './programs.ts';
 import { isJson } from './token.ts';
 import { type Attempt, isSameViolation, planOf, type Trial } from './trial.ts';
@@ -102,7 +103,7 @@ function* candidates(test: Test, { program, recording }: Trial): Generator<Candi
   const wholeTurns = {
     ...test,
     microtasks: false,
-    faultsMax: plan.filter(isFault).length,
+    faultsMax: faultCount(plan),
   };
   const hasGaps = plan.some(({ gap }) => gap !== undefined);
   for (let round = 0; round < reschedules; round++) {
@@ -132,7 +133,7 @@ function* smallerRuns(test: Test, program: Program, recording: Recording): Gener
   }
   const random = seededRandom(recording.steps.length);
   const calls = program.clients.flat();
-  const options = { ...test, microtasks: false, faultsMax: plan.filter(isFault).length };
+  const options = { ...test, microtasks: false, faultsMax: faultCount(plan) };
   for (let round = 0; round < 10 * (calls.length - 1); round++) {
     const removed = calls.filter(() => random() < odds.removeCall).map(({ id }) => id);
     const length = recording.steps.length * (1 - removed.length / calls.length);

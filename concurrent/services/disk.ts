@@ -5,12 +5,11 @@
  */
 import fs from 'node:fs';
 import { dirname, join } from 'node:path';
-import { getSystemErrorMap } from 'node:util';
 import { Volume } from 'memfs';
 import type { Life } from '../control/control.ts';
 import { fileError, modeOf } from './file-errors.ts';
 import { type Inode, type Outside, readThrough } from './real-files.ts';
-import { errnoOf } from './system-error.ts';
+import { errnoOf, systemErrors } from './system-error.ts';
 
 interface Durable {
   readonly bytes: Buffer;
@@ -30,7 +29,6 @@ const appendFlags = new Map<unknown, number>([
   ['as+', O_APPEND | O_CREAT | O_SYNC | O_RDWR],
 ]);
 
-const descriptions = getSystemErrorMap();
 const sectorBytes = 512;
 /** The limit on what one run copies from the real disk. Each name counts as a block. */
 const copiedBytesMax = 64 << 20;
@@ -175,7 +173,7 @@ export class Disk {
     if (code !== undefined) {
       const errno = errnoOf(code);
       const [path, dest] = paths;
-      const message = `${code}: ${descriptions.get(errno)![1]}, ${name} ${paths.map((one) => `'${one}'`).join(' -> ')}`;
+      const message = `${code}: ${systemErrors.get(errno)![1]}, ${name} ${paths.map((one) => `'${one}'`).join(' -> ')}`;
       throw Object.assign(
         new Error(message.trim()),
         { errno, code, syscall: name },

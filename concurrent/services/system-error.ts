@@ -1,7 +1,10 @@
 /** The errors of system calls, as Node reports them. */
-import { getSystemErrorMap } from 'node:util';
+import util from 'node:util';
 
-const errnos = new Map([...getSystemErrorMap()].map(([errno, [code]]) => [code, errno]));
+/** Bun lacks this function. The module must still load there, so that a check can name the cause. */
+export const systemErrors = util.getSystemErrorMap?.() ?? new Map<number, [string, string]>();
+
+const errnos = new Map([...systemErrors].map(([errno, [code]]) => [code, errno]));
 
 export const errnoOf = (code: string): number => errnos.get(code)!;
 
@@ -15,7 +18,7 @@ export function systemError(syscall: string, code: string, detail = ''): Error {
 
 /** The port of a Unix socket is -1. */
 export function listenError(code: string, address: string, port: number): Error {
-  const [, description] = getSystemErrorMap().get(errnoOf(code))!;
+  const [, description] = systemErrors.get(errnoOf(code))!;
   const message = `listen ${code}: ${description} ${address}${port < 0 ? '' : `:${port}`}`;
   return Object.assign(systemError('listen', code), { message, address, port });
 }

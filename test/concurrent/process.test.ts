@@ -95,3 +95,17 @@ test.runIf(isWhole).each([
   expect(stderr).toMatch(/^\[unknown] One turn .*act\(\).*load ends.*replay: '/s);
   if (!loop.includes('await')) expect(stderr).toContain('is at script.mjs:3.');
 });
+
+test('in Bun the entry loads, and a check says that it needs Node', () => {
+  const { stdout } = runScript(
+    "import util from 'node:util'",
+    "import { syncBuiltinESMExports } from 'node:module'",
+    "process.versions.bun = '1.3.11'",
+    'delete util.getSystemErrorMap',
+    'syncBuiltinESMExports()',
+    `const { checkConcurrent, driveBySpec } = await import('${address('concurrent/concurrent.ts')}')`,
+    'const checks = [checkConcurrent({ create: () => ({ act() {} }), calls: { act: {} } }), driveBySpec()]',
+    'for (const { reason } of await Promise.allSettled(checks)) console.log(reason.message)',
+  );
+  expect(stdout.match(/^lockstep\/concurrent needs Node/gm)).toHaveLength(2);
+});

@@ -1,8 +1,9 @@
 /** Users' text stays text in a report, and only the reported run prints its logs. */
 import { writeSync } from 'node:fs';
+import { BroadcastChannel } from 'node:worker_threads';
 import fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { type Env, kv, type Options } from '../../concurrent/concurrent.ts';
+import { type Env, kv, type Options, register, unique } from '../../concurrent/concurrent.ts';
 import { check } from './support.ts';
 
 const odd = 'odd\u001b[2J\u009b\u202e\r\n[ok]\n::error::';
@@ -42,4 +43,50 @@ test('with hosts, only the reported run prints its logs', async () => {
   for (const passes of [true, false])
     await check({ create, calls: { act: {} }, atEnd: () => passes, runs: 5 });
   expect([...log.mock.calls, ...write.mock.calls].flat()).toEqual(['up 1', 'a', 'b']);
+});
+
+test('an expected result of undefined is printed', async () => {
+  const create = (env: Env) => ({ get: () => env.work().then(() => 'old') });
+  const object = class {
+    get() {}
+  };
+  const { story } = await check({ create, calls: { get: {} }, object });
+  expect(story).toContain('the object could return get() -> undefined.');
+});
+
+test('a BroadcastChannel gets advice that applies, and that advice works', async () => {
+  const channels: BroadcastChannel[] = [];
+  const open = () => channels.push(new BroadcastChannel('idle'));
+  onTestFinished(() => void channels.map((channel) => channel.close()));
+  const checkWith = (prepare: () => unknown) =>
+    check({
+      create: (env) => ({ prepared: prepare(), act: () => env.work() }),
+      calls: { act: {} },
+    });
+  expect((await checkWith(open)).story).toMatch(/^A BroadcastChannel.*open it before the check/);
+  expect((await checkWith(() => channels)).verdict).toBe('ok');
+});
+
+const store = (env: Env) => {
+  let stored = 0;
+  return {
+    read: env.wrap('read', () => stored),
+    write: env.wrap('write', (value: number) => {
+      stored = value;
+    }),
+  };
+};
+
+test('an ok says so if no call changes the object', async () => {
+  const remarksOf = async (calls: object) =>
+    String((await check({ create: store, calls, object: register(0) })).remarks);
+  expect(await remarksOf({ read: {} })).toContain('code that stores nothing would pass');
+  expect(await remarksOf({ read: {}, write: { value: unique } })).not.toContain('stores nothing');
+});
+
+test('a key that merges different states is not blamed on the code', async () => {
+  const { name, initial, apply, describe } = register(0);
+  const object = { name, initial, apply, describe, key: () => '' };
+  const calls = { read: {}, write: { value: unique } };
+  await expect(check({ create: store, calls, object })).rejects.toThrow('the same key');
 });

@@ -41,6 +41,7 @@ export function searchFocused(moves: Moves, first: readonly Candidate[]): Candid
     if (at === positions.length) {
       for (const position of positions) position.work = 0;
       positions.push({ waiting: [], known: new Map(), work: -headStart });
+      moves.counts.explained = at;
       idle = 0;
     }
     const { waiting, known } = positions[at] as Position;

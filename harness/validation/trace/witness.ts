@@ -65,7 +65,7 @@ export function searchWitness(moves: Moves, first: readonly Candidate[]): Attemp
       idle++;
       if (candidate.cut.size > (furthest?.cut.size ?? -1)) {
         [furthest, idle] = [candidate, 0];
-        counts.explained = candidate.cut.size;
+        counts.explained = Math.max(counts.explained, candidate.cut.size);
       }
       if (candidate.cut.size === total) break;
       const visited = choices[++top]?.visited ?? new Set();

@@ -123,10 +123,9 @@ async function findLeak(
   const programs = test.scenario === undefined ? randomPrograms(test, random) : undefined;
   const rounds = hasOnlyPrograms ? 1 : leakRounds;
   for (let round = 0, steps = 0; round < rounds && steps < leakStepsMax; round++) {
-    const other = await play(
-      programs?.next().value ?? earlier.program,
-      randomChooser(random, test),
-    );
+    // This run only has to change the state that survives, so its steps need no inference.
+    const program = { ...(programs?.next().value ?? earlier.program), skipsInference: true };
+    const other = await play(program, randomChooser(random, test));
     if (other.finding?.verdict === 'unknown') break;
     if (fingerprint(await repeat(attempt, failure)) !== fingerprint(failure)) return notRepeatable;
     steps += (other.recording.steps.length + own.length) * stepCost;

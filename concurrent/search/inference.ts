@@ -8,6 +8,7 @@ import type { Accounts } from '../accounts.ts';
 import type { Test } from '../options.ts';
 import type { Program } from '../run/events.ts';
 import { observedInvariantsAccount, type Recording } from '../run/recording.ts';
+import { campaignKey } from './campaign.ts';
 import type { Trial } from './trial.ts';
 
 /** The share of `millisMax` that inference may take. */
@@ -82,7 +83,7 @@ export class Inference {
     if (this.#invariants.length === 0 || finding?.verdict !== 'unknown') return trial;
     if (!['trace-limit', 'unlogged-steps'].includes(finding.reasonCode)) return trial;
     this.#undecided ??= trial;
-    return { ...trial, finding: undefined };
+    return { ...withoutInference(trial), finding: undefined };
   }
 
   /** The run that was set aside, if any. It may have a wrong step, so the verdict is `unknown`. */
@@ -96,8 +97,11 @@ export class Inference {
 
   remarks(counts: Counts): readonly string[] {
     if (!this.#hasSkipped) return [];
+    const limit = Reflect.has(this.#test, campaignKey)
+      ? 'pass --events without --seconds'
+      : 'set runs without millisMax';
     return [
-      `${this.#describe(counts)} There was no time for more, so Next, the properties and any other invariant were checked only on those runs. To infer the steps of every run, set runs without millisMax.`,
+      `${this.#describe(counts)} There was no time for more, so Next, the properties and any other invariant were checked only on those runs. To infer the steps of every run, ${limit}.`,
     ];
   }
 

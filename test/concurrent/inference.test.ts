@@ -12,6 +12,8 @@ interface Counter {
   add(kind: number): Promise<void>;
 }
 
+const everyKindSkips = Object.fromEntries(Array.from({ length: 200 }, (_, kind) => [kind, 2]));
+
 /** `amounts` has the steps that some kinds of call take instead of 1. */
 function counter(amounts: Record<number, number> = {}, config = 'Costly.cfg'): Options<Counter> {
   const file = specFile('Costly').replace('Costly.tla', config);
@@ -93,11 +95,10 @@ test('a stored run that once failed has its steps inferred, however little time 
 test('a run that inference cannot decide is unknown, unless a later one has a false invariant', async () => {
   const beyondLimit = (amounts: Record<number, number>) =>
     checkConcurrent({ ...counter(amounts, 'CostlyBeyondLimit.cfg'), runs: 300 });
-  const wrongSteps = Object.fromEntries(Array.from({ length: 200 }, (_, kind) => [kind, 2]));
-  expect(summary(await beyondLimit(wrongSteps))).toMatch(
+  expect(summary(await beyondLimit(everyKindSkips))).toMatch(
     /^\[unknown] more than 20000 states.*\(CountInv\) held on 300 runs, and the steps of 0 of/s,
   );
-  expect(summary(await beyondLimit({ ...wrongSteps, 7: -20 }))).toMatch(
+  expect(summary(await beyondLimit({ ...everyKindSkips, 7: -20 }))).toMatch(
     /^\[violation].*CountInv is false/s,
   );
 });
@@ -109,4 +110,14 @@ test('an ok says so if the time limit has cut it to a few runs', async () => {
   expect(await remarksOf({ millisMax: 36 })).toMatch(/ended the search after only 3\d runs/);
   expect(await remarksOf({ millisMax: 500, runs: 36 })).not.toContain('ended the search');
   expect(await remarksOf({ millisMax: 2100 })).not.toContain('ended the search');
+});
+
+test('a wrong step that is due to an earlier run is not blamed on the code', async () => {
+  const shared = { runs: 0 };
+  const result = await checkConcurrent({
+    ...counter(),
+    create: (env) => counter(++shared.runs > 3 ? everyKindSkips : {}).create(env),
+    runs: 20,
+  });
+  expect(summary(result)).toMatch(/^\[unknown].*Reason: not-repeatable/s);
 });

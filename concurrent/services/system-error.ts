@@ -1,7 +1,7 @@
 /** The errors of system calls, as Node reports them. */
 import util from 'node:util';
 
-/** Bun lacks this function. The module must still load there, so that a check can name the cause. */
+/** Bun lacks this function. The module must load there, so that a check can say why it fails. */
 export const systemErrors = util.getSystemErrorMap?.() ?? new Map<number, [string, string]>();
 
 const errnos = new Map([...systemErrors].map(([errno, [code]]) => [code, errno]));

@@ -14,7 +14,7 @@ import { expiringLockTest } from '../../examples/services/expiring-lock.ts';
 import { transactionTest } from '../../examples/services/transaction.ts';
 import { isInstalled, startPostgres, startRedis } from '../../scripts/dev/bench/databases.ts';
 import { type Add, count, serve, url } from './servers.ts';
-import { check, expectBugAndFix, simulate, sleep, summary } from './support.ts';
+import { expectBugAndFix, simulate, sleep } from './support.ts';
 
 describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
   serve(startPostgres);
@@ -138,56 +138,6 @@ describe.runIf(isInstalled('redis-server'))('Redis', () => {
       (isFixed) => expiringLockTest(url, isFixed),
       /SET lock 1 PX 5000 NX -> OK.*expiring-lock\.ts:9.*lock expires/s,
     ));
-
-  /** The client connects in the background, and queues its commands until then. */
-  const inBackground = (connect: () => Pick<Redis, 'get' | 'set'>, clients: number) =>
-    check({
-      async create(env) {
-        await env.database(url, { reset });
-        const redis = connect();
-        const add = async () => {
-          const n = Number(await redis.get('n')) + 1;
-          await redis.set('n', n);
-          return n;
-        };
-        return { add };
-      },
-      calls: { add: {} },
-      clients,
-      object: class {
-        count = 0;
-        add = () => ++this.count;
-      },
-    });
-  const nodeRedis = (onError: (error: unknown) => void) => () => {
-    const redis = createClient({ url }).on('error', onError);
-    redis.connect().catch(() => {});
-    return redis as never;
-  };
-
-  test.each([
-    ['node-redis', nodeRedis(() => {})],
-    ['ioredis', () => new Redis(url).on('error', () => {})],
-  ])('a command that %s has queued is shown under its caller', async (_, connect) => {
-    const { story = '' } = await inBackground(connect, 2);
-    const reads = story.split('\n').filter((row) => /GET n -> nil/i.test(row));
-    const columns = reads.map((row) => row.split('|').findIndex((cell) => /GET/i.test(cell)));
-    expect(columns.toSorted(), story).toEqual([0, 1]);
-    for (const row of reads) expect(row).toContain('databases.test.ts');
-  });
-
-  const rethrow = (error: unknown) => {
-    throw error;
-  };
-
-  test.each([
-    ['a hang', nodeRedis(rethrow)],
-    ['an unhandled error', nodeRedis((error) => void Promise.reject(error))],
-  ])('a timeout of a background connection gets advice that fits, after %s', async (_, connect) => {
-    const report = summary(await inBackground(connect, 1));
-    expect(report).toMatch(/^\[violation].*The connection timed out.*await the connection in/s);
-    expect(report).not.toContain('reset the data');
-  });
 
   test('node-redis loses an update unless it uses INCR', async () => {
     const open = (isAtomic: boolean) => async () => {

@@ -11,11 +11,25 @@ function startOf(known: number, growth: number): number | undefined {
 }
 
 test.each([
-  ['a long queue starts them at once', 10_000, 0, 500],
-  ['a growing queue starts them after two seconds', 1, 1.25, 2000],
-  ['a steady queue starts them after four seconds', 1, 1, 4000],
-  ['a queue that ends within two seconds never starts them', 2400, 0, undefined],
-  ['a shrinking queue that ends within four seconds never starts them', 900, 0.75, undefined],
-])('%s', (_, known, growth, expected) => {
-  expect(startOf(known, growth)).toBe(expected);
+  ['a long queue starts them at once', 10_000, 0, 250],
+  ['a growing queue starts them within a second', 1, 1.25, 1000],
+  ['a steady queue starts them within two seconds', 10, 1, 2000],
+])('%s', (_, known, growth, latest) => {
+  expect(startOf(known, growth)).toBeLessThanOrEqual(latest);
+});
+
+test.each([
+  ['a queue that ends within a second', 1000, 0],
+  ['a shrinking queue that ends within a second', 250, 0.75],
+])('%s never starts them', (_, known, growth) => {
+  expect(startOf(known, growth)).toBeUndefined();
+});
+
+test('a queue that is too short to divide does not start them, until it grows', () => {
+  const progress = { position: 0, known: 1 };
+  const isWorthStarting = createStartRule(progress);
+  Object.assign(progress, { position: 100_000, known: 100_001 });
+  expect(isWorthStarting(10_000, 0.1)).toBe(false);
+  Object.assign(progress, { position: 102_500, known: 104_000 });
+  expect(isWorthStarting(10_250, 0.1)).toBe(true);
 });

@@ -16,7 +16,7 @@ const unknownInTests = {
   'real-io': {
     meaning:
       'The code used real I/O or a thread, which Lockstep cannot schedule. That includes HTTP/2, gRPC and SQLite drivers.',
-    advice: 'Use env.wrap with real: true, env.database or env.host.',
+    advice: 'Put this I/O behind env.wrap with real: true, or use env.database or env.host for it.',
   },
   'real-timer': {
     meaning: 'A module saved a real timer function when it was imported.',
@@ -24,7 +24,7 @@ const unknownInTests = {
   },
   'real-date': {
     meaning: 'The run fails in 2030, where virtual time starts, but passes today.',
-    advice: 'Make every fixture that has a date in create.',
+    advice: 'Build each fixture that has a date inside create, where the clock is virtual.',
   },
   'outside-work': {
     meaning:
@@ -38,21 +38,21 @@ const unknownInTests = {
   },
   'not-repeatable': {
     meaning:
-      'The same calls and schedule gave another run, or the failure needs state from earlier runs. The report names the variables of modules that runs change, if it can.',
-    advice: 'Create or reset all state in create.',
+      'The same calls and schedule gave a different run, or the failure needs state from earlier runs. If it can, the report names the module-level variables that the runs change.',
+    advice: 'State survives from one run to the next. Create or reset all of it in create.',
   },
   'create-hangs': {
     meaning: '`create` never returned.',
-    advice: 'In create, await only work that finishes without a call.',
+    advice: 'Do not let create wait for work that only a later call can finish.',
   },
   'cleanup-failed': {
     meaning: '`cleanup` threw or never returned.',
-    advice: 'Make cleanup work after any run, also one that failed.',
+    advice: 'Make cleanup succeed after any run, including a run that failed.',
   },
   'still-busy': {
     meaning:
       'At `stepsMax` a call was still open, and the code was still retrying or had a heartbeat. So it might yet return.',
-    advice: 'A larger stepsMax waits longer, and recoveryMillis makes the wait a violation.',
+    advice: 'Raise stepsMax to wait longer, or set recoveryMillis to make a long wait a violation.',
   },
   'endless-turn': {
     meaning: 'Synchronous code ran for longer than `timeoutMillis`. This ends the process.',
@@ -65,7 +65,8 @@ const unknownInTests = {
   },
   'scenario-incomplete': {
     meaning: 'A `scenario` has more schedules than the limits allow, or schedules without end.',
-    advice: 'Keep a scenario to a few calls, and sample anything larger with calls.',
+    advice:
+      'Keep a scenario to a few calls. For a larger test, use the option calls, which samples.',
   },
   'history-too-large': {
     meaning: 'A run has too many possible orders for `object` to check.',
@@ -78,20 +79,20 @@ const unknownInTests = {
   'serial-undecided': {
     meaning:
       "`'serial'` has nothing to compare with: the same calls give different results one at a time, or the outcome depends on when a slow call took effect, as when a key expires during it.",
-    advice: 'State the requirement in atEnd, or as a class.',
+    advice: 'State the requirement yourself: in atEnd, or with a class as the object.',
   },
   'not-simulated': {
     meaning:
       'The code used a feature of Node or of a database that is [not simulated](simulation.md#not-simulated).',
-    advice: 'Switch it off in the test, or wrap a stand-in for it.',
+    advice: 'Switch that feature off in the test, or wrap an in-memory replacement for it.',
   },
   'unknown-address': {
     meaning: 'The code connected to an address that is neither a host nor a named database.',
-    advice: 'Make every server that the code uses a part of the test.',
+    advice: 'Add every server that the code uses to the test, with env.host or env.database.',
   },
   'shared-memory': {
     meaning:
-      'A host that is a function resumed another through a shared lock, queue or promise, or wrote to its connection.',
+      'Two hosts that are functions share memory. One of them resumed the other through a shared lock, queue or promise, or wrote to a connection of the other.',
     advice: "Create all state inside each host's function.",
   },
   'indivisible-step': {
@@ -124,24 +125,24 @@ const unknownInTests = {
   },
   'random-spec': {
     meaning: 'A specification with `RandomElement` rejects the run.',
-    advice: 'Choose with \\E instead.',
+    advice: 'In the specification, choose with \\E instead of RandomElement.',
   },
   'observe-mismatch': {
     meaning:
       'A value of `observe` has only the wrong type, such as an array for a set, or the run passes with another value than the last in place of `undefined`.',
-    advice: 'Let observe return the values that the specification has.',
+    advice: 'Let observe return values of the same types as the variables of the specification.',
   },
 } as const satisfies Reasons;
 
 const vacuousInTests = {
   'no-overlap': {
     meaning: 'No two calls overlapped, and no fault occurred.',
-    advice: 'Wrap a dependency, or add a client.',
+    advice: 'Calls can overlap only while they wait. Wrap a dependency, or add a client.',
   },
   'nothing-wrapped': {
     meaning:
-      '`object` is the only requirement, and the calls await neither something that Lockstep schedules nor each other.',
-    advice: 'Wrap what is slow in production.',
+      'The calls wait neither for each other nor for anything that Lockstep schedules, so they never interleave, and `object` is the only requirement.',
+    advice: 'Pass each dependency that is slow in production through env.wrap.',
   },
   'no-success': {
     meaning: 'Every call failed.',
@@ -155,7 +156,8 @@ const vacuousInTests = {
   'never-reached': {
     meaning:
       'No run called a method, had a declared fault or reached a state of `sometimes`, or `driveBySpec` never played an action.',
-    advice: 'Extend the search until it occurs, or remove it from the test.',
+    advice:
+      'Extend the search until a run reaches what is named above, or remove that from the test.',
   },
 } as const satisfies Reasons;
 
@@ -169,7 +171,7 @@ const unknownInCommands = {
   interrupted: {
     meaning:
       'The search was stopped by a signal, or a shard of `fuzz --merge` is missing or unfinished.',
-    advice: 'Run it to its end.',
+    advice: 'Run the search again, and let it finish.',
   },
   'undecided-spec': {
     meaning:
@@ -200,7 +202,7 @@ const unknownInCommands = {
   },
   'broken-mutant': {
     meaning: 'A mutant could not be built or run.',
-    advice: 'Update its patch to the current code or specification.',
+    advice: 'Update the patch of that mutant, so that it fits the current code or specification.',
   },
   'trace-limit': {
     meaning: 'Too many states match a trace or an observed run, or its time ran out.',
@@ -208,8 +210,8 @@ const unknownInCommands = {
   },
   'unlogged-steps': {
     meaning:
-      'Without `unloggedMax`, three unlogged steps in a row are tried, and more may be needed.',
-    advice: 'State unloggedMax.',
+      'The trace was rejected with up to three unlogged steps in a row, but more such steps might explain it.',
+    advice: 'Set unloggedMax to the most steps in a row that the system takes without logging.',
   },
   'doubtful-trace': {
     meaning:
@@ -217,22 +219,23 @@ const unknownInCommands = {
     advice: 'Complete the logs, or state how to read them.',
   },
   'older-revision': {
-    meaning: 'The specification rejects a trace, but has changed since that was recorded.',
+    meaning: 'The specification rejects a trace, but it has changed since the trace was recorded.',
     advice: 'Record the trace again, with the current revision.',
   },
   'undecided-race': {
     meaning:
       '[`race`](../race.md) could not decide a pair, ran out of time, or your command failed.',
-    advice: 'Make your tests pass and repeat, or raise --seconds.',
+    advice:
+      'Make sure that your tests pass and give the same result each time, or raise --seconds.',
   },
   'undecided-drive': {
     meaning:
       'In `test-drive`, a node ended or stopped answering, or the history or the steps could not be decided.',
-    advice: "Read the message and the nodes' logs, and run it again.",
+    advice: "Find the cause in the message and in the nodes' logs, and repeat the test drive.",
   },
   'call-failed': {
     meaning: 'The operation of `call` failed, or may or may not take effect.',
-    advice: 'Check the state of the cluster before you repeat it.',
+    advice: 'Check the state of the cluster before you repeat the operation.',
   },
 } as const satisfies Reasons;
 
@@ -245,16 +248,17 @@ const vacuousInCommands = {
   'too-little-evidence': {
     meaning:
       'The runs missed a [minimum of the model](../model.md#evidence), or never put a fault, a bound or a property to the test.',
-    advice: 'Extend the workload or the search until the runs reach it.',
+    advice: 'Extend the workload or the search, until the runs reach what is missing.',
   },
   'weak-checks': {
     meaning: 'A mutant survived, the mutation score is too low, or the model has no mutants.',
-    advice: 'Add a first mutant, or the requirement or workload that detects it.',
+    advice:
+      'Add the requirement or workload that detects each surviving mutant, or add a first mutant.',
   },
   'weak-history': {
     meaning:
       'The check of a history could not have failed, or `test-drive` never injected one of its faults with effect.',
-    advice: 'Record acknowledged updates and reads that depend on them, under each fault.',
+    advice: 'Under each fault, record some acknowledged updates, and reads that depend on them.',
   },
   'empty-trace': {
     meaning: 'No event of the trace names an action or a value.',

@@ -4,7 +4,11 @@ import { positive } from '../command/option-values.ts';
 import { jsonCommand, repeated } from './define.ts';
 
 export function addRace(program: Command): void {
-  jsonCommand(program, 'race <command...>', "find a service's races with the tests that it has")
+  jsonCommand(
+    program,
+    'race <command...>',
+    'find the race conditions of a service, by repeating the requests of its existing tests',
+  )
     .usage('[options] -- <command...>')
     .option('--database <url>', 'race only this database (default: those that the command uses)')
     .option('--disposable', 'use a database even if it does not look like one for tests')

@@ -102,6 +102,7 @@ describe.skipIf(!isInstalled('postgres'))('lockstep race follows the suite', () 
       /No Node process.*sets NODE_OPTIONS/,
     ],
     ['the server speaks HTTP/2', 'node -e "http2.createServer()"', /HTTP\/2/],
+    ['the driver asks for TLS', `node '${fixture('encrypted')}'`, /use TLS\. Switch that off/],
   ])('or says why it cannot: %s', async (_, script, cause) => {
     expect((await lockstep('', '--', 'sh', '-c', script)).problems).toEqual([
       expect.stringMatching(cause),

@@ -3,12 +3,13 @@
  * specs/tcp/TextbookTcp.tla is a function here. It takes a host's state, and returns the next state
  * with a list of effects, or undefined if the action is not enabled.
  *
- * The client's application calls `connect`, `write` and `close`, and the server's calls `read`. A
- * call whose action is not enabled is not accepted, and the application must make it again later.
+ * The client's application calls `connect` and `write`, and the server's calls `read`. A call whose
+ * action is not enabled is not accepted, and the application must make it again later. Closing,
+ * with its phase FIN-WAIT, is in textbook-closing.ts, which you can skip.
  */
 import { complete, send, setTimer } from '../lib/effects.ts';
 import { andThen } from '../lib/steps.ts';
-import type { Effect, Envelope, Program, Protocol, Step } from '../protocol.ts';
+import type { Effect, Envelope, Program, Step } from '../protocol.ts';
 
 export interface Client {
   readonly clientPhase: 'CLOSED' | 'SYN-SENT' | 'ESTABLISHED' | 'FIN-WAIT';
@@ -37,7 +38,7 @@ export interface Server {
 
 // The client's segments
 
-interface Control extends Envelope {
+export interface Control extends Envelope {
   readonly type: 'Syn' | 'Fin' | 'Probe';
   readonly seq: number;
 }
@@ -62,7 +63,7 @@ interface SynAck extends Envelope {
   readonly window: number;
 }
 
-interface Ack extends Envelope {
+export interface Ack extends Envelope {
   readonly type: 'Ack';
   readonly ack: number;
   readonly window: number;
@@ -72,14 +73,14 @@ export type Call =
   | { readonly type: 'connect' | 'close' | 'read' }
   | { readonly type: 'write'; readonly byte: string };
 
-type Next<Host> = Step<Host> | undefined;
+export type Next<Host> = Step<Host> | undefined;
 
 export const bufferSize = 2;
 const toServer = { source: 'client', dest: 'server' };
 const toClient = { source: 'server', dest: 'client' };
 /** Each host has one timer. A call starts it, and it restarts itself until all is acknowledged. */
-const startTimer = setTimer('timeout', 10);
-const done = complete({ type: 'ok', output: null });
+export const startTimer = setTimer('timeout', 10);
+export const done = complete({ type: 'ok', output: null });
 
 // The three-way handshake (section 3.5)
 
@@ -186,34 +187,6 @@ export function read(server: Server): Next<Server> {
   return { state, effects: [...update, complete({ type: 'ok', output: server.buffer.join('') })] };
 }
 
-// Closing (section 3.6)
-
-/** Real TCP would queue the FIN behind unsent bytes.
- *  @spec TextbookTcp!Close */
-export function close(client: Client): Next<Client> {
-  if (client.clientPhase !== 'ESTABLISHED' || client.queue.length > 0) return undefined;
-  return {
-    state: { ...client, clientPhase: 'FIN-WAIT', sndNxt: client.sndNxt + 1 },
-    effects: [control('Fin', client.sndNxt), startTimer],
-  };
-}
-
-/** The FIN has a number like a byte, so the FIN of an earlier connection cannot end this one.
- *  @spec TextbookTcp!ReceiveFin */
-export function receiveFin(server: Server, { seq }: Control): Next<Server> {
-  const endsConnection = server.serverPhase === 'ESTABLISHED' && seq === server.rcvNxt;
-  if (server.serverPhase !== 'LISTEN' && !endsConnection) return undefined;
-  return { state: { ...server, serverPhase: 'LISTEN' }, effects: [acknowledge(server, seq + 1)] };
-}
-
-/** Older ACKs are still in the network, but only the FIN's has this number.
- *  @spec TextbookTcp!ReceiveFinAck */
-export function receiveFinAck(client: Client, { ack }: Ack): Next<Client> {
-  if (client.clientPhase !== 'FIN-WAIT') return undefined;
-  if (ack !== client.sndNxt) return undefined;
-  return { state: { ...client, clientPhase: 'CLOSED' }, effects: [done] };
-}
-
 // Timers (section 3.8)
 
 /** The client cannot tell whether the segment or its ACK was lost, or whether either is only late.
@@ -257,7 +230,7 @@ export function receiveProbe(server: Server): Next<Server> {
 /** A host's handlers. It has no disk, and no input but segments, calls and its timer. */
 type Handlers<Host, Segment extends Envelope> = Program<Host, Segment, never, Call, never, Effect>;
 
-const clientProgram: Handlers<Client, SynAck | Ack> = {
+export const clientProgram: Handlers<Client, SynAck | Ack> = {
   start: () => ({
     state: {
       clientPhase: 'CLOSED',
@@ -272,18 +245,17 @@ const clientProgram: Handlers<Client, SynAck | Ack> = {
   }),
   call(client, call) {
     if (call.type === 'connect') return connect(client);
-    if (call.type === 'write') return andThen(write(client, call.byte), sendAll);
-    return call.type === 'close' ? close(client) : undefined;
+    return call.type === 'write' ? andThen(write(client, call.byte), sendAll) : undefined;
   },
   receive(client, segment) {
     if (segment.type === 'SynAck')
       return receiveSynAck(client, segment) ?? receiveOtherSynAck(client, segment);
-    return andThen(receiveAck(client, segment), sendAll) ?? receiveFinAck(client, segment);
+    return andThen(receiveAck(client, segment), sendAll);
   },
   timeout: (client) => retransmit(client) ?? probe(client),
 };
 
-const serverProgram: Handlers<Server, Control | Data | Answer> = {
+export const serverProgram: Handlers<Server, Control | Data | Answer> = {
   start: () => ({
     state: { serverPhase: 'LISTEN', isn: 300, rcvNxt: 0, buffer: [], delivered: [] },
     effects: [],
@@ -298,20 +270,13 @@ const serverProgram: Handlers<Server, Control | Data | Answer> = {
         return endHandshake(server, segment);
       case 'Data':
         return receiveData(server, segment);
-      case 'Fin':
-        return receiveFin(server, segment);
       case 'Probe':
         return receiveProbe(server);
+      default:
+        return undefined;
     }
   },
   timeout: retransmitSynAck,
-};
-
-export const textbookTcp: Protocol = {
-  name: 'textbook-tcp',
-  nodes: ['client', 'server'],
-  clients: ['client', 'server'],
-  program: (node) => (node === 'client' ? clientProgram : serverProgram),
 };
 
 /** Repeats `sendData` until it is no longer enabled. */
@@ -321,7 +286,7 @@ function sendAll(client: Client): Next<Client> {
 
 // Segments
 
-function control(type: Control['type'], seq: number): Effect {
+export function control(type: Control['type'], seq: number): Effect {
   return send({ type, ...toServer, seq });
 }
 
@@ -335,6 +300,6 @@ function synAck({ isn, rcvNxt, buffer }: Server): Effect {
 }
 
 /** Every ACK advertises the receive window: the room that is left in the buffer. */
-function acknowledge({ rcvNxt, buffer }: Server, ack = rcvNxt): Effect {
+export function acknowledge({ rcvNxt, buffer }: Server, ack = rcvNxt): Effect {
   return send({ type: 'Ack', ...toClient, ack, window: bufferSize - buffer.length });
 }

@@ -11,7 +11,7 @@ export const recorded = {
     "MCTcpStreamLiveness.cfg": [1852, 13217, 21],
     "MCTextbookTcp.cfg": [1019, 7336, 27],
     "MCTextbookTcpWindow.cfg": [271, 2292, 21],
-    "MCTextbookTcpLiveness.cfg": [301, 1800, 19],
+    "MCTextbookTcpLiveness.cfg": [201, 1339, 19],
   },
   costs: {
     "messagesPerOperation": 71,

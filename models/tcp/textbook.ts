@@ -20,13 +20,8 @@ import {
   type World,
   work,
 } from 'lockstep/model';
-import {
-  bufferSize,
-  type Call,
-  type Client,
-  type Server,
-  textbookTcp,
-} from '../../impl/tcp/textbook.ts';
+import { bufferSize, type Call, type Client, type Server } from '../../impl/tcp/textbook.ts';
+import { textbookTcp } from '../../impl/tcp/textbook-closing.ts';
 
 const bytes = 'abcdefgh';
 const connect = call('client', { type: 'connect' });

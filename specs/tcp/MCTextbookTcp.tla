@@ -3,7 +3,7 @@
 (* Bounds for TextbookTcp, and the faulty definitions that the             *)
 (* MCTextbookTcpBroken*.cfg substitute.                                    *)
 (***************************************************************************)
-EXTENDS TextbookTcp
+EXTENDS TextbookTcpClosing
 
 CONSTANTS
   MaxBytes,     \* the client writes no more

@@ -4,20 +4,20 @@
 (* acknowledgements (ACKs), retransmission and flow control.               *)
 (* impl/tcp/textbook.ts has a function for each action.                    *)
 (*                                                                         *)
-(* A client sends bytes to a server, over one connection after another.    *)
-(* The server's application must read exactly what the client's wrote.     *)
-(* A segment that was sent stays in `messages', so it may arrive late,     *)
-(* twice or never, even during a later connection.                         *)
+(* A client connects to a server, and sends bytes. The server's            *)
+(* application must read exactly what the client's wrote. A segment that   *)
+(* was sent stays in `messages', so it may arrive late, twice or never,    *)
+(* even during a later connection.                                         *)
 (*                                                                         *)
-(* Left out: data from the server, so one FIN closes a connection; numbers *)
-(* that wrap around, and with them TIME-WAIT; crashes; congestion control; *)
-(* closing with unsent data. Both buffers outlive a connection.            *)
+(* Left out: data from the server; numbers that wrap around; crashes;      *)
+(* congestion control. Closing, with its phase "FIN-WAIT", is in           *)
+(* TextbookTcpClosing.tla, which you can skip.                             *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 
 CONSTANTS Client, Server, Byte, BufferSize
 
-\* The client's SYN, each of its bytes and its FIN take one sequence number.
+\* The client's SYN and each of its bytes take one sequence number.
 VARIABLES
   \* The client:
   clientPhase,  \* "CLOSED", "SYN-SENT", "ESTABLISHED" or "FIN-WAIT"
@@ -58,8 +58,8 @@ Max(a, b) == IF a > b THEN a ELSE b
 Transmit(m) == messages' = messages \cup {m}
 
 \* The client's segments. `seq' numbers a segment, and `ack' is the next number
-\* that its sender expects. A Control is a "Syn", "Fin" or "Probe". An Answer to
-\* a SYN-ACK is a "HandshakeAck" or a "Reset".
+\* that its sender expects. A Control is a "Syn" or a "Probe". An Answer to a
+\* SYN-ACK is a "HandshakeAck" or a "Reset".
 Control(type, seq) ==
   [type |-> type, source |-> Client, dest |-> Server, seq |-> seq]
 Data(seq, byte) ==
@@ -182,33 +182,6 @@ Read ==
   /\ UNCHANGED <<client, serverPhase, isn, rcvNxt>>
 
 (***************************************************************************)
-(* Closing (section 3.6)                                                   *)
-(***************************************************************************)
-\* The queue must be empty, so the next connection begins without old bytes.
-Close ==
-  /\ clientPhase = "ESTABLISHED" /\ queue = << >>
-  /\ clientPhase' = "FIN-WAIT"
-  /\ sndNxt' = sndNxt + 1
-  /\ Transmit(Control("Fin", sndNxt))
-  /\ UNCHANGED <<written, queue, sndUna, sndLimit, peerIsn, server>>
-
-\* A listening server acknowledges any FIN, in case its first ACK was lost.
-ReceiveFin(m) ==
-  /\ m.type = "Fin"
-  /\ serverPhase = "LISTEN" \/ (serverPhase = "ESTABLISHED" /\ IsExpected(m))
-  /\ serverPhase' = "LISTEN"
-  /\ Transmit(Ack(m.seq + 1, Room(buffer)))
-  /\ UNCHANGED <<client, isn, rcvNxt, buffer, delivered>>
-
-\* Older ACKs are still in the network, but only the FIN's has this number.
-ReceiveFinAck(m) ==
-  /\ m.type = "Ack" /\ clientPhase = "FIN-WAIT"
-  /\ m.ack = sndNxt
-  /\ clientPhase' = "CLOSED"
-  /\ UNCHANGED <<written, queue, sndUna, sndNxt, sndLimit, peerIsn, server,
-                 messages>>
-
-(***************************************************************************)
 (* Timers (section 3.8). They matter only if segments get lost: see Lose.  *)
 (***************************************************************************)
 \* The client repeats the oldest segment that has no ACK.
@@ -241,10 +214,9 @@ Work ==
   \/ SendData \/ Read \/ Retransmit \/ RetransmitSynAck \/ Probe
   \/ \E m \in messages :
        \/ ReceiveSyn(m) \/ ReceiveSynAck(m) \/ ReceiveOtherSynAck(m)
-       \/ EndHandshake(m) \/ ReceiveData(m) \/ ReceiveAck(m)
-       \/ ReceiveFin(m) \/ ReceiveFinAck(m) \/ ReceiveProbe(m)
+       \/ EndHandshake(m) \/ ReceiveData(m) \/ ReceiveAck(m) \/ ReceiveProbe(m)
 
-Next == Connect \/ (\E byte \in Byte : Write(byte)) \/ Close \/ Work
+Next == Connect \/ (\E byte \in Byte : Write(byte)) \/ Work
 
 Spec == Init /\ [][Next]_vars
 

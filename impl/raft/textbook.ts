@@ -82,8 +82,6 @@ type Next = Step<Server> | undefined;
 type Handlers = Program<Server, Message, Durable, Append, never, Effect>;
 
 const heartbeatTicks = 10;
-/** The module lets a leader stop at any index `last`. The code sends up to this many entries. */
-const entriesPerMessage = 2;
 
 // Terms (section 5.1)
 
@@ -178,7 +176,7 @@ export function clientRequest(server: Server, { command }: Append): Next {
 /** One message serves as heartbeat, as replication and as retransmission: until a reply moves
  *  `nextIndex`, the same entries are sent again.
  *  @spec TextbookRaft!AppendEntries */
-export function appendEntries(server: Server, peer: NodeId): Next {
+export function appendEntries(server: Server, peer: NodeId, entriesPerMessage: number): Next {
   if (server.role !== 'Leader') return undefined;
   const prevLogIndex = server.nextIndex.get(peer)! - 1;
   const request: AppendEntries = {
@@ -285,7 +283,8 @@ export function restart(self: NodeId, servers: readonly NodeId[], saved?: Durabl
 // that is enabled; without a first step it is undefined. `forEachItem` does so for each item of a
 // list.
 
-export function textbookRaft(servers: readonly NodeId[]): Protocol {
+/** The module lets a leader stop at any index `last`. The code sends up to `entriesPerMessage`. */
+export function textbookRaft(servers: readonly NodeId[], entriesPerMessage = 2): Protocol {
   const program: Handlers = {
     start: (self, records) => restart(self, servers, records.at(-1)),
     call: (server, operation) =>
@@ -294,7 +293,9 @@ export function textbookRaft(servers: readonly NodeId[]): Protocol {
         effects: [complete({ type: 'fail', reason: 'not the leader' })],
       },
     timeout: (server, timer) =>
-      timer === 'election' ? andThen(startElection(server), becomeLeader) : heartbeat(server),
+      timer === 'election'
+        ? andThen(startElection(server), becomeLeader)
+        : heartbeat(server, entriesPerMessage),
     receive(server, message) {
       const updated = updateTerm(server, message);
       if (updated === undefined) return handle(server, message);
@@ -319,10 +320,12 @@ function handle(server: Server, message: Message): Next {
   }
 }
 
-function heartbeat(server: Server): Next {
+function heartbeat(server: Server, entriesPerMessage: number): Next {
   if (server.role !== 'Leader') return undefined;
   const again: Step<Server> = { state: server, effects: [setTimer('heartbeat', heartbeatTicks)] };
-  return forEachItem(again, peersOf(server), appendEntries);
+  return forEachItem(again, peersOf(server), (state, peer) =>
+    appendEntries(state, peer, entriesPerMessage),
+  );
 }
 
 /** Tries the newest entry first, because committing it commits all before it. */

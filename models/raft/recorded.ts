@@ -41,6 +41,7 @@ export const recorded = {
     "MCTextbookRaftRefusals.cfg": [99, 752, 10],
     "MCTextbookRaftTwoEntries.cfg": [2435, 38778, 26],
     "MCTextbookRaftTwoFollowers.cfg": [4881, 75257, 25],
+    "MCTextbookRaftReelection.cfg": [1670, 20163, 30],
   },
   costs: {
     "messagesPerOperation": 27.2,

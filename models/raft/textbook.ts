@@ -4,6 +4,7 @@ import {
   brokenSpec,
   call,
   defineModel,
+  defineSettings,
   type Event,
   type FinishedRun,
   freeClients,
@@ -150,6 +151,12 @@ const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCTextbookRaftBrokenTruncates.cfg', 'LeaderCompletenessInv'),
   },
   {
+    name: 'a follower commits entries that the request has not confirmed',
+    source: `${paper}, figure 2: a follower commits up to the last new entry at most`,
+    harm: 'The follower applies an entry of an old leader, which the new leader then replaces.',
+    code: [patch(file, 'handleAppendEntries', 'leaderCommit, last', 'leaderCommit, log.length')],
+  },
+  {
     name: 'figure 8: an old entry is committed by counting its copies',
     source: `${paper}, section 5.4.2`,
     harm: 'A state machine executes a command that a later leader replaces.',
@@ -159,6 +166,13 @@ const mutants: readonly Mutant[] = [
   },
 ];
 
+/** With one entry in each message, a follower's log can reach beyond what a message confirms. */
+const settings = defineSettings({
+  draw: (fc) => fc.record({ entriesPerMessage: fc.constantFrom(1, 1, 1, commands.length) }),
+  scope: ({ entriesPerMessage }) => ({ protocol: textbookRaft(servers, entriesPerMessage) }),
+  histories: 200,
+});
+
 export const model = defineModel({
   name: 'raft/textbook',
   replay: {
@@ -167,8 +181,9 @@ export const model = defineModel({
     workload,
     faults: usualFaults,
     isRare: (name) => name === 'election',
+    settings,
     histories: 16,
-    eventsMax: 100,
+    eventsMax: 400,
     // Heartbeats never end.
     settleEventsMax: 150,
   },

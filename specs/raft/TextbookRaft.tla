@@ -331,4 +331,14 @@ LeaderCompletenessInv ==
 \* at the same index. The other properties exist for the sake of this one.
 StateMachineSafetyInv ==
   \A s, t \in Server : AgreeUpTo(s, t, Min(lastApplied[s], lastApplied[t]))
+
+\* Not in figure 3, but the reason why a leader may count copies: a follower
+\* with a matchIndex has reached the leader's term, so it rejects all earlier
+\* leaders. It keeps those entries for as long as it stays in that term.
+MatchIndexInv ==
+  \A s, peer \in Server :
+    role[s] = "Leader" /\ matchIndex[s][peer] > 0 =>
+      /\ currentTerm[peer] >= currentTerm[s]
+      /\ currentTerm[peer] = currentTerm[s]
+           => AgreeUpTo(s, peer, matchIndex[s][peer])
 =============================================================================

@@ -18,6 +18,7 @@ export const recorded = {
     "MCTextbookDynamoAntiEntropy.cfg": [478, 7201, 17],
     "MCTextbookDynamoReplace.cfg": [4487, 61614, 23],
     "MCTextbookDynamoSiblings.cfg": [917, 12394, 24],
+    "MCTextbookDynamoLiveness.cfg": [11004, 169937, 15],
   },
   costs: {
     "messagesPerOperation": 27.1,

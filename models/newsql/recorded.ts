@@ -9,6 +9,7 @@ export const recorded = {
     "MCTextbookSpanner.cfg": [656, 3263, 14],
     "MCTextbookSpannerTwoWriters.cfg": [1434, 5566, 20],
     "MCTextbookSpannerTwoShards.cfg": [1638, 9376, 18],
+    "MCTextbookSpannerRivals.cfg": [4758, 17591, 22],
   },
   costs: {
     "messagesPerOperation": 70.2,

@@ -2,12 +2,12 @@
 export const recorded = {
   states: {
     "MCVoting.cfg": [686, 3717, 16],
-    "MCPaxos.cfg": [443, 2533, 17],
-    "MCPaxosLiveness.cfg": [1681, 9218, 17],
+    "MCPaxos.cfg": [443, 3155, 17],
+    "MCPaxosLiveness.cfg": [1681, 11618, 17],
     "MCCasPaxos.cfg": [5403, 27134, 24],
     "MCCasPaxosThree.cfg": [10059, 59556, 25],
     "MCCasPaxosFlexible.cfg": [801, 4635, 21],
-    "MCPaxosLarge.cfg": [17153, 101627, 25],
+    "MCPaxosThree.cfg": [17153, 127214, 25],
     "MCCasPaxosLarge.cfg": [125313, 767671, 32],
     "MCCasPaxosLiveness.cfg": [1427, 4069, 21],
     "MCRemoval.cfg": [982, 5598, 13],
@@ -15,6 +15,7 @@ export const recorded = {
     "MCContentionSlow.cfg": [19532, 30807, 172],
     "MCContentionThreeLarge.cfg": [75549, 97650, 361],
     "MCCasPaxosRefinesTextbook.cfg": [1513, 5873, 19],
+    "MCVotingInductive.cfg": [2771, 14517, 1],
   },
   costs: {
     "messagesPerOperation": 28.6,

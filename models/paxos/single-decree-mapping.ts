@@ -37,7 +37,7 @@ function messagesOf(world: World): readonly unknown[] {
     .map(({ ballot }) => ({ type: 'Prepare', ballot }));
   const replies = acceptorsOf(world).flatMap((source) =>
     recordsOf<AcceptorRecord>(world, source).map(({ promised, accepted }) =>
-      accepted?.ballot === promised
+      accepted !== null && accepted.ballot >= promised
         ? { type: 'Accepted', source, proposal: accepted }
         : { type: 'Promise', source, ballot: promised, last: accepted ?? none },
     ),
@@ -54,7 +54,7 @@ function messagesOf(world: World): readonly unknown[] {
   return [...prepares, ...replies, ...sent];
 }
 
-function actionOf({ node, effects: [first] }: MappingContext): MappedOf<typeof spec> {
+function actionOf({ node, event, effects: [first] }: MappingContext): MappedOf<typeof spec> {
   if (first?.kind === 'send') {
     const message = first.message as Message;
     return message.type === 'Accept' ? ['Propose', message.proposal.ballot] : stutter;
@@ -62,8 +62,10 @@ function actionOf({ node, effects: [first] }: MappingContext): MappedOf<typeof s
   if (first?.kind !== 'persist') return stutter;
   const record = first.record as AcceptorRecord | ProposerRecord;
   if ('ballot' in record) return ['Prepare', record.ballot];
-  const { promised, accepted } = record;
-  return accepted?.ballot === promised ? ['Accept', node, accepted] : ['Promise', node, promised];
+  // The request names the action, so that a wrong record is blamed on the step that wrote it.
+  const request = event.type === 'deliver' ? (event.message as Message) : undefined;
+  if (request?.type === 'Accept') return ['Accept', node, request.proposal];
+  return ['Promise', node, request?.type === 'Prepare' ? request.ballot : record.promised];
 }
 
 const stepOf = (context: MappingContext): MappedOf<typeof spec> =>

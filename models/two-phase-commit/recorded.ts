@@ -13,6 +13,8 @@ export const recorded = {
     "MCTwoPhaseCommitThreeLarge.cfg": [70665, 613945, 39],
     "MCTextbookTwoPhaseCommit.cfg": [136, 706, 11],
     "MCTwoPhaseCommitRefinesTextbook.cfg": [11787, 81536, 31],
+    "MCTextbookTwoPhaseCommitLiveness.cfg": [136, 706, 11],
+    "MCTextbookTwoPhaseInductive.cfg": [3381, 14425, 1],
   },
   costs: {
     "messagesPerOperationWithFault": 22.7,

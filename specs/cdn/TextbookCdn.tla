@@ -138,13 +138,26 @@ Next ==
 
 Spec == Init /\ [][Next]_vars
 
+IsAnswered(request) ==
+  \E m \in Sent("Response") : m.dest = request.source /\ m.id = request.id
+
+\* The parent of c handles the request that c waits for.
+Serve(c) ==
+  \E m \in Sent("Request") :
+    /\ m.source = c /\ ~IsAnswered(m)
+    /\ IF m.dest = Origin THEN Respond(m)
+       ELSE Hit(m.dest, m) \/ Miss(m.dest, m) \/ Collapse(m.dest, m)
+
+\* WF says that an action which stays enabled is eventually taken.
+FairSpec ==
+  /\ Spec
+  /\ \A c \in Cache :
+       WF_vars(Serve(c)) /\ WF_vars(\E m \in messages : Fill(c, m))
+
 -----------------------------------------------------------------------------
 (***************************************************************************)
 (* Properties                                                              *)
 (***************************************************************************)
-IsAnswered(request) ==
-  \E m \in Sent("Response") : m.dest = request.source /\ m.id = request.id
-
 \* However many readers there are, a cache has at most one unanswered request at
 \* its parent. So the origin has at most one for each of its children.
 OneFillInv ==
@@ -155,6 +168,9 @@ OneFillInv ==
 NeverOlderInv ==
   \A c \in Cache, m \in Sent("Response") :
     m.source = c /\ copy[c] # None => copy[c] >= m.version
+
+\* Every fill ends, so no collapsed request waits for ever. ~> reads "leads to".
+FillEndsProp == \A c \in Cache : waiting[c] # {} ~> waiting[c] = {}
 
 \* Expected to fail: a cache can have a version that the origin has replaced.
 DebugNeverStale == \A c \in Cache : copy[c] \in {None, newest}

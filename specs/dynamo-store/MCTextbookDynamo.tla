@@ -10,6 +10,7 @@ CONSTANTS
   Script      \* for each client, its operations in order
 
 PutAndGet == alice :> <<"put">> @@ bob :> <<"get">>
+TwoPuts == alice :> <<"put">> @@ bob :> <<"put">>
 PutGetPut == alice :> <<"put">> @@ bob :> <<"get", "put">>
 TwoPutsAndGet == alice :> <<"put">> @@ bob :> <<"put", "get">>
 PutAndTwoGets == alice :> <<"put">> @@ bob :> <<"get", "get">>
@@ -36,8 +37,9 @@ Matters(m) ==
 
 Relevant == <<versions, clients, history, {m \in messages : Matters(m)}>>
 
-\* A configuration switches an action off by substituting this.
+\* A configuration switches an action off by substituting one of these.
 Never(node) == FALSE /\ UNCHANGED vars
+Ignore(node, m) == FALSE /\ UNCHANGED vars
 
 \* Expected to fail: a get includes all that its client has seen before.
 DebugMonotonicReads ==

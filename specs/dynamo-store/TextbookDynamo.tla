@@ -180,6 +180,14 @@ Next ==
 
 Spec == Init /\ [][Next]_vars
 
+\* WF says that an action which stays enabled is eventually taken. A Put is sent
+\* once, and may never arrive. Anti-entropy repeats, so its messages do.
+StoreRepair(r) ==
+  \E m \in messages : m.type = "Repair" /\ m.dest = r /\ Store(r, m)
+
+FairSpec ==
+  Spec /\ \A r \in Replica : WF_vars(Synchronize(r)) /\ WF_vars(StoreRepair(r))
+
 (***************************************************************************)
 (* What the store guarantees                                               *)
 (***************************************************************************)
@@ -200,4 +208,9 @@ DurableInv ==
 \* A replica keeps several versions only if they are concurrent.
 SiblingsInv ==
   \A r \in Replica : \A a, b \in versions[r] : a # b => ~Descends(a, b)
+
+\* Eventual consistency. <>[] reads "from some time on": if the clients stop
+\* making requests, then from some time on all replicas have the same versions.
+ConvergenceProp ==
+  <>[][FALSE]_request => <>[](\A r, s \in Replica : versions[r] = versions[s])
 =============================================================================

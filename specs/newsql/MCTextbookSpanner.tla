@@ -13,6 +13,7 @@ CONSTANTS
 WriterAndReader == t1 :> <<"preparing", {a}>> @@ t2 :> <<"reading", {a}>>
 OnBothShards == t1 :> <<"preparing", {a, b}>> @@ t2 :> <<"reading", {a, b}>>
 TwoWriters == t1 :> <<"preparing", {a, b}>> @@ t2 :> <<"preparing", {a}>>
+Rivals == t1 :> <<"preparing", {a, b}>> @@ t2 :> <<"preparing", {a, b}>>
 
 Scripted ==
   \A t \in Transaction :

@@ -201,19 +201,31 @@ EndRead(t) ==
   /\ Enter(t, "read")
   /\ UNCHANGED <<now, shards, timestamp, replies, before, rows, messages>>
 
-Next ==
-  \/ \E ticks \in Duration : Tick(ticks)
+\* All that happens to a transaction once it has begun.
+Work ==
   \/ \E t \in Transaction :
-       \/ \E some \in SUBSET Shard :
-            \/ BeginWrite(t, some)
-            \/ \E clock \in Reading : BeginRead(t, some, clock)
        \/ \E clock \in Reading : ChooseTimestamp(t, clock) \/ Commit(t, clock)
        \/ EndRead(t)
   \/ \E m \in messages :
        \/ Prepare(m.dest, m) \/ Resolve(m.dest, m) \/ Read(m.dest, m)
        \/ Collect(m.dest, m) \/ Abort(m.dest, m)
 
+Next ==
+  \/ \E ticks \in Duration : Tick(ticks)
+  \/ \E t \in Transaction, some \in SUBSET Shard :
+       \/ BeginWrite(t, some)
+       \/ \E clock \in Reading : BeginRead(t, some, clock)
+  \/ Work
+
 Spec == Init /\ [][Next]_vars
+
+\* WF says that an action which stays enabled is eventually taken. So messages
+\* arrive, and time passes while a commit waits for it.
+Wait ==
+  /\ \E t \in Transaction : phase[t] = "waiting"
+  /\ \E ticks \in Duration : Tick(ticks)
+
+FairSpec == Spec /\ WF_vars(Work) /\ WF_vars(Wait)
 
 (***************************************************************************)
 (* What Spanner guarantees: the two together are strict serializability    *)
@@ -233,4 +245,9 @@ SerializableInv ==
 \* gets a higher timestamp.
 ExternalConsistencyInv ==
   \A t \in Finished : \A u \in before[t] : timestamp[u] < timestamp[t]
+
+\* Besides, there is no deadlock: every transaction that begins also ends.
+TerminationProp ==
+  \A t \in Transaction :
+    phase[t] # "new" ~> phase[t] \in {"committed", "aborted", "read"}
 =============================================================================

@@ -88,11 +88,10 @@ Propose(b) ==
                       proposal |-> [ballot |-> b, value |-> value]])
     /\ UNCHANGED <<promised, accepted>>
 
-\* Phase 2b.
+\* Phase 2b. To answer a duplicate again changes nothing.
 Accept(a, proposal) ==
     /\ [type |-> "Accept", proposal |-> proposal] \in messages
     /\ promised[a] <= proposal.ballot
-    /\ accepted[a].ballot < proposal.ballot
     /\ promised' = [promised EXCEPT ![a] = proposal.ballot]
     /\ accepted' = [accepted EXCEPT ![a] = proposal]
     /\ Send([type |-> "Accepted", source |-> a, proposal |-> proposal])

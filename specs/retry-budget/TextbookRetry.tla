@@ -131,6 +131,10 @@ Next ==
 
 Spec == Init /\ [][Next]_vars
 
+\* The client's timeout does fire, and it then retries or gives up. Nothing is
+\* required of the server: it may be dead.
+FairSpec == Spec /\ WF_vars(Retry \/ Finish)
+
 -----------------------------------------------------------------------------
 (***************************************************************************)
 (* Properties                                                              *)
@@ -144,6 +148,9 @@ AmplificationInv ==
 \* A call that is not idempotent is executed at most once.
 AtMostOnceInv ==
   \A m, n \in executed : m.call = n.call /\ ~m.isIdempotent => m = n
+
+\* Every call returns, because its retries are limited. ~> reads "leads to".
+CallEndsProp == attempt > 0 ~> attempt = 0
 
 \* Expected to fail: an idempotent call can be executed twice.
 DebugNeverTwice == \A m, n \in executed : m.call = n.call => m = n

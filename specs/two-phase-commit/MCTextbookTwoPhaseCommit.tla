@@ -5,6 +5,12 @@
 (***************************************************************************)
 EXTENDS TextbookTwoPhaseCommit
 
+\* The coordinator may stop for ever.
+SpecWithoutCoordinator == Spec /\ ParticipantsAreUp
+
+\* What the code owes: it must decide, but it never repeats a lost decision.
+SpecOfCode == Spec /\ CoordinatorIsUp
+
 \* The coordinator commits although one vote is missing.
 DecideCommitEarly ==
     /\ decision = "none"

@@ -8,9 +8,9 @@
 (* reorder and lose it. `phase' and `decision' are on disk. So a crashed   *)
 (* node is only a slow one, except that the coordinator forgets its votes. *)
 (*                                                                         *)
-(* Left out: resending, acknowledgements, asking for the decision, and any *)
-(* liveness property. A crash between writing and sending counts as a lost *)
-(* message, and one lost Commit blocks its participant for ever.           *)
+(* Left out: resending, acknowledgements, and asking for the decision. A   *)
+(* crash between writing and sending counts as a lost message, and one     *)
+(* lost Commit blocks its participant for ever.                            *)
 (***************************************************************************)
 CONSTANTS
     RM,         \* the participants ("resource managers")
@@ -108,6 +108,19 @@ Next ==
 
 Spec == Init /\ [][Next]_vars
 
+\* Spec allows every node to stop for ever. WF, weak fairness, says that an
+\* action which stays enabled is eventually taken. A coordinator that stays up
+\* decides, if need be by a timeout.
+CoordinatorIsUp == WF_vars(DecideCommit \/ DecideAbort)
+
+\* Each participant votes, and the decision reaches it.
+ParticipantsAreUp ==
+    \A rm \in RM :
+        /\ WF_vars(Prepare(rm) \/ Refuse(rm))
+        /\ WF_vars(Commit(rm) \/ Abort(rm))
+
+FairSpec == Spec /\ CoordinatorIsUp /\ ParticipantsAreUp
+
 ----------------------------------------------------------------------------
 \* No participant commits while another one aborts.
 ConsistentInv ==
@@ -118,5 +131,9 @@ ConsistentInv ==
 StableProp ==
     [][\A rm \in RM :
         phase[rm] \in {"committed", "aborted"} => phase'[rm] = phase[rm]]_phase
+
+\* Every participant eventually (<>) commits or aborts. This holds in FairSpec,
+\* but not without CoordinatorIsUp: two-phase commit is a blocking protocol.
+TerminationProp == <>(\A rm \in RM : phase[rm] \in {"committed", "aborted"})
 
 ============================================================================

@@ -23,6 +23,7 @@ import {
   oneDeclaration,
   oneReader,
   openings,
+  portableNames,
   tlaText,
 } from './tidy/shape.ts';
 import { openTables } from './tidy/tables.ts';
@@ -287,6 +288,22 @@ const cases: readonly Case[] = [
       'scripts/judge.ts': "import { readdirSync, writeFileSync } from 'node:fs';",
       'scripts/dev/bench/bench.ts': "import { readFileSync } from 'node:fs';",
     },
+  },
+  {
+    title: 'every file can be checked out on Windows and macOS',
+    rule: portableNames,
+    planted: {
+      'specs/a/MCTcp.cfg': '',
+      'specs/a/MCTCP.cfg': '',
+      'Specs/b.tla': '',
+      'impl/aux.ts': '',
+    },
+    findings: [
+      'specs/a/MCTCP.cfg: differs from specs/a/MCTcp.cfg only in case',
+      'Specs/b.tla: differs from specs only in case',
+      'impl/aux.ts: Windows refuses this name',
+    ],
+    clean: { 'specs/a/Tcp.tla': '', 'specs/a/tcp.ts': '', 'impl/auxiliary.ts': '' },
   },
   {
     title: 'no binary is tracked',

@@ -172,3 +172,21 @@ export function binaries(tree: Tree): readonly Finding[] {
     return text.length > bytesMax ? [{ path, message: `${text.length} characters` }] : [];
   });
 }
+
+/** Characters and names that Windows refuses, and an ending that it drops. */
+const refusedByWindows = /[<>:"\\|?*]|(^|\/)(aux|con|nul|prn|com\d|lpt\d)([./]|$)|[. ](\/|$)/i;
+
+/** Windows and macOS take two names that differ only in case for one file or folder. */
+export function portableNames(tree: Tree): readonly Finding[] {
+  const spellings = new Map<string, string>();
+  return [...tree.keys()].flatMap((path) => {
+    if (refusedByWindows.test(path)) return [{ path, message: 'Windows refuses this name' }];
+    for (const { index } of path.matchAll(/\/|$/g)) {
+      const start = path.slice(0, index);
+      const first = spellings.get(start.toLowerCase()) ?? start;
+      if (first !== start) return [{ path, message: `differs from ${first} only in case` }];
+      spellings.set(start.toLowerCase(), start);
+    }
+    return [];
+  });
+}

@@ -21,6 +21,16 @@ export function commandLine(words: readonly string[], shell: Shell): string {
     .join(' ');
 }
 
+/**
+ * Like `commandLine`, for a program other than Lockstep, which would not read an escaped word. If
+ * Windows needs such a word, the line is for a POSIX shell, and says so.
+ */
+export function foreignCommandLine(words: readonly string[], shell: Shell): string {
+  if (shell === 'windows' && !words.some(needsEscapeOnWindows)) return commandLine(words, shell);
+  const line = words.map(quotedForPosix).join(' ');
+  return shell === 'posix' ? line : `${line}  # in a POSIX shell, such as Git Bash`;
+}
+
 /** The word that `commandLine` was given, from the word that the shell has passed on. */
 export function unescapedWord(word: string): string {
   if (!word.startsWith(escapedPrefix)) return word;
@@ -54,9 +64,12 @@ const bareOnWindows = /^(?:--?\w[\w-]*|[\w./][\w+=:./-]*)$/;
  */
 const unsafeInQuotes = /["\u201c-\u201e$`%\t]|\\$|^$/;
 
+function needsEscapeOnWindows(word: string): boolean {
+  return unsafeInQuotes.test(word) || printable(word) !== word || word.startsWith(escapedPrefix);
+}
+
 function quotedForWindows(word: string): string {
-  if (unsafeInQuotes.test(word) || printable(word) !== word || word.startsWith(escapedPrefix))
-    return `"${escaped(word)}"`;
+  if (needsEscapeOnWindows(word)) return `"${escaped(word)}"`;
   return bareOnWindows.test(word) ? word : `"${word}"`;
 }
 

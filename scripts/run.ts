@@ -49,7 +49,7 @@ import {
 import { checkStoredNodes, hasFolder, storedStarts } from './cluster/stored-nodes.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodes } from './command/exit-codes.ts';
-import { command, plain, print } from './command/output.ts';
+import { command, foreignCommand, plain, print } from './command/output.ts';
 import { type LocatedModel, locateModel } from './models/located-model.ts';
 import { blamed } from './models/model-error.ts';
 import { shortPath } from './repository.ts';
@@ -226,7 +226,7 @@ async function announcedListener(
     onWarning: (text) => log('listener', text),
   });
   print(`Listening on ${authorityOf(listener.address)}. To try it, from another terminal:`);
-  for (const words of listener.examples) print(`  ${command(...words)}`);
+  for (const words of listener.examples) print(`  ${foreignCommand(...words)}`);
   return listener;
 }
 

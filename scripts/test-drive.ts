@@ -8,6 +8,8 @@ import { type Verdict, worst } from '../harness/conformance/api.ts';
 import type { NodeId } from '../impl/protocol.ts';
 import { Cluster } from './cluster/cluster.ts';
 import type { FaultCounts } from './cluster/network-faults.ts';
+import { CommandError } from './command/command-error.ts';
+import { exitCodes } from './command/exit-codes.ts';
 import {
   bracket,
   command,
@@ -41,6 +43,12 @@ export interface TestDriveOptions {
 
 /** Returns the exit code. */
 export async function testDrive(word: string, options: TestDriveOptions): Promise<number> {
+  if (process.platform === 'win32')
+    throw new CommandError(
+      exitCodes.usage,
+      'test-drive pauses nodes with POSIX signals, which Windows lacks',
+      'Run it on Linux, for example in WSL.',
+    );
   const model = await locateModel(word);
   const line = progressUnless(options.json, `test-drive ${model.name}`);
   // Timing starts when the first nodes are running: on a busy machine they take seconds to start.

@@ -77,6 +77,9 @@ function poolOf(cluster: Cluster): ClientPool {
   });
 }
 
+/** In Windows PowerShell, `curl` is the name of another command. */
+const curl = process.platform === 'win32' ? 'curl.exe' : 'curl';
+
 function examplesOf(
   { type, examples }: ListenScope['adapter'],
   address: Address,
@@ -87,8 +90,8 @@ function examplesOf(
     return examples.map((words) => ['dig', `@${host}`, '-p', `${port}`, ...words]);
   const base = `http://${authorityOf({ host, port })}`;
   return [
-    ...examples.map((words) => ['curl', '-i', ...words.slice(0, -1), `${base}${words.at(-1)}`]),
-    ['curl', `${base}/openapi.json`],
+    ...examples.map((words) => [curl, '-i', ...words.slice(0, -1), `${base}${words.at(-1)}`]),
+    [curl, `${base}/openapi.json`],
   ];
 }
 

@@ -11,7 +11,7 @@ import pc from 'picocolors';
 import type { Verdict } from '../../harness/conformance/api.ts';
 import { printableLines } from '../../harness/printable.ts';
 import { type ReasonCode, reasonLine } from '../../harness/reasons.ts';
-import { commandLine } from '../../harness/shell-words.ts';
+import { commandLine, foreignCommandLine, type Shell } from '../../harness/shell-words.ts';
 
 const colourful =
   process.stdout.isTTY === true &&
@@ -225,7 +225,14 @@ export function table(
     .join('\n');
 }
 
-/** Joins and quotes the words for the user's shell. Every printed command goes through here. */
+const shell: Shell = process.platform === 'win32' ? 'windows' : 'posix';
+
+/** Joins and quotes the words of a Lockstep command, or of its options, for the user's shell. */
 export function command(...words: readonly string[]): string {
-  return commandLine(words, process.platform === 'win32' ? 'windows' : 'posix');
+  return commandLine(words, shell);
+}
+
+/** Like `command`, for another program, such as Java or curl. */
+export function foreignCommand(...words: readonly string[]): string {
+  return foreignCommandLine(words, shell);
 }

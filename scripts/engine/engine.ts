@@ -242,7 +242,7 @@ export function filesOfInput(
   const here = fileResolver([...folders, ...libraries, library]);
   if (module === undefined)
     return { resolver: here, specPath: shortPath(specPath), config, keepsTranslation };
-  const path = join(dirname(shortPath(specPath)), `${module.name}.tla`);
+  const path = shortPath(join(dirname(specPath), `${module.name}.tla`));
   return {
     resolver: withModule(here, path, module.text),
     specPath: path,

@@ -4,7 +4,7 @@
  */
 import { tmpdir } from 'node:os';
 import { join, normalize } from 'node:path';
-import { command } from '../command/output.ts';
+import { foreignCommand as command } from '../command/output.ts';
 
 const isWindows = process.platform === 'win32';
 

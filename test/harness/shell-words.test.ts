@@ -1,8 +1,8 @@
-/** test/wine.test.ts gives the same words to cmd.exe. */
+/** test/wine/wine.test.ts gives the same words to cmd.exe. */
 import { spawnSync } from 'node:child_process';
 import { fc, test as property } from '@fast-check/vitest';
 import { expect, test } from 'vitest';
-import { commandLine, unescapedWord } from '../../harness/shell-words.ts';
+import { commandLine, foreignCommandLine, unescapedWord } from '../../harness/shell-words.ts';
 import { awkwardWords } from '../awkward-words.ts';
 import { lockstep } from '../cli/command.ts';
 
@@ -20,6 +20,13 @@ property.prop(
   const [, bare, quoted] =
     /^(?:([\w+=:./-]+)|"([^"$`%\n]*[^"$`%\n\\])")$/.exec(commandLine([word], 'windows')) ?? [];
   expect(unescapedWord(bare ?? quoted ?? 'not one word')).toBe(word);
+});
+
+test('another program never gets an escaped word', () => {
+  expect(foreignCommandLine(['curl', '-H', 'a: b'], 'windows')).toBe('curl -H "a: b"');
+  expect(foreignCommandLine(['curl', '-d', '{"a":1}'], 'windows')).toMatch(
+    /^curl -d '{"a":1}' +# in a POSIX shell/,
+  );
 });
 
 test('the command line reads an escaped word', async () => {

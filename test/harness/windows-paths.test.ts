@@ -1,4 +1,6 @@
-/** The paths of Windows, on every system. test/wine.test.ts runs the commands with real ones. */
+/**
+ * The paths of Windows, on every system. test/wine/wine.test.ts runs the commands with real ones.
+ */
 import { posix, win32 } from 'node:path';
 import { expect, test } from 'vitest';
 import { placesIn } from '../../harness/conformance/lib/stack-places.ts';

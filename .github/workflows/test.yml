@@ -43,14 +43,19 @@ jobs:
         env:
           BASE: ${{ github.event.pull_request.base.sha || (!github.event.created && !github.event.forced && github.event.before) || '' }}
 
-  # The tests assume POSIX paths and signals.
+  # The short suite. The tests of the harness assume POSIX paths and signals.
   windows:
     runs-on: windows-latest
-    timeout-minutes: 15
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with: { node-version: 24, cache: npm }
       - run: npm ci
-      - run: node bin/lockstep.js check two-phase-commit
-      - run: node bin/lockstep.js replay two-phase-commit
+      # With CI set, this would be the full suite.
+      - run: npm test
+        env:
+          CI: "false"
+      - run: npx lockstep verify two-phase-commit
+      - run: npx lockstep study paxos
+      - run: npm run build

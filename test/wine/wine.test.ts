@@ -89,7 +89,7 @@ describe.runIf(isNightly && missing === undefined)(title, { timeout: 900_000 }, 
     test('the build makes a tarball, which a project installs', async () => {
       await run(checkout, 'npm run build');
       await run(checkout, 'npm pack --silent');
-      const scripts = { test: 'node --test node_modules/lockstep/examples/race/shop-test.js' };
+      const scripts = { test: 'node --test shop-test.js' };
       windows.write(`${project}/package.json`, JSON.stringify({ type: 'module', scripts }));
       await run(project, `npm install --save-dev ../lockstep/lockstep-${version()}.tgz pg`);
       windows.repairShims(project);
@@ -143,6 +143,8 @@ describe.runIf(isNightly && missing === undefined)(title, { timeout: 900_000 }, 
     test.runIf(isNightly && isInstalled('initdb'))(
       'race finds the races of the example (skipped without PostgreSQL)',
       async () => {
+        for (const file of ['shop.js', 'shop-test.js'])
+          windows.write(`${project}/${file}`, read(`${checkout}/examples/race/${file}`));
         const database = await startPostgres();
         try {
           const line = 'npx lockstep race --disposable -- npm test';

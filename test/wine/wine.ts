@@ -34,6 +34,10 @@ export function missingForWine(): string | undefined {
 /** Wine shows the root of the file system as the drive Z. */
 export const windowsPath = (path: string): string => `Z:${path.replaceAll('/', '\\')}`;
 
+/** Wine would quote the line as one argument. Node gives it to cmd.exe as it was typed. */
+const startShell =
+  "process.exitCode = child_process.spawnSync(process.env.LINE, { shell: true, stdio: 'inherit' }).status";
+
 export interface Answer {
   readonly status: number | null;
   /** Standard output and standard error, with line feeds. */
@@ -54,6 +58,7 @@ export class Windows {
     JAVA_HOME: windowsPath(javaHome),
     NODE_OPTIONS: '--no-deprecation --require C:/sockets.cjs',
     NO_COLOR: '1',
+    LC_ALL: 'C.UTF-8',
     npm_config_cache: windowsPath(join(homedir(), '.npm')),
     npm_config_prefer_offline: 'true',
     // Lockstep is not on a registry, so npx must never install a package of that name.
@@ -98,12 +103,10 @@ export class Windows {
 
   /** Runs one line in a folder of the drive C. Node for Windows cannot write to a pipe of Linux. */
   async run(folder: string, line: string, env: NodeJS.ProcessEnv = {}): Promise<Answer> {
-    // Unlike a typed line, a script needs its percent signs doubled.
-    this.write('line.cmd', `@echo off\n${line.replaceAll('%', '%%')}\n`);
     const file = openSync(this.path('output.txt'), 'w');
-    const child = spawn('wine', ['cmd', '/c', 'C:\\line.cmd'], {
+    const child = spawn('wine', [join(programs, 'node.exe'), '-e', startShell], {
       cwd: this.path(folder),
-      env: { ...this.#env, ...env },
+      env: { ...this.#env, ...env, LINE: line },
       stdio: ['ignore', file, file],
     });
     closeSync(file);

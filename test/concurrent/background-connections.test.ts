@@ -43,7 +43,7 @@ describe.runIf(isInstalled('redis-server'))('Redis', () => {
     const reads = story.split('\n').filter((row) => /GET n -> nil/i.test(row));
     const columns = reads.map((row) => row.split('|').findIndex((cell) => /GET/i.test(cell)));
     expect(columns.toSorted(), story).toEqual([0, 1]);
-    for (const row of reads) expect(row).toContain('databases.test.ts');
+    for (const row of reads) expect(row).toContain('| background-connections.test.ts:19');
   });
 
   const rethrow = (error: unknown) => {

@@ -79,18 +79,15 @@ export async function buildLightPackage(root) {
   copyTypes(join(root, 'dist'), outdir);
   const read = (path) => readFileSync(join(root, path), 'utf8');
   const full = JSON.parse(read('package.json'));
-  const shared = [
-    'version',
-    'license',
-    'type',
-    'engines',
-    'peerDependencies',
-    'peerDependenciesMeta',
-  ];
+  const shared = ['version', 'license', 'type', 'engines'];
+  // The other optional peer serves the language server, which this package does not have.
+  const drivers = ['mongodb', 'mysql2', 'pg'];
   const manifest = {
     name: 'lockstep-concurrent',
     description: 'Finds races and crash bugs in unchanged async code and Node services',
     ...pick(full, shared),
+    peerDependencies: pick(full.peerDependencies, drivers),
+    peerDependenciesMeta: pick(full.peerDependenciesMeta, drivers),
     bin: { lockstep: 'bin/lockstep.cjs' },
     exports: {
       '.': {
@@ -132,7 +129,8 @@ function copyTypes(from, to) {
   }
 }
 
-function licences(root, inputs) {
+/** The licences of the packages that contain these files. */
+export function licences(root, inputs) {
   const folders = inputs.flatMap((path) => path.match(/.*node_modules\/(?:@[^/]+\/)?[^/]+/) ?? []);
   return [...new Set(folders)].map((folder) => {
     const read = (name) => readFileSync(join(root, folder, name), 'utf8');

@@ -18,6 +18,7 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { buildAgent, buildCommonJs, buildLightPackage } from './build-concurrent.js';
+import { buildExtension } from './build-extension.js';
 import { bundle, bundleAddress } from './bundle.js';
 import { studyFiles } from './study.js';
 
@@ -43,6 +44,7 @@ writeFileSync(join(dist, 'concurrent.d.cts'), await typesForRequire('concurrent/
 await buildCommonJs(root);
 await buildAgent(root, dist);
 await buildLightPackage(root);
+await buildExtension(root, join(root, 'out', 'lockstep.vsix'));
 
 // `lockstep/protocols/<name>`. Other folders of impl/, such as the runtime, are no protocols.
 mkdirSync(join(dist, 'protocols'));

@@ -23,6 +23,7 @@ import {
 } from './definitions/protocols.ts';
 import { addRace } from './definitions/services.ts';
 import {
+  addLsp,
   addModelChecking,
   addRepl,
   addSearchThread,
@@ -90,6 +91,7 @@ function commands(json: boolean, tlc: TlcWords): Command {
   addModelChecking(program, tlc);
   addTranslate(program, tlc);
   addRepl(program);
+  addLsp(program);
   addSearchThread(program);
   startGroup(program, 'Check a history', 'judge history.edn --object register');
   addJudge(program);

@@ -18,8 +18,9 @@ jobs:
       - run: npm ci
       - run: npm run build
       - run: npm pack . ./out/lockstep-concurrent
+      - run: cp out/lockstep.vsix "lockstep-${GITHUB_REF_NAME#v}.vsix"
       - uses: actions/upload-artifact@v7
-        with: { name: tarballs, path: lockstep-*.tgz, if-no-files-found: error }
+        with: { name: tarballs, path: lockstep-*.*, if-no-files-found: error }
 
   # These tests install packages without a lock file, so they run apart from the tarballs and the token.
   test:
@@ -42,7 +43,7 @@ jobs:
     steps:
       - uses: actions/download-artifact@v8
         with: { name: tarballs }
-      - run: gh release create "$GITHUB_REF_NAME" ./lockstep-*.tgz --verify-tag --generate-notes
+      - run: gh release create "$GITHUB_REF_NAME" ./lockstep-*.tgz ./lockstep-*.vsix --verify-tag --generate-notes
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}

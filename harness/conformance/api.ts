@@ -162,3 +162,4 @@ export {
   text,
   texts,
 } from './model/validation/rule.ts';
+export { type SourcePlace, tagAt, taggedFunctions } from './explain/spec-tags.ts';

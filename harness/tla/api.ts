@@ -24,6 +24,17 @@ export {
   type Storage,
   StorageError,
 } from './disk/storage.ts';
+export { type Analysis, analyseModule, type Problems } from './editor/analysis.ts';
+export { analyseConfig } from './editor/configuration.ts';
+export {
+  moduleOutline,
+  type OutlineEntry,
+  pathAt,
+  type Place,
+  type Target,
+  targetAt,
+  targetNamed,
+} from './editor/navigation.ts';
 export type { Stepwise } from './explore/stepwise.ts';
 export { type LoadedSpec, loadSpec } from './engine.ts';
 export type { SearchProgress, SearchResult } from './explore/search-result.ts';
@@ -54,13 +65,14 @@ export { describeOutcome, place, describeError, formatFalsehood } from './report
 export type { FileResolver } from './resolver.ts';
 export type { Definition } from './semantics/ir.ts';
 export { definitionLevel, levelOf } from './semantics/levels.ts';
-export { loadModules } from './semantics/load.ts';
+export { loadModules, references } from './semantics/load.ts';
 export { resolveOverride } from './semantics/override.ts';
 export type { Spec, State, Successor } from './spec.ts';
 export { loadSpecification, type Specification, type SpecificationFiles } from './specification.ts';
 export type { Span } from './syntax/ast.ts';
 export { showDiagnostic } from './syntax/caret.ts';
 export { loadGrammar } from './syntax/grammar.ts';
+export { expandTabs } from './syntax/mask.ts';
 export { changesOf, whole } from './trace/changes.ts';
 export { writeTrace, readTrace } from './trace/files.ts';
 export { writeGraph } from './trace/graph.ts';

@@ -91,6 +91,18 @@ export function addRepl(program: Command): void {
     });
 }
 
+export function addLsp(program: Command): void {
+  program
+    .command('lsp')
+    .description('the language server for editors, on standard input and output')
+    .option('--library <folder>', 'another folder to search for modules (repeatable)', repeated)
+    .option('--stdio', 'no effect; many editors pass it')
+    .action(async (options) => {
+      const { lsp } = await import('../lsp.ts');
+      await lsp(options);
+    });
+}
+
 /** Internal: a thread of engine/search-threads.ts. */
 export function addSearchThread(program: Command): void {
   program.command('search-thread', { hidden: true }).action(async () => {

@@ -2,11 +2,13 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
+/** The program that an environment variable names, or else the first of these on the PATH. */
+export function installedProgram(variable: string, names: readonly string[]): string | undefined {
+  const folders = (process.env.PATH ?? '').split(delimiter);
+  const paths = folders.flatMap((folder) => names.map((name) => join(folder, name)));
+  return [process.env[variable] ?? '', ...paths].find((path) => path !== '' && existsSync(path));
+}
+
 const names = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
 
-export const chromium = [
-  process.env.CHROMIUM ?? '',
-  ...(process.env.PATH ?? '')
-    .split(delimiter)
-    .flatMap((folder) => names.map((name) => join(folder, name))),
-].find((path) => path !== '' && existsSync(path));
+export const chromium = installedProgram('CHROMIUM', names);

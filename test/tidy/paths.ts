@@ -15,7 +15,7 @@ const exceptions: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^impl\/runtime\//, [...removing, ...writing, ...whole]],
   // The caches, and the build of a checkout. bin/ runs before any TypeScript can be loaded.
   [
-    /^(bin\/(program|build|build-concurrent)\.js|scripts\/verify\/result-cache\.ts)$/,
+    /^(bin\/(program|build|build-concurrent|build-extension)\.js|scripts\/verify\/result-cache\.ts)$/,
     [...removing, ...writing],
   ],
   // Reading, and a scratch file that it has just created.

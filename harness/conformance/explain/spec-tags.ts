@@ -43,6 +43,18 @@ export function taggedFunctions(
   return places;
 }
 
+/** The tag that covers a character of a line, counted from 0. */
+export function tagAt(
+  line: string,
+  character: number,
+): Record<'module' | 'action', string> | undefined {
+  const [, module, action] =
+    [...line.matchAll(tag)].find(
+      ({ 0: text, index }) => index <= character && character <= index + text.length,
+    ) ?? [];
+  return module === undefined || action === undefined ? undefined : { module, action };
+}
+
 /** The first line of code after the comment that holds the tag. */
 function declarationAfter(text: string, from: number): { name: string; line: number } | undefined {
   const end = text.indexOf('*/', from);

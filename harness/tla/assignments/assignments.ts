@@ -26,13 +26,31 @@ interface Relation {
   readonly variables: readonly Variable[];
 }
 
+interface Options {
+  /**
+   * The module's file, if no configuration says that the relation is searched. The relation may
+   * then leave variables open on purpose, in two ways that are not reported:
+   *
+   * - it describes a component, and never primes the variables that it imports;
+   * - it is abstract, and constrains the next state by formulas such as `Len(log') > Len(log)`.
+   */
+  readonly presumedIn?: string;
+}
+
 /** The mistakes of a specification's `Next`, in the order of their positions. */
-export function assignmentMistakes({ next, variables }: Relation): AssignmentMistake[] {
+export function assignmentMistakes(
+  { next, variables }: Relation,
+  { presumedIn }: Options = {},
+): AssignmentMistake[] {
   if (next === undefined) return [];
   try {
-    const scanner = new Scanner(variables);
+    const scanner = new Scanner(variables, presumedIn !== undefined);
     const whole = scanner.scan(next);
-    const gaps = variables.flatMap((variable) =>
+    const required = variables.filter(
+      (variable) =>
+        whole.primed.has(variable) || variable.span.file === (presumedIn ?? variable.span.file),
+    );
+    const gaps = required.flatMap((variable) =>
       whole.isDead ? [] : whole.gaps(variable).map((branch) => ({ variable, branch })),
     );
     return [

@@ -50,13 +50,23 @@ function flattened(expr: Expr, operator: string): readonly Expr[] {
   return parts(expr).flatMap((part) => flattened(part, operator));
 }
 
+/** `x' = e`, `x' \in S` or `UNCHANGED x`. */
+function isAssignment(expr: Expr): boolean {
+  const [left] = parts(expr);
+  const isRelation = ['=', '\\in'].includes(operatorOf(expr));
+  return operatorOf(expr) === 'UNCHANGED' || (isRelation && operatorOf(left as Expr) === "'");
+}
+
 export class Scanner {
   /** The conflicts found so far, each with the conjunction in which its two parts meet. */
   readonly conflicts: (Conflict & { readonly action: string })[] = [];
   readonly #variables: readonly Variable[];
   readonly #budget = new Budget();
+  readonly #mayBeAbstract: boolean;
 
-  constructor(variables: readonly Variable[]) {
+  /** `mayBeAbstract`: a constraint on the next state counts as assigning every variable. */
+  constructor(variables: readonly Variable[], mayBeAbstract: boolean) {
+    this.#mayBeAbstract = mayBeAbstract;
     this.#variables = variables;
   }
 
@@ -104,7 +114,9 @@ export class Scanner {
   #atom(expr: Expr, context: Context, branch: Branch): Summary {
     const { names, action } = context;
     if (this.#isDeadEnd(expr, context)) return dead(branch);
-    const summary = leaf(branch, primedVariables(expr, names, this.#budget) ?? this.#variables);
+    const primed = primedVariables(expr, names, this.#budget) ?? this.#variables;
+    const isAbstract = this.#mayBeAbstract && primed.length > 0 && !isAssignment(expr);
+    const summary = leaf(branch, isAbstract ? this.#variables : primed);
     if (expr.kind !== 'builtin') return summary;
     const listed = (part: Expr | undefined): readonly Variable[] =>
       (part && listedVariables(part, names, this.#budget)) ?? [];

@@ -120,7 +120,15 @@ export class DefinitionWriter {
     const declare = (all: readonly Declared[]): Layout[] =>
       all.length === 0
         ? []
-        : [[all.length > 1 ? 'VARIABLES ' : 'VARIABLE ', list(all.map(({ name }) => name))]];
+        : [
+            [
+              all.length > 1 ? 'VARIABLES ' : 'VARIABLE ',
+              list(
+                all.map(({ name }) => name),
+                all.map(({ at }) => at),
+              ),
+            ],
+          ];
     const { variables } = this.names;
     const { definitions: words } = this.program;
     if (words.length === 0) return declare(variables);

@@ -9,8 +9,8 @@ export type Layout =
   | readonly Layout[]
   /** Each starts on its own line, in the current column. */
   | { readonly rows: readonly Layout[] }
-  /** On as few lines as the width allows. */
-  | { readonly filled: readonly string[] }
+  /** On as few lines as the width allows. Each item may stand for a word of the algorithm. */
+  | { readonly filled: readonly string[]; readonly origins?: readonly Word[] }
   /** A replacement for each word, arranged like the words. */
   | { readonly words: Expression; readonly parts: readonly Layout[] };
 
@@ -26,7 +26,8 @@ export const conjunction = (items: readonly Layout[]): Layout =>
 export const withCommas = (items: readonly Layout[]): Layout =>
   rows(items.map((item, i) => [item, i < items.length - 1 ? ',' : '']));
 
-export const list = (names: readonly string[]): Layout => ({
+export const list = (names: readonly string[], origins: readonly Word[] = []): Layout => ({
+  origins,
   filled: names.map((name, i) => (i < names.length - 1 ? `${name},` : name)),
 });
 
@@ -85,7 +86,8 @@ class Printer {
       for (const [i, item] of layout.filled.entries()) {
         if (i > 0 && this.line.text.length + item.length >= this.width) this.startLine(margin);
         else if (i > 0) this.print(' ');
-        this.print(item);
+        const origin = layout.origins?.[i];
+        this.print(origin === undefined ? item : from(origin, item));
       }
     else for (const part of layout) this.print(part);
   }

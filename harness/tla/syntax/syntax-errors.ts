@@ -71,7 +71,7 @@ function firstFailure(grammar: Grammar, text: string): number | undefined {
   return tokenAt(text, last)?.start ?? text.trimEnd().length;
 }
 
-function isRefused(grammar: Grammar, text: string): boolean {
+export function isRefused(grammar: Grammar, text: string): boolean {
   const tree = readTree(grammar, text);
   const refused = tree.rootNode.hasError;
   tree.delete();
@@ -107,7 +107,8 @@ export interface UnitRange {
 const unitStart =
   /^(?:LOCAL\b|VARIABLES?\b|CONSTANTS?\b|RECURSIVE\b|ASSUM|AXIOM\b|THEOREM\b|LEMMA\b|COROLLARY\b|PROPOSITION\b|INSTANCE\b|USE\b|HIDE\b|\w[^=]*==|\w+(?:\([^)=]*\))?\s*=[^=>|]|-{4,}|={4,})/;
 
-function beginsUnit(masked: string, lineStart: number): boolean {
+/** Whether a definition or declaration seems to begin at the start of this line. */
+export function beginsUnit(masked: string, lineStart: number): boolean {
   const line = masked.slice(lineStart, lineStart + 200);
   if (!unitStart.test(line)) return false;
   // The ASSUME of a theorem belongs to the theorem.

@@ -19,6 +19,7 @@ import { benchDisk, diskCases } from './disk.ts';
 import { benchFuzz } from './fuzz/fuzz.ts';
 import { growthRatioMax, growthStores, measureGrowth, smallKeys } from './growth.ts';
 import { exerciseLargeStore } from './large-store.ts';
+import { benchLsp } from './lsp.ts';
 import { benchNeverRan } from './never-ran.ts';
 import { type Hunt, huntBugs } from './planted-bugs.ts';
 import { measurePorcupine, type PorcupineRow } from './porcupine.ts';
@@ -342,6 +343,9 @@ const suites: Readonly<Record<string, (selected: (name: string) => boolean) => P
   },
   study: async (selected) => {
     if (selected('study')) await benchStudy(options.runs);
+  },
+  lsp: async (selected) => {
+    if (selected('lsp')) await benchLsp(names);
   },
   quick: async (selected) => {
     if (selected('quick')) await measureQuickCheck(namedProtocols());

@@ -93,6 +93,12 @@ describe.runIf(isWhole)('installed from a tarball', () => {
     expect(lockstep('tlc', ...words)).toMatchObject({ status: 0 });
   });
 
+  test('the library of the language server is neither installed nor bundled', () => {
+    const { status, stderr } = lockstep('lsp');
+    expect(stderr).toContain('npm install --save-dev vscode-languageserver');
+    expect(status).toBe(66);
+  });
+
   test('the library can be imported and required', () => {
     const told = 'console.log(checkLinearizable([], kv).verdict);';
     write(folder(), {

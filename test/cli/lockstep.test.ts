@@ -71,7 +71,7 @@ test('--help leads with four commands, and then groups all by task, with an exam
       'verify',
       'list verify replay fuzz refine drive validate soak mutants analyze new',
     ],
-    ['Check a TLA+ specification', 'check', 'check tlc translate repl'],
+    ['Check a TLA+ specification', 'check', 'check tlc translate repl lsp'],
     ['Check a history', 'judge', 'judge'],
     ['Test a service', 'race', 'race'],
     ['Run a cluster', 'run', 'run call test-drive'],

@@ -98,7 +98,11 @@ describe.runIf(isNightly && codeServer && chromium)('the extension in code-serve
     // Built-in extensions send telemetry in spite of the flag. This keeps it on the machine.
     const proxies = { http_proxy: `http://${address}`, https_proxy: `http://${address}` };
     // The server starts further processes, which end with its process group.
-    server = spawn(codeServer, words, { env: { ...env, ...proxies, PATH: path }, detached: true, stdio: 'ignore' });
+    server = spawn(codeServer, words, {
+      env: { ...env, ...proxies, PATH: path },
+      detached: true,
+      stdio: 'ignore',
+    });
     const isUp = () =>
       fetch(`http://${address}/healthz`).then(
         ({ ok }) => ok,

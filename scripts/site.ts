@@ -27,7 +27,7 @@ import { blamed } from './models/model-error.ts';
 import { labFolder, labNames } from './new/lab-files.ts';
 import { guarantees } from './readme/guarantees.ts';
 import { inBookOrder } from './readme/tables.ts';
-import { protocolNames, readText, root, shortPath } from './repository.ts';
+import { protocolNames, protocolOf, readText, root, shortPath, textbookOf } from './repository.ts';
 import { partPool } from './verify/part-pool.ts';
 
 export interface SiteOptions {
@@ -105,6 +105,9 @@ export async function writeRun(name: string, run: ShownRun, folder: string): Pro
 
 type Page = WrittenPage<LocatedModel>;
 
+const withTextbooks = (pages: readonly Page[]): readonly Page[] =>
+  pages.flatMap((page) => (page.textbook === undefined ? page : [page, page.textbook]));
+
 /** Also removes the data scripts that are out of date, so that no page loads them. */
 async function writeAllPages(
   models: readonly LocatedModel[],
@@ -121,7 +124,14 @@ async function writeAllPages(
     .update(JSON.stringify([shared.get('study.js'), builders]))
     .digest('hex');
   const bundled = models.filter(({ word }) => guarantees.has(word));
+  const textbooks = await Promise.all(
+    // A model without its mutants is shown only for one run, in which the lesson plays no part.
+    bundled
+      .flatMap(({ word, mutants }) => (mutants.length > 0 ? textbookOf(word) : []))
+      .map(locateModel),
+  );
   const pages = await writePages(models, {
+    textbookOf: ({ word }) => textbooks.find((each) => protocolOf(each.word) === word),
     labs: namesLab || bundled.length > 0 ? labNames.map(labFolder) : [],
     version,
     compared: bundled.length === guarantees.size ? inBookOrder(bundled) : [],
@@ -129,7 +139,7 @@ async function writeAllPages(
     write: (file, text) => writeInto(folder, file, text),
     wordOf: ({ word }) => command(word),
   });
-  for (const { file, key } of pages.flatMap(({ scripts }) => scripts)) {
+  for (const { file, key } of withTextbooks(pages).flatMap(({ scripts }) => scripts)) {
     const path = join(folder, file);
     if (textOf(path)?.startsWith(keyLine(key)) === false) removeOwned(path, siteFile);
   }
@@ -142,7 +152,7 @@ async function writeScripts(
   folder: string,
   line: ProgressLine,
 ): Promise<void> {
-  const jobs = pages
+  const jobs = withTextbooks(pages)
     .flatMap(({ model, scripts }) => scripts.map((script) => ({ model, script })))
     .filter(({ script }) => !existsSync(join(folder, script.file)))
     .sort((a, b) => a.script.rank - b.script.rank);

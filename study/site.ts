@@ -11,7 +11,7 @@ import { collectLab } from './collect/lab-data.ts';
 import { collectBugs } from './collect/planted-bugs.ts';
 import { collectProtocol } from './collect/protocol-data.ts';
 import { readmeParts } from './collect/readme-parts.ts';
-import { sourcesOf } from './collect/sources.ts';
+import { type Sources, sourcesOf } from './collect/sources.ts';
 import { dataScript } from './data-script.ts';
 import { type Entry, inBookOrder } from './page/book.ts';
 import { frontPage, pathThrough } from './page/front-page.ts';
@@ -19,8 +19,9 @@ import { guidePages, ideaPage } from './page/guides.ts';
 import { ideas } from './page/ideas.ts';
 import { labOf, labPage } from './page/lab-page.ts';
 import { type Rendered, renderReadme } from './page/markdown.ts';
-import { protocolPage } from './page/protocol-page.ts';
+import { type ProtocolPage, protocolPage } from './page/protocol-page.ts';
 import { searchDocuments } from './page/search-index.ts';
+import { textbookComment } from './page/textbook-view.ts';
 import { lockData } from './page/tla-guide.ts';
 import { slugOf } from './player/words.ts';
 
@@ -45,6 +46,8 @@ export interface SiteOptions<M extends StudyModel> {
   readonly compared: readonly M[];
   /** The model's guarantee in one line, if it has one. */
   readonly guaranteeOf: (model: M) => string | undefined;
+  /** The model of a protocol's textbook version, which gets a page of its own. */
+  readonly textbookOf: (model: M) => M | undefined;
   readonly labs: readonly LabFolder[];
   readonly write: (file: string, text: string) => void;
   /** The model's argument in a command line. */
@@ -56,6 +59,7 @@ export interface WrittenPage<M> {
   /** The file name without its extension. */
   readonly name: string;
   readonly scripts: readonly ScriptJob[];
+  readonly textbook?: WrittenPage<M> | undefined;
 }
 
 const reservedNames = [
@@ -86,27 +90,38 @@ export async function writePages<M extends StudyModel>(
     const { title, promise } = readmeParts(sources.readme, model.name);
     const { topic, book = [] } = model;
     const entry: Entry = { name, title, promise, guarantee: guaranteeOf(model), topic, book };
-    return { model, sources, entry };
+    const textbookModel = options.textbookOf(model);
+    const page = `${name}-textbook`;
+    const textbook = textbookModel && !taken.has(page) ? { model: textbookModel, page } : undefined;
+    if (textbook !== undefined) taken.add(page);
+    return { model, sources, entry, textbook };
   });
   const entries = inBookOrder(protocols.map(({ entry }) => entry));
   const pages = new Set(entries.map(({ name }) => name));
   const documents = [];
   const lessons = new Map<string, Rendered>();
   const written: WrittenPage<M>[] = [];
-  for (const { model, sources, entry } of protocols) {
+  for (const { model, sources, entry, textbook } of protocols) {
     const { name } = entry;
-    const { lesson, reference } = renderReadme(sources.readme, { ...sources, pages, model });
+    const { lesson, reference } = renderReadme(sources.readme, {
+      ...sources,
+      pages,
+      model,
+      textbook,
+    });
     lessons.set(name, lesson);
     const own = labs.find(({ protocol }) => protocol === name);
     const lab = own ? `${own.name}.html` : labs[0] && 'index.html#labs';
-    write(
-      `${name}.html`,
-      protocolPage({ entry, entries, model, lesson, reference, lab, word: wordOf(model) }),
-    );
+    const page = { entry, entries, model, lesson, reference, lab, word: wordOf(model) };
+    write(`${name}.html`, protocolPage({ ...page, textbook: textbook?.page }));
     const sections = [...lesson.sections, ...reference.sections.slice(1)];
     documents.push(...searchDocuments(entry, sections, sources.texts));
-    const inputs = [version, model.mutants.length, sources.readme, [...sources.texts]];
-    written.push({ model, name, scripts: scriptsOf(entry, inputs, pathThrough(entries)) });
+    written.push({
+      model,
+      name,
+      scripts: scriptsOf(name, [version, ...inputsOf(model, sources)], page),
+      textbook: textbook && writeTextbookPage(textbook, page, options),
+    });
   }
   const guides = guidePages(
     new Set([...pages, 'playground', ...labs.map(({ name }) => name)]),
@@ -125,12 +140,50 @@ export async function writePages<M extends StudyModel>(
   return written;
 }
 
-function scriptsOf(entry: Entry, inputs: unknown, path: readonly Entry[]): readonly ScriptJob[] {
+/** Its first view is the listing of both files, for which the lesson has only a link. */
+function writeTextbookPage<M extends StudyModel>(
+  { model, page: name }: { readonly model: M; readonly page: string },
+  protocol: ProtocolPage,
+  { version, write, wordOf }: SiteOptions<M>,
+): WrittenPage<M> {
+  const sources = sourcesOf(model, model.project);
+  const [comment = '<!-- textbook -->'] = textbookComment.exec(sources.readme) ?? [];
+  const lead =
+    'Each action of the specification stands beside its function. The properties that the model checker tests are marked.';
+  const { lesson, reference } = renderReadme(`${lead}\n\n${comment}`, {
+    ...sources,
+    pages: new Set(),
+  });
+  const listing = { ...lesson, scenarios: protocol.lesson.scenarios };
+  const page = {
+    ...protocol,
+    model,
+    lesson: listing,
+    reference,
+    word: wordOf(model),
+    ownName: name,
+  };
+  write(`${name}.html`, protocolPage(page));
+  return { model, name, scripts: scriptsOf(name, [version, ...inputsOf(model, sources)], page) };
+}
+
+const inputsOf = ({ mutants }: Model, { readme, texts }: Sources) => [
+  mutants.length,
+  readme,
+  [...texts],
+];
+
+function scriptsOf(
+  name: string,
+  inputs: unknown,
+  { entry, entries }: ProtocolPage,
+): readonly ScriptJob[] {
   const key = createHash('sha256').update(JSON.stringify(inputs)).digest('hex');
+  const path = pathThrough(entries);
   const rank = path.includes(entry) ? path.indexOf(entry) : path.length;
   return [
-    { part: 'data', file: `${entry.name}.js`, key, rank },
-    { part: 'bugs', file: `${entry.name}.bugs.js`, key, rank },
+    { part: 'data', file: `${name}.js`, key, rank },
+    { part: 'bugs', file: `${name}.bugs.js`, key, rank },
   ];
 }
 

@@ -13,10 +13,10 @@ const retryTicks = 10;
 // The ring
 
 /** Positions are degrees, so that a ring is easy to draw. Real ones have 2^32 positions or more. */
-const ringSize = 360;
+export const ringSize = 360;
 
 /** Every client must use the same function, on any machine and after any restart. */
-function hash(name: string): number {
+export function hash(name: string): number {
   return murmur3(name) % ringSize;
 }
 
@@ -29,7 +29,7 @@ function distance(key: string, server: NodeId): number {
 }
 
 /** The first server clockwise from the key. With many servers, sort them once and bisect. */
-function owner(key: string, servers: ReadonlySet<NodeId>): NodeId {
+export function owner(key: string, servers: ReadonlySet<NodeId>): NodeId {
   return [...servers].reduce((nearest, server) =>
     distance(key, server) < distance(key, nearest) ? server : nearest,
   );

@@ -13,6 +13,7 @@ import {
 } from 'lockstep/model';
 import { type Cache, textbookCdn } from '../../impl/cdn/textbook.ts';
 import { recoveredState } from '../lib/recovered-state.ts';
+import { lesson, lessonScenarios } from './textbook-lesson.ts';
 
 const readers: Readonly<Record<string, string>> = { alice: 'e1', carol: 'e1', bob: 'e2' };
 const caches = { e1: 'shield', e2: 'shield', shield: 'origin' };
@@ -101,5 +102,7 @@ export const model = defineModel({
     settled,
   },
   condition,
+  scenarios: lessonScenarios,
   mutants,
+  lesson,
 });

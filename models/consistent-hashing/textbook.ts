@@ -17,11 +17,11 @@ import {
   textbookRing,
 } from '../../impl/consistent-hashing/textbook.ts';
 import { recoveredState } from '../lib/recovered-state.ts';
+import { keys, lesson, lessonScenarios } from './textbook-lesson.ts';
 
 const clients = ['alice', 'bob'];
 const servers = ['cache1', 'cache2', 'cache3', 'cache4'];
 const first = ['cache2', 'cache4'];
-const keys = ['news', 'maps', 'home', 'help'];
 
 function workload(world: World): readonly Event[] {
   return freeClients(world, 10).flatMap((client) => {
@@ -129,5 +129,7 @@ export const model = defineModel({
     eventsMax: 60,
   },
   condition,
+  scenarios: lessonScenarios,
   mutants,
+  lesson,
 });

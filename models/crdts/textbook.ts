@@ -14,6 +14,7 @@ import {
   type World,
 } from 'lockstep/model';
 import { type Document, type Operation, textbookCrdt } from '../../impl/crdts/textbook.ts';
+import { lesson, lessonScenarios } from './textbook-lesson.ts';
 
 const replicas = ['a', 'b', 'c'];
 
@@ -113,5 +114,7 @@ export const model = defineModel({
     settled,
   },
   condition,
+  scenarios: lessonScenarios,
   mutants,
+  lesson,
 });

@@ -28,6 +28,7 @@ import {
   textbookDynamo,
   type Version,
 } from '../../impl/dynamo-store/textbook.ts';
+import { lesson } from './textbook-lesson.ts';
 
 const replicas = ['n1', 'n2', 'n3'];
 const clients = ['alice', 'bob'];
@@ -218,4 +219,5 @@ export const model = defineModel({
   condition,
   scenarios,
   mutants,
+  lesson,
 });

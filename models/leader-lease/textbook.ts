@@ -21,6 +21,7 @@ import {
   textbookLease,
 } from '../../impl/leader-lease/textbook.ts';
 import { recoveredState } from '../lib/recovered-state.ts';
+import { lesson, lessonScenarios } from './textbook-lesson.ts';
 
 const clients = ['alice', 'bob'];
 const callsMax = 6;
@@ -119,5 +120,7 @@ export const model = defineModel({
   },
   condition,
   stepProperties: [leaseIsKept],
+  scenarios: lessonScenarios,
   mutants,
+  lesson,
 });

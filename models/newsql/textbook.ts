@@ -21,6 +21,7 @@ import {
   work,
 } from 'lockstep/model';
 import { epsilon, type Transaction, textbookSpanner } from '../../impl/newsql/textbook.ts';
+import { lesson } from './textbook-lesson.ts';
 
 const transactions = ['t1', 't2', 't3', 't4', 't5'];
 
@@ -162,4 +163,5 @@ export const model = defineModel({
   condition,
   scenarios,
   mutants,
+  lesson,
 });

@@ -22,6 +22,7 @@ import {
 import { singleDecreePaxos } from '../../impl/paxos/single-decree/single-decree.ts';
 import { consensus, ownValues } from './single-decree.ts';
 import { singleDecreeMapping } from './single-decree-mapping.ts';
+import { lesson } from './textbook-lesson.ts';
 
 const propose = (node: string, value: string): Event => call(node, { type: 'propose', value });
 
@@ -136,4 +137,5 @@ export const model = defineModel({
   object: consensus,
   scenarios,
   mutants,
+  lesson,
 });

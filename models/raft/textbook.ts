@@ -22,6 +22,7 @@ import {
   work,
 } from 'lockstep/model';
 import { type Append, type Server, textbookRaft } from '../../impl/raft/textbook.ts';
+import { lesson } from './textbook-lesson.ts';
 
 const servers = ['s1', 's2', 's3'];
 const commands = ['a', 'b', 'c', 'd', 'e'];
@@ -190,4 +191,5 @@ export const model = defineModel({
   object,
   scenarios,
   mutants,
+  lesson,
 });

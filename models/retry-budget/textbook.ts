@@ -18,6 +18,7 @@ import {
   type Server,
   textbookRetry,
 } from '../../impl/retry-budget/textbook.ts';
+import { lesson, lessonScenarios } from './textbook-lesson.ts';
 
 /** The same figures as in the configuration. */
 const policy: Policy = {
@@ -107,5 +108,7 @@ export const model = defineModel({
     eventsMax: 80,
   },
   condition,
+  scenarios: lessonScenarios,
   mutants,
+  lesson,
 });

@@ -13,6 +13,7 @@ import {
   type World,
 } from 'lockstep/model';
 import { type Participant, textbookSaga } from '../../impl/saga/textbook.ts';
+import { lesson, lessonScenarios } from './textbook-lesson.ts';
 
 const plan = ['airline', 'hotel', 'bank'];
 
@@ -102,5 +103,7 @@ export const model = defineModel({
     worldsMax: 10_000,
   },
   condition,
+  scenarios: lessonScenarios,
   mutants,
+  lesson,
 });

@@ -22,6 +22,7 @@ import {
 } from 'lockstep/model';
 import { bufferSize, type Call, type Client, type Server } from '../../impl/tcp/textbook.ts';
 import { textbookTcp } from '../../impl/tcp/textbook-closing.ts';
+import { lesson } from './textbook-lesson.ts';
 
 const bytes = 'abcdefgh';
 const connect = call('client', { type: 'connect' });
@@ -79,6 +80,11 @@ const scenarios: readonly Scenario[] = [
     .play(connect, both, write('a'), write('b'), overtake('Data'), arrive('Data'), both)
     .play(timer('client', 'timeout'), both, read)
     .expect(got, 'ab'),
+  scenario('a byte and then its ACK are lost')
+    .from('RFC 9293, section 3.8')
+    .play(connect, both, write('a'), lose('Data'), timer('client', 'timeout'), arrive('Data'))
+    .play(lose('Ack'), timer('client', 'timeout'), both, read)
+    .expect(got, 'a'),
   scenario('a probe finds the window open after a lost ACK')
     .from('RFC 9293, section 3.8.6.1')
     .play(connect, both, write('a'), write('b'), write('c'), both, read, lose('Ack'))
@@ -159,4 +165,5 @@ export const model = defineModel({
   condition,
   scenarios,
   mutants,
+  lesson,
 });

@@ -79,10 +79,12 @@ function startSwitches(figure: HTMLElement): void {
 }
 
 async function startRun(figure: HTMLElement): Promise<void> {
-  const player = await protocolPlayer();
-  const { scenario, bug: mutant, sequence = '' } = figure.dataset;
+  const { scenario, bug: mutant, sequence = '', page } = figure.dataset;
+  const player = await protocolPlayer(page);
   const bug =
-    mutant === undefined ? undefined : (await protocolBugs()).find(({ name }) => name === mutant);
+    mutant === undefined
+      ? undefined
+      : (await protocolBugs(page)).find(({ name }) => name === mutant);
   const scripted = player.data.scenarios.find(({ name }) => name === scenario);
   const script = scripted ?? bug?.script;
   const play: Play | undefined = script && (await player.play(script, bug?.code));
@@ -94,11 +96,8 @@ async function startRun(figure: HTMLElement): Promise<void> {
   const playback = figureOf(JSON.parse(sequence), play, bug?.harm);
   const link = one<HTMLAnchorElement>('figcaption a', figure);
   const onMove = (stop: number): void => {
-    if (scripted !== undefined)
-      link.href = writeAddress({
-        story: scripted.slug,
-        step: String((playback.stops[stop] ?? 0) + 1),
-      });
+    const address = { story: scripted?.slug, step: String((playback.stops[stop] ?? 0) + 1) };
+    if (scripted !== undefined) link.href = `${page ? `${page}.html` : ''}${writeAddress(address)}`;
   };
   link.hidden = false;
   showFigure(figure, { play, playback, onMove });

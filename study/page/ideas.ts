@@ -110,7 +110,7 @@ const quorums: Idea = {
   term: /\b(?:quorums?|majority)\b/i,
   figure: {
     protocol: 'dynamo-store',
-    name: 'Alice writes and Bob reads, with two of three replicas each',
+    name: 'a get meets a confirmed put at one replica',
     note: 'One replica has missed the write, and Bob happens to ask it. But he waits for two answers, and any two replicas include one that has the write.',
   },
   text: `

@@ -15,7 +15,7 @@ import { pairView, readPair } from './pair-view.ts';
 import { sequenceView } from './sequence-view.ts';
 import { codeView } from './step-view.ts';
 import { stepperView } from './stepper-view.ts';
-import { readTextbook, textbookView } from './textbook-view.ts';
+import { readTextbook, textbookComment, textbookView } from './textbook-view.ts';
 import { variantOf, variantView } from './variant-view.ts';
 
 export interface Surroundings {
@@ -26,6 +26,10 @@ export interface Surroundings {
   readonly texts?: ReadonlyMap<string, string>;
   readonly configs?: readonly ConfigData[];
   readonly model?: Pick<Model, 'scenarios' | 'mutants' | 'lesson'>;
+  /** The protocol's textbook version, and the name of its own page. */
+  readonly textbook?:
+    | { readonly model: Pick<Model, 'scenarios' | 'mutants'>; readonly page: string }
+    | undefined;
   /** The ideas whose terms are still to be linked. Rendering removes each one that it links. */
   readonly unlinked?: Set<Idea> | undefined;
 }
@@ -48,16 +52,17 @@ export interface Rendered {
   readonly figures: ReadonlyMap<string, Markup>;
 }
 
-/** The comment above a code block: `<!-- scenario: name -->`. */
+/** The comment above a code block: `<!-- scenario: name -->` or `<!-- textbook bug: name -->`. */
 interface Marker {
   readonly kind: string;
   readonly name: string;
+  readonly isTextbook: boolean;
 }
 
 const markerOf = (token: Token | undefined): Marker | undefined => {
-  const [, kind, name = ''] =
-    /^<!--\s*(scenario|bug|chart):\s*(.*?)\s*-->/.exec(token?.raw ?? '') ?? [];
-  return kind === undefined ? undefined : { kind, name };
+  const [, version, kind, name = ''] =
+    /^<!--\s*(textbook )?(scenario|bug|chart):\s*(.*?)\s*-->/.exec(token?.raw ?? '') ?? [];
+  return kind === undefined ? undefined : { kind, name, isTextbook: version !== undefined };
 };
 
 /** A README's lesson ends at the heading `# Reference`. */
@@ -158,10 +163,12 @@ function blocks(all: readonly Token[], around: Surroundings): Markup {
 /** The figure that a comment stands for, if any. */
 function commentView(
   comment: string,
-  { texts = new Map(), configs = [] }: Surroundings,
+  { texts = new Map(), configs = [], textbook }: Surroundings,
 ): Markup | undefined {
   if (comment.startsWith('<!-- pair:')) return pairView(readPair(comment, texts, configs), comment);
-  if (!/^<!-- textbook(:| -->)/.test(comment)) return undefined;
+  if (!textbookComment.test(comment)) return undefined;
+  if (textbook !== undefined)
+    return markup`<p class="ways"><a class="button" href="${textbook.page}.html">Read the whole textbook version, the specification beside the code</a></p>`;
   return textbookView(readTextbook(comment, texts, configs), comment);
 }
 
@@ -282,9 +289,10 @@ function codeBlock(
 ): Markup {
   const sequence = lang === 'mermaid' ? readSequence(text) : undefined;
   if (sequence !== undefined) {
-    const head = figureHead(marker, around);
+    const textbook = marker?.isTextbook ? around.textbook : undefined;
+    const head = figureHead(marker, textbook ?? around);
     if (head === undefined) return markup`<figure class="still">${sequenceView(sequence)}</figure>`;
-    return markup`<figure class="run" data-${marker?.kind}="${marker?.name}" data-sequence="${JSON.stringify(sequence)}">${head}${stepperView(sequenceView(sequence))}</figure>`;
+    return markup`<figure class="run" data-${marker?.kind}="${marker?.name}"${textbook && markup` data-page="${textbook.page}"`} data-sequence="${JSON.stringify(sequence)}">${head}${stepperView(sequenceView(sequence))}</figure>`;
   }
   if (lang === 'tla' || lang === 'ts')
     return markup`<div class="passage">${codeView(text, lang)}</div>`;
@@ -300,7 +308,10 @@ function codeBlock(
 }
 
 /** Undefined if the marker names no run of the model. */
-function figureHead(marker: Marker | undefined, { model }: Surroundings): Markup | undefined {
+function figureHead(
+  marker: Marker | undefined,
+  { model, page }: Partial<NonNullable<Surroundings['textbook']>>,
+): Markup | undefined {
   const { scenarios = [], mutants = [] } = model ?? {};
   const all = marker?.kind === 'bug' ? mutants : scenarios;
   const index = all.findIndex(({ name }) => name === marker?.name);
@@ -310,7 +321,7 @@ function figureHead(marker: Marker | undefined, { model }: Surroundings): Markup
     return markup`<figcaption><b>${title}</b><a class="explore" hidden>Explore this run</a></figcaption>`;
   const slug = slugsOf(mutants.map(({ name }) => name))[index];
   const isNaive = /^the naive design/i.test(mutants[index]?.source ?? '');
-  return markup`<figcaption class="bug" id="s-bug-${slug}"><b><small>${isNaive ? 'Without the protocol' : 'Planted bug'}</small> ${title}</b><a href="#bug=${slug}">See the change</a></figcaption>`;
+  return markup`<figcaption class="bug" id="s-${page && 'textbook-'}bug-${slug}"><b><small>${isNaive ? 'Without the protocol' : 'Planted bug'}</small> ${title}</b><a href="${page && `${page}.html`}#bug=${slug}">See the change</a></figcaption>`;
 }
 
 /** The configurations that the `lockstep check` commands in a block search. */

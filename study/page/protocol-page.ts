@@ -24,24 +24,40 @@ export interface ProtocolPage {
   readonly word: string;
   /** The link to its lab, or to the list of labs. Absent if the site has none. */
   readonly lab: string | undefined;
+  /** The name of the page of its textbook version, if it has one. */
+  readonly textbook?: string | undefined;
+  /** Set on that page, which has the listing in place of a lesson. It belongs to `entry`. */
+  readonly ownName?: string;
 }
 
 export function protocolPage(page: ProtocolPage): string {
-  const { entry, model, lesson, word, lab } = page;
-  const hasOwnLab = lab?.startsWith('index.html') === false;
+  const { entry, model, lesson, word, ownName } = page;
+  const title = ownName === undefined ? entry.title : `${entry.title}: the textbook version`;
+  const taught = lesson.scenarios.filter((name) =>
+    model.scenarios?.some((each) => each.name === name),
+  );
   const path = pathThrough(page.entries);
-  const main = markup`<div class="top wide"><h1>${entry.title}</h1><nav class="tabs" aria-label="Views"><a href="#view=lesson" aria-current="page">Lesson</a>${hasOwnLab && markup`<a href="${lab}">Lab</a>`}<a href="#view=explore">Explore</a><a href="#view=code">Code</a></nav></div>
+  const main = markup`<div class="top wide"><h1>${title}</h1>${tabsView(page)}</div>
 <main><article id="view-lesson" class="prose wide">${lessonView(page)}</article>
-<section id="view-explore" class="wide" data-taught="${JSON.stringify(lesson.scenarios)}" data-revision="${provenanceOf(model).revision}" data-command="npx lockstep replay ${word} --token" hidden>${exploreView}</section>
+<section id="view-explore" class="wide" data-taught="${JSON.stringify(taught)}" data-revision="${provenanceOf(model).revision}" data-command="npx lockstep replay ${word} --token" hidden>${exploreView}</section>
 <section id="view-code" class="wide" hidden>${codeView}</section>
 <article id="view-reference" class="prose wide" hidden>${referenceView(page)}</article></main>
 ${neighboursView(entry, path.slice(0, -1).includes(entry) ? path : page.entries)}
 <footer class="wide"><p>In a terminal, <code>npx lockstep verify ${word}</code> runs all its checks. <a href="#view=reference">Reference</a> · <a href="tla.html">How to read TLA+</a></p></footer>
 ${keysView}`;
   return documentOf(
-    { title: `${entry.title} · Lockstep`, crumbs: crumbsOf(entry), protocol: entry.name },
+    { title: `${title} · Lockstep`, crumbs: crumbsOf(entry), protocol: ownName ?? entry.name },
     main,
   );
+}
+
+function tabsView({ entry, lab, textbook, ownName }: ProtocolPage): Markup {
+  const first =
+    ownName === undefined
+      ? markup`<a href="#view=lesson" aria-current="page">Lesson</a>${textbook && markup`<a href="${textbook}.html">Textbook</a>`}`
+      : markup`<a href="${entry.name}.html">Lesson</a><a href="#view=lesson" aria-current="page">Textbook</a>`;
+  const hasOwnLab = lab?.startsWith('index.html') === false;
+  return markup`<nav class="tabs" aria-label="Views">${first}${hasOwnLab && markup`<a href="${lab}">Lab</a>`}<a href="#view=explore">Explore</a><a href="#view=code">Code</a></nav>`;
 }
 
 function crumbsOf(entry: Entry): Markup | undefined {

@@ -23,6 +23,8 @@ export interface TextbookRow {
   readonly code: readonly SourceLine[];
 }
 
+export const textbookComment = /^<!-- textbook(?::[^>]*| )-->/m;
+
 /** Undefined if a file is missing. The comment may name them: the module first, then the code. */
 export function readTextbook(
   comment: string,
@@ -137,13 +139,30 @@ function sideView(all: readonly SourceLine[], language: 'tla' | 'ts'): Markup {
     const lines = own.slice(own.findIndex(isFilled), own.findLastIndex(isFilled) + 1);
     const [first] = lines;
     if (first === undefined) return undefined;
-    const views = lines.map(({ text, kind }) =>
+    const views = (language === 'ts' ? withJoinedComments(lines) : lines).map(({ text, kind }) =>
       kind === 'comment' ? commentView(text) : lineView({ text }, language, kind),
     );
     return markup`${first.line === 1 && markup`<header><small>${title}</small>${whereView(first)}</header>`}<pre class="${language}" tabindex="0" aria-label="${title}, line ${first.line}"><span>${views}</span></pre>`;
   })}</div>`;
 }
 
+/**
+ * The column of the code is narrower than its lines. So the lines of each paragraph of a comment
+ * become one line, which the browser wraps to fit.
+ */
+function withJoinedComments(lines: readonly SourceLine[]): readonly SourceLine[] {
+  const joined: SourceLine[] = [];
+  for (const line of lines) {
+    const last = joined.at(-1);
+    const [, mark, rest] = /^\s*(\*|\/\/) (?![@-])(.+)/.exec(line.text) ?? [];
+    const continues = mark !== undefined && last?.text.trimStart().startsWith(`${mark} `);
+    if (last && continues) joined[joined.length - 1] = { ...last, text: `${last.text} ${rest}` };
+    else joined.push(line);
+  }
+  return joined;
+}
+
 function commentView(text: string): Markup {
-  return markup`<span class="line" style="--in:0"><i class="comment">${text}</i>\n</span>`;
+  const indent = /^ */.exec(text)?.[0].length;
+  return markup`<span class="line" style="--in:${indent}"><i class="comment">${text}</i>\n</span>`;
 }

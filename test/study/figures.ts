@@ -46,31 +46,38 @@ export function testFigures(site: Site): void {
   });
 
   test('marks the two operations that contradict each other', async () => {
-    const figure = 'figure[data-bug*="times out"]';
+    const figure = 'figure[data-bug*="after it has voted"]';
     await startFigures(page);
     expect(await textsOf(page, `${figure} .conflict`)).toEqual([]);
     await press(page, figure, 'End');
-    expect(await textsOf(page, `${figure} .conflict strong`)).toEqual([
-      expect.stringMatching(/committed|new/),
-      'old',
-    ]);
+    expect(await textsOf(page, `${figure} .conflict strong`)).toEqual(['committed', 'aborted']);
   });
 
   test('shows the changed line beside the false guard at a refused step', async () => {
-    const figure = 'figure[data-bug*="times out"]';
-    for (const key of ['Home', 'ArrowRight', 'ArrowRight', 'ArrowRight'])
-      await press(page, figure, key);
-    expect(await textOf(page, `${figure} [open] .false`)).toContain('DecisionSent');
-    expect(await textOf(page, `${figure} [open] .removed`)).toContain('inquire');
+    const figure = 'figure[data-bug*="after it has voted"]';
+    await press(page, figure, 'End');
+    expect(await textOf(page, `${figure} [open] .false`)).toContain('"working"');
+    expect(await textOf(page, `${figure} [open] .removed`)).toContain("'working'");
   });
 
   test('continues in Explore when a node or a message is clicked', async () => {
     await press(page, 'figure[data-scenario]', 'Home');
-    await clickFor(page, 'figure[data-scenario] [data-node=tm]');
+    await Promise.all([
+      page.waitForNavigation(),
+      page.click('figure[data-scenario] [data-node=tm]'),
+    ]);
+    await page.waitForSelector('body[data-shows]');
+    expect(page.url()).toContain('two-phase-commit-textbook.html');
     expect(await textsOf(page, '#stage .node.down b')).toEqual(['tm']);
     await clickFor(page, '#stage [data-flight]');
     expect(await textOf(page, '#stage .now')).toMatch(/^The network loses/);
     expect(await textsOf(page, '#stage .flight.lost')).toHaveLength(1);
+  });
+
+  test('has the listing of the textbook version on a tab, with unbroken comments', async () => {
+    await follow(page, '#view=lesson');
+    const comments = await textsOf(page, 'figure.textbook .ts .comment');
+    expect(comments.some((text) => text.length > 100)).toBe(true);
   });
 
   test('keeps the current step of a long run in the window', async () => {

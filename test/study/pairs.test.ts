@@ -11,7 +11,7 @@ import { locateModel } from '../../scripts/models/located-model.ts';
 import { textbookOf } from '../../scripts/repository.ts';
 import { sourcesOf } from '../../study/collect/sources.ts';
 import { readPair } from '../../study/page/pair-view.ts';
-import { readTextbook } from '../../study/page/textbook-view.ts';
+import { readTextbook, textbookComment } from '../../study/page/textbook-view.ts';
 import { lockData } from '../../study/page/tla-guide.ts';
 import { variantOf } from '../../study/page/variant-view.ts';
 import { modelCheck } from '../../study/player/check-edits.ts';
@@ -55,11 +55,11 @@ test.each(selectedProtocols)(
 );
 
 test.each(selectedProtocols.filter((name) => textbookOf(name).length > 0))(
-  'the lesson of %s shows its textbook version whole, before any other definition',
+  'the lesson of %s has a listing of its whole textbook version',
   async (name) => {
     const model = await locateModel(name);
     const { readme, texts, configs } = sourcesOf(model, model.project);
-    const [comment = ''] = /<!-- (textbook|pair:)[\s\S]*?-->/.exec(readme) ?? [];
+    const [comment = ''] = textbookComment.exec(readme) ?? [];
     expect(comment).toMatch(/^<!-- textbook/);
     const rows = readTextbook(comment, texts, configs) ?? [];
     expect(rows.length).toBeGreaterThan(2);

@@ -73,7 +73,7 @@ export function testWaysIn(site: Site): void {
       const page = await site.open('raft.html');
       await page.setViewport({ width: 420, height: 800 });
       await startFigures(page);
-      const steps = await page.$eval('figure[data-bug*="earlier term"]', (figure) => {
+      const steps = await page.$eval('figure[data-bug^="figure 8"]', (figure) => {
         const count = Number(figure.querySelector('input')?.max);
         return Array.from({ length: count }, () => {
           const { top = 0 } = figure.querySelector('.bar')?.getBoundingClientRect() ?? {};

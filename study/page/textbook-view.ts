@@ -139,30 +139,52 @@ function sideView(all: readonly SourceLine[], language: 'tla' | 'ts'): Markup {
     const lines = own.slice(own.findIndex(isFilled), own.findLastIndex(isFilled) + 1);
     const [first] = lines;
     if (first === undefined) return undefined;
-    const views = (language === 'ts' ? withJoinedComments(lines) : lines).map(({ text, kind }) =>
-      kind === 'comment' ? commentView(text) : lineView({ text }, language, kind),
+    const view = ({ text, kind }: SourceLine): Markup =>
+      kind === 'comment' ? commentView(text, language) : lineView({ text }, language, kind);
+    // On a wide screen a module keeps its lines, which all fit.
+    const views = paragraphsOf(lines).map(({ joined, parts }) =>
+      language === 'ts' || joined.text === parts[0]?.text
+        ? view(joined)
+        : markup`<span class="on-wide">${parts.map(view)}</span><span class="on-phone">${view(joined)}</span>`,
     );
     return markup`${first.line === 1 && markup`<header><small>${title}</small>${whereView(first)}</header>`}<pre class="${language}" tabindex="0" aria-label="${title}, line ${first.line}"><span>${views}</span></pre>`;
   })}</div>`;
 }
 
-/**
- * The column of the code is narrower than its lines. So the lines of each paragraph of a comment
- * become one line, which the browser wraps to fit.
- */
-function withJoinedComments(lines: readonly SourceLine[]): readonly SourceLine[] {
-  const joined: SourceLine[] = [];
-  for (const line of lines) {
-    const last = joined.at(-1);
-    const [, mark, rest] = /^\s*(\*|\/\/) (?![@-])(.+)/.exec(line.text) ?? [];
-    const continues = mark !== undefined && last?.text.trimStart().startsWith(`${mark} `);
-    if (last && continues) joined[joined.length - 1] = { ...last, text: `${last.text} ${rest}` };
-    else joined.push(line);
-  }
-  return joined;
+interface Paragraph {
+  readonly joined: SourceLine;
+  readonly parts: readonly SourceLine[];
 }
 
-function commentView(text: string): Markup {
-  const indent = /^ */.exec(text)?.[0].length;
-  return markup`<span class="line" style="--in:${indent}"><i class="comment">${text}</i>\n</span>`;
+/** A line of prose in a comment: its indented mark, and its words. A tag or an item begins anew. */
+const commentLine = /^(\s*(?:\(\*|\\\*|\/\/|\*) )(?![@-]| )(.+?)(?: *\*\))?$/;
+
+/**
+ * A column may be narrower than its lines. So the lines of each paragraph of a comment become one
+ * line, which the browser wraps to fit. Any other line is a paragraph of its own.
+ */
+function paragraphsOf(lines: readonly SourceLine[]): readonly Paragraph[] {
+  const paragraphs: Paragraph[] = [];
+  for (const line of lines) {
+    const [, mark, words] = commentLine.exec(line.text) ?? [];
+    const last = paragraphs.at(-1);
+    const [, lastMark, lastWords] = commentLine.exec(last?.joined.text ?? '') ?? [];
+    const isContinued = last !== undefined && mark !== undefined && mark === lastMark;
+    if (isContinued) paragraphs.pop();
+    const end = line.text.endsWith('*)') ? ' *)' : '';
+    const text = isContinued
+      ? `${mark}${lastWords} ${words}${end}`
+      : line.text.replace(/ +\*\)$/, end);
+    paragraphs.push({
+      joined: { ...line, text },
+      parts: [...(isContinued ? last.parts : []), line],
+    });
+  }
+  return paragraphs;
+}
+
+/** The style sheet indents a line of code, so that its continuation is indented too. */
+function commentView(text: string, language: 'tla' | 'ts'): Markup {
+  const shown = language === 'ts' ? text.trimStart() : text;
+  return markup`<span class="line" style="--in:${text.length - shown.length}"><i class="comment">${shown}</i>\n</span>`;
 }

@@ -114,7 +114,7 @@ test('an ok says so if the time limit has cut it to a few runs', async () => {
 
 test('a wrong step that is due to an earlier run is not blamed on the code', async () => {
   const shared = { runs: 0 };
-  const result = await checkConcurrent({
+  const result = await checkConcurrent<Counter>({
     ...counter(),
     create: (env) => counter(++shared.runs > 3 ? everyKindSkips : {}).create(env),
     runs: 20,

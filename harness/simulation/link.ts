@@ -25,8 +25,14 @@ export function assumptionOf(world: World, message: Envelope): LinkAssumption {
  * nodes.
  */
 export function sameLink(world: World, a: Envelope, b: Envelope): boolean {
-  if (a.source !== b.source || a.dest !== b.dest) return false;
+  if (a.dest !== b.dest) return false;
+  if (a.source !== b.source && !(isInInbox(world, a) && isInInbox(world, b))) return false;
   return assumptionOf(world, a).order === assumptionOf(world, b).order;
+}
+
+function isInInbox(world: World, message: Envelope): boolean {
+  const { order, sharedInbox } = assumptionOf(world, message);
+  return order === 'fifo' && sharedInbox === true;
 }
 
 export function isBlocked(world: World, message: Envelope): boolean {

@@ -13,8 +13,8 @@ export function reachedLines({ accounts = [] }: Accounted): readonly string[] {
 
 /** The actions that some stuttering step was not compared with. */
 export function actionCounts({ accounts = [] }: Accounted): readonly string[] {
-  return accounts.flatMap(({ name, count: evaluated, named = 0 }) =>
-    evaluated < named
+  return accounts.flatMap(({ kind, name, count: evaluated, named = 0 }) =>
+    kind === 'actions' && evaluated < named
       ? [`${printable(name)} named ${count(named)}, evaluated ${count(evaluated)}`]
       : [],
   );

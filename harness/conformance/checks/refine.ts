@@ -11,6 +11,7 @@ import { type ReportOptions, reportRun, reportUncovered } from '../explain/failu
 import { stateLines } from '../mapping/difference.ts';
 import { withModule } from '../mapping/named-variables.ts';
 import { bindWhole, type Session, type SessionCache } from '../mapping/session.ts';
+import { statesConventions } from '../model/by-name.ts';
 import type { Model, Waiver } from '../model/model.ts';
 import { hasSpecification } from '../model/no-specification.ts';
 import { withChecksOf } from '../model/setup-checks.ts';
@@ -126,7 +127,9 @@ export function withRefineChecks(model: Model): Model {
 
 /** Refine and drive need a specification, and the whole of its state. */
 export function canRefine(model: Pick<Model, 'refine' | 'mapping'>): boolean {
-  return hasSpecification(model.refine) && (refineMapping(model).hidden ?? []).length === 0;
+  const mapping = refineMapping(model);
+  const isWhole = (mapping.hidden ?? []).length === 0 && !statesConventions(mapping);
+  return hasSpecification(model.refine) && isWhole;
 }
 
 /** The mapping of the refine scope. */

@@ -78,6 +78,7 @@ export function assignBlame(
   if (mistake !== undefined) return mistake;
   switch (found.kind) {
     case 'step':
+      if (session.correspondence !== undefined) return blameFollowed(session, found, searches);
       return blameStep(session, run, found, searches);
     case 'initial':
       return blameInitialState(searches);
@@ -196,6 +197,31 @@ function inOtherScenarios(session: Session, checks: Checks, isOver: IsOver): str
   const others: Checks = { ...checks, object: undefined, condition: undefined };
   const failing = failingScenario(session, others, until(isOver, checks.model.scenarios ?? []));
   return failing && summaryOf(failing.found);
+}
+
+/** Only the compared variables of the state after such a step are the code's. */
+function blameFollowed(
+  { spec, mapping }: Session,
+  { forbidden, nearest }: Extract<Finding, { kind: 'step' }>,
+  searches: Searches,
+): Blame {
+  if (nearest?.mistake !== undefined) return { party: 'model', reason: nearest.mistake };
+  const known = (mapping.origins ?? []).flatMap(({ kind }, index) =>
+    kind === 'hidden' || kind === 'network' ? [] : [index],
+  );
+  const broken = ifDefined(() => spec.violatedInvariant(forbidden.after, known));
+  if (broken !== undefined)
+    return {
+      party: 'implementation',
+      reason: `the resulting state violates the invariant ${broken}`,
+    };
+  const consequence = searches.consequence();
+  if (consequence !== undefined)
+    return { party: 'implementation', reason: describeConsequence(consequence), consequence };
+  return specOrUndecided(
+    'the code and the specification disagree here, and neither was found to violate a property',
+    searches,
+  );
 }
 
 function blameStep(

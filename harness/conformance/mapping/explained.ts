@@ -61,6 +61,8 @@ export interface Forbidden {
   readonly broken?: { readonly name: string; readonly to: State };
   /** No action allows the step. `actions` has those that come closest, if any. */
   readonly isInferred?: true;
+  /** The state to which the last of those leads, if it is enabled. */
+  readonly nearest?: State;
   /** The search for actions stopped at a limit, so a longer sequence may allow the step. */
   readonly isCut?: true;
 }

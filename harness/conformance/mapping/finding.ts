@@ -11,7 +11,7 @@ import { show } from '../../tla/values/print.ts';
 import { placesIn } from '../lib/stack-places.ts';
 import { describeFalsehood } from './allowed-steps.ts';
 import { type NamedAction, showAction } from './dictionary.ts';
-import { differingVariables } from './difference.ts';
+import { type Difference, differences, differingVariables, withoutCommon } from './difference.ts';
 import type { Forbidden } from './explained.ts';
 import { whyNotBetween } from './named-steps.ts';
 import { ownConjunct } from './own-conjunct.ts';
@@ -22,6 +22,13 @@ export type Finding = AnyFinding & {
 };
 
 type Thrower = 'implementation' | 'mapping' | 'model' | 'specification';
+
+interface Nearest {
+  readonly summary: string;
+  readonly lines: readonly string[];
+  /** Set if the model has caused the refusal: the reason for blaming it. */
+  readonly mistake?: string;
+}
 
 type AnyFinding =
   /** A step of the code that the spec does not allow under its name. */
@@ -38,6 +45,8 @@ type AnyFinding =
        * tried.
        */
       readonly tried?: { readonly states: number; readonly attempts: readonly string[] };
+      /** Set if the step is described by its differences from the nearest actions. */
+      readonly nearest?: Nearest | undefined;
     }
   | {
       readonly kind: 'initial';
@@ -121,6 +130,12 @@ export function forbiddenStep(spec: Spec, forbidden: Forbidden): Finding {
   const isLast = to !== undefined || failing === actions.length - 1;
   const falsehood = whyNotBetween(spec, action, { from, to: to ?? after, isLast });
   const names = actions.map(({ name }) => name).join(';');
+  const nearest = otherCause(spec, forbidden, falsehood);
+  if (nearest !== undefined) {
+    const subject = `step|${names}|${differingVariables(spec, forbidden.nearest ?? after, after)}`;
+    const about = { name: action.name, class: subject, forbidden, nearest };
+    return { kind: 'step', ...about, falsehood: undefined };
+  }
   const conjunct = falsehood?.text.replace(/\s+/g, ' ') ?? '';
   return {
     kind: 'step',
@@ -130,6 +145,34 @@ export function forbiddenStep(spec: Spec, forbidden: Forbidden): Finding {
     falsehood,
     conjunct: falsehood && ownConjunct(spec, falsehood, action.name),
   };
+}
+
+/**
+ * The first false conjunct may come from another choice within the action than the one that comes
+ * closest. If it is about none of the variables that differ from that choice, they are the cause.
+ */
+function otherCause(
+  spec: Spec,
+  { actions, failing, nearest, after }: Forbidden,
+  falsehood: Falsehood | undefined,
+): Nearest | undefined {
+  const places = nearest === undefined ? [] : differences(spec, [nearest, after], withoutCommon);
+  const [first] = places;
+  const words = falsehood?.text.split(/\W+/) ?? [];
+  // A conjunct such as `UNCHANGED vars` has its variables in another definition.
+  const isAboutOther = spec.variables.some((name) => words.includes(name));
+  if (first === undefined || !isAboutOther) return undefined;
+  if (places.some(({ variable }) => words.includes(variable))) return undefined;
+  const action = inShort(actions[failing] as NamedAction);
+  return {
+    summary: `the specification does not allow this step as ${action} or as any other action: ${first.path} differs`,
+    lines: places.map(disagreementLine),
+  };
+}
+
+/** `difference` is between the state of the specification and the state of the code. */
+export function disagreementLine({ path, values: [bySpec, byCode] }: Difference): string {
+  return `${path} is ${bySpec} in the specification, and ${byCode} in the code`;
 }
 
 export function violatedInvariant(spec: Spec, name: string, state: State): Finding {
@@ -204,7 +247,8 @@ function plainSummaryOf(found: Finding): string {
 }
 
 function stepSummary(found: Extract<Finding, { kind: 'step' }>): string {
-  const { forbidden, falsehood, conjunct: own } = found;
+  const { forbidden, falsehood, conjunct: own, nearest } = found;
+  if (nearest !== undefined) return nearest.summary;
   const { actions, failing } = forbidden;
   const action = actions[failing];
   if (action === undefined) {
@@ -222,7 +266,7 @@ function stepSummary(found: Extract<Finding, { kind: 'step' }>): string {
 }
 
 /** Truncates long arguments for the summary. The report shows them in full. */
-function inShort(action: NamedAction): string {
+export function inShort(action: Pick<NamedAction, 'name' | 'args' | 'open'>): string {
   const args = (action.open ?? action.args).map((value) =>
     value === undefined ? '?' : show(value),
   );

@@ -67,7 +67,7 @@ function originsIn(spec: Spec, { module, byName }: Mapping, initial: World): rea
   );
 }
 
-function ownersOfFields({ nodes }: World): ReadonlyMap<string, readonly NodeId[]> {
+export function ownersOfFields({ nodes }: World): ReadonlyMap<string, readonly NodeId[]> {
   const owners = new Map<string, readonly NodeId[]>();
   for (const [node, { state }] of nodes) {
     if (typeof state !== 'object' || state === null || Array.isArray(state)) continue;
@@ -76,7 +76,7 @@ function ownersOfFields({ nodes }: World): ReadonlyMap<string, readonly NodeId[]
   return owners;
 }
 
-function unmatched(spec: Spec, variable: string, unused: readonly string[]): string {
+export function unmatched(spec: Spec, variable: string, unused: readonly string[]): string {
   const span = spec.spanOfVariable(variable);
   const where = span === undefined ? '' : ` (${span.file}:${span.line}:${span.column})`;
   const near = meantBy(variable, unused);
@@ -132,7 +132,7 @@ function abstractionBy(
         return new Set(world.network.everSent.map(convert));
       case 'field':
         return field(nodes[0] as NodeId);
-      case 'fields':
+      default:
         return new Map(nodes.map((node) => [node, field(node)]));
     }
   };
@@ -162,7 +162,7 @@ function withUnsentMessages(world: World): World {
 }
 
 /** Throws ProgramError if a program cannot start from its records. */
-function withRecoveredStates(world: World, byName: Mapping['byName']): World {
+export function withRecoveredStates(world: World, byName: Mapping['byName']): World {
   const nodes = new Map<NodeId, NodeWorld>();
   for (const [node, own] of world.nodes) {
     if (own.up) continue;
@@ -178,13 +178,25 @@ function withRecoveredStates(world: World, byName: Mapping['byName']): World {
   return nodes.size === 0 ? world : { ...world, nodes: new Map([...world.nodes, ...nodes]) };
 }
 
+/** Other values for `null`, and for the names of some nodes. */
+interface Renaming {
+  readonly nothing?: string;
+  readonly nodes?: ReadonlyMap<NodeId, unknown>;
+}
+
 /**
  * Prepares data for `Spec.toValue`. `null` and `undefined` become `None`. An object whose keys are
  * all model values becomes a function, because a message is JSON and cannot hold a Map.
  */
-function converterFor(spec: Spec): (plain: unknown) => unknown {
+export function converterFor(
+  spec: Spec,
+  { nothing, nodes }: Renaming = {},
+): (plain: unknown) => unknown {
   const known = new WeakMap<object, unknown>();
   const isModelValue = (name: string): boolean => spec.toValue(name) instanceof ModelValue;
+  const isNumber = (key: string): boolean =>
+    Boolean(nodes?.size) && /^\d+$/.test(key) && !nodes?.has(key);
+  const isIndex = (key: string): boolean => nodes?.has(key) || isNumber(key) || isModelValue(key);
   const convertObject = (plain: object): unknown => {
     if (Array.isArray(plain)) return Array.from(plain, convert);
     if (plain instanceof Set) return new Set([...plain].map(convert));
@@ -192,11 +204,15 @@ function converterFor(spec: Spec): (plain: unknown) => unknown {
       return new Map([...plain].map(([key, part]) => [convert(key), convert(part)]));
     if (![Object.prototype, null].includes(Object.getPrototypeOf(plain))) return plain;
     const entries = Object.entries(plain).map(([key, part]) => [key, convert(part)] as const);
-    const isFunctionOfNodes = entries.length > 0 && entries.every(([key]) => isModelValue(key));
-    return isFunctionOfNodes ? new Map(entries) : Object.fromEntries(entries);
+    const isFunction = entries.length > 0 && entries.every(([key]) => isIndex(key));
+    if (!isFunction) return Object.fromEntries(entries);
+    return new Map(
+      entries.map(([key, part]) => [isNumber(key) ? Number(key) : convert(key), part]),
+    );
   };
   const convert = (plain: unknown): unknown => {
-    if (plain === null || plain === undefined) return 'None';
+    if (plain === null || plain === undefined) return nothing ?? 'None';
+    if (typeof plain === 'string') return nodes?.get(plain) ?? plain;
     if (typeof plain !== 'object') return plain;
     // Only what the simulator has frozen cannot have changed since it was converted.
     if (!Object.isFrozen(plain)) return convertObject(plain);
@@ -212,6 +228,10 @@ export function originTexts({ origins }: Mapping): Readonly<Record<string, strin
     ({
       model: '`variables` of the model',
       messages: 'all messages sent',
+      network: 'the messages of the code',
+      hidden: 'hidden, so it is inferred and not compared',
+      record: `a record of the fields of ${nodes.join(', ')}`,
+      records: `a function from ${nodes.join(', ')} to a record of their fields`,
       field: `the field of ${nodes.join(', ')}`,
       fields: `a function from ${nodes.join(', ')} to the field`,
     })[kind];

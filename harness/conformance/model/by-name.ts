@@ -16,6 +16,12 @@ export function mapByName(given: ByName = {}): Mapping {
   return { ...byNameAlone, actions: given.actions ?? {}, byName: given, at };
 }
 
+/** Whether the mapping states how its specification differs from the default conventions. */
+export function statesConventions({ byName = {} }: Mapping): boolean {
+  const { hidden, network, failures, nodes, bounds } = byName;
+  return [hidden, network, failures, nodes, bounds].some((given) => given !== undefined);
+}
+
 /** Its module and its abstraction depend on the specification, and are set by `bind`. */
 export const byNameAlone: Mapping = {
   module: '',

@@ -9,6 +9,7 @@ const zeroTexts = {
   refine: (name) => `the scope of ${name} was not refined`,
   formulas: (name) => `${name} cannot be checked step by step`,
   specification: (name) => `the mapping of ${name} saw only stuttering steps`,
+  uncompared: (name) => `the mapping did not compare everything: ${name}`,
   actions: (name) => `the mapping named ${name} only for stuttering steps, which were not checked`,
   object: () => 'no operation completed',
   requirements: () => 'the model has no requirement',
@@ -57,7 +58,10 @@ export interface Account {
   readonly required: boolean;
   /** The cause of a zero, where it is known. */
   readonly why?: string;
-  /** For `actions`: how often a rule named the action. `count` is how often it was evaluated. */
+  /**
+   * For `actions`: how often a rule named the action, while `count` is how often it was evaluated.
+   * For `uncompared`: the number of runs.
+   */
   readonly named?: number;
   /** For `actions`: the stuttering steps that are not this action, and lack `orStutter`. */
   readonly excused?: number;
@@ -118,6 +122,7 @@ export function notCheckedRemark({ accounts = [] }: Accounted): string {
   const parts = Object.keys(zeroTexts).flatMap((kind) => {
     const all = accounts.filter((account) => account.kind === kind);
     if (kind === 'actions') return uncheckedActions(all);
+    if (kind === 'uncompared') return uncomparedRemarks(all);
     const names = all.filter(({ count }) => count === 0).map(({ name }) => name);
     if (names.length === 0) return [];
     const remark = remarks[kind as AccountKind];
@@ -130,6 +135,27 @@ export function notCheckedRemark({ accounts = [] }: Accounted): string {
     return [`${kind} (${which})`];
   });
   return parts.length === 0 ? '' : `not checked: ${parts.join(', ')}`;
+}
+
+/**
+ * What a mapping by name has left out. The first word of an account is its subject: `hidden`, an
+ * `addressee`, a `failure` action that explained an ordinary step, or an `outgrown` bound.
+ */
+function uncomparedRemarks(accounts: readonly Account[]): readonly string[] {
+  const about = (subject: string): readonly Account[] =>
+    accounts
+      .filter(({ name }) => name.startsWith(`${subject} `))
+      .map((account) => ({ ...account, name: account.name.slice(subject.length + 1) }));
+  const types = about('addressee').map(({ name }) => name);
+  return [
+    ...about('hidden').map(({ name }) => `hidden ${name}`),
+    ...(types.length > 0 ? [`addressees (${types.sort().join(', ')})`] : []),
+    ...about('failure').map(({ name }) => `${name} (it explains steps without a fault)`),
+    ...about('outgrown').map(
+      ({ name, named = 0 }) =>
+        `the rest of ${named} ${named === 1 ? 'run' : 'runs'} (beyond ${name})`,
+    ),
+  ];
 }
 
 /** The actions that were never evaluated, or that passed for a step although they do not hold. */

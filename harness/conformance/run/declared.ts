@@ -25,6 +25,8 @@ export const declared: Record<AccountKind, (model: Declaring) => readonly string
   // Only a loaded configuration has them. See `Ledger.declareFormulas`.
   formulas: () => [],
   specification: moduleNames,
+  // Only a checked run has them.
+  uncompared: () => [],
   // An action gets its account when a rule names it. See `Ledger.addActions`.
   actions: () => [],
   object: ({ object }) => oneIf(object),

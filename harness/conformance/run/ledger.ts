@@ -5,9 +5,11 @@
 
 import type { Applied } from '../../simulation/apply.ts';
 import { enabledEvents } from '../../simulation/enabled.ts';
+import { actsOn } from '../../simulation/event.ts';
 import type { Fault } from '../../simulation/fault.ts';
 import { hasFairness } from '../../tla/fair-steps.ts';
 import { checkedActions, type Explained } from '../mapping/explained.ts';
+import { isFailureName } from '../mapping/following/failure-actions.ts';
 import { isOrdinary } from '../mapping/inferred-steps.ts';
 import { timerKind } from '../model/common-properties.ts';
 import type { Model, Scope } from '../model/model.ts';
@@ -112,6 +114,9 @@ export class Ledger {
       if (crash.has(name) && ordinary.has(name))
         this.declareFormulas([`${name} (it explains both crashes and other steps)`]);
     }
+    for (const alike of isCrash || !actsOn(step.event, 'step') ? [] : answer.equivalents)
+      if (alike.every(({ name }) => isFailureName(name)))
+        this.#open('uncompared', `failure ${prefix}${alike[0]?.name}`, false);
   }
 
   /**
@@ -186,6 +191,10 @@ export class Ledger {
   #addSteps(run: Run, model: Model): void {
     const { world, steps, further = [] } = run;
     this.declare(model);
+    for (const gap of run.gaps ?? []) {
+      const entry = this.#open('uncompared', gap, false);
+      entry.named = (entry.named ?? 0) + 1;
+    }
     for (const [index, name] of declared.specification(model).entries()) {
       const { explained = [] } = [run, ...further][index] ?? {};
       this.add('specification', name, explained.filter(({ kind }) => kind === 'actions').length);

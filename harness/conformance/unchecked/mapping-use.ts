@@ -78,7 +78,7 @@ export function mapsTimer(kind: string, occurrence: Occurrence): boolean {
 function isAction(mapping: Mapping, step: Applied): boolean {
   // A crash in the middle of the step changes the abstract state by itself.
   if ('crashAfter' in step.event && step.event.crashAfter !== undefined) return false;
-  const hides = (mapping.hidden ?? []).length > 0;
+  const hides = (mapping.hidden ?? []).length > 0 && mapping.byName === undefined;
   if (!hides) return differs(mapping.abstraction, step.before, step.after);
   return differs((each) => (each === undefined ? [] : actionsOf(mapping, each)), undefined, step);
 }

@@ -118,6 +118,7 @@ export type Requirement = Exclude<
   | 'actions'
   | 'refine'
   | 'formulas'
+  | 'uncompared'
   | 'timerBounds'
   | 'faults'
   | 'settings'

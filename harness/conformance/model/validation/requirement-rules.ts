@@ -36,6 +36,10 @@ const eventType = oneOf(Object.keys(eventTypes));
 
 const rules = recordOf(either(callback, oneOf(['stutter'])), eventType);
 
+const messageChoice = either(text, texts, callback);
+
+const messageForm = section({ message: messageChoice, channel: required(callback) });
+
 export const mapping: Rule = section<Mapping>({
   module: name,
   hidden: texts,
@@ -53,6 +57,11 @@ export const mapping: Rule = section<Mapping>({
     variables: recordOf(callback),
     actions: rules,
     includesRestartMessages: flag,
+    hidden: texts,
+    network: either(text, recordOf(either(messageChoice, messageForm))),
+    failures: texts,
+    nodes: anyObject,
+    bounds: texts,
   }),
   origins: listOf(anyObject),
 });

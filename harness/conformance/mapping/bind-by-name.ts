@@ -1,0 +1,67 @@
+/**
+ * Chooses how a mapping by name is checked. With the default conventions, a world determines the
+ * whole state of the specification, which refine and drive need. Otherwise the rest of the state is
+ * inferred along each run (following/).
+ */
+import type { World } from '../../simulation/world.ts';
+import { EvaluationError } from '../../tla/diagnostic.ts';
+import { openRelation } from '../../tla/open-relation.ts';
+import type { Spec } from '../../tla/spec.ts';
+import { statesConventions } from '../model/by-name.ts';
+import type { Mapping } from '../model/mapping.ts';
+import type { Scope } from '../model/model.ts';
+import { abstractionOf, MappingError } from './dictionary.ts';
+import { Correspondence } from './following/correspondence.ts';
+import { withNamedVariables } from './named-variables.ts';
+
+export interface BoundMapping {
+  readonly mapping: Mapping;
+  readonly correspondence?: Correspondence;
+}
+
+/** Throws MappingError. A mapping that the model has written out is returned as it is. */
+export function bindByName(spec: Spec, given: Mapping, scope: Scope, initial: World): BoundMapping {
+  const following = (): Required<BoundMapping> => {
+    const correspondence = new Correspondence(spec, given, scope, initial);
+    return { mapping: correspondence.mapping, correspondence };
+  };
+  if (statesConventions(given)) return following();
+  if (given.byName === undefined || Object.keys(given.actions).length > 0)
+    return { mapping: withNamedVariables(spec, given, initial) };
+  const whole = orRefusal(() => withNamedVariables(spec, given, initial));
+  if (whole instanceof MappingError) {
+    if (isAmbiguous(spec, given, initial)) throw whole;
+    return following();
+  }
+  if (startsInInit(spec, whole, initial) && !openRelation(spec).isInfinite)
+    return { mapping: whole };
+  const other = orRefusal(following);
+  const fits = !(other instanceof MappingError) && other.correspondence.fitting.length > 0;
+  return fits ? other : { mapping: whole };
+}
+
+/** Whether `messages` could be the network or a field, which only the model can decide. */
+function isAmbiguous(spec: Spec, { byName }: Mapping, { nodes }: World): boolean {
+  if (!spec.variables.includes('messages') || byName?.variables?.messages) return false;
+  return [...nodes.values()].some(({ state }) => Object.hasOwn(Object(state), 'messages'));
+}
+
+function startsInInit(spec: Spec, mapping: Mapping, initial: World): boolean {
+  try {
+    return spec.isInitial(spec.toState(abstractionOf(mapping, initial)));
+  } catch (error) {
+    // The first use of the mapping reports these.
+    if ([TypeError, EvaluationError, MappingError].some((type) => error instanceof type))
+      return false;
+    throw error;
+  }
+}
+
+function orRefusal<T>(compute: () => T): T | MappingError {
+  try {
+    return compute();
+  } catch (error) {
+    if (error instanceof MappingError) return error;
+    throw error;
+  }
+}

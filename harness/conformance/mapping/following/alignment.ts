@@ -1,0 +1,131 @@
+/**
+ * Compares the data of the code with a value of the specification, whose conventions it need not
+ * share. `null` stands for a value such as `Nil`, a numbered node for its number, and an array
+ * without repetitions for a set. Nothing else is equated.
+ */
+import type { NodeId } from '../../../../impl/protocol.ts';
+import { EvaluationError, orError } from '../../../tla/diagnostic.ts';
+import type { Spec } from '../../../tla/spec.ts';
+import { domainOf } from '../../../tla/values/functions.ts';
+import { intern } from '../../../tla/values/intern.ts';
+import { makeFunction, makeSet, makeTuple, recordOf } from '../../../tla/values/make.ts';
+import {
+  argumentAt,
+  type FunctionValue,
+  imagesOf,
+  isFunction,
+  type SetValue,
+  Tag,
+  type Value,
+} from '../../../tla/values/value.ts';
+import { converterFor } from '../named-variables.ts';
+import { fieldsOf } from '../network-shape.ts';
+
+const nullNames =
+  /^(nil|none|null|bot|bottom|undef(ined)?|defaultInitValue)$|^no_?(val(ue)?|one)$/i;
+/** The results are dropped at this number, to bound the memory of long replays. */
+const resultsMax = 100_000;
+
+/** The text of a string or the name of a model value. */
+export function nameOfValue(value: Value | undefined): string | undefined {
+  if (typeof value !== 'object') return undefined;
+  if (value.tag === Tag.str) return value.text;
+  return value.tag === Tag.model ? value.name : undefined;
+}
+
+export function entriesOf(value: Value): readonly (readonly [Value, Value])[] {
+  if (!isFunction(value)) return [];
+  return imagesOf(value).map((image, index) => [argumentAt(value, index), image]);
+}
+
+export class Conventions {
+  /** What Init has where the code starts with `null`. */
+  readonly nulls = new Set<Value>();
+  /** Prepares data of the code for `Spec.toValue`. */
+  readonly convert: (plain: unknown) => unknown;
+  readonly #spec: Spec;
+  readonly #null: Value;
+
+  /** `nodes` has the plain value of each node that the specification does not call by its name. */
+  constructor(spec: Spec, nodes: ReadonlyMap<NodeId, unknown>) {
+    this.#spec = spec;
+    this.#null = spec.toValue('null');
+    this.convert = converterFor(spec, { nothing: 'null', nodes });
+  }
+
+  /** Throws TypeError for data that TLA+ lacks. */
+  valueOf(plain: unknown): Value {
+    return this.#spec.toValue(this.convert(plain));
+  }
+
+  /** The values that Init has in the places where the code has `null`. */
+  nullsIn(code: Value, initial: Value): readonly Value[] {
+    if (code === this.#null) return [initial];
+    const images = new Map(entriesOf(initial));
+    return entriesOf(code).flatMap(([key, image]) =>
+      images.has(key) ? this.nullsIn(image, images.get(key) as Value) : [],
+    );
+  }
+
+  isNull(code: Value, value: Value): boolean {
+    if (code !== this.#null) return false;
+    return this.nulls.has(value) || nullNames.test(nameOfValue(value) ?? '');
+  }
+}
+
+/** Aligns the values of one variable, whose records may have fields that are not compared. */
+export class Aligner {
+  readonly #conventions: Conventions;
+  readonly #hiddenFields: readonly string[];
+  readonly #results = new Map<Value, Map<Value, Value>>();
+  #count = 0;
+
+  constructor(conventions: Conventions, hiddenFields: readonly string[] = []) {
+    this.#conventions = conventions;
+    this.#hiddenFields = hiddenFields;
+  }
+
+  /** The value of the code in the conventions of `model`. It is `model` if the two agree. */
+  align(code: Value, model: Value): Value {
+    if (code === model || this.#conventions.isNull(code, model)) return model;
+    if (typeof code !== 'object' || typeof model !== 'object') return code;
+    const known = this.#results.get(code)?.get(model);
+    if (known !== undefined) return known;
+    // A set cannot hold values that TLA+ cannot compare, and then the two differ anyway.
+    const result = orError(() => intern(this.#aligned(code, model)));
+    const aligned = result instanceof EvaluationError ? code : result;
+    if (++this.#count % resultsMax === 0) this.#results.clear();
+    this.#results.set(code, (this.#results.get(code) ?? new Map()).set(model, aligned));
+    return aligned;
+  }
+
+  #aligned(code: Exclude<Value, number | boolean>, model: Exclude<Value, number | boolean>): Value {
+    if (model.tag === Tag.set && (code.tag === Tag.set || code.tag === Tag.tuple))
+      return this.#asSet(code.items, model) ?? code;
+    return isFunction(code) && isFunction(model) ? this.#asFunction(code, model) : code;
+  }
+
+  #asSet(items: readonly Value[], model: SetValue): Value | undefined {
+    const aligned = items.map((item) =>
+      model.items.includes(item)
+        ? item
+        : (model.items.find((other) => this.align(item, other) === other) ?? item),
+    );
+    return new Set(aligned).size === items.length ? makeSet(aligned) : undefined;
+  }
+
+  #asFunction(code: FunctionValue, model: FunctionValue): Value {
+    const images = new Map(entriesOf(model));
+    const aligned = entriesOf(code).map(([key, image]) =>
+      images.has(key) ? this.align(image, images.get(key) as Value) : image,
+    );
+    if (code.tag === Tag.tuple && aligned.length > 0) return makeTuple(aligned);
+    const result = makeFunction(intern(domainOf(code)) as SetValue, aligned);
+    const hidden = [...(fieldsOf(model) ?? [])].filter(([name]) =>
+      this.#hiddenFields.includes(name),
+    );
+    const fields = aligned.length === 0 ? [] : fieldsOf(result);
+    if (hidden.length === 0 || fields === undefined) return result;
+    return recordOf(Object.fromEntries([...fields, ...hidden]));
+  }
+}

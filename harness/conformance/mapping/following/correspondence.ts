@@ -1,0 +1,277 @@
+/**
+ * Binds a mapping by name to a specification that has its own conventions: hidden variables, another
+ * network, numbered nodes and so on. A world then determines only a part of the specification's
+ * state, and follower.ts infers the rest.
+ */
+import type { Envelope, NodeId } from '../../../../impl/protocol.ts';
+import type { World } from '../../../simulation/world.ts';
+import { EvaluationError, orError } from '../../../tla/diagnostic.ts';
+import { influentialNames, variablesOfProperties } from '../../../tla/influence.ts';
+import { type OpenRelation, openRelation } from '../../../tla/open-relation.ts';
+import type { Spec, State } from '../../../tla/spec.ts';
+import { codeOf } from '../../../tla/values/intern.ts';
+import type { Value } from '../../../tla/values/value.ts';
+import type { ByName, Mapping, Origin } from '../../model/mapping.ts';
+import type { Scope } from '../../model/model.ts';
+import { abstractionOf, MappingError, nameOf } from '../dictionary.ts';
+import { withRecoveredStates } from '../named-variables.ts';
+import { networkShapeOf } from '../network-shape.ts';
+import { Aligner, Conventions } from './alignment.ts';
+import { isFailureName } from './failure-actions.ts';
+import { messageProblems } from './message-problems.ts';
+import { type Entry, Network, type NetworkVariable } from './network.ts';
+import { refusal } from './refusal.ts';
+import { sampleMessages, sampleStates } from './samples.ts';
+import { findOrigins, hiddenFieldsOf, type Origins, type Problem } from './variable-origins.ts';
+
+/** The code's value of each compared variable, in its own conventions. The others are undefined. */
+export type Observation = readonly (Value | undefined)[];
+
+type Fields = Readonly<Record<string, unknown>>;
+
+const initialStatesMax = 200_000;
+
+export class Correspondence {
+  readonly spec: Spec;
+  /** The mapping with its origins, and an abstraction that leaves out the hidden variables. */
+  readonly mapping: Mapping;
+  readonly byName: ByName;
+  readonly origins: readonly Origin[];
+  readonly conventions: Conventions;
+  readonly network: Network;
+  readonly relation: OpenRelation;
+  readonly failures: readonly string[];
+  readonly initialStates: readonly State[];
+  /** The initial states that agree with the initial world. */
+  readonly fitting: readonly State[];
+  readonly #nodes: readonly NodeId[];
+  readonly #aligners: readonly Aligner[];
+  readonly #observations = new WeakMap<World, Observation>();
+  /** The variables whose values tell two states with different futures apart. */
+  readonly #keyed: readonly number[];
+  /** For each type of message that was sent, whether its addressee is compared. */
+  readonly #addressed = new Map<string, boolean>();
+
+  /** Throws MappingError with every mistake of the model that it can find. */
+  constructor(spec: Spec, given: Mapping, scope: Scope, initial: World) {
+    const { byName = {} } = given;
+    this.spec = spec;
+    this.byName = byName;
+    this.#nodes = initial.protocol.nodes;
+    this.relation = openRelation(spec);
+    this.failures = byName.failures ?? this.relation.branches.filter(isFailureName);
+    this.initialStates = initialStatesOf(spec);
+    const found = findOrigins(spec, byName, initial, this.initialStates[0] as State);
+    const { origins } = found;
+    this.origins = origins;
+    this.conventions = new Conventions(spec, found.nodes);
+    this.#aligners = origins.map(
+      ({ variable }) => new Aligner(this.conventions, hiddenFieldsOf(byName, variable)),
+    );
+    const problems = [...found.problems, ...this.#optionProblems(given)];
+    const variables = this.#networkVariables(problems);
+    const { conventions } = this;
+    this.network = new Network(variables, { spec, byName, conventions, nodes: this.#nodes });
+    const hidden = origins.filter(({ kind }) => kind === 'hidden').map(({ variable }) => variable);
+    this.mapping = { ...given, origins, hidden, abstraction: (world) => this.#abstraction(world) };
+    if (problems.length === 0) this.#learnNulls(this.observe(initial));
+    this.#refuse({ ...found, problems }, scope, initial);
+    this.#keyed = this.#keyedVariables();
+    const seen = this.observe(initial);
+    this.fitting = this.initialStates.filter((state) => this.agrees(seen, state));
+  }
+
+  /** Throws MappingError. */
+  observe(world: World): Observation {
+    const known = this.#observations.get(world);
+    if (known !== undefined) return known;
+    const plain = abstractionOf(
+      { ...this.mapping, abstraction: (each) => this.#read(each) },
+      world,
+    );
+    const seen = this.origins.map(({ variable }) => {
+      try {
+        return Object.hasOwn(plain, variable) ? this.spec.toValue(plain[variable]) : undefined;
+      } catch (error) {
+        if (!(error instanceof TypeError || error instanceof EvaluationError)) throw error;
+        const text = `${nameOf(this.mapping)} finds no TLA+ value for ${variable}`;
+        throw new MappingError(`${text}: ${error.message}`);
+      }
+    });
+    this.#observations.set(world, seen);
+    return seen;
+  }
+
+  /** The state with the code's values for the compared variables. */
+  withObserved(seen: Observation, state: State): State {
+    return state.map((value, index) => {
+      const code = seen[index];
+      return code === undefined ? value : (this.#aligners[index] as Aligner).align(code, value);
+    });
+  }
+
+  agrees(seen: Observation, state: State): boolean {
+    return this.withObserved(seen, state).every((value, index) => value === state[index]);
+  }
+
+  /** Equal for states that differ only in what no later step depends on. */
+  keyOf(state: State): string {
+    const key = this.#keyed.map((index) => codeOf(state[index] as Value)).join();
+    const isKeyed = this.network.variables.every(({ index }) => this.#keyed.includes(index));
+    return isKeyed
+      ? key
+      : `${key} ${this.network
+          .entriesIn(state)
+          .map(({ id }) => id)
+          .sort()}`;
+  }
+
+  /** Notes whether each message would also match its entry if it were sent to another node. */
+  noteAddressees(sent: readonly Envelope[], state: State): void {
+    for (const message of sent.filter(({ type }) => !this.#addressed.has(type))) {
+      const entries = this.network.entriesIn(state).filter((e) => this.network.matches(message, e));
+      const dest = this.#nodes.find((node) => node !== message.dest);
+      if (entries.length === 0 || dest === undefined) continue;
+      const fitsOther = (entry: Entry): boolean =>
+        orError(() => this.network.matches({ ...message, dest }, entry)) === true;
+      this.#addressed.set(message.type, !entries.every(fitsOther));
+    }
+  }
+
+  /** What the runs so far have not compared with the code. */
+  gaps(): readonly string[] {
+    const { hidden = [] } = this.byName;
+    const names = [...new Set([...(this.mapping.hidden ?? []), ...hidden])];
+    const isHidden = (variable: string): boolean =>
+      names.includes(variable) || hiddenFieldsOf(this.byName, variable).length > 0;
+    const reading = [...variablesOfProperties(this.spec)]
+      .filter(([, variables]) => variables.some(isHidden))
+      .map(([name]) => name);
+    const inferred = reading.length > 0 ? `; inferred for ${reading.join(', ')}` : '';
+    const unaddressed = [...this.#addressed].filter(([, isCompared]) => !isCompared);
+    return [
+      ...(names.length > 0 ? [`hidden (${names.join(', ')}${inferred})`] : []),
+      ...unaddressed.map(([type]) => `addressee ${type}`),
+    ];
+  }
+
+  #optionProblems({ actions }: Mapping): readonly Problem[] {
+    const { branches } = this.relation;
+    const { failures = [], bounds = [] } = this.byName;
+    const isGuarded = (name: string): boolean =>
+      this.relation.bounds().some(({ text }) => text.split(/\W+/).includes(name));
+    return [
+      ...failures
+        .filter((name) => !branches.includes(name))
+        .map((name) => `\`failures\` has ${name}, which is not one of ${branches.join(', ')}`),
+      ...bounds
+        .filter((name) => !isGuarded(name))
+        .map((name) => `\`bounds\` has ${name}, which is no maximum in a guard of Next`),
+      ...(Object.keys(actions).length > 0
+        ? ['`actions` cannot be combined with hidden variables or another network']
+        : []),
+    ].map((text) => ({ text }));
+  }
+
+  #networkVariables(problems: Problem[]): readonly NetworkVariable[] {
+    const { network } = this.byName;
+    return this.origins.flatMap(({ variable: name, kind }, index) => {
+      if (kind !== 'network') return [];
+      const shape = networkShapeOf(sampleStates(this.spec).map((state) => state[index] as Value));
+      const form = typeof network === 'object' ? network[name] : undefined;
+      if (shape !== undefined) return [{ name, index, shape, form }];
+      const text = `${name} is no set, bag or sequence of messages, and no function to those; compute it in \`variables\``;
+      problems.push({ text });
+      return [];
+    });
+  }
+
+  #refuse(found: Origins, scope: Scope, initial: World): void {
+    const { spec, network, mapping } = this;
+    if (found.problems.length === 0 && network.variables.length === 0) return;
+    const messages = sampleMessages(scope, initial);
+    const entries = [...new Set(sampleStates(spec).flatMap((state) => network.entriesIn(state)))];
+    const ofMessages = [...messages.values()]
+      .flat()
+      .filter((message) => network.isCompared(message))
+      .flatMap((message) => messageProblems(this, message, entries));
+    const problems = [...found.problems, ...ofMessages];
+    if (problems.length > 0)
+      throw refusal({ spec, mapping, scope, messages }, { ...found, problems });
+  }
+
+  /** A value stands for `null` only if every initial state has it there. */
+  #learnNulls(seen: Observation): void {
+    for (const [index, code] of seen.entries()) {
+      if (code === undefined) continue;
+      const values = new Set(this.initialStates.map((state) => state[index] as Value));
+      const [first = [], ...others] = [...values].map((v) => this.conventions.nullsIn(code, v));
+      for (const [at, value] of first.entries())
+        if (others.every((other) => other[at] === value)) this.conventions.nulls.add(value);
+    }
+  }
+
+  #keyedVariables(): readonly number[] {
+    const { hidden = [] } = this.byName;
+    const compared = this.origins.filter(({ kind }) => kind !== 'hidden');
+    const influential = influentialNames(
+      this.spec,
+      compared.map(({ variable }) => variable),
+    );
+    const others = hidden.filter((name) => !this.spec.variables.includes(name));
+    // A hidden field of a message that only a history variable reads need not be told apart.
+    const isPlain = (name: string): boolean =>
+      name.includes('.') && !influential.has(name.slice(name.indexOf('.')));
+    const hasQueue = this.network.variables.some(({ shape }) => shape.container === 'queue');
+    const byEntries = others.length > 0 && others.every(isPlain) && !hasQueue;
+    return this.origins.flatMap(({ variable, kind }, index) =>
+      influential.has(variable) && !(kind === 'network' && byEntries) ? [index] : [],
+    );
+  }
+
+  /** The audit of a model asks the abstraction which messages are compared. */
+  #abstraction(world: World): Fields {
+    const sent = [...world.network.everSent, ...world.network.inFlight]
+      .filter((message) => this.network.isCompared(message))
+      .map(({ type }) => type);
+    const network = this.network.variables.map(({ name }) => [name, new Set(sent)]);
+    return { ...this.#read(world), ...Object.fromEntries(network) };
+  }
+
+  #read(given: World): Fields {
+    const world = withRecoveredStates(given, undefined);
+    const { convert } = this.conventions;
+    const stateOf = (node: NodeId): Fields => (world.nodes.get(node)?.state ?? {}) as Fields;
+    const read = ({ variable, kind, nodes, fields = [] }: Origin): unknown => {
+      if (kind === 'model') return convert(this.byName.variables?.[variable]?.(world));
+      const ofNode = (node: NodeId): unknown =>
+        kind === 'field' || kind === 'fields'
+          ? convert(stateOf(node)[variable])
+          : Object.fromEntries(fields.map((field) => [field, convert(stateOf(node)[field])]));
+      if (kind === 'field' || kind === 'record') return ofNode(nodes[0] as NodeId);
+      return new Map(nodes.map((node) => [convert(node), ofNode(node)]));
+    };
+    const compared = this.origins.filter(({ kind }) => kind !== 'hidden' && kind !== 'network');
+    return Object.fromEntries(compared.map((origin) => [origin.variable, read(origin)]));
+  }
+}
+
+const initialStates = new WeakMap<Spec, readonly State[]>();
+
+function initialStatesOf(spec: Spec): readonly State[] {
+  const states =
+    initialStates.get(spec) ?? orError(() => spec.initialStates(undefined, initialStatesMax));
+  const refuse = (why: string): never => {
+    throw new MappingError(
+      `the initial states of ${spec.module} must be listed to infer its hidden variables and its network, but ${why}`,
+    );
+  };
+  if (states instanceof EvaluationError)
+    return refuse(
+      `that fails: ${states.message}\nGive each infinite set in Init a finite value in the configuration.`,
+    );
+  if (states.length === 0) refuse('there are none');
+  if (states.length === initialStatesMax) refuse('there are too many; choose smaller constants');
+  initialStates.set(spec, states);
+  return states;
+}

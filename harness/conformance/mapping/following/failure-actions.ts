@@ -1,0 +1,13 @@
+/** The actions that may explain only a step with a fault. */
+
+const failureWords = /^(crash(es|ed)?|restarts?|reboots?|fail(s|ure)?|dies?|stops?)$/i;
+
+/**
+ * Whether a word of the name is one for a failure, as in `RestartNode` or `crash_mon`. The guess is
+ * wide, because a wrong one refuses a step and names itself, while a missed one excuses a bug.
+ */
+export function isFailureName(action: string): boolean {
+  return action
+    .split(/_|(?<=[a-z\d])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])/)
+    .some((word) => failureWords.test(word));
+}

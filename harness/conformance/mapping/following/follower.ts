@@ -1,0 +1,202 @@
+/**
+ * Follows one run of the code with a behaviour of the specification, whose hidden variables and
+ * network it infers. One behaviour is enough to accept a run, so the follower takes the first
+ * explanation of each step. If that leads nowhere, it goes back and keeps all explanations. A step
+ * is refused only if none of those can take it, and no search was cut.
+ */
+import type { Applied } from '../../../simulation/apply.ts';
+import type { State } from '../../../tla/spec.ts';
+import { codeOf } from '../../../tla/values/intern.ts';
+import type { Value } from '../../../tla/values/value.ts';
+import { pathTo, type Reached } from '../action-search.ts';
+import { actionKey } from '../dictionary.ts';
+import type { Allowed, Explained } from '../explained.ts';
+import { type Finding, forbiddenStep, violatedInitially, violatedInvariant } from '../finding.ts';
+import { brokenProperty } from '../named-steps.ts';
+import type { Session } from '../session.ts';
+import type { Correspondence } from './correspondence.ts';
+import { outgrownBound, refusedStep } from './refused-step.ts';
+import { goalOf, goalOfStart, type StepGoal } from './step-goal.ts';
+import { type SearchOptions, type Step, StepSearch, stepsTo } from './step-search.ts';
+
+/** With more candidate states than this, the others are dropped, and no step can be refused. */
+const candidatesMax = 500;
+/** The states that are expanded after a step is explained, in search of other explanations. */
+const patience = { greedy: 16, thorough: 1_000, afterCut: 32 } as const;
+
+interface Advance {
+  readonly searches: readonly StepSearch[];
+  /** The explanations that violate no property. */
+  readonly sound: readonly Reached<Step>[];
+  /** What the first of the others violates. */
+  readonly violation: Finding | undefined;
+  readonly isCut: boolean;
+}
+
+export class Follower {
+  /** The reason why the run can no longer be checked, if any. */
+  lost: string | undefined;
+  /** The bound of the configuration at which the comparison of this run has ended, if any. */
+  outgrown: string | undefined;
+  readonly #session: Session;
+  readonly #correspondence: Correspondence;
+  /** Some states that explain the run so far. */
+  #current: readonly State[] = [];
+  /** All states that explain the run before the `#pending` steps, unless `#isPartial`. */
+  #all: readonly State[] = [];
+  #pending: StepGoal[] = [];
+  #isPartial = false;
+  /** A property that an explanation of the run has violated, while others went on. */
+  #violation: Finding | undefined;
+
+  constructor(session: Session, correspondence: Correspondence) {
+    this.#session = session;
+    this.#correspondence = correspondence;
+  }
+
+  begin(): Finding | undefined {
+    const { spec, initial } = this.#session;
+    const { fitting, initialStates } = this.#correspondence;
+    const goal = goalOfStart(this.#correspondence, initial);
+    // What a node does in `start` may already be an action, if it also sends.
+    const starts = fitting.length > 0 || goal.nodes.length === 0 ? fitting : initialStates;
+    const allowed = starts.filter((state) => spec.violatedInitially(state) === undefined);
+    if (starts.length > 0 && allowed.length === 0)
+      return violatedInitially(spec, starts[0] as State);
+    this.#current = allowed;
+    this.#all = allowed;
+    const found = starts.length === 0 ? undefined : this.#follow(goal, []);
+    const isWrong = fitting.length === 0 && (starts.length === 0 || found?.kind === 'step');
+    return isWrong || (fitting.length === 0 && this.lost) ? this.#wrongStart(goal) : found;
+  }
+
+  /** Appends the explanation of the step to `explained`. */
+  take(step: Applied, explained: Explained[]): Finding | undefined {
+    const isOver = this.lost !== undefined || this.outgrown !== undefined;
+    if (!isOver) return this.#follow(goalOf(this.#correspondence, step), explained);
+    explained.push({ kind: 'stutter' });
+    return undefined;
+  }
+
+  gaps(): readonly string[] {
+    const outgrown = this.outgrown === undefined ? [] : [`outgrown ${this.outgrown}`];
+    return [...this.#correspondence.gaps(), ...outgrown];
+  }
+
+  #wrongStart({ observation }: StepGoal): Finding {
+    const { initialStates } = this.#correspondence;
+    const differing = (state: State): number =>
+      this.#correspondence.withObserved(observation, state).filter((v, i) => v !== state[i]).length;
+    const nearest = initialStates.reduce((a, b) => (differing(b) < differing(a) ? b : a));
+    const state = this.#correspondence.withObserved(observation, nearest);
+    return { kind: 'initial', name: 'Init', class: 'initial', state };
+  }
+
+  #follow(goal: StepGoal, explained: Explained[]): Finding | undefined {
+    const greedy = this.#advance(this.#current, goal, {
+      patience: patience.greedy,
+      isGreedy: true,
+    });
+    const advance = greedy.sound.length > 0 ? greedy : this.#advanceAll(goal);
+    const [first] = advance.sound;
+    if (first === undefined) return this.#refuse(goal, advance, explained);
+    if (advance === greedy) this.#pending.push(goal);
+    this.#current = advance === greedy ? [first.state] : this.#all;
+    this.#correspondence.noteAddressees(goal.traffic.sent, first.state);
+    explained.push(first.depth === 0 ? { kind: 'stutter' } : this.#allowed(first));
+    return undefined;
+  }
+
+  /** Goes back to the last step for which all states are known, and keeps all from there on. */
+  #advanceAll(goal: StepGoal): Advance {
+    const goals = [...this.#pending.splice(0), goal];
+    let advance: Advance | undefined;
+    for (const each of goals) {
+      const options = { patience: this.#isPartial ? patience.afterCut : patience.thorough };
+      advance = this.#advance(this.#all, each, { ...options, mayLeave: each !== goal });
+      const states = new Map(
+        advance.sound.map(({ state }) => [this.#correspondence.keyOf(state), state]),
+      );
+      this.#violation ??= advance.violation;
+      this.#isPartial ||= advance.isCut || states.size > candidatesMax;
+      if (states.size === 0) {
+        this.#isPartial ||= each !== goal;
+        break;
+      }
+      this.#all = [...states.values()].slice(0, candidatesMax);
+    }
+    return advance as Advance;
+  }
+
+  #advance(states: readonly State[], goal: StepGoal, options: SearchOptions): Advance {
+    const searches: StepSearch[] = [];
+    const sound: Reached<Step>[] = [];
+    let violation: Finding | undefined;
+    let isCut = false;
+    for (const starts of this.#byNetwork(states)) {
+      const search = new StepSearch(this.#correspondence, starts, goal, options);
+      const outcome = search.run();
+      searches.push(search);
+      isCut ||= outcome.isCut;
+      for (const reached of outcome.explanations) {
+        const violated = this.#violated(reached, goal);
+        if (violated === undefined) sound.push(reached);
+        else if (!options.isGreedy) violation ??= violated();
+        if (options.isGreedy && sound.length > 0) return { searches, sound, violation, isCut };
+      }
+    }
+    return { searches, sound, violation, isCut };
+  }
+
+  #byNetwork(states: readonly State[]): Iterable<readonly State[]> {
+    const { network } = this.#correspondence;
+    const groups = new Map<string, State[]>();
+    for (const state of states) {
+      const key = network.variables.map(({ index }) => codeOf(state[index] as Value)).join();
+      const group = groups.get(key) ?? [];
+      groups.set(key, group);
+      group.push(state);
+    }
+    return groups.values();
+  }
+
+  /** The finding takes time to build, and most explanations that violate a property are dropped. */
+  #violated(reached: Reached<Step>, { step }: StepGoal): (() => Finding) | undefined {
+    if (reached.depth === 0 && step !== undefined) return undefined;
+    const { spec } = this.#session;
+    const allowed = this.#allowed(reached);
+    const broken = brokenProperty(spec, allowed);
+    if (broken !== undefined) return () => forbiddenStep(spec, broken);
+    const state = allowed.path.at(-1) as State;
+    const name = this.#session.violatedInvariant(state);
+    return name === undefined ? undefined : () => violatedInvariant(spec, name, state);
+  }
+
+  #allowed(reached: Reached<Step>): Allowed {
+    const actions = stepsTo(reached).map(({ action: name, args }) => {
+      return { name, args, key: actionKey({ name, args }) };
+    });
+    const path = pathTo(reached).map(({ state }) => this.#session.states.canonical(state));
+    return { kind: 'actions', actions, path };
+  }
+
+  #refuse(goal: StepGoal, advance: Advance, explained: Explained[]): Finding | undefined {
+    const violation = advance.violation ?? this.#violation;
+    const where = goal.step === undefined ? 'the start' : `event ${goal.step.before.time}`;
+    const starts = [...this.#byNetwork(this.#all)];
+    const bound = violation ? undefined : outgrownBound(this.#correspondence, starts, goal);
+    if (bound?.isStated) this.outgrown = bound.text;
+    else if (bound !== undefined)
+      this.lost = `only the guard ${bound.text} forbids ${where}. If it just keeps model checking finite, add \`bounds: ['${bound.constant}']\` to \`mapByName\`; otherwise the code lacks it, and \`bounds: []\` says so`;
+    else if (violation === undefined) {
+      const found = refusedStep(this.#correspondence, starts, advance.searches);
+      if (!this.#isPartial) {
+        explained.push(found.forbidden);
+        return found;
+      }
+      this.lost = `the search for the actions of ${where} reached its limit, because hidden variables or messages allow too many; hide fewer. So far, ${found.nearest?.summary}`;
+    }
+    explained.push({ kind: 'stutter' });
+    return violation;
+  }
+}

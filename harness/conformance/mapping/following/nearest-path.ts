@@ -1,0 +1,171 @@
+/**
+ * Finds the actions that come closest to a refused step, and lists where the code differs from them.
+ * This only describes a step that is already refused.
+ */
+import type { Envelope } from '../../../../impl/protocol.ts';
+import { showValue } from '../../../simulation/describe.ts';
+import { EvaluationError, orError } from '../../../tla/diagnostic.ts';
+import type { State } from '../../../tla/spec.ts';
+import { show } from '../../../tla/values/print.ts';
+import { pathTo, type Reached } from '../action-search.ts';
+import { differences, withoutCommon } from '../difference.ts';
+import { disagreementLine } from '../finding.ts';
+import { runningAction } from '../running-action.ts';
+import type { Correspondence } from './correspondence.ts';
+import type { Entry } from './network.ts';
+import { type Step, type StepSearch, stepsTo } from './step-search.ts';
+
+/** One way in which the code differs from some actions. */
+export interface Disagreement {
+  /** The variable or the type of message. Shrinking keeps it the same. */
+  readonly subject: string;
+  /** A clause for the summary. */
+  readonly brief: string;
+  readonly lines: readonly string[];
+}
+
+export interface NearestPath {
+  readonly search: StepSearch;
+  readonly steps: readonly Step[];
+  readonly start: State;
+  /** The states before and after the last action. */
+  readonly from: State;
+  readonly state: State;
+  /** Whether a guard forbids the last action. */
+  readonly isDisabled: boolean;
+  readonly disagreements: readonly Disagreement[];
+}
+
+/** The states of a failed search from which one further action is tried. */
+const suspectsMax = 12;
+
+export function nearestPath(
+  correspondence: Correspondence,
+  searches: readonly StepSearch[],
+): NearestPath {
+  const paths = searches.slice(0, 4).flatMap((search) => {
+    const usable = search.visited.filter((reached) => !discardsDelivered(search, reached));
+    const nearest = usable.toSorted((a, b) => a.distance - b.distance || a.depth - b.depth);
+    const suspects = new Set([...usable.slice(0, 1), ...nearest.slice(0, suspectsMax)]);
+    return [...suspects].flatMap((reached) => pathsFrom(correspondence, search, reached));
+  });
+  const step = searches[0]?.goal.step;
+  const running = step && runningAction(step, correspondence.relation.branches);
+  const cost = ({ steps, isDisabled, disagreements }: NearestPath): number => {
+    const kind = isDisabled ? 0.5 : steps.length === 0 ? 0.25 : 0;
+    const hasRun = steps.at(-1)?.action === running && running !== undefined;
+    return disagreements.length + kind + steps.length / 50 - (hasRun ? 0.75 : 0);
+  };
+  // An action that changes nothing at all, or that would explain the step, shows no cause.
+  const telling = paths.filter(({ isDisabled, disagreements }) => isDisabled || disagreements[0]);
+  return (telling.length > 0 ? telling : paths).reduce((a, b) => (cost(b) < cost(a) ? b : a));
+}
+
+/** Any delivery could be called a loss, which says nothing about what the node did. */
+function discardsDelivered(search: StepSearch, reached: Reached<Step>): boolean {
+  const isLoss = ({ previous, state, by }: Reached<Step>): boolean =>
+    previous !== undefined &&
+    /drop|los[es]/i.test(by?.action ?? '') &&
+    search.onlyDiscards(previous.state, state);
+  return search.goal.isDelivery && pathTo(reached).some(isLoss);
+}
+
+function pathsFrom(
+  correspondence: Correspondence,
+  search: StepSearch,
+  reached: Reached<Step>,
+): readonly NearestPath[] {
+  const { relation, network, failures } = correspondence;
+  const earlier = stepsTo(reached);
+  const start = pathTo(reached)[0]?.state as State;
+  const path = (steps: readonly Step[], from: State, isDisabled: boolean): NearestPath => {
+    const state = steps.at(-1)?.state ?? start;
+    const disagreements = disagreementsOf(correspondence, search, state);
+    return { search, steps, start, from, state, isDisabled, disagreements };
+  };
+  const from = reached.state;
+  const without = search.goal.failures === 'any' ? [] : failures;
+  const further = [false, true].flatMap((isUnguarded) => {
+    const stepper = relation.stepper({ without, isUnguarded });
+    const steps = orError(() => stepper(from, search.goal.integers()));
+    return (steps instanceof EvaluationError ? [] : steps)
+      .filter(({ state }) => search.changesCompared(from, state) || network.isChanged(from, state))
+      .filter(({ state }) => search.isOwn(from, state) && !search.onlyDiscards(from, state))
+      .map((step) => path([...earlier, step], from, isUnguarded));
+  });
+  return [path(earlier, reached.previous?.state ?? from, false), ...further];
+}
+
+function disagreementsOf(
+  correspondence: Correspondence,
+  search: StepSearch,
+  state: State,
+): readonly Disagreement[] {
+  const { spec } = correspondence;
+  const observed = correspondence.withObserved(search.goal.observation, state);
+  const ofVariables = differences(spec, [state, observed], withoutCommon).map(
+    (difference): Disagreement => ({
+      subject: difference.variable,
+      brief: `${difference.path} differs`,
+      lines: [disagreementLine(difference)],
+    }),
+  );
+  const all = [...ofVariables, ...messageDisagreements(correspondence, search, state)];
+  const misordered = all.length === 0 ? search.change.misordered(state) : undefined;
+  if (misordered === undefined) return all;
+  const brief = `${containerText(misordered)} has its messages in another order than the code`;
+  return [{ subject: 'order', brief, lines: [] }];
+}
+
+function messageDisagreements(
+  { network }: Correspondence,
+  { change }: StepSearch,
+  state: State,
+): readonly Disagreement[] {
+  const unsent = [...change.unsent(state)];
+  const added = change.unexpected(state).map((entry): Disagreement => {
+    const bySpec = `the specification sends ${entryText(entry)}`;
+    const [near] = unsent
+      .map((message) => ({ message, mismatches: network.mismatches(message, entry) }))
+      .filter(
+        ({ mismatches }) => !mismatches.some(({ kind }) => ['type', 'variable'].includes(kind)),
+      )
+      .sort((a, b) => a.mismatches.length - b.mismatches.length);
+    const subject = entry.type ?? entry.variable.name;
+    if (near === undefined)
+      return {
+        subject,
+        brief: `the code does not send ${entry.type ?? 'its message'}`,
+        lines: [bySpec],
+      };
+    unsent.splice(unsent.indexOf(near.message), 1);
+    const fields = near.mismatches.map(({ field }) => field || 'the channel').join(' and ');
+    const brief = `${near.message.type} differs in ${fields}`;
+    return { subject, brief, lines: [bySpec, `the code sends ${messageText(near.message)}`] };
+  });
+  return [
+    ...added,
+    ...unsent.map((message) => ({
+      subject: message.type,
+      brief: `only the code sends ${message.type}`,
+      lines: [`the code sends ${messageText(message)}`],
+    })),
+    ...change.removedEarly(state).map((entry) => ({
+      subject: entry.variable.name,
+      brief: 'it takes a message that was not delivered',
+      lines: [`the specification takes ${entryText(entry)}, which is still in flight`],
+    })),
+  ];
+}
+
+export function containerText({ variable, channel }: Entry): string {
+  return `${variable.name}${channel.map((key) => `[${show(key)}]`).join('')}`;
+}
+
+export function entryText(entry: Entry): string {
+  return `${show(entry.message)} in ${containerText(entry)}`;
+}
+
+function messageText({ type, source, dest, ...rest }: Envelope): string {
+  return `${type} from ${source} to ${dest} ${showValue(rest)}`;
+}

@@ -1,0 +1,194 @@
+/**
+ * What one step of the code allows and requires of the specification's network:
+ *
+ * - The actions add every message that the code has sent, and no other. A set may have it already.
+ * - They remove no message that is still in flight in the code.
+ * - A queue keeps the order in which the code has sent its messages.
+ *
+ * So a message that was delivered or lost may stay in the specification's network. A set of all
+ * messages sent keeps it for ever, and an action that takes several messages removes it later.
+ */
+import type { Envelope } from '../../../../impl/protocol.ts';
+import type { State } from '../../../tla/spec.ts';
+import type { Entry, Network } from './network.ts';
+
+/** The compared messages of one step of the code. */
+export interface Traffic {
+  readonly sent: readonly Envelope[];
+  /** The messages that the actions may add, such as those that a crash has cut off. */
+  readonly optional: readonly Envelope[];
+  /** The messages that have left the network: the delivered one, or the lost ones. */
+  readonly taken: readonly Envelope[];
+  /** The message of which the network has made another copy. */
+  readonly copied?: Envelope | undefined;
+  /** The messages in flight after the step. */
+  readonly inFlight: readonly Envelope[];
+}
+
+/** How many copies of an entry the network may have after the step. */
+interface Limits {
+  readonly lower: number;
+  readonly upper: number;
+  /** The lower limit between two actions of the step. */
+  readonly meanwhile: number;
+  /** The number of copies if the specification's network does just what the code's has done. */
+  readonly exact: number;
+}
+
+type Counts = ReadonlyMap<Entry, number>;
+
+function countsOf(entries: readonly Entry[]): Counts {
+  const counts = new Map<Entry, number>();
+  for (const entry of entries) counts.set(entry, (counts.get(entry) ?? 0) + 1);
+  return counts;
+}
+
+export class NetworkChange {
+  readonly #network: Network;
+  readonly #traffic: Traffic;
+  readonly #before: Counts;
+  readonly #limits = new Map<Entry, Limits>();
+  readonly #counts = new WeakMap<readonly Entry[], Counts>();
+  /** The entries that the event has taken or copied. */
+  readonly #touched: readonly Entry[];
+
+  constructor(network: Network, from: State, traffic: Traffic) {
+    this.#network = network;
+    this.#traffic = traffic;
+    this.#before = this.#countsIn(from);
+    const touched = [...traffic.taken, ...(traffic.copied ? [traffic.copied] : [])];
+    this.#touched = [...this.#before.keys()].filter((entry) => this.#among(touched, entry) > 0);
+  }
+
+  /** The entries that the state has, although the code has not sent them. */
+  unexpected(state: State): readonly Entry[] {
+    const found: Entry[] = [];
+    for (const [entry, count] of this.#countsIn(state))
+      if (count > (this.#before.get(entry) ?? 0) && count > this.#limitsOf(entry).upper)
+        found.push(entry);
+    return found;
+  }
+
+  /** The entries that the state has lost, although they are still in flight. */
+  removedEarly(state: State): readonly Entry[] {
+    const counts = this.#countsIn(state);
+    const found: Entry[] = [];
+    for (const [entry, before] of this.#before) {
+      const count = counts.get(entry) ?? 0;
+      if (count < before && count < this.#limitsOf(entry).meanwhile) found.push(entry);
+    }
+    return found;
+  }
+
+  /** The messages that the code has sent, and the state lacks. */
+  unsent(state: State): readonly Envelope[] {
+    const { sent } = this.#traffic;
+    if (sent.length === 0) return sent;
+    const counts = new Map(this.#countsIn(state));
+    const entries = [...counts.keys()];
+    return sent.filter((message) =>
+      this.#network.variablesOf(message).some((variable) => {
+        const entry = entries.find(
+          (each) => each.variable === variable && this.#network.matches(message, each),
+        );
+        if (entry === undefined) return true;
+        const count = counts.get(entry) as number;
+        counts.set(entry, count + 1);
+        return count < this.#limitsOf(entry).lower;
+      }),
+    );
+  }
+
+  /** An entry of a queue whose messages are in another order than the code's. */
+  misordered(state: State): Entry | undefined {
+    const queues = new Map<string, Entry[]>();
+    for (const entry of this.#network.entriesIn(state))
+      if (entry.variable.shape.container === 'queue')
+        queues.set(entry.container, [...(queues.get(entry.container) ?? []), entry]);
+    return [...queues.values()].find((queue) => !this.#isInOrder(queue))?.[0];
+  }
+
+  /** Whether the state has also lost what the event took, and gained what it copied. */
+  isExact(state: State): boolean {
+    const counts = this.#countsIn(state);
+    return this.#touched.every((entry) => (counts.get(entry) ?? 0) === this.#limitsOf(entry).exact);
+  }
+
+  /** Whether an action has removed the event's message, of which no copy is left, and no other. */
+  takesOnlyOwn(from: State, to: State): boolean {
+    const after = this.#countsIn(to);
+    const [removed, other] = [...this.#countsIn(from)]
+      .filter(([entry, count]) => (after.get(entry) ?? 0) < count)
+      .map(([entry]) => entry);
+    return other === undefined && removed !== undefined && this.#touched.includes(removed);
+  }
+
+  /** Whether the event's message is in a set, while another copy of it is still in flight. */
+  hasOtherCopy(): boolean {
+    const { inFlight } = this.#traffic;
+    return this.#touched.some((entry) => isInSet(entry) && this.#among(inFlight, entry) > 0);
+  }
+
+  /** The entries for the event's message before the step. */
+  touched(): readonly Entry[] {
+    return this.#touched;
+  }
+
+  #isInOrder(queue: readonly Entry[]): boolean {
+    const distinct = [...new Set(queue)];
+    const messages = this.#traffic.inFlight.filter((message) =>
+      distinct.some((entry) => this.#network.matches(message, entry)),
+    );
+    // A specification that cannot duplicate has fewer copies, whose order is then not defined.
+    if (messages.length > queue.length) return true;
+    let next = 0;
+    for (const entry of queue)
+      if (next < messages.length && this.#network.matches(messages[next] as Envelope, entry))
+        next++;
+    return next === messages.length;
+  }
+
+  #countsIn(state: State): Counts {
+    const entries = this.#network.entriesIn(state);
+    const counts = this.#counts.get(entries) ?? countsOf(entries);
+    this.#counts.set(entries, counts);
+    return counts;
+  }
+
+  #among(messages: readonly Envelope[], entry: Entry): number {
+    let count = 0;
+    for (const message of messages) if (this.#network.matches(message, entry)) count++;
+    return count;
+  }
+
+  #limitsOf(entry: Entry): Limits {
+    const limits = this.#limits.get(entry) ?? this.#computeLimits(entry);
+    this.#limits.set(entry, limits);
+    return limits;
+  }
+
+  #computeLimits(entry: Entry): Limits {
+    const traffic = this.#traffic;
+    const before = this.#before.get(entry) ?? 0;
+    const sent = this.#among(traffic.sent, entry);
+    const taken = this.#among(traffic.taken, entry);
+    const copied = this.#among(traffic.copied ? [traffic.copied] : [], entry);
+    const optional = this.#among(traffic.optional, entry) + copied;
+    const inFlight = this.#among(traffic.inFlight, entry);
+    if (isInSet(entry)) {
+      const stays = Number(before > 0 && inFlight > 0 && taken === 0);
+      // Messages that differ only in hidden fields are one entry, so a set may have it twice.
+      const upper = sent + optional > 0 ? Number.POSITIVE_INFINITY : before;
+      const exact = sent > 0 ? Math.max(before, 1) : before - Math.min(taken, 1);
+      return { lower: sent > 0 ? 1 : stays, upper, meanwhile: stays, exact };
+    }
+    const lower = Math.max(0, Math.min(inFlight, before + sent - taken));
+    const meanwhile = Math.min(lower, before - taken);
+    const exact = Math.max(0, before + sent + copied - taken);
+    return { lower, upper: before + sent + optional, meanwhile, exact };
+  }
+}
+
+function isInSet({ variable }: Entry): boolean {
+  return variable.shape.container === 'set';
+}

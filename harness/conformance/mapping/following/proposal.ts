@@ -1,0 +1,95 @@
+/**
+ * Proposes the argument of `mapByName` for a specification. A proposal is only printed, or written
+ * into a new model. It takes effect when the user has accepted it.
+ */
+import type { Envelope } from '../../../../impl/protocol.ts';
+import { EvaluationError, orError } from '../../../tla/diagnostic.ts';
+import { openRelation } from '../../../tla/open-relation.ts';
+import type { Spec, State } from '../../../tla/spec.ts';
+import { Tag, type Value } from '../../../tla/values/value.ts';
+import { fieldsOf, messagesIn, type NetworkShape } from '../network-shape.ts';
+import { sampleStates } from './samples.ts';
+
+/** A network variable with some of its messages. */
+export interface ProposedVariable {
+  readonly name: string;
+  readonly shape: NetworkShape;
+  readonly examples: readonly Value[];
+  /** The number of indexes of a channel. */
+  readonly indexes: number;
+}
+
+export function describeVariables(
+  spec: Spec,
+  shapes: ReadonlyMap<string, NetworkShape>,
+  states: readonly State[],
+): readonly ProposedVariable[] {
+  return [...shapes].map(([name, shape]) => {
+    const index = spec.variables.indexOf(name);
+    const values = new Set(states.map((state) => state[index] as Value));
+    const placed = [...values].flatMap((value) => messagesIn(shape, value));
+    const examples = [...new Set(placed.map(({ message }) => message))];
+    return { name, shape, examples, indexes: placed[0]?.channel.length ?? shape.depth };
+  });
+}
+
+/** Whether the sampled messages of a variable have a type, a source and a dest, and never go. */
+export function hasDefaultNetwork(spec: Spec, index: number): boolean {
+  const set = { container: 'set', depth: 0 } as const;
+  const listOf = (state: State): readonly Value[] =>
+    messagesIn(set, state[index] as Value).map(({ message }) => message);
+  const states = sampleStates(spec);
+  const hasEnvelope = (message: Value): boolean => envelope.every((f) => fieldsOf(message)?.has(f));
+  const keepsAll = (state: State): boolean => {
+    const steps = orError(() => openRelation(spec).stepper()(state, [], 200));
+    if (steps instanceof EvaluationError) return true;
+    return steps.every((step) => listOf(state).every((m) => listOf(step.state).includes(m)));
+  };
+  return states.flatMap(listOf).every(hasEnvelope) && states.slice(0, 20).every(keepsAll);
+}
+
+/** The value of `network` as source text. `messages` has examples of the code's types, if any. */
+export function networkText(
+  variables: readonly ProposedVariable[],
+  messages: ReadonlyMap<string, readonly Envelope[]>,
+): string {
+  const [only, other] = variables;
+  if (only !== undefined && other === undefined && !only.examples.some(isTuple))
+    return `'${only.name}'`;
+  const fields = variables.map((variable) => {
+    const { name, examples } = variable;
+    const key = /^[a-z_]\w*$/i.test(name) ? name : `'${name}'`;
+    const type = nearestType(name, [...messages.keys()]) ?? name;
+    if (!examples.some(isTuple)) return `${key}: '${type}'`;
+    const [example] = messages.get(type) ?? [...messages.values()][0] ?? [];
+    const payload = Object.keys(example ?? {}).filter((field) => !envelope.includes(field));
+    const tuple = `[${(payload.length > 0 ? payload : ['type']).map((f) => `m.${f}`).join(', ')}]`;
+    return `${key}: (m) => ${other === undefined ? tuple : `(m.type === '${type}' ? ${tuple} : undefined)`}`;
+  });
+  return `{ ${fields.join(', ')} }`;
+}
+
+const envelope = ['type', 'source', 'dest'];
+
+function isTuple(value: Value): boolean {
+  return typeof value === 'object' && value.tag === Tag.tuple && fieldsOf(value) === undefined;
+}
+
+/** The longest type that the variable's name contains, as `M_lock_resp` contains `lock_resp`. */
+function nearestType(variable: string, types: readonly string[]): string | undefined {
+  const letters = (word: string): string => word.toLowerCase().replace(/[^a-z0-9]/g, '');
+  return types
+    .filter((type) => letters(variable).includes(letters(type)))
+    .sort((a, b) => b.length - a.length)[0];
+}
+
+/** The `options` of a scope whose links behave like these queues. Undefined without a queue. */
+export function linkText(
+  variables: readonly Pick<ProposedVariable, 'shape' | 'indexes'>[],
+  isLossy: boolean,
+): string | undefined {
+  const queues = variables.filter(({ shape }) => shape.container === 'queue');
+  if (queues.length === 0) return undefined;
+  const inbox = queues.some(({ indexes }) => indexes < 2) ? ', sharedInbox: true' : '';
+  return `options: { link: () => ({ order: 'fifo', lossy: ${isLossy}, duplicating: false${inbox} }) }`;
+}

@@ -1,0 +1,223 @@
+/**
+ * Finds the cause of a step that no actions explain. The model is examined first, because its bounds,
+ * its links and its translation of messages can each refuse correct code.
+ */
+import { assumptionOf } from '../../../simulation/link.ts';
+import { EvaluationError, orError } from '../../../tla/diagnostic.ts';
+import type { ModelBound } from '../../../tla/open-relation.ts';
+import type { Falsehood, State } from '../../../tla/spec.ts';
+import type { Reached } from '../action-search.ts';
+import { actionKey, showAction } from '../dictionary.ts';
+import type { Forbidden } from '../explained.ts';
+import { type Finding, inShort } from '../finding.ts';
+import type { Correspondence } from './correspondence.ts';
+import { messageProblems } from './message-problems.ts';
+import { containerText, entryText, type NearestPath, nearestPath } from './nearest-path.ts';
+import { linkText } from './proposal.ts';
+import type { StepGoal } from './step-goal.ts';
+import { type SearchOptions, type Step, StepSearch, stepsTo } from './step-search.ts';
+
+type Starts = readonly (readonly State[])[];
+type StepFinding = Extract<Finding, { kind: 'step' }>;
+
+/** The groups of candidate states from which a search with other rules is tried. */
+const groupsMax = 8;
+
+function explanationWith(
+  correspondence: Correspondence,
+  starts: Starts,
+  goal: StepGoal,
+  options: Omit<SearchOptions, 'patience'>,
+): Reached<Step> | undefined {
+  for (const group of starts.slice(0, groupsMax)) {
+    const greedy = { ...options, patience: 16, isGreedy: true };
+    const outcome = orError(() => new StepSearch(correspondence, group, goal, greedy).run());
+    if (!(outcome instanceof EvaluationError) && outcome.explanations.length > 0)
+      return outcome.explanations[0];
+  }
+  return undefined;
+}
+
+export interface Outgrown {
+  readonly text: string;
+  /** A guard may also be a rule of the protocol, so only the model can say that it is a bound. */
+  readonly isStated: boolean;
+  readonly constant?: string | undefined;
+}
+
+/** The bound of Next without which the step would be allowed, if any. */
+export function outgrownBound(
+  correspondence: Correspondence,
+  starts: Starts,
+  goal: StepGoal,
+): Outgrown | undefined {
+  const { relation, byName } = correspondence;
+  const highest = goal.integers().at(-1) ?? 0;
+  const wordsOf = ({ text }: ModelBound): readonly string[] => text.split(/\W+/);
+  const isStated = (bound: ModelBound): boolean =>
+    bound.range !== undefined || wordsOf(bound).some((word) => byName.bounds?.includes(word));
+  const bounds = relation
+    .bounds()
+    .filter(({ range }) => range === undefined || highest > (range.at(-1) as number))
+    .filter((bound) => isStated(bound) || byName.bounds === undefined)
+    .sort((a, b) => Number(isStated(b)) - Number(isStated(a)));
+  const guards = bounds.filter(({ range }) => range === undefined);
+  const lifted = [...bounds.map((bound) => [bound]), ...(guards.length > 1 ? [guards] : [])].find(
+    (each) => explanationWith(correspondence, starts, goal, { lifted: each }) !== undefined,
+  );
+  if (lifted === undefined) return undefined;
+  const open = lifted.find((bound) => !isStated(bound));
+  const constant = open && wordsOf(open).findLast((word) => /max|limit|bound/i.test(word));
+  return { text: (open ?? lifted[0])?.text ?? '', isStated: open === undefined, constant };
+}
+
+export function refusedStep(
+  correspondence: Correspondence,
+  starts: Starts,
+  searches: readonly StepSearch[],
+): StepFinding {
+  const path = nearestPath(correspondence, searches);
+  const { search, steps, start, from, state } = path;
+  const actions = steps.map(({ action: name, args }) => ({
+    name,
+    args,
+    key: actionKey({ name, args }),
+  }));
+  const forbidden: Forbidden = {
+    ...{ kind: 'forbidden', actions, failing: Math.max(0, actions.length - 1), isInferred: true },
+    ...{ from, before: start, after: correspondence.withObserved(search.goal.observation, state) },
+  };
+  const falsehood = falseGuard(correspondence, path);
+  const mistake = modelMistake(correspondence, path);
+  const { subject, summary, lines } = describe(path, forbidden, falsehood);
+  const advice = mistake === undefined ? failureAdvice(correspondence, starts, search.goal) : [];
+  const name = actions.at(-1)?.name ?? 'Next';
+  return {
+    kind: 'step',
+    name,
+    class: mistake === undefined ? `step|${name}|${subject}` : 'step|model',
+    forbidden,
+    falsehood: mistake === undefined ? falsehood : undefined,
+    nearest: mistake ?? { summary, lines: [...advice, ...lines] },
+  };
+}
+
+function describe(
+  { search, disagreements, isDisabled }: NearestPath,
+  { actions }: Forbidden,
+  falsehood: Falsehood | undefined,
+): { readonly subject: string; readonly summary: string; readonly lines: readonly string[] } {
+  const what = search.goal.step === undefined ? 'what the nodes send at their start' : 'this step';
+  const refused = `the specification does not allow ${what}`;
+  const { reaction, change } = search;
+  const isLeft = search.visited.some(
+    ({ state, distance }) => distance === 1 && !change.isExact(state),
+  );
+  if (reaction !== undefined && isLeft) {
+    const action = inShort({ name: reaction.action, args: reaction.args });
+    const summary = `${refused}: the code consumes the message without the effect of ${action}`;
+    const lines = change
+      .touched()
+      .map((entry) => `the specification reacts to ${entryText(entry)}`);
+    return { subject: 'ignored', summary, lines };
+  }
+  const guard = falsehood?.text.replace(/\s+/g, ' ');
+  const disabled = isDisabled ? (guard ? `${guard} is false` : 'it is not enabled') : undefined;
+  const why = disabled ?? disagreements[0]?.brief ?? 'the order of its actions differs';
+  const last = actions.at(-1);
+  const as = last === undefined ? 'as any action' : `as ${inShort(last)} or as any other action`;
+  const sequence = actions.length > 1 ? [`Nearest: ${actions.map(inShort).join(', then ')}`] : [];
+  return {
+    subject: disabled ?? disagreements[0]?.subject ?? '',
+    summary: `${refused} ${as}: ${why}`,
+    lines: [...disagreements.flatMap(({ lines }) => lines), ...sequence],
+  };
+}
+
+function falseGuard({ spec }: Correspondence, path: NearestPath): Falsehood | undefined {
+  const last = path.steps.at(-1);
+  if (!path.isDisabled || last === undefined) return undefined;
+  if (spec.actions.get(last.action)?.parameters.length !== last.args.length) return undefined;
+  const found = orError(() => spec.explainStep(last.action, last.args, path.from, path.state));
+  // A conjunct with a prime comes from another choice within the action, and is no guard.
+  return found instanceof EvaluationError || found?.text.includes("'") ? undefined : found;
+}
+
+function failureAdvice(
+  correspondence: Correspondence,
+  starts: Starts,
+  goal: StepGoal,
+): readonly string[] {
+  const { failures, byName } = correspondence;
+  if (goal.failures === 'any') {
+    const hasCrashed = goal.step?.after.nodes.get(goal.step.node)?.up === false;
+    return hasCrashed && failures.length === 0
+      ? [
+          'The specification has no failure action, so a crash must lose no variable. If it does not model crashes, leave them out of `faults`.',
+        ]
+      : [];
+  }
+  if (failures.length === 0) return [];
+  const reached = explanationWith(correspondence, starts, goal, { allowsFailures: true });
+  const steps = reached === undefined ? [] : stepsTo(reached);
+  const step = steps.find(({ action }) => failures.includes(action)) ?? steps[0];
+  if (step === undefined) return [];
+  const others = failures.filter((name) => name !== step.action).map((name) => `'${name}'`);
+  return [
+    `Only the failure action ${showAction({ name: step.action, args: step.args })} explains this step, but the step has no fault.`,
+    ...(byName.failures === undefined
+      ? [`If that action is no failure, add \`failures: [${others.join(', ')}]\` to \`mapByName\`.`]
+      : []),
+  ];
+}
+
+/** A mistake of the model that explains the refusal. */
+function modelMistake(correspondence: Correspondence, path: NearestPath): StepFinding['nearest'] {
+  const { search, state } = path;
+  const entries = search.change.unexpected(state);
+  const [problem] = search.goal.traffic.sent
+    .filter((message) => search.change.unsent(state).includes(message))
+    .flatMap((message) => messageProblems(correspondence, message, entries));
+  if (problem === undefined) return linkMistake(correspondence, path);
+  const lines = problem.hides
+    ? [`If it is not to be compared, add '${problem.hides}' to \`hidden\`.`]
+    : [];
+  const mistake = 'the model does not say how this message corresponds to the specification';
+  return { summary: problem.text, lines, mistake };
+}
+
+/** The simulated network has done something that the specification's network cannot do. */
+function linkMistake({ network }: Correspondence, path: NearestPath): StepFinding['nearest'] {
+  const { goal, change } = path.search;
+  const [message] = goal.traffic.taken;
+  if (goal.step?.event.type !== 'deliver' || message === undefined) return undefined;
+  const { before } = goal.step;
+  const mistake = "the model's network does more than the specification's";
+  const [entry] = change.touched();
+  if (entry === undefined) {
+    const summary = `${message.type} is delivered, but the specification's network no longer has it`;
+    const lines = [
+      "It has taken another copy, or a failure action has discarded it. Either the code must ignore such a message, or `faults` must leave out 'duplication' or the crashes.",
+    ];
+    return { summary, lines };
+  }
+  if (entry.variable.shape.container !== 'queue') return undefined;
+  const queue = network
+    .entriesIn(path.start)
+    .filter(({ container }) => container === entry.container);
+  const [head] = queue;
+  if (head === undefined || head === entry) return undefined;
+  const summary = `${message.type} is delivered, but it is not at the head of ${containerText(entry)}`;
+  const overtaken = before.network.inFlight.some((other) => network.matches(other, head));
+  const link = linkText(
+    [{ ...entry.variable, indexes: entry.channel.length }],
+    assumptionOf(before, message).lossy,
+  );
+  const lines = overtaken
+    ? ['It has overtaken an earlier message. For ordered links, add to `replay`:', `  ${link},`]
+    : [
+        `The specification still has ${entryText(head)}, which the code has lost or consumed.`,
+        "If the specification cannot lose messages, leave 'loss' and the crashes out of `faults`.",
+      ];
+  return overtaken ? { summary, lines, mistake } : { summary, lines };
+}

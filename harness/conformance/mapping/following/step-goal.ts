@@ -1,0 +1,111 @@
+/** What one step of the code requires of the actions that explain it. */
+import type { Effect, Envelope, NodeId } from '../../../../impl/protocol.ts';
+import type { Applied } from '../../../simulation/apply.ts';
+import { actsOn } from '../../../simulation/event.ts';
+import { sameData } from '../../../simulation/same.ts';
+import type { World } from '../../../simulation/world.ts';
+import { isOrdinary } from '../inferred-steps.ts';
+import { withRecoveredStates } from '../named-variables.ts';
+import type { Correspondence, Observation } from './correspondence.ts';
+import type { Traffic } from './network-change.ts';
+
+export interface StepGoal {
+  /** Undefined for the start of the nodes, which may send messages that Init lacks. */
+  readonly step?: Applied;
+  /** The nodes whose variables the actions may change. */
+  readonly nodes: readonly NodeId[];
+  readonly observation: Observation;
+  readonly traffic: Traffic;
+  /**
+   * What a failure action may explain. In a step with a fault it may explain anything. While a node
+   * is down, it may change hidden variables, because the code's crash need not have shown.
+   */
+  readonly failures: 'any' | 'hidden' | 'none';
+  /** Whether the step is a delivery that the node has handled without crashing. */
+  readonly isDelivery: boolean;
+  /** The values that an argument from Nat or Int may have. */
+  readonly integers: () => readonly number[];
+}
+
+export function goalOfStart(correspondence: Correspondence, world: World): StepGoal {
+  const sent = world.network.inFlight.filter((each) => correspondence.network.isCompared(each));
+  return {
+    nodes: sent.map(({ source }) => source),
+    observation: correspondence.observe(world),
+    traffic: { sent, optional: [], taken: [], inFlight: sent },
+    failures: 'none',
+    isDelivery: false,
+    integers: integersIn([sent, [...world.nodes.values()].map(({ state }) => state)]),
+  };
+}
+
+export function goalOf(correspondence: Correspondence, step: Applied): StepGoal {
+  const { event, node, before, after, effects, skipped } = step;
+  const isFault = !actsOn(event, 'step') || !isOrdinary(step);
+  const isAnyDown = [...before.nodes.values()].some(({ up }) => !up);
+  const messages = [...sentIn(effects), ...sentIn(skipped)];
+  const states = [before, after].map(({ nodes }) => nodes.get(node)?.state);
+  return {
+    step,
+    nodes: [node],
+    observation: correspondence.observe(after),
+    traffic: trafficOf(correspondence, step),
+    failures: isFault ? 'any' : isAnyDown ? 'hidden' : 'none',
+    isDelivery: event.type === 'deliver' && !isFault,
+    integers: integersIn([event, messages, states]),
+  };
+}
+
+/** Whether the node may have kept a delivered message for later. */
+export function mayHaveKept({ step }: StepGoal): boolean {
+  if (step === undefined || step.event.type !== 'deliver') return false;
+  const { before, after, node } = step;
+  return !sameData(before.nodes.get(node)?.state, after.nodes.get(node)?.state);
+}
+
+function trafficOf({ network }: Correspondence, step: Applied): Traffic {
+  const { event, node, before, after, effects, skipped, lost } = step;
+  const compared = (messages: readonly Envelope[]): readonly Envelope[] =>
+    messages.filter((message) => network.isCompared(message));
+  const sent = sentIn(effects);
+  const hasCrashed = before.nodes.get(node)?.up === true && !isOrdinary(step);
+  // A node that is down has the state with which it will restart, and one action may send too.
+  const recovered = hasCrashed
+    ? withRecoveredStates(after, { includesRestartMessages: true }).nodes.get(node)?.unsent
+    : undefined;
+  const isTaken = event.type === 'deliver' || event.type === 'drop';
+  return {
+    sent: compared(sent.filter((message) => !lost.includes(message))),
+    optional: compared([
+      ...sent.filter((message) => lost.includes(message)),
+      ...sentIn(skipped),
+      ...(recovered ?? []),
+    ]),
+    taken: compared([
+      ...(isTaken ? [event.message] : []),
+      ...lost.filter((message) => !sent.includes(message)),
+    ]),
+    copied: event.type === 'duplicate' ? compared([event.message])[0] : undefined,
+    inFlight: compared(after.network.inFlight),
+  };
+}
+
+function sentIn(effects: readonly Effect[]): readonly Envelope[] {
+  return effects.flatMap((effect) => (effect.kind === 'send' ? [effect.message] : []));
+}
+
+function integersIn(data: unknown): () => readonly number[] {
+  let integers: readonly number[] | undefined;
+  return () => {
+    const found = new Set<number>();
+    const visit = (part: unknown): void => {
+      if (Number.isInteger(part) && Math.abs(part as number) < 2 ** 31) found.add(part as number);
+      if (typeof part !== 'object' || part === null || ArrayBuffer.isView(part)) return;
+      const isCollection = part instanceof Map || part instanceof Set;
+      for (const inner of isCollection ? part : Object.values(part)) visit(inner);
+    };
+    if (integers === undefined) visit(data);
+    integers ??= [...found].sort((a, b) => a - b);
+    return integers;
+  };
+}

@@ -1,0 +1,210 @@
+/**
+ * Searches for the actions that explain one step of the code, from states of the specification that
+ * have the same network. A path explains the step if it ends with the code's values in all compared
+ * variables, changes no variable of another node, and fits the step's messages.
+ */
+import type { ModelBound, Stepper } from '../../../tla/open-relation.ts';
+import type { State, Successor } from '../../../tla/spec.ts';
+import { argumentAt, type FunctionValue, imagesOf, type Value } from '../../../tla/values/value.ts';
+import { ActionSearch, pathTo, type Reached } from '../action-search.ts';
+import { addOvershoot, distanceBetween, haveSameDomain, type Overshoot } from '../distance.ts';
+import type { Correspondence } from './correspondence.ts';
+import { NetworkChange } from './network-change.ts';
+import { mayHaveKept, type StepGoal } from './step-goal.ts';
+
+export interface Step extends Successor {
+  /** A failure action on the path has discarded messages that are still in flight in the code. */
+  readonly hasPurged?: boolean;
+}
+
+export interface SearchOptions {
+  /** Once the step is explained, the search goes on for other explanations up to this many states. */
+  readonly patience: number;
+  /** Whether the first exact explanation is enough. */
+  readonly isGreedy?: boolean;
+  /** Whether a delivered message may stay in the network although an action could take it. */
+  readonly mayLeave?: boolean;
+  /** For a report: lets failure actions explain the step, or lifts some bounds of Next. */
+  readonly allowsFailures?: boolean;
+  readonly lifted?: readonly ModelBound[];
+}
+
+export interface Outcome {
+  readonly explanations: readonly Reached<Step>[];
+  /** Whether there may be further explanations. */
+  readonly isCut: boolean;
+}
+
+/** The most states whose successors are listed for one step. */
+const expansionsMax = 2_000;
+
+export class StepSearch {
+  readonly change: NetworkChange;
+  readonly goal: StepGoal;
+  /** Every state that the search has examined. */
+  readonly visited: Reached<Step>[] = [];
+  /** An action that takes the delivered message, and does more than discard it. */
+  reaction: Successor | undefined;
+  readonly #correspondence: Correspondence;
+  readonly #starts: readonly State[];
+  readonly #options: SearchOptions;
+  readonly #nodes: readonly Value[];
+
+  constructor(
+    correspondence: Correspondence,
+    starts: readonly State[],
+    goal: StepGoal,
+    options: SearchOptions,
+  ) {
+    this.#correspondence = correspondence;
+    this.#starts = starts;
+    this.goal = goal;
+    this.#options = options;
+    this.change = new NetworkChange(correspondence.network, starts[0] as State, goal.traffic);
+    this.#nodes = goal.nodes.map((node) => correspondence.conventions.valueOf(node));
+  }
+
+  run(): Outcome {
+    const { patience, isGreedy, mayLeave } = this.#options;
+    const open = new ActionSearch<Step>(this.#problem(), this.#starts, expansionsMax);
+    const exact: Reached<Step>[] = [];
+    const leaving: Reached<Step>[] = [];
+    let isCut = false;
+    for (let reached = open.next(); reached !== undefined; reached = open.next()) {
+      this.visited.push(reached);
+      const isGoal = this.#isGoal(reached);
+      const isExact = isGoal && this.change.isExact(reached.state);
+      if (isGoal) (isExact ? exact : leaving).push(reached);
+      if (isExact && isGreedy) break;
+      // Whatever else could happen unseen is left to the search for a later step.
+      if (isExact) continue;
+      if (exact.length + leaving.length > 0 && open.expansions >= patience) isCut = true;
+      else open.expand(reached);
+    }
+    const hasOtherCopy = this.change.hasOtherCopy();
+    const mustTake = this.goal.isDelivery && this.reaction !== undefined && !hasOtherCopy;
+    const keepsLeaving =
+      exact.length === 0 ? mayLeave || !mustTake : hasOtherCopy || mayHaveKept(this.goal);
+    return {
+      explanations: [...exact, ...(keepsLeaving ? leaving : [])],
+      isCut: isCut || open.isCut,
+    };
+  }
+
+  /** Whether the action changes only variables of the step's node, and those of no node. */
+  isOwn(from: State, to: State): boolean {
+    return this.#correspondence.origins.every(({ kind, nodes }, index) => {
+      const [before, after] = [from[index] as Value, to[index] as Value];
+      if (before === after || nodes.length === 0) return true;
+      if (kind === 'field' || kind === 'record') return this.goal.nodes.includes(nodes[0] ?? '');
+      if (!haveSameDomain(after, before)) return false;
+      const olds = imagesOf(before as FunctionValue);
+      return imagesOf(after).every(
+        (image, at) => image === olds[at] || this.#nodes.includes(argumentAt(after, at)),
+      );
+    });
+  }
+
+  changesCompared(from: State, to: State): boolean {
+    return this.goal.observation.some((code, at) => code !== undefined && from[at] !== to[at]);
+  }
+
+  /** Whether the action does nothing visible but remove messages. */
+  onlyDiscards(from: State, to: State): boolean {
+    const { network } = this.#correspondence;
+    if (this.changesCompared(from, to) || !network.isChanged(from, to)) return false;
+    const before = network.entriesIn(from);
+    const after = network.entriesIn(to);
+    return after.length < before.length && after.every((entry) => before.includes(entry));
+  }
+
+  #problem(): ConstructorParameters<typeof ActionSearch<Step>>[0] {
+    const correspondence = this.#correspondence;
+    const { observation } = this.goal;
+    const start = this.#starts[0] as State;
+    return {
+      successors: (from) => this.#successors(from),
+      keyOf: (state, by) => `${correspondence.keyOf(state)}${by?.hasPurged ? '!' : ''}`,
+      distance: (state) =>
+        this.#distance(state) +
+        this.change.unsent(state).length +
+        Number(!this.change.isExact(state)),
+      overshoot(state) {
+        const found: Overshoot = new Map();
+        for (const [at, to] of correspondence.withObserved(observation, state).entries())
+          addOvershoot(found, String(at), [start[at] as Value, state[at] as Value, to]);
+        return found;
+      },
+    };
+  }
+
+  #distance(state: State): number {
+    return this.#correspondence
+      .withObserved(this.goal.observation, state)
+      .reduce<number>((sum, to, at) => sum + distanceBetween(state[at] as Value, to), 0);
+  }
+
+  #isGoal({ state, by, distance }: Reached<Step>): boolean {
+    if (distance > Number(!this.change.isExact(state))) return false;
+    return by?.hasPurged === true || this.change.misordered(state) === undefined;
+  }
+
+  #successors({ state: from, by }: Reached<Step>): readonly Step[] {
+    const { network } = this.#correspondence;
+    const { change } = this;
+    const found: Step[] = [];
+    for (const [stepper, isFailure] of this.#steppers()) {
+      for (const step of stepper(from, this.#integers())) {
+        const { state } = step;
+        if (!this.isOwn(from, state) || (isFailure && !this.#mayFail(from, state))) continue;
+        const purges = network.isChanged(from, state) && this.#purges(from, state);
+        this.#noteReaction(from, step, purges);
+        if (purges && !isFailure) continue;
+        if (network.isChanged(from, state) && change.unexpected(state).length > 0) continue;
+        found.push(purges || by?.hasPurged ? { ...step, hasPurged: true } : step);
+      }
+    }
+    return found;
+  }
+
+  #purges(from: State, to: State): boolean {
+    const removed = this.change.removedEarly(to).length;
+    return removed > 0 && removed > this.change.removedEarly(from).length;
+  }
+
+  #noteReaction(from: State, step: Successor, purges: boolean): void {
+    if (purges || !this.goal.isDelivery || this.reaction !== undefined) return;
+    if (!this.#correspondence.network.isChanged(from, step.state)) return;
+    if (this.change.takesOnlyOwn(from, step.state) && !this.onlyDiscards(from, step.state))
+      this.reaction = step;
+  }
+
+  #mayFail(from: State, to: State): boolean {
+    const { step, failures } = this.goal;
+    const isOfMessage =
+      step !== undefined && 'message' in step.event && step.event.type !== 'deliver';
+    const isPurge = this.#correspondence.network.isChanged(from, to) && this.#purges(from, to);
+    if (failures === 'any' || this.#options.allowsFailures) return !(isOfMessage && isPurge);
+    return !this.changesCompared(from, to) && !isPurge;
+  }
+
+  #integers(): readonly number[] {
+    const isNeeded = this.#correspondence.relation.isInfinite || this.#options.lifted !== undefined;
+    return isNeeded ? this.goal.integers() : [];
+  }
+
+  #steppers(): readonly (readonly [Stepper, isFailure: boolean])[] {
+    const { relation, failures } = this.#correspondence;
+    const { lifted, allowsFailures } = this.#options;
+    const variant = lifted === undefined ? {} : { lifted };
+    const ordinary = [relation.stepper({ ...variant, without: failures }), false] as const;
+    if (failures.length === 0 || (this.goal.failures === 'none' && !allowsFailures))
+      return [ordinary];
+    return [[relation.stepper({ ...variant, only: failures }), true], ordinary];
+  }
+}
+
+/** The actions of the path to this state. */
+export function stepsTo(end: Reached<Step>): readonly Step[] {
+  return pathTo(end).flatMap(({ by }) => by ?? []);
+}

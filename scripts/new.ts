@@ -15,6 +15,7 @@ import { command, print, printJson } from './command/output.ts';
 import { writeOwned } from './command/owned-path.ts';
 import { codeText } from './new/code-text.ts';
 import { filesToCopy } from './new/copy-protocol.ts';
+import { filesFromSpecification } from './new/from-specification.ts';
 import { filesOfLab, labCommands, labFolder, labNames } from './new/lab-files.ts';
 import type { LabStage } from './new/lab-stage.ts';
 import { modelText, shortModelText } from './new/model-text.ts';
@@ -70,6 +71,25 @@ export function create(
           ),
     );
   }
+  return exitCodes.ok;
+}
+
+/** `new --from`. Returns the exit code. */
+export async function createFrom(
+  name: string,
+  { from, json, copy, spec, full }: NewOptions & { readonly from: string },
+): Promise<number> {
+  if (copy || full || spec === false)
+    throw new CommandError(
+      exitCodes.usage,
+      '--from cannot be combined with --copy, --full or --no-spec',
+    );
+  moduleOf(name);
+  const files = await filesFromSpecification(name, from);
+  write(process.cwd(), files);
+  const paths = Object.keys(files);
+  if (json === true) printJson({ verdict: 'ok', exitCode: exitCodes.ok, files: paths });
+  else for (const line of [...paths, command('npx', 'lockstep', 'replay', name)]) print(line);
   return exitCodes.ok;
 }
 

@@ -120,6 +120,9 @@ export class RelationRewriter {
   }
 
   #guard(expr: Expr): Expr {
+    const conjuncts = operandsOf(expr, 'and');
+    if (conjuncts !== undefined)
+      return { kind: 'and', items: conjuncts.map((item) => this.#guard(item)), span: expr.span };
     if (expr.kind !== 'call' || !comparisons.includes(expr.definition.name)) return expr;
     if (!namesMaximum(expr) || !this.#isLifted('guard', expr)) return expr;
     return { kind: 'value', value: true, span: expr.span };

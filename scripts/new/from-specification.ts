@@ -1,0 +1,113 @@
+/** `new --from`: a folder with a copy of a specification, a proposed model, and empty programs. */
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, dirname, resolve } from 'node:path';
+import { type ModelOutline, outlineModel, type Role } from '../../harness/conformance/api.ts';
+import { loadFor } from '../../harness/project-paths.ts';
+import type { LoadedSpec } from '../../harness/tla/api.ts';
+import { CommandError } from '../command/command-error.ts';
+import { exitCodes } from '../command/exit-codes.ts';
+
+/** `path` is the module or its configuration. Throws CommandError and DiagnosticError. */
+export async function filesFromSpecification(
+  name: string,
+  path: string,
+): Promise<Readonly<Record<string, string>>> {
+  const configPath = resolve(path).replace(/\.tla$/, '.cfg');
+  if (!configPath.endsWith('.cfg') || !existsSync(path))
+    throw new CommandError(exitCodes.usage, `${path} is no .tla or .cfg file`);
+  if (!existsSync(configPath)) {
+    const hint = 'Write it, with the constants and SPECIFICATION, or INIT and NEXT.';
+    throw new CommandError(exitCodes.usage, `${basename(configPath)} is missing`, hint);
+  }
+  const specs = dirname(configPath);
+  const config = basename(configPath);
+  const spec = (await loadFor({ specs, sources: [], root: specs }, config)) as LoadedSpec;
+  const outline = outlineModel(spec);
+  if (outline === undefined) {
+    const hint = 'Give each infinite set in Init a finite value in the configuration.';
+    throw new CommandError(
+      exitCodes.usage,
+      `the initial states of ${config} cannot be listed`,
+      hint,
+    );
+  }
+  const modules = [...spec.specification.texts.keys()]
+    .map((file) => resolve(specs, basename(file)))
+    .filter((file) => existsSync(file));
+  const copies = [...modules, configPath].map((file) => [
+    `${name}/${basename(file)}`,
+    readFileSync(file, 'utf8'),
+  ]);
+  return {
+    ...Object.fromEntries(copies),
+    [`${name}/${name}.ts`]: programsText(name, outline.roles),
+    [`${name}/model.ts`]: modelText(name, config, outline),
+  };
+}
+
+function programsText(name: string, roles: readonly Role[]): string {
+  const nodes = [...new Set(roles.flatMap((role) => role.nodes))];
+  const programs = new Map<string, string[]>();
+  for (const node of nodes) {
+    const fields = roles
+      .filter((role) => role.nodes.includes(node))
+      .flatMap((role) =>
+        [...role.fields].map(([field, value]) => `      ${JSON.stringify(field)}: ${value},\n`),
+      )
+      .join('')
+      .replace(/^( +)"([a-z_]\w*)":/gim, '$1$2:');
+    programs.set(fields, [...(programs.get(fields) ?? []), node]);
+  }
+  const texts = [...programs].map(
+    (
+      [fields, own],
+      index,
+    ) => `/** The program of ${own.join(', ')}. Its fields are those of Init. */
+const role${index + 1}: Program<object> = {
+  start: (self) => ({
+    state: {
+      self,
+${fields}    },
+    effects: [],
+  }),
+  receive: () => undefined,
+};
+`,
+  );
+  const table = [...programs.values()].flatMap((own, index) =>
+    own.map((node) => `  [${JSON.stringify(node)}, role${index + 1}],\n`),
+  );
+  return `import type { Program, Protocol } from 'lockstep';
+
+${texts.join('\n')}
+const programs = new Map([
+${table.join('')}]);
+
+export const protocol: Protocol = {
+  name: '${name}',
+  nodes: [...programs.keys()],
+  clients: [],
+  program: (node) => programs.get(node) as Program<object>,
+};
+`;
+}
+
+function modelText(name: string, config: string, { hidden, network, link }: ModelOutline): string {
+  return `import { defineModel, mapByName } from 'lockstep/model';
+import { protocol } from './${name}.ts';
+
+export const model = defineModel({
+  name: '${name}',
+  replay: {
+    config: ${JSON.stringify(config)},
+    protocol,
+    workload: () => [],
+    faults: [${link === undefined ? "'reordering'" : ''}],${link === undefined ? '' : `\n    ${link},`}
+  },
+  // This is a proposal. Hide only what the code does not have, because nothing hidden is compared.
+  mapping: mapByName({${network === undefined ? '' : `\n    network: ${network},`}
+    hidden: [${hidden.map((variable) => `'${variable}'`).join(', ')}],
+  }),
+});
+`;
+}

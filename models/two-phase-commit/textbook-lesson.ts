@@ -70,8 +70,8 @@ export const lessonScenarios: readonly Scenario[] = [
     .play(
       allPrepare,
       arrive('Yes', 'Yes', 'Yes', 'Commit rm2'),
-      ask('rm2', 'read'),
       ask('rm1', 'refuse'),
+      ask('rm2', 'read'),
     )
     .expect(phases, 'prepared committed prepared'),
   scenario('the coordinator is down, and all participants are in doubt')

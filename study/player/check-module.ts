@@ -1,6 +1,7 @@
 /** The model checker's verdict on a lab's invariant or module, in the words of the lab. */
 import { narrowConfig, randomConfig, randomRunCount } from '../../scripts/new/lab-stage.ts';
 import { modelCheck, type Outcome } from './check-edits.ts';
+import { foreignRead } from './foreign-reads.ts';
 import type { Player } from './player.ts';
 import { plural } from './words.ts';
 
@@ -20,15 +21,24 @@ function search(...given: Parameters<typeof modelCheck>): Outcome {
   };
 }
 
+interface Options {
+  readonly seed: number;
+  readonly onProgress: (words: string) => void;
+}
+
+export function checkModule(lab: Player, config: string, options: Options): Outcome {
+  const outcome = searchWithinLimits(lab, config, options);
+  const remark = outcome.verdict === 'ok' && foreignRead(lab.spec(config), options.seed);
+  return remark
+    ? { ...outcome, detail: [outcome.detail ?? [], remark].flat().join('\n') }
+    : outcome;
+}
+
 /**
  * A correct design may have too many states. If the lab provides for that, such a module gets a
  * narrower search, and every module gets random runs.
  */
-export function checkModule(
-  lab: Player,
-  config: string,
-  options: { readonly seed: number; readonly onProgress: (words: string) => void },
-): Outcome {
+function searchWithinLimits(lab: Player, config: string, options: Options): Outcome {
   const whole = search(lab, config, options);
   if (!lab.data.configs.some(({ name }) => name === narrowConfig)) return whole;
   const searched = whole.isUnfinished ? search(lab, narrowConfig, options) : whole;

@@ -69,7 +69,13 @@ function testLesson(site: Site, page: () => Page): void {
     expect(await textOf(page(), 'main > :not([hidden])')).toMatch(
       /MCTwoPhaseCommit.cfgholds in all [\d,]+ states/,
     );
-    expect(await textsOf(page(), '.tabs a')).toEqual(['Lesson', 'Lab', 'Explore', 'Code']);
+    expect(await textsOf(page(), '.tabs a')).toEqual([
+      'Lesson',
+      'Textbook',
+      'Lab',
+      'Explore',
+      'Code',
+    ]);
     await follow(page(), '#view=lesson');
   });
 

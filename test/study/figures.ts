@@ -50,12 +50,12 @@ export function testFigures(site: Site): void {
     await startFigures(page);
     expect(await textsOf(page, `${figure} .conflict`)).toEqual([]);
     await press(page, figure, 'End');
-    expect(await textsOf(page, `${figure} .conflict strong`)).toEqual(['committed', 'aborted']);
+    expect(await textsOf(page, `${figure} .conflict strong`)).toEqual(['aborted', 'committed']);
   });
 
   test('shows the changed line beside the false guard at a refused step', async () => {
     const figure = 'figure[data-bug*="after it has voted"]';
-    await press(page, figure, 'End');
+    for (const key of ['End', 'ArrowLeft']) await press(page, figure, key);
     expect(await textOf(page, `${figure} [open] .false`)).toContain('"working"');
     expect(await textOf(page, `${figure} [open] .removed`)).toContain("'working'");
   });

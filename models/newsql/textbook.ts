@@ -126,7 +126,7 @@ const mutants: readonly Mutant[] = [
   {
     name: 'a read does not wait for a prepared transaction',
     source: `${paper}, section 4.1.3: safe time`,
-    harm: 'The read sees half of a transaction.',
+    harm: 'The read misses all or half of a transaction with an earlier timestamp.',
     code: [patch(file, 'read', 'timestamp >= shard.lock.timestamp', 'timestamp < 0')],
     spec: brokenSpec('MCTextbookSpannerBrokenIgnoresPrepared.cfg', 'SerializableInv'),
     demonstration: 'a read waits for a prepared transaction',

@@ -157,7 +157,7 @@ interface Paragraph {
 }
 
 /** A line of prose in a comment: its indented mark, and its words. A tag or an item begins anew. */
-const commentLine = /^(\s*(?:\(\*|\\\*|\/\/|\*) )(?![@-]| )(.+?)(?: *\*\))?$/;
+const commentLine = /^(\s*(?:\(\*|\\\*|\/\/|\*) )(?![@-]| |\*\))(.+?)(?: *\*\))?$/;
 
 /**
  * A column may be narrower than its lines. So the lines of each paragraph of a comment become one

@@ -82,6 +82,13 @@ export function testPlayground(site: Site): void {
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(420);
   });
 
+  test('scrolls a long counterexample to its last step', async () => {
+    await write(page, draft.replace('x < 5', 'x < 99'));
+    expect(await check(page)).toBe('violation');
+    expect(await page.$eval('.message-chart .scroll', (list) => list.scrollTop)).toBeGreaterThan(0);
+    await write(page, draft);
+  });
+
   test('steps by hand, undoes, and repeats the run after an edit', async () => {
     await press('#walk');
     expect(await textsOf(page, '.choices small')).toEqual(['x = 0', 'x = 1']);

@@ -13,8 +13,8 @@ interface ChartOptions {
   readonly choice?: string;
 }
 
-/** Neighbouring names must fit side by side on a phone, where all lanes share about 21 letters. */
-const lettersMax = 21;
+/** Neighbouring names must fit side by side on a phone, where all lanes share about 19 letters. */
+const lettersMax = 19;
 
 export function messageChartView(chart: MessageChart, options: ChartOptions): Markup {
   const { lanes, phases, rows } = chart;
@@ -60,7 +60,7 @@ function rowView(chart: MessageChart, row: number, { choice }: ChartOptions): Ma
   const ending = loop === row ? 'this state lasts' : 'the marked steps repeat';
   return markup`<li${row >= loop && markup` class="repeats"`}${!choice && markup` data-stop="${row}"`} style="grid-row:${row + 1}"><span class="step-number">${skipped + row + 1}</span><span class="stripes">${stripes}</span><div>${heading}${
     lane !== undefined && markup`<span class="unseen"> at ${lanes[lane]}</span>`
-  }${received.map((receipt) => receiptView(receipt, lanes))}${
+  }${received.map((receipt) => markup`${received.length > 1 && markup`<br>`}${receiptView(receipt, lanes)}`)}${
     changes.length > 0 &&
     markup`<p>${changes.map((text) => markup`<span>${arrowed(text)}</span> `)}</p>`
   }${sendings}${row === rows.length - 1 && row >= loop && markup`<strong>↺ ${ending} for ever</strong>`}</div></li>`;

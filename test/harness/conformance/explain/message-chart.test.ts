@@ -129,3 +129,11 @@ test("puts the counting of votes on the coordinator's lane", async () => {
   const lines = linesOf(await bundled('two-phase-commit', config));
   expect(lines).toEqual(expect.arrayContaining(['tm CountVote delivered from 1', 'tm Restart']));
 });
+
+test('does not take a function to large numbers for a bag of so many messages', () => {
+  const chart = runOf(`VARIABLES balance, messageBytes
+Init == balance = [a |-> 2000000000] /\\ messageBytes = [a |-> 2000000000]
+Next == balance' = [a |-> 1] /\\ UNCHANGED messageBytes
+Done == balance.a = 1`);
+  expect(linesOf(chart)).toEqual(['- Next']);
+});

@@ -27,6 +27,9 @@ export interface PlacedMessage {
   readonly message: Value;
 }
 
+/** A function to larger numbers, such as balances or times, is not taken for a bag. */
+const copiesMax = 1000;
+
 /**
  * The shape of a variable, from its values in some states. Undefined if the values cannot hold
  * messages. An empty bag equals an empty queue, so include states in which something was sent.
@@ -36,7 +39,9 @@ export function networkShapeOf(values: readonly Value[]): NetworkShape | undefin
   if (values.every(isSet)) return { container: 'set', depth: 0 };
   if (!values.every(isFunction)) return undefined;
   const images = [...new Set(values.flatMap(imagesOf))];
-  const areCounts = images.every((image) => typeof image === 'number' && image >= 0);
+  const areCounts = images.every(
+    (image) => typeof image === 'number' && image >= 0 && image <= copiesMax,
+  );
   if (hasFixedDomain(values)) {
     if (areCounts) return { container: 'bag', depth: 0 };
     const inner = networkShapeOf(images);

@@ -5,7 +5,7 @@
 import type { Specification } from '../../../tla/specification.ts';
 import type { TraceState } from '../../../tla/trace/label.ts';
 import { argumentAt, imagesOf, isFunction, type Value } from '../../../tla/values/value.ts';
-import { type Network, plainText } from './network.ts';
+import { isComposite, type Network, plainText } from './network.ts';
 import type { Traffic } from './traffic.ts';
 
 /** A variable other than the network that a step changes. */
@@ -137,6 +137,5 @@ function byAction(spec: Specification, step: Step, nodes: ReadonlySet<string>): 
   const [parameter] = entity?.kind === 'definitionEntity' ? entity.definition.parameters : [];
   const [first] = args;
   if (changes.length > 0 || first === undefined || parameter === undefined) return unnamed;
-  const isMessage = step.taken.some(({ value }) => value === first);
-  return node ?? (isMessage ? unnamed : `${parameter.name}=${plainText(first)}`);
+  return node ?? (isComposite(first) ? unnamed : `${parameter.name}=${plainText(first)}`);
 }

@@ -21,6 +21,13 @@ export const statesShownMax = 300;
 
 /** More lanes would not fit beside the text. */
 const lanesMax = 10;
+/** A longer name is a whole record, which was mistaken for a node. */
+const nameLengthMax = 30;
+
+const areDrawable = (lanes: readonly string[]): boolean =>
+  lanes.length > 1 &&
+  lanes.length <= lanesMax &&
+  lanes.every(({ length }) => length <= nameLengthMax);
 
 /** The states of a run, and where they stand in a longer one. */
 export interface ShownRun extends Pick<MessageChart, 'skipped' | 'loop'> {
@@ -68,7 +75,7 @@ export function messageChartOf(spec: Specification, { steps, ...place }: ShownRu
     variables.flatMap((name, i) =>
       isShown(i) ? changeLines(name, states[row - 1]?.[i], states[row]?.[i] as Value) : [],
     );
-  if (network.shapes.size === 0 || lanes.length === 0 || lanes.length > lanesMax) {
+  if (network.shapes.size === 0 || !areDrawable(lanes)) {
     const rows = steps.map((_, row) => ({
       ...nothing,
       title: titleOf(row, []),

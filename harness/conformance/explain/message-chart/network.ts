@@ -82,7 +82,7 @@ function firstStates(
 }
 
 /** A single queue of plain names or numbers is more often a waiting line than a network. */
-function isComposite(value: Value): boolean {
+export function isComposite(value: Value): boolean {
   return typeof value === 'object' && (value.tag === Tag.record || value.tag === Tag.tuple);
 }
 

@@ -7,7 +7,15 @@ import { levelOf } from '../semantics/levels.ts';
 import { resolveOverride } from '../semantics/override.ts';
 import { isCheap } from './analysis.ts';
 import { test } from './assignment.ts';
-import { bind, block, type Context, type Continuation, meaningOf, type Path } from './context.ts';
+import {
+  bind,
+  block,
+  type Context,
+  type Continuation,
+  type Meaning,
+  meaningOf,
+  type Path,
+} from './context.ts';
 import { levelHere, named } from './level-here.ts';
 import { bindArguments, bindingsInside, nameOnce } from './parameters.ts';
 import { callRecursive, isTest } from './recursion.ts';
@@ -107,52 +115,67 @@ export function localAction(
     meaning.kind === 'operator' &&
     splits(meaning.body, context.initial)
   ) {
-    let inner: Context = { ...context, bindings: meaning.context.bindings };
-    for (const [i, parameter] of meaning.parameters.entries()) {
-      const argument = expr.args[i] as Argument;
-      if (!('span' in argument))
-        inner = bind(inner, parameter, { kind: 'operatorArgument', argument, context });
-      else if (argument.kind === 'local')
-        inner = bind(inner, parameter, meaningOf(context, argument.local));
-      else {
-        // A constant is computed once, if it is needed at all.
-        const isConstant = levelHere(argument, context) === 0;
-        const current = isConstant ? nameOnce(argument, context) : undefined;
-        inner = bind(inner, parameter, named(argument, context, current));
-      }
-    }
+    const inner = withArguments(meaning, expr.args, context);
     return context.builder.action(meaning.body, inner, path, back);
   }
   if (expr.kind === 'callLocal' && meaning.kind === 'operatorArgument') {
     const { argument } = meaning;
-    if (argument.kind === 'operatorBuiltin') {
-      const args = expr.args as readonly Expr[];
-      const applied: Expr = { kind: 'builtin', name: argument.name, args, span: expr.span };
-      return context.builder.action(applied, context, path, back);
-    }
-    if (argument.kind === 'operatorDefinition') {
-      return callAction(
-        {
-          kind: 'call',
-          definition: argument.definition,
-          args: [...argument.leading, ...expr.args],
-          span: expr.span,
-        },
-        context,
-        path,
-        back,
-      );
-    }
-    if (argument.kind === 'operatorLocal') {
-      // An alias of a LET definition or a parameter.
-      const { local } = argument;
-      const inner = bind(context, local, meaningOf(meaning.context, local));
-      return localAction({ ...expr, local }, inner, path, back);
-    }
-    if (argument.kind === 'lambda' && splits(argument.body, context.initial)) {
-      const bindings = bindingsInside(meaning.context, argument.parameters, expr.args, context);
-      return context.builder.action(argument.body, { ...context, bindings }, path, back);
-    }
+    const isTestOnly =
+      argument.kind === 'operatorConstant' ||
+      (argument.kind === 'lambda' && !splits(argument.body, context.initial));
+    if (!isTestOnly) return callOperatorArgument(expr, meaning, context, path, back);
   }
   return test(expr, context, path, then);
+}
+
+/** The context for the body of a LET operator, with its parameters bound to a call's arguments. */
+function withArguments(
+  operator: Extract<Meaning, { kind: 'operator' }>,
+  args: readonly Argument[],
+  caller: Context,
+): Context {
+  let inner: Context = { ...caller, bindings: operator.context.bindings };
+  for (const [i, parameter] of operator.parameters.entries())
+    inner = bind(inner, parameter, meaningOfArgument(args[i] as Argument, caller));
+  return inner;
+}
+
+function meaningOfArgument(argument: Argument, caller: Context): Meaning {
+  if (!('span' in argument)) return { kind: 'operatorArgument', argument, context: caller };
+  if (argument.kind === 'local') return meaningOf(caller, argument.local);
+  // A constant is computed once, if it is needed at all.
+  const isConstant = levelHere(argument, caller) === 0;
+  return named(argument, caller, isConstant ? nameOnce(argument, caller) : undefined);
+}
+
+/** Compiles the call of a parameter as a call of the operator that was passed for it. */
+function callOperatorArgument(
+  call: Extract<Expr, { kind: 'callLocal' }>,
+  passed: Extract<Meaning, { kind: 'operatorArgument' }>,
+  context: Context,
+  path: Path,
+  then: Continuation,
+): void {
+  const { argument } = passed;
+  const { span } = call;
+  if (argument.kind === 'operatorBuiltin') {
+    const args = call.args as readonly Expr[];
+    context.builder.action(
+      { kind: 'builtin', name: argument.name, args, span },
+      context,
+      path,
+      then,
+    );
+  } else if (argument.kind === 'operatorDefinition') {
+    const args = [...argument.leading, ...call.args];
+    callAction({ kind: 'call', definition: argument.definition, args, span }, context, path, then);
+  } else if (argument.kind === 'operatorLocal') {
+    // The argument is an alias of a LET definition or of another parameter.
+    const { local } = argument;
+    const inner = bind(context, local, meaningOf(passed.context, local));
+    localAction({ ...call, local }, inner, path, then);
+  } else if (argument.kind === 'lambda') {
+    const bindings = bindingsInside(passed.context, argument.parameters, call.args, context);
+    context.builder.action(argument.body, { ...context, bindings }, path, then);
+  }
 }

@@ -22,6 +22,7 @@ import { emitLoops } from './loops.ts';
 import { splits } from './splits.ts';
 import { angled, boxed } from './steps.ts';
 
+// biome-ignore lint/complexity/noExcessiveLinesPerFunction: a flat switch, one case per construct.
 export function compileAction(expr: Expr, context: Context, path: Path, then: Continuation): void {
   const here: Context = { ...context, assigned: path.assigned };
   if (!splits(expr, context.initial)) return test(expr, here, path, then);

@@ -32,6 +32,7 @@ export function compileExpr(expr: Expr, context: Context): string {
  * Like `compileExpr`, but never hoists or outlines the expression itself. This compiles the body of
  * a definition.
  */
+// biome-ignore lint/complexity/noExcessiveLinesPerFunction: a flat switch, one case per construct.
 export function compileOpen(expr: Expr, context: Context): string {
   const { builder } = context;
   const own = context.reading === 'next' ? builder.ownVariable(expr, context) : undefined;

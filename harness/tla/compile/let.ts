@@ -43,45 +43,65 @@ export function compileLet<T>(
   for (const definition of expr.definitions) {
     const { local } = definition;
     const defining = inner;
-    if (local.arity === 0) {
-      if (isCheap(definition.body)) {
-        inner = bind(inner, local, named(definition.body, defining, undefined));
-        continue;
-      }
-      const name = context.builder.fresh('v');
-      // A definition that can be an action is evaluated where it is used. In Init, any formula on
-      // variables can be one.
-      const level = levelHere(definition.body, defining);
-      const isActive = defining.assigned !== undefined && level >= (defining.initial ? 1 : 2);
-      const isNeeded = strict.has(local) && level < 2 && !isActive && ahead.size === 0;
-      statements.push(() => {
-        const computed = isNeeded ? defining : deferred(defining);
-        const js = context.builder.expr(definition.body, computed);
-        return isNeeded ? `const ${name} = ${js};` : `let ${name} = ${thunk(js, computed.out)};`;
-      });
-      const current: Meaning = { kind: isNeeded ? 'js' : 'lazy', js: name };
-      inner = bind(
-        inner,
-        local,
-        namedInAnyState(definition.body, defining, isActive ? undefined : current),
-      );
-      continue;
+    if (local.arity === 0 && isCheap(definition.body)) {
+      inner = bind(inner, local, named(definition.body, defining, undefined));
+    } else if (local.arity === 0) {
+      const value = letValue(definition.body, defining, strict.has(local) && ahead.size === 0);
+      statements.push(value.declare);
+      inner = bind(inner, local, value.meaning);
+    } else {
+      const operator =
+        ahead.get(local) ?? operatorOf(definition, levelHere(definition.body, defining), defining);
+      inner = bind(inner, local, operator);
+      if (definition.recursive) Object.assign(operator, { context: inner });
+      statements.push(() => declareOperator(definition, operator, context, isAction));
     }
-    const operator =
-      ahead.get(local) ?? operatorOf(definition, levelHere(definition.body, defining), defining);
-    const { js: name, level } = operator;
-    inner = bind(inner, local, operator);
-    if (definition.recursive) Object.assign(operator, { context: inner });
-    statements.push(() => {
-      // An operator may read a variable that is assigned only by the time of the call, so it checks
-      // the registers then.
-      if (isAction && level >= (context.initial ? 1 : 2)) forget(context, context.assigned ?? []);
-      const within = isAction ? deferred(operator.context) : operator.context;
-      return `const ${name} = ${operatorFunction(definition, [], within)};`;
-    });
   }
   for (const statement of statements) context.out.push(statement());
   return body(inner);
+}
+
+/** The lowest level at which a formula can assign a variable. In Init, any state formula can. */
+function assigningLevel({ initial }: Context): Level {
+  return initial ? 1 : 2;
+}
+
+/**
+ * A definition without parameters: what its name means, and a function that compiles its
+ * declaration. `isStrict` says that the LET's body certainly evaluates it.
+ */
+function letValue(
+  body: Expr,
+  defining: Context,
+  isStrict: boolean,
+): { readonly meaning: Meaning; readonly declare: () => string } {
+  const { builder } = defining;
+  const name = builder.fresh('v');
+  const level = levelHere(body, defining);
+  // A definition that can be an action is evaluated where it is used.
+  const mayAssign = defining.assigned !== undefined && level >= assigningLevel(defining);
+  const isEager = isStrict && level < 2 && !mayAssign;
+  const declare = (): string => {
+    const computed = isEager ? defining : deferred(defining);
+    const js = builder.expr(body, computed);
+    return isEager ? `const ${name} = ${js};` : `let ${name} = ${thunk(js, computed.out)};`;
+  };
+  const current: Meaning = { kind: isEager ? 'js' : 'lazy', js: name };
+  return { meaning: namedInAnyState(body, defining, mayAssign ? undefined : current), declare };
+}
+
+function declareOperator(
+  definition: LetDefinition,
+  operator: Extract<Meaning, { kind: 'operator' }>,
+  context: Context,
+  isAction: boolean,
+): string {
+  // An operator may read a variable that is assigned only by the time of the call, so it checks the
+  // registers then.
+  if (isAction && operator.level >= assigningLevel(context))
+    forget(context, context.assigned ?? []);
+  const within = isAction ? deferred(operator.context) : operator.context;
+  return `const ${operator.js} = ${operatorFunction(definition, [], within)};`;
 }
 
 type Operator = Extract<Meaning, { kind: 'operator' }>;

@@ -13,7 +13,6 @@ const visited = new Set<number>();
  * each.
  */
 export function splits(expr: Expr, initial: boolean): boolean {
-  const level = initial ? 1 : 2;
   switch (expr.kind) {
     case 'and':
       return expr.items.some((item) => splits(item, initial));
@@ -47,17 +46,21 @@ export function splits(expr: Expr, initial: boolean): boolean {
         ? definitionSplits(expr.definition, initial)
         : false;
     case 'builtin':
-      if (expr.name === '/\\') return expr.args.some((item) => splits(item, initial));
-      if (expr.name === '\\/' || expr.name === '\\cdot') return true;
-      if (expr.name === '=>') return splits(expr.args[1] as Expr, initial);
-      // This includes UNCHANGED of a constant, on which TLC fails (assignment.ts).
-      if (expr.name === 'UNCHANGED' && !initial) return true;
-      if (!['=', '\\in', '\\subseteq', 'UNCHANGED'].includes(expr.name)) return false;
-      // A parameter may stand for a variable or for the prime of one.
-      return levelOf(expr) >= level || expr.args[0]?.kind === 'local';
+      return builtinSplits(expr, initial);
     default:
       return false;
   }
+}
+
+function builtinSplits(expr: Extract<Expr, { kind: 'builtin' }>, initial: boolean): boolean {
+  if (expr.name === '/\\') return expr.args.some((item) => splits(item, initial));
+  if (expr.name === '\\/' || expr.name === '\\cdot') return true;
+  if (expr.name === '=>') return splits(expr.args[1] as Expr, initial);
+  // This includes UNCHANGED of a constant, on which TLC fails (assignment.ts).
+  if (expr.name === 'UNCHANGED' && !initial) return true;
+  if (!['=', '\\in', '\\subseteq', 'UNCHANGED'].includes(expr.name)) return false;
+  // A parameter may stand for a variable or for the prime of one.
+  return levelOf(expr) >= (initial ? 1 : 2) || expr.args[0]?.kind === 'local';
 }
 
 function definitionSplits(called: Definition, initial: boolean): boolean {

@@ -5,7 +5,7 @@
 import { compileProgram } from '../compile/program.ts';
 import { angled, boxed } from '../compile/steps.ts';
 import { EvaluationError, endlessMessage, evaluationFailure } from '../diagnostic.ts';
-import type { Binding, Expr } from '../semantics/ir.ts';
+import type { Argument, Binding, Expr } from '../semantics/ir.ts';
 import { levelOf } from '../semantics/levels.ts';
 import { resolveOverride } from '../semantics/override.ts';
 import { parts } from '../semantics/walk.ts';
@@ -106,74 +106,31 @@ function inside(expr: Expr, place: Place, scene: Scene): LocatedError | undefine
       return expr.set === undefined
         ? undefined
         : inLoop([{ ...expr, set: expr.set }], expr.body, place, scene);
-    case 'if': {
-      const condition = inValue(expr.condition, place, scene);
-      if (condition !== undefined) return condition;
-      return inValue(
-        evaluate(expr.condition, place, scene).value === true ? expr.then : expr.else,
-        place,
-        scene,
-      );
-    }
+    case 'if':
+      return inCase([{ guard: expr.condition, value: expr.then }], expr.else, place, scene);
     case 'case':
-      for (const { guard, value } of expr.arms) {
-        const found = inValue(guard, place, scene);
-        if (found !== undefined) return found;
-        if (evaluate(guard, place, scene).value === true) return inValue(value, place, scene);
-      }
-      return expr.other === undefined ? undefined : inValue(expr.other, place, scene);
-    case 'let':
-      return (
-        inValue(expr.body, enterLet(expr.definitions, place), scene) ??
-        firstOf(
-          expr.definitions
-            .filter(({ parameters }) => parameters.length === 0)
-            .map(({ body }) => body),
-          place,
-          scene,
-        )
-      );
-    case 'call': {
-      const definition = resolveOverride(expr.definition);
-      const args = expr.args.filter((argument): argument is Expr => 'span' in argument);
-      if ('value' in definition || definition.native !== undefined)
-        return firstOf(args, place, scene);
-      if (place.path.length > pathMax) return undefined;
-      const found = inValue(
-        definition.body(),
-        enterCall(definition, expr.args, place, scene),
-        scene,
-      );
-      // An undefined argument fails where the parameter is used, but its own position is more
-      // informative.
-      return found !== undefined && isParameter(found, definition.body())
-        ? (firstOf(args, place, scene) ?? found)
-        : found;
+      return inCase(expr.arms, expr.other, place, scene);
+    case 'let': {
+      const values = expr.definitions.filter(({ parameters }) => parameters.length === 0);
+      const bodies = values.map(({ body }) => body);
+      const inBody = inValue(expr.body, enterLet(expr.definitions, place), scene);
+      return inBody ?? firstOf(bodies, place, scene);
     }
+    case 'call':
+      return inCall(expr, place, scene);
     case 'callLocal':
     case 'constant':
-      // Skip operator arguments: their parameters are bound only where they are called.
-      return firstOf(
-        expr.args.filter((argument): argument is Expr => 'span' in argument),
-        place,
-        scene,
-      );
+      return firstOf(valueArguments(expr.args), place, scene);
     case 'builtin':
       if (expr.name === "'")
         return inValue(expr.args[0] as Expr, { ...place, reading: 'next' }, scene);
       if (expr.name === 'ENABLED') return inEnabled(expr.args[0] as Expr, place, scene);
       return firstOf(expr.args, place, scene);
-    case 'except':
-      return firstOf(
-        [
-          expr.base,
-          ...expr.updates.flatMap(({ path }) =>
-            path.flatMap((step) => (step.kind === 'index' ? [step.argument] : [])),
-          ),
-        ],
-        place,
-        scene,
-      );
+    case 'except': {
+      const steps = expr.updates.flatMap(({ path }) => path);
+      const indexes = steps.flatMap((step) => (step.kind === 'index' ? [step.argument] : []));
+      return firstOf([expr.base, ...indexes], place, scene);
+    }
     case 'boxAction':
       return inside(boxed(expr.action, expr.subscript, expr), place, scene);
     case 'angleAction':
@@ -181,6 +138,43 @@ function inside(expr: Expr, place: Place, scene: Scene): LocatedError | undefine
     default:
       return firstOf(parts(expr), place, scene);
   }
+}
+
+/** Searches the guards up to the first that holds, and then only the value of that arm. */
+function inCase(
+  arms: readonly { readonly guard: Expr; readonly value: Expr }[],
+  other: Expr | undefined,
+  place: Place,
+  scene: Scene,
+): LocatedError | undefined {
+  for (const { guard, value } of arms) {
+    const error = inValue(guard, place, scene);
+    if (error !== undefined) return error;
+    if (evaluate(guard, place, scene).value === true) return inValue(value, place, scene);
+  }
+  return other === undefined ? undefined : inValue(other, place, scene);
+}
+
+function inCall(
+  call: Extract<Expr, { kind: 'call' }>,
+  place: Place,
+  scene: Scene,
+): LocatedError | undefined {
+  const definition = resolveOverride(call.definition);
+  const args = valueArguments(call.args);
+  if ('value' in definition || definition.native !== undefined) return firstOf(args, place, scene);
+  if (place.path.length > pathMax) return undefined;
+  const error = inValue(definition.body(), enterCall(definition, call.args, place, scene), scene);
+  // An undefined argument fails where the parameter is used, but its own position is more
+  // informative.
+  return error !== undefined && isParameter(error, definition.body())
+    ? (firstOf(args, place, scene) ?? error)
+    : error;
+}
+
+/** Leaves out operator arguments, whose parameters are bound only where they are called. */
+function valueArguments(args: readonly Argument[]): readonly Expr[] {
+  return args.filter((argument): argument is Expr => 'span' in argument);
 }
 
 /** The action starts in the state in which ENABLED is read. */
@@ -325,20 +319,25 @@ function insideAction(
         mode,
       );
     }
-    case 'builtin': {
+    case 'builtin':
       if (expr.name === '/\\') return inConjunction(expr.args, place, scene, mode);
       if (expr.name === '\\/') return firstAction(expr.args, place, scene, mode);
-      if (
-        expr.name === '=' ||
-        expr.name === '\\in' ||
-        (expr.name === '\\subseteq' && (mode === 'initial' || levelOf(expr) > 1))
-      )
-        return inValue(expr.args[1] as Expr, place, scene);
-      return levelOf(expr) <= 1 ? inValue(expr, place, scene) : undefined;
-    }
+      if (mayAssign(expr, mode)) return inValue(expr.args[1] as Expr, place, scene);
+      return inGuard(expr, place, scene);
     default:
-      return levelOf(expr) <= 1 ? inValue(expr, place, scene) : undefined;
+      return inGuard(expr, place, scene);
   }
+}
+
+/** The left side of such a formula may have no value yet, so only its right side is evaluated. */
+function mayAssign(expr: Extract<Expr, { kind: 'builtin' }>, mode: 'action' | 'initial'): boolean {
+  if (expr.name === '=' || expr.name === '\\in') return true;
+  return expr.name === '\\subseteq' && (mode === 'initial' || levelOf(expr) > 1);
+}
+
+/** A formula with primes cannot be evaluated apart from its action, so it is not searched. */
+function inGuard(expr: Expr, place: Place, scene: Scene): LocatedError | undefined {
+  return levelOf(expr) <= 1 ? inValue(expr, place, scene) : undefined;
 }
 
 function firstAction(

@@ -1,7 +1,7 @@
 /** The steps of Next that a WF or SF conjunct of the configuration's SPECIFICATION requires. */
 import { EvaluationError, orError } from './diagnostic.ts';
 import type { LoadedSpec } from './engine.ts';
-import { type Argument, type Expr, isOperatorArgument } from './semantics/ir.ts';
+import { type Argument, type Definition, type Expr, isOperatorArgument } from './semantics/ir.ts';
 import { resolveOverride } from './semantics/override.ts';
 import { takeApart } from './semantics/temporal-parts.ts';
 import { parts } from './semantics/walk.ts';
@@ -157,20 +157,28 @@ function definitionsIn({ expr, around }: Atom): ReadonlySet<string> {
     if (seen.has(item)) return;
     seen.add(item);
     if (item.kind === 'builtin' && item.name === 'ENABLED') return;
-    const called = item.kind === 'constant' ? item.constant : item;
-    if ('definition' in called && called.definition !== undefined) {
-      const definition = resolveOverride(called.definition);
-      if (!('value' in definition) && definition.native === undefined) {
-        names.add(definition.name);
-        visit(definition.body());
-      }
+    const definition = calledDefinition(item);
+    if (definition !== undefined) {
+      names.add(definition.name);
+      visit(definition.body());
     }
     const bound = 'local' in item ? bindingOf(item.local, around)?.argument : undefined;
     if (bound !== undefined) visit(bound.kind === 'letDefinition' ? bound.body : bound);
-    if (item.kind === 'lambda') visit(item.body);
-    if ('args' in item) for (const argument of item.args) visit(argument);
-    if (!isOperatorArgument(item)) for (const part of parts(item)) visit(part);
+    for (const part of partsAndArguments(item)) visit(part);
   };
   visit(expr);
   return names;
+}
+
+function partsAndArguments(item: Argument): readonly Argument[] {
+  if (item.kind === 'lambda') return [item.body];
+  return [...('args' in item ? item.args : []), ...(isOperatorArgument(item) ? [] : parts(item))];
+}
+
+/** The definition that an expression or an operator argument calls, if it is written in TLA+. */
+function calledDefinition(item: Argument): Definition | undefined {
+  const called = item.kind === 'constant' ? item.constant : item;
+  if (!('definition' in called) || called.definition === undefined) return undefined;
+  const definition = resolveOverride(called.definition);
+  return 'value' in definition || definition.native !== undefined ? undefined : definition;
 }

@@ -259,7 +259,7 @@ export class ExpansionJob implements Job {
   }
 
   commit({ from, to, result, length }: Batch): boolean {
-    const { search, states, steps, key, row } = this;
+    const { search, states, steps, key } = this;
     const { taken } = search;
     // The search must stop at the same state as with one worker.
     if (this.known + length / (3 + key.length) > this.statesMax) return false;
@@ -277,18 +277,7 @@ export class ExpansionJob implements Job {
       if (at === prefetched) prefetched = this.prefetch(result, at, length);
       const parent = result[at++] as number;
       const slot = result[at++] as number;
-      if (slot >= 0) {
-        const hash = result[at++] as number;
-        this.keyCode.copy(result, at, key, 0);
-        at += key.length;
-        for (let i = 0; i < row.length; i++) row[i] = result[at++] as number;
-        if (states.keys.addHashed(key, hash)) {
-          if (this.isOnDisk)
-            (search.table as SpilledStates).push(states.localOf(states.isReduced ? row : key, 0));
-          else if (states.isReduced) states.rows.push(row);
-          search.discover(parent, slot);
-        }
-      }
+      if (slot >= 0) at = this.addProposal(result, at, parent, slot);
       if (steps === undefined) continue;
       for (; begun <= parent; begun++) steps.begin();
       steps.add(slot < 0 ? ~slot : states.keys.row);
@@ -296,6 +285,21 @@ export class ExpansionJob implements Job {
     if (steps !== undefined) for (; begun < to; begun++) steps.begin();
     search.skipTo(to);
     return true;
+  }
+
+  /** Adds the proposed state at `start` to the table if it is new, and returns its record's end. */
+  private addProposal(result: Int32Array, start: number, parent: number, slot: number): number {
+    const { search, states, key, row } = this;
+    const hash = result[start] as number;
+    this.keyCode.copy(result, start + 1, key, 0);
+    let at = start + 1 + key.length;
+    for (let i = 0; i < row.length; i++) row[i] = result[at++] as number;
+    if (!states.keys.addHashed(key, hash)) return at;
+    if (this.isOnDisk)
+      (search.table as SpilledStates).push(states.localOf(states.isReduced ? row : key, 0));
+    else if (states.isReduced) states.rows.push(row);
+    search.discover(parent, slot);
+    return at;
   }
 
   /** Prefetches the slots of some records from `start` on, and returns the end of those records. */

@@ -54,28 +54,40 @@ function visit(block: Block, before: ReadonlySet<string>, place: Place): Readonl
     const previous = block[i - 1];
     const unit = block.slice(i, continuesCall(statement, block[i + 1]) ? i + 2 : i + 1);
     const whole = kind === 'with' ? statementsIn(unit) : unit;
-    const inside = whole.slice(1).find(({ label }) => label !== undefined);
-    if (inside !== undefined) throw new PlusCalError('"with" cannot contain a label', inside.at);
+    refuseInnerLabel(whole);
     if (statement.label === undefined && !continuesCall(previous, statement)) {
       // For `with`, the official translator also counts what was assigned before the block, in an
       // earlier step.
       const isCautious = kind === 'with' && place.mayAdd;
-      const twice = whole
-        .flatMap((each) => targetsOf(each, routine))
-        .find((name) => assigned.has(name) || (isCautious && before.has(name)));
-      const reason =
-        statement === routine.body[0]
-          ? 'it is the first'
-          : reasonForLabel(previous, statement, twice);
+      const taken = isCautious ? new Set([...assigned, ...before]) : assigned;
+      const twice = firstAssignedAgain(whole, taken, routine);
+      const isFirst = statement === routine.body[0];
+      const reason = isFirst ? 'it is the first' : reasonForLabel(previous, statement, twice);
       if (reason !== undefined) place.require(statement, reason);
     }
     if (statement.label !== undefined) assigned = new Set();
     const inner = kind === 'with' ? { routine, mayAdd: false, require: refuseInWith } : place;
     const after = blocks.flatMap((each) => [...visit(each, assigned, inner)]);
     if (kind !== 'while')
-      for (const name of [...after, ...targetsOf(statement, routine)]) assigned.add(name);
+      assigned = new Set([...assigned, ...after, ...targetsOf(statement, routine)]);
   }
   return assigned;
+}
+
+/** The statements of a `with` belong to one step, so only the first may have a label. */
+function refuseInnerLabel(statements: readonly Statement[]): void {
+  const labelled = statements.slice(1).find(({ label }) => label !== undefined);
+  if (labelled !== undefined) throw new PlusCalError('"with" cannot contain a label', labelled.at);
+}
+
+/** The first variable that these statements assign although the step has already assigned it. */
+function firstAssignedAgain(
+  statements: readonly Statement[],
+  assigned: ReadonlySet<string>,
+  routine: Routine,
+): string | undefined {
+  const targets = statements.flatMap((statement) => targetsOf(statement, routine));
+  return targets.find((name) => assigned.has(name));
 }
 
 function refuseInWith({ at }: Statement, reason: string): never {

@@ -72,24 +72,32 @@ class Printer {
   }
 
   print(layout: Layout): void {
-    const margin = this.line.text.length;
     if (typeof layout === 'string') {
-      if (this.origin !== undefined) this.line.origins.push({ column: margin, word: this.origin });
+      const column = this.line.text.length;
+      if (this.origin !== undefined) this.line.origins.push({ column, word: this.origin });
       this.line.text += layout;
     } else if ('words' in layout) this.arrange(layout.words, layout.parts);
-    else if ('rows' in layout)
-      for (const [i, row] of layout.rows.entries()) {
-        if (i > 0) this.startLine(margin);
-        this.print(row);
-      }
-    else if ('filled' in layout)
-      for (const [i, item] of layout.filled.entries()) {
-        if (i > 0 && this.line.text.length + item.length >= this.width) this.startLine(margin);
-        else if (i > 0) this.print(' ');
-        const origin = layout.origins?.[i];
-        this.print(origin === undefined ? item : from(origin, item));
-      }
+    else if ('rows' in layout) this.printRows(layout.rows);
+    else if ('filled' in layout) this.printFilled(layout.filled, layout.origins);
     else for (const part of layout) this.print(part);
+  }
+
+  private printRows(lines: readonly Layout[]): void {
+    const margin = this.line.text.length;
+    for (const [i, row] of lines.entries()) {
+      if (i > 0) this.startLine(margin);
+      this.print(row);
+    }
+  }
+
+  private printFilled(items: readonly string[], origins: readonly Word[] | undefined): void {
+    const margin = this.line.text.length;
+    for (const [i, item] of items.entries()) {
+      if (i > 0 && this.line.text.length + item.length >= this.width) this.startLine(margin);
+      else if (i > 0) this.print(' ');
+      const origin = origins?.[i];
+      this.print(origin === undefined ? item : from(origin, item));
+    }
   }
 
   private startLine(margin: number): void {

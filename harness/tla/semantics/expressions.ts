@@ -13,6 +13,7 @@ import { resolveQualified, resolveSubexpression, throughDefinition } from './qua
 import { addLabel } from './subexpressions.ts';
 
 /** One case per construct, in the order of the syntax tree. */
+// biome-ignore lint/complexity/noExcessiveLinesPerFunction: a flat switch, one case per construct.
 export function resolve(expression: Expression, context: Context): Expr {
   const { span } = expression;
   switch (expression.kind) {

@@ -33,52 +33,22 @@ export function instantiate(
     return;
   }
   const parameters = declared.map((p) => makeLocal(p.name, p.arity, p.span));
-  const outer = within(context, parameters);
-  const given = new Map(
-    instance.substitutions.map(({ name: target, value }) => [target.name, { target, value }]),
-  );
+  const outer = within(context, parameters).scope;
+  const leading = [...around.leading, ...parameters];
+  const given = new Map(instance.substitutions.map((each) => [each.name.name, each]));
+  const site: Site = { instance, module, context, outer, hasParameters: leading.length > 0 };
   const used = new Set<string>();
   const unfolding: Unfolding = {
     scopes: new Map(),
     prefix: name === undefined ? around.prefix : `${around.prefix}${name}!`,
-    leading: [...around.leading, ...parameters],
+    leading,
     assumptions: false,
-    outerVariable: (variable) => (given.has(variable) ? undefined : outer.scope.replaced(variable)),
+    outerVariable: (variable) => (given.has(variable) ? undefined : outer.replaced(variable)),
     substitute: (declaration) => {
       const explicit = given.get(declaration.name);
-      if (explicit !== undefined) {
-        used.add(declaration.name);
-        refuseShadowed(declaration, context, instance.span);
-        limitSubstitution(
-          self,
-          declaration,
-          explicit.value,
-          module,
-          { ...context, scope: outer.scope },
-          instance.span,
-        );
-        const shared =
-          declaration.arity === 0 && parameters.length === 0 && around.leading.length === 0;
-        if (shared)
-          return substitutionDefinition(self, declaration, explicit.value, context, instance.span);
-        return {
-          kind: 'substitutionEntity',
-          name: declaration.name,
-          arity: declaration.arity,
-          expression: explicit.value,
-          scope: outer.scope,
-          order,
-        };
-      }
-      const implicit = outer.scope.find(declaration.name);
-      if (implicit !== undefined) return implicit;
-      report(
-        context,
-        'TLA207',
-        `INSTANCE ${module.name} needs a substitution for ${declaration.name}, and no ${declaration.name} is in scope here`,
-        instance.span,
-      );
-      return undefined;
+      if (explicit === undefined) return implicitSubstitution(declaration, site);
+      used.add(declaration.name);
+      return explicitSubstitution(self, declaration, explicit.value, site);
     },
   };
   const unfolded = self.unfold(module, unfolding, nested);
@@ -93,33 +63,76 @@ export function instantiate(
       ),
   };
   const inside = exportedScope(unfolded, by, self.configured, self.definitions);
-  for (const [key, { target }] of given) {
+  for (const [key, { name: target }] of given) {
     if (!used.has(key))
       report(context, 'TLA208', `module ${module.name} declares no ${key}`, target.span);
   }
-  if (name !== undefined) {
-    if (local) scope.hidden.add(name);
-    self.declare(
-      scope,
-      name,
-      {
-        kind: 'instanceEntity',
-        name,
-        arity: parameters.length,
-        parameters,
-        leading: around.leading,
-        scope: inside,
-        order,
-      },
-      instance.span,
-      'defined',
-    );
-    return;
+  if (name === undefined) return importDefinitions(self, inside, local, site);
+  if (local) scope.hidden.add(name);
+  const entity: Entity = {
+    kind: 'instanceEntity',
+    name,
+    arity: parameters.length,
+    parameters,
+    leading: around.leading,
+    scope: inside,
+    order,
+  };
+  self.declare(scope, name, entity, instance.span, 'defined');
+}
+
+/** The place at which a module is instantiated. */
+interface Site {
+  readonly instance: Instance;
+  readonly module: Module;
+  readonly context: Context;
+  /** The scope of the substitutions: that of `context`, with the instance's own parameters. */
+  readonly outer: Scope;
+  /** Whether this instance, or one that encloses it, has parameters. */
+  readonly hasParameters: boolean;
+}
+
+/** What a declaration stands for if WITH mentions it. */
+function explicitSubstitution(
+  self: Unfolder,
+  declaration: Declaration,
+  expression: Expression,
+  { instance, module, context, outer, hasParameters }: Site,
+): Entity | undefined {
+  const { name, arity } = declaration;
+  refuseShadowed(declaration, context, instance.span);
+  const inOuter = { ...context, scope: outer };
+  limitSubstitution(self, declaration, expression, module, inOuter, instance.span);
+  // Without parameters the expression means the same at every use, so all uses share a definition.
+  if (arity === 0 && !hasParameters)
+    return substitutionDefinition(self, declaration, expression, context, instance.span);
+  const { order } = context;
+  return { kind: 'substitutionEntity', name, arity, expression, scope: outer, order };
+}
+
+/** A declaration that WITH does not mention stands for whatever has its name at the site. */
+function implicitSubstitution({ name }: Declaration, site: Site): Entity | undefined {
+  const entity = site.outer.find(name);
+  if (entity === undefined) {
+    const message = `INSTANCE ${site.module.name} needs a substitution for ${name}, and no ${name} is in scope here`;
+    report(site.context, 'TLA207', message, site.instance.span);
   }
+  return entity;
+}
+
+/** Declares the definitions of an unnamed instance in the module that instantiates it. */
+function importDefinitions(self: Unfolder, inside: Scope, local: boolean, site: Site): void {
+  const { scope, order } = site.context;
   for (const [key, entity] of inside.entries()) {
     const exported = entity.kind === 'definitionEntity' || entity.kind === 'instanceEntity';
     if (!exported || inside.hidden.has(key) || inside.substituted.has(key)) continue;
-    const isNew = self.declare(scope, key, { ...entity, order }, instance.span, 'instantiated');
+    const isNew = self.declare(
+      scope,
+      key,
+      { ...entity, order },
+      site.instance.span,
+      'instantiated',
+    );
     if (local && isNew) scope.hidden.add(key);
   }
 }

@@ -57,28 +57,42 @@ export function takeApart(
     const isClosed = !looksEverywhere && hasNamesOfItsOwn(expr);
     const inside = level <= 1 || isClosed ? undefined : enter(expr, enclosing);
     const isState = level <= 1 && (looksEverywhere || !definesHigher(expr, 3));
+    const conjuncts = itemsOfConjunction(expr);
     if (isState) parts.initial.push(whole(expr));
-    else if (expr.kind === 'and') for (const item of expr.items) visit(item, enclosing);
-    else if (expr.kind === 'builtin' && expr.name === '/\\')
-      for (const item of expr.args) visit(item, enclosing);
+    else if (conjuncts !== undefined) for (const item of conjuncts) visit(item, enclosing);
     else if (entersForAll && expr.kind === 'quantifier' && isConstantForAll(expr, enclosing))
       visit(expr.body, { ...enclosing, whole: (body) => whole({ ...expr, body }) });
     else if (inside !== undefined) visit(inside.body, inside.enclosing);
-    else if (expr.kind === 'builtin' && expr.name === '[]') {
-      const [inner] = expr.args as readonly [Expr];
-      if (inner.kind === 'boxAction')
-        parts.steps.push({ action: whole(inner.action), whole: whole(inner) });
-      else if (levelOf(inner, enclosing.ranks) <= 1)
-        parts.invariants.push({
-          expr: whole(inner),
-          span: expr.span,
-          isPlain: enclosing.lets.length === 0 && !definesHigher(inner, 2),
-        });
-      else parts.temporal.push(whole(expr));
-    } else parts.temporal.push(whole(expr));
+    else if (expr.kind === 'builtin' && expr.name === '[]') addAlways(expr, enclosing, parts);
+    else parts.temporal.push(whole(expr));
   };
   visit(formula, { lets: [], ranks: () => undefined, whole: (part) => part });
   return parts;
+}
+
+/** The conjuncts of a bulleted list or of an infix conjunction. Undefined for other formulas. */
+function itemsOfConjunction(expr: Expr): readonly Expr[] | undefined {
+  if (expr.kind === 'and') return expr.items;
+  return expr.kind === 'builtin' && expr.name === '/\\' ? expr.args : undefined;
+}
+
+/** Adds `[]F` as a step if F is `[A]_v`, and as an invariant if F is a state predicate. */
+function addAlways(
+  always: Extract<Expr, { kind: 'builtin' }>,
+  enclosing: Enclosing,
+  parts: TemporalParts,
+): void {
+  const { whole } = enclosing;
+  const [inner] = always.args as readonly [Expr];
+  if (inner.kind === 'boxAction')
+    parts.steps.push({ action: whole(inner.action), whole: whole(inner) });
+  else if (levelOf(inner, enclosing.ranks) <= 1)
+    parts.invariants.push({
+      expr: whole(inner),
+      span: always.span,
+      isPlain: enclosing.lets.length === 0 && !definesHigher(inner, 2),
+    });
+  else parts.temporal.push(whole(always));
 }
 
 function hasNamesOfItsOwn(expr: Expr): boolean {

@@ -29,6 +29,17 @@ import { resolveOperator } from './operators.ts';
 import { type Entity, type NestedModule, nearest, Scope } from './scope.ts';
 import type { Assumption, ResolvedModule, Unfolder, Unfolding } from './unfolding.ts';
 
+type FormulaUnit = Extract<
+  Unit,
+  { kind: 'operator' | 'functionDefinition' | 'assume' | 'theorem' }
+>;
+
+interface DefinitionForm {
+  readonly local?: boolean;
+  readonly recursive?: boolean;
+  readonly parameters?: readonly Local[];
+}
+
 /** `configured`: names of definitions that the configuration may replace. */
 export function resolveModule(
   root: Module,
@@ -201,46 +212,12 @@ class UnitResolver implements Unfolder {
         for (const { name, arity } of unit.declarations)
           this.recursive.set(scope, [...(this.recursive.get(scope) ?? []), { name, arity }]);
         return;
-      case 'operator': {
-        const parameters = unit.parameters.map((p) => makeLocal(p.name, p.arity, p.span));
-        const recursive = this.isRecursive(scope, unit.name.name);
-        const own = recursive
-          ? { ...context, order: context.order }
-          : { ...context, order: context.order - 1 };
-        this.define(
-          unit.name.name,
-          unit.span,
-          unit.local,
-          recursive,
-          parameters,
-          module,
-          scope,
-          unfolding,
-          context.order,
-          () => resolve(unit.body, within(own, parameters)),
-        );
+      case 'operator':
+      case 'functionDefinition':
+      case 'assume':
+      case 'theorem':
+        this.formula(unit, module, unfolding, context);
         return;
-      }
-      case 'functionDefinition': {
-        const self = makeLocal(unit.name.name, 0, unit.name.span);
-        this.define(
-          unit.name.name,
-          unit.span,
-          unit.local,
-          false,
-          [],
-          module,
-          scope,
-          unfolding,
-          context.order,
-          () =>
-            resolveFunction(unit.bounds, unit.body, self, unit.span, {
-              ...context,
-              order: context.order - 1,
-            }),
-        );
-        return;
-      }
       case 'moduleDefinition':
         instantiate(
           this,
@@ -255,47 +232,6 @@ class UnitResolver implements Unfolder {
       case 'instance':
         instantiate(this, unit, undefined, [], unit.local, context, unfolding);
         return;
-      case 'assume':
-        if (unfolding.assumptions) {
-          this.assumptions.push({
-            name: unit.name?.name,
-            isAxiom: unit.isAxiom,
-            body: () => resolve(unit.body, context),
-            span: unit.span,
-          });
-        }
-        if (unit.name !== undefined) {
-          this.define(
-            unit.name.name,
-            unit.span,
-            false,
-            false,
-            [],
-            module,
-            scope,
-            unfolding,
-            context.order,
-            () => resolve(unit.body, context),
-          );
-        }
-        return;
-      case 'theorem':
-        if (unit.name !== undefined && unit.body !== undefined) {
-          const { body } = unit;
-          this.define(
-            unit.name.name,
-            unit.span,
-            false,
-            false,
-            [],
-            module,
-            scope,
-            unfolding,
-            context.order,
-            () => resolve(body, context),
-          );
-        }
-        return;
       case 'module':
         scope.modules.set(unit.name, {
           module: unit,
@@ -307,6 +243,37 @@ class UnitResolver implements Unfolder {
         });
         return;
     }
+  }
+
+  /** Handles a unit that has a formula. The formula is resolved only when it is first needed. */
+  private formula(unit: FormulaUnit, module: Module, unfolding: Unfolding, context: Context): void {
+    const { scope, order } = context;
+    // Only a RECURSIVE operator can see its own name.
+    const before = { ...context, order: order - 1 };
+    const define = (name: string, body: () => Expr, form: DefinitionForm = {}): void => {
+      const { local = false, recursive = false, parameters = [] } = form;
+      const { span } = unit;
+      this.define(name, span, local, recursive, parameters, module, scope, unfolding, order, body);
+    };
+    if (unit.kind === 'operator') {
+      const parameters = unit.parameters.map((p) => makeLocal(p.name, p.arity, p.span));
+      const recursive = this.isRecursive(scope, unit.name.name);
+      const body = () => resolve(unit.body, within(recursive ? context : before, parameters));
+      define(unit.name.name, body, { local: unit.local, recursive, parameters });
+      return;
+    }
+    if (unit.kind === 'functionDefinition') {
+      const self = makeLocal(unit.name.name, 0, unit.name.span);
+      const body = () => resolveFunction(unit.bounds, unit.body, self, unit.span, before);
+      define(unit.name.name, body, { local: unit.local });
+      return;
+    }
+    const { name, body: statement, span } = unit;
+    if (statement === undefined) return;
+    const body = () => resolve(statement, context);
+    if (unit.kind === 'assume' && unfolding.assumptions)
+      this.assumptions.push({ name: name?.name, isAxiom: unit.isAxiom, body, span });
+    if (name !== undefined) define(name.name, body);
   }
 
   private readonly recursive = new Map<Scope, { name: string; arity: number }[]>();

@@ -94,16 +94,22 @@ function maskModule(source: Source, start: number, reporting: boolean): Segment 
     } else if (token === '"') {
       end = endOfString(source, at, reporting);
     } else {
-      masked += text.slice(kept, at);
-      if (token === '(*') end = endOfComment(source, at, reporting ? 'TLA103' : undefined);
-      if (token === '\\*') end = endOfLine(text, at);
-      if (reporting && invalidCharacter.test(token)) reportInvalidCharacter(source, token, at);
-      masked += /^\w/.test(token) ? `${token.slice(0, -1)}x` : blank(text, at, end);
+      end = endOfMasked(source, token, at, reporting);
+      const isName = /^\w/.test(token);
+      masked += text.slice(kept, at) + (isName ? `${token.slice(0, -1)}x` : blank(text, at, end));
       kept = end;
     }
     landmarks.lastIndex = end;
   }
   return { start, end: text.length, masked: masked + text.slice(kept) };
+}
+
+/** The end of the comment, the name or the invalid character that begins with this token. */
+function endOfMasked(source: Source, token: string, at: number, reporting: boolean): number {
+  if (token === '(*') return endOfComment(source, at, reporting ? 'TLA103' : undefined);
+  if (token === '\\*') return endOfLine(source.text, at);
+  if (reporting && invalidCharacter.test(token)) reportInvalidCharacter(source, token, at);
+  return at + token.length;
 }
 
 /** Reports each kind once, because a text with one word-processor space usually has many. */

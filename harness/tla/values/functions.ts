@@ -40,30 +40,30 @@ export function applyFunction(f: Value, x: Value): Value {
 }
 
 function searchAndApply(f: Value, x: Value): Value {
-  if (typeof f === 'object') {
-    switch (f.tag) {
-      case Tag.tuple: {
-        const image = typeof x === 'number' ? f.items[x - 1] : undefined;
-        if (image !== undefined) return image;
-        break;
-      }
-      case Tag.record: {
-        const { names } = f.shape;
-        for (let i = 0; i < names.length; i++) if (names[i] === x) return f.values[i] as Value;
-        break;
-      }
-      case Tag.func: {
-        const argument = typeof x === 'object' && x.id === 0 ? lookup(x) : x;
-        const position = argument === undefined ? -1 : positionIn(f.domain, argument);
-        if (position >= 0) return f.values[position] as Value;
-        if (argument === undefined) member(x, f.domain);
-        break;
-      }
-      case Tag.lazyFunction:
-        if (member(x, f.domain)) return f.at(intern(x));
-        break;
-      default:
+  if (typeof f !== 'object') throw cannotApply(f, x);
+  switch (f.tag) {
+    case Tag.tuple: {
+      const image = typeof x === 'number' ? f.items[x - 1] : undefined;
+      if (image !== undefined) return image;
+      break;
     }
+    case Tag.record: {
+      const { names } = f.shape;
+      for (let i = 0; i < names.length; i++) if (names[i] === x) return f.values[i] as Value;
+      break;
+    }
+    case Tag.func: {
+      const argument = typeof x === 'object' && x.id === 0 ? lookup(x) : x;
+      const position = argument === undefined ? -1 : positionIn(f.domain, argument);
+      if (position >= 0) return f.values[position] as Value;
+      // This throws if x cannot be compared with the domain, which is the more precise error.
+      if (argument === undefined) member(x, f.domain);
+      break;
+    }
+    case Tag.lazyFunction:
+      if (member(x, f.domain)) return f.at(intern(x));
+      break;
+    default:
   }
   throw cannotApply(f, x);
 }

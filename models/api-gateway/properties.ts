@@ -30,50 +30,68 @@ interface Family {
   revoked: number;
 }
 
+/** What the operations so far have revealed about tokens. */
+interface Tokens {
+  readonly access: Map<string, Family>;
+  readonly refresh: Map<string, Family>;
+  /** The refresh tokens that have been redeemed. */
+  readonly used: Set<string>;
+}
+
+type UserOperation = Exclude<Operation, { readonly type: 'keys' }>;
+
 /**
  * Operations are taken in the order of their returns. A token is used only after the operation that
  * issued it has returned.
  */
 function firstViolation(history: readonly RecordedOperation[]) {
-  const access = new Map<string, Family>();
-  const refresh = new Map<string, Family>();
-  const used = new Set<string>();
+  const tokens: Tokens = { access: new Map(), refresh: new Map(), used: new Set() };
   const done = history.filter(({ outcome }) => outcome?.type === 'ok');
   for (const entry of done.sort((one, other) => (one.return ?? 0) - (other.return ?? 0))) {
     const operation = entry.operation as Operation;
     const result = (entry.outcome as { readonly output: Result }).output;
     if (result.type === 'error' || operation.type === 'keys') continue;
-    const violation = (broken: string) => ({
-      broken,
-      words: `${entry.process}: ${JSON.stringify({ operation, result })}`,
-    });
-    const { credential } = operation.type === 'call' ? operation : { credential: undefined };
-    let family: Family | undefined;
-    if (operation.type === 'login') family = { ...operation, revoked: Number.POSITIVE_INFINITY };
-    else if (operation.type !== 'call') family = refresh.get(operation.token);
-    else if (credential?.type === 'bearer') family = access.get(credential.token);
-    else
-      family = { user: credential?.user ?? '', kind: 'signed', revoked: Number.POSITIVE_INFINITY };
-    if (family === undefined) return violation('NoForge');
-    if (operation.type === 'revoke') family.revoked = Math.min(family.revoked, entry.return ?? 0);
-    else if (
-      family.revoked < entry.invoke &&
-      (operation.type === 'refresh' || family.kind === 'opaque')
-    )
-      return violation('RevokedAtOnce');
-    if (operation.type === 'refresh' && used.has(operation.token)) return violation('RefreshOnce');
-    if (operation.type === 'refresh') used.add(operation.token);
-    if (result.type === 'tokens') {
-      access.set(result.accessToken, family);
-      refresh.set(result.refreshToken, family);
-    }
-    if (operation.type !== 'call') continue;
-    const echo =
-      `${family.user}: ${operation.method} ${operation.path} ${operation.body}`.trimEnd();
-    if (result.type !== 'composed' || result.parts.some(({ body }) => body !== echo))
-      return violation('TenantIsolation');
+    const broken = checkSuccess(entry, operation, result, tokens);
+    if (broken !== undefined)
+      return { broken, words: `${entry.process}: ${JSON.stringify({ operation, result })}` };
   }
   return undefined;
+}
+
+/** Adds a successful operation to `tokens`, and returns the property that it violates, if any. */
+function checkSuccess(
+  entry: RecordedOperation,
+  operation: UserOperation,
+  result: Result,
+  tokens: Tokens,
+): string | undefined {
+  const family = familyOf(operation, tokens);
+  if (family === undefined) return 'NoForge';
+  const mustSeeRevocation = operation.type === 'refresh' || family.kind === 'opaque';
+  if (operation.type === 'revoke') family.revoked = Math.min(family.revoked, entry.return ?? 0);
+  else if (family.revoked < entry.invoke && mustSeeRevocation) return 'RevokedAtOnce';
+  if (operation.type === 'refresh') {
+    if (tokens.used.has(operation.token)) return 'RefreshOnce';
+    tokens.used.add(operation.token);
+  }
+  if (result.type === 'tokens') {
+    tokens.access.set(result.accessToken, family);
+    tokens.refresh.set(result.refreshToken, family);
+  }
+  if (operation.type !== 'call') return undefined;
+  const echo = `${family.user}: ${operation.method} ${operation.path} ${operation.body}`.trimEnd();
+  const isOwnEcho = result.type === 'composed' && result.parts.every(({ body }) => body === echo);
+  return isOwnEcho ? undefined : 'TenantIsolation';
+}
+
+/** The login from which an operation's credential descends. Undefined if nobody issued its token. */
+function familyOf(operation: UserOperation, tokens: Tokens): Family | undefined {
+  const revoked = Number.POSITIVE_INFINITY;
+  if (operation.type === 'login') return { ...operation, revoked };
+  if (operation.type !== 'call') return tokens.refresh.get(operation.token);
+  const { credential } = operation;
+  if (credential?.type === 'bearer') return tokens.access.get(credential.token);
+  return { user: credential?.user ?? '', kind: 'signed', revoked };
 }
 
 /**

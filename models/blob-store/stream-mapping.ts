@@ -155,28 +155,30 @@ function viewsOf(id: number): (world: World) => View {
 function actionsBetween(before: View, after: View): readonly Action[] {
   if (after.isCollected) return before.isCollected ? [] : [['Collect']];
   const actions: Action[] = [];
-  const repeat = (length: number, action: Action) =>
-    actions.push(...Array.from({ length }, () => action));
   if (after.replicas.length > before.replicas.length)
     actions.push(['Create', new Set(after.replicas)]);
-  repeat(after.acked - before.acked, ['Acknowledge']);
-  repeat(after.blocks.length - before.blocks.length, ['AppendBlock']);
+  actions.push(...repeated(after.acked - before.acked, ['Acknowledge']));
+  actions.push(...repeated(after.blocks.length - before.blocks.length, ['AppendBlock']));
   if (after.sealed && !before.sealed) actions.push(['Seal', new Set(after.sealed.sealedBy)]);
-  for (const [
-    index,
-    { node, length, isFenced, isAdopted, damaged, rotten },
-  ] of after.nodes.entries()) {
-    const old = before.nodes[index] as View['nodes'][number];
-    if (isAdopted !== old.isAdopted) actions.push(['Adopt', node]);
-    else if (isFenced !== old.isFenced) actions.push(['Fence', node]);
-    repeat(length - old.length, [isAdopted ? 'Copy' : 'Store', node]);
-    if (after.confirmed.get(node) !== before.confirmed.get(node)) actions.push(['Confirm', node]);
-    for (const block of old.damaged)
-      if (block <= length && !damaged.includes(block)) actions.push(['Repair', node, block]);
-    for (const block of rotten)
-      if (!old.damaged.includes(block)) actions.push(['Rot', node, block]);
-  }
+  return [...actions, ...after.nodes.flatMap((_, index) => actionsOfNode(before, after, index))];
+}
+
+function actionsOfNode(before: View, after: View, index: number): readonly Action[] {
+  const { node, length, isFenced, isAdopted, damaged, rotten } = after.nodes[index]!;
+  const old = before.nodes[index]!;
+  const actions: Action[] = [];
+  if (isAdopted !== old.isAdopted) actions.push(['Adopt', node]);
+  else if (isFenced !== old.isFenced) actions.push(['Fence', node]);
+  actions.push(...repeated(length - old.length, [isAdopted ? 'Copy' : 'Store', node]));
+  if (after.confirmed.get(node) !== before.confirmed.get(node)) actions.push(['Confirm', node]);
+  for (const block of old.damaged)
+    if (block <= length && !damaged.includes(block)) actions.push(['Repair', node, block]);
+  for (const block of rotten) if (!old.damaged.includes(block)) actions.push(['Rot', node, block]);
   return actions;
+}
+
+function repeated(length: number, action: Action): readonly Action[] {
+  return Array.from({ length }, () => action);
 }
 
 /** The mapping of the extent with this id. */

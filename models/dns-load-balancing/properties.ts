@@ -10,6 +10,7 @@ import {
   type StepProperty,
   stepProperty,
   type TimedProperty,
+  type TimedStep,
   timerBounds,
   within,
 } from 'lockstep/model';
@@ -127,19 +128,24 @@ function healthChecks({ endpoints, missesMax }: Settings): TimedProperty {
   return observing('a plan has the endpoints that answered one of their last checks', () => {
     // The first round is part of the initial state.
     const unanswered = new Map([...endpoints.keys()].map((node) => [node, missesMax]));
+    /** A planner that restarts knows only its stored plan, and takes the rest for unhealthy. */
+    const resetTo = (addresses: readonly string[]): void => {
+      for (const [node, address] of endpoints)
+        unanswered.set(node, addresses.includes(address) ? 0 : missesMax);
+    };
+    const countChecks = (step: TimedStep): void => {
+      const reply = received(step, 'Healthy');
+      if (reply !== undefined) unanswered.set(reply.source, 0);
+      for (const { dest } of sent(step, 'HealthCheck'))
+        unanswered.set(dest, (unanswered.get(dest) ?? 0) + 1);
+    };
     return (step) => {
       const plan = (step.after as Planner | undefined)?.plan;
       if (step.node !== 'planner' || plan === undefined) return undefined;
       const healthy = [...endpoints].filter(([node]) => (unanswered.get(node) ?? 0) < missesMax);
       const wanted = (healthy.length > 0 ? healthy : [...endpoints]).map(([, address]) => address);
-      if (step.event.type === 'restart') {
-        for (const [node, address] of endpoints)
-          unanswered.set(node, plan.addresses.includes(address) ? 0 : missesMax);
-      }
-      const reply = received(step, 'Healthy');
-      if (reply !== undefined) unanswered.set(reply.source, 0);
-      for (const { dest } of sent(step, 'HealthCheck'))
-        unanswered.set(dest, (unanswered.get(dest) ?? 0) + 1);
+      if (step.event.type === 'restart') resetTo(plan.addresses);
+      countChecks(step);
       if (!isTimer(step, 'check')) return undefined;
       return (
         plan.addresses.join() === wanted.join() || `it has [${plan.addresses}], not [${wanted}]`

@@ -32,30 +32,43 @@ export const withReplicas = (count: number) =>
 
 /** Two replicas, of which a read needs one and a write both. Nothing is compared. */
 const small = { replicas: ['n1', 'n2'], readQuorum: 1, writeQuorum: 2, compares: false };
-export const oneRead = dynamoStore({ ...small, clients: ['alice', 'bob'] });
-export const strongRead = dynamoStore({ ...small, clients: ['alice', 'bob'] });
-export const oneHint = dynamoStore({ ...small, spares: ['spare'], clients: ['alice'] });
-export const twoWrites = dynamoStore({ ...small, clients: ['alice'] });
-export const oneCrash = dynamoStore({ ...small, clients: ['alice'] });
+/**
+ * The operations that each small scope may make, as its configuration lists them. Wrappers such as
+ * `withoutTimers` copy a protocol but keep its array of clients, so that array identifies a scope.
+ */
+const operationsByClients = new Map<readonly NodeId[], readonly string[]>();
+
+/** Builds the store of a small scope, and registers its operations for `namesIn`. */
+function smallStore(
+  options: Parameters<typeof dynamoStore>[0],
+  operations: readonly string[],
+): ReturnType<typeof dynamoStore> {
+  const store = dynamoStore(options);
+  operationsByClients.set(store.clients, operations);
+  return store;
+}
+
+export const oneRead = smallStore({ ...small, clients: ['alice', 'bob'] }, [
+  'strongPut1',
+  'weakGet1',
+]);
+export const strongRead = smallStore({ ...small, clients: ['alice', 'bob'] }, [
+  'strongPut1',
+  'strongGet1',
+]);
+export const oneHint = smallStore({ ...small, spares: ['spare'], clients: ['alice'] }, [
+  'weakPut1',
+]);
+export const twoWrites = smallStore({ ...small, clients: ['alice'] }, ['weakPut1', 'weakPut2']);
+export const oneCrash = smallStore({ ...small, clients: ['alice'] }, ['strongPut1']);
 
 /** Three replicas with majority quorums. */
-export const threeReplicas = dynamoStore({
-  replicas: nodeNames('n', 3),
-  clients: ['alice', 'bob'],
-  compares: false,
-});
+export const threeReplicas = smallStore(
+  { replicas: nodeNames('n', 3), clients: ['alice', 'bob'], compares: false },
+  ['strongPut1', 'strongGet1'],
+);
 
-/** By the list of clients, which is the same object in a protocol and in its worlds. */
-const names = new Map<readonly NodeId[], readonly string[]>([
-  [oneRead.clients, ['strongPut1', 'weakGet1']],
-  [strongRead.clients, ['strongPut1', 'strongGet1']],
-  [threeReplicas.clients, ['strongPut1', 'strongGet1']],
-  [oneHint.clients, ['weakPut1']],
-  [twoWrites.clients, ['weakPut1', 'weakPut2']],
-  [oneCrash.clients, ['strongPut1']],
-]);
-
-/** As in the configurations. */
+/** The names of the operations that the configuration of this world's scope allows. */
 export function namesIn({ protocol }: World): readonly string[] {
-  return names.get(protocol.clients) ?? everything;
+  return operationsByClients.get(protocol.clients) ?? everything;
 }

@@ -107,22 +107,31 @@ export function failing(world: World): readonly Event[] {
 export function settled(world: World): string | undefined {
   const [open] = openOperations(world);
   if (open !== undefined) return `${open.process} waits for an answer`;
-  for (const b of backendsIn(world)) {
-    const isUp = backendOf(world, b) !== undefined;
-    if (isUp && leaves(changeOf(world, b)) && !isGone(world, b))
-      return `${b} is to leave, and is still there: RemovalEndsProp`;
-    if (isGone(world, b) && (world.nodes.get(b)?.timers.size ?? 0) > 0)
-      return `${b} is gone, and still has a timer: RemovalEndsProp`;
-    for (const l of balancersIn(world)) {
-      const state = balancerOf(world, l);
-      if (state !== undefined && state.open.size > 0) return `${l} remembers what it has answered`;
-      if (isUp && heardBy(world, l, b) !== changeOf(world, b))
-        return `${l} has missed a change of ${b}`;
-      const isSeen = (state?.views.get(b)?.misses ?? 0) <= 1;
-      const fine = isUp && backendOf(world, b)?.fails !== 'checks';
-      if (!leaves(heardBy(world, l, b)) && fine !== isSeen)
-        return `${b} ${fine ? 'passes' : 'fails'} its checks, and ${l} does not see it: HealthyEventuallyUsedProp`;
+  for (const backend of backendsIn(world)) {
+    const isUp = backendOf(world, backend) !== undefined;
+    if (isUp && leaves(changeOf(world, backend)) && !isGone(world, backend))
+      return `${backend} is to leave, and is still there: RemovalEndsProp`;
+    if (isGone(world, backend) && (world.nodes.get(backend)?.timers.size ?? 0) > 0)
+      return `${backend} is gone, and still has a timer: RemovalEndsProp`;
+    for (const balancer of balancersIn(world)) {
+      const problem = wrongView(world, balancer, backend);
+      if (problem !== undefined) return problem;
     }
   }
   return undefined;
+}
+
+/** What is wrong with a balancer at rest, and with its view of one backend. */
+function wrongView(world: World, balancer: NodeId, backend: NodeId): string | undefined {
+  const state = balancerOf(world, balancer);
+  if (state !== undefined && state.open.size > 0)
+    return `${balancer} remembers what it has answered`;
+  const isUp = backendOf(world, backend) !== undefined;
+  const heard = heardBy(world, balancer, backend);
+  if (isUp && heard !== changeOf(world, backend))
+    return `${balancer} has missed a change of ${backend}`;
+  const seemsHealthy = (state?.views.get(backend)?.misses ?? 0) <= 1;
+  const isHealthy = isUp && backendOf(world, backend)?.fails !== 'checks';
+  if (leaves(heard) || isHealthy === seemsHealthy) return undefined;
+  return `${backend} ${isHealthy ? 'passes' : 'fails'} its checks, and ${balancer} does not see it: HealthyEventuallyUsedProp`;
 }

@@ -36,7 +36,7 @@ function boundedStaleness({ ttlTicks, negativeTicks }: CacheSettings): TimedProp
     const rows = new Map<string, Value>();
     const replacedAt = new Map<string, number>();
     const lastBatch = new Map<string, number>();
-    return (step) => {
+    const noteCommits = (step: TimedStep): void => {
       for (const { batch, writes } of commitsIn(step)) {
         if (batch !== undefined) lastBatch.set(batch.writer, batch.number);
         for (const [key, value] of writes) {
@@ -44,6 +44,9 @@ function boundedStaleness({ ttlTicks, negativeTicks }: CacheSettings): TimedProp
           rows.set(key, value);
         }
       }
+    };
+    return (step) => {
+      noteCommits(step);
       const operation = received(step, 'Request')?.operation;
       const result = sent(step, 'Reply')[0]?.result;
       if (operation?.type !== 'get' || result?.type !== 'ok') return undefined;

@@ -150,36 +150,53 @@ function votesOf(world: World, server: NodeId): ReadonlySet<Vote> {
 }
 
 /** A step is the actions of its records, in their order. Only Submit and Campaign write none. */
-function named({ before, after, node, event, effects }: MappingContext): readonly SpecAction[] {
+function named(step: MappingContext): readonly SpecAction[] {
+  const { before, after, node } = step;
   if (sentIn(after).requests.length > sentIn(before).requests.length) return [['Submit']];
-  const servers = serversOf(before);
-  const self = servers.indexOf(node) + 1;
+  const self = serversOf(before).indexOf(node) + 1;
   if (self === 0) return [];
   const campaigns = [...sentIn(after).begun].filter((ballot) => !sentIn(before).begun.has(ballot));
-  const actions = campaigns.map((ballot): SpecAction => ['Campaign', ballot]);
-  const type = event.type === 'deliver' ? event.message.type : undefined;
+  return [
+    ...campaigns.map((ballot): SpecAction => ['Campaign', ballot]),
+    ...actionsOfRecords(step, self),
+    ...lateAccept(step, self),
+  ];
+}
+
+/** `self` is the number of the server in the specification. */
+function actionsOfRecords(step: MappingContext, self: number): readonly SpecAction[] {
+  const { before, after, node, event, effects } = step;
+  const serverCount = serversOf(before).length;
+  const isCounting = event.type === 'deliver' && event.message.type === 'Accepted';
+  const actions: SpecAction[] = [];
   let { promised, applied } = serverOf(before, node);
   for (const effect of effects) {
     if (effect.kind !== 'persist') continue;
     const record = effect.record as ServerRecord;
     if (record.type === 'commands' || record.type === 'snapshot') {
       for (; applied < record.through; applied++)
-        actions.push([type === 'Accepted' ? 'Commit' : 'Learn', self]);
+        actions.push([isCounting ? 'Commit' : 'Learn', self]);
     }
     if (record.type !== 'promise') continue;
     const { ballot, votes } = record;
     const [vote] = votes;
-    const isOwn = (ballot - 1) % servers.length === self - 1;
-    if (isOwn && ballot > promised) actions.push(['Lead', ballot]);
+    const isOwnBallot = (ballot - 1) % serverCount === self - 1;
+    if (isOwnBallot && ballot > promised) actions.push(['Lead', ballot]);
     else if (vote === undefined) actions.push(['Promise', self, ballot]);
-    else if (isOwn) actions.push(['Propose', self, numberOf(after, vote.command)]);
+    else if (isOwnBallot) actions.push(['Propose', self, numberOf(after, vote.command)]);
     else actions.push(['Accept', self, ballot, vote.slot]);
     promised = ballot;
   }
-  const proposal =
-    type === 'Accept' && event.type === 'deliver' && (event.message as MessageOf<'Accept'>);
-  if (!proposal || proposal.slot > serverOf(before, node).applied) return actions;
+  return actions;
+}
+
+/** A server accepts a proposal for a slot that it has already applied without writing a vote. */
+function lateAccept(step: MappingContext, self: number): readonly SpecAction[] {
+  const { before, after, node, event } = step;
+  if (event.type !== 'deliver' || event.message.type !== 'Accept') return [];
+  const proposal = event.message as MessageOf<'Accept'>;
+  if (proposal.slot > serverOf(before, node).applied) return [];
   const isNew =
     includes(votesOf(after, node), proposal) && !includes(votesOf(before, node), proposal);
-  return isNew ? [...actions, ['Accept', self, proposal.ballot, proposal.slot]] : actions;
+  return isNew ? [['Accept', self, proposal.ballot, proposal.slot]] : [];
 }

@@ -55,6 +55,21 @@ function logOf(notes: readonly Note[]): readonly NoteOf<'entry'>[] {
   return all.filter(({ index }, position) => index !== all[position - 1]?.index);
 }
 
+/**
+ * The transactions that were prepared before an entry and no longer after it. `ts` is the commit
+ * timestamp, or 0 for an abort.
+ */
+function resolutionsIn(
+  log: readonly NoteOf<'entry'>[],
+): readonly { readonly id: Tx; readonly ts: number; readonly at: number }[] {
+  return log.flatMap(({ command, prepared, at }, position) => {
+    const ts = command.type === 'commit' ? command.timestamp : 0;
+    return (log[position - 1]?.prepared ?? [])
+      .filter(([id]) => !prepared.some(([other]) => other === id))
+      .map(([id]) => ({ id, ts, at }));
+  });
+}
+
 const knownTxns = new WeakMap<Note, Txn>();
 
 function txnOf({ keys }: Layout, note: NoteOf<'begin'>): Txn {
@@ -96,15 +111,11 @@ export function viewOf(layout: Layout, records: Records): View {
 
   for (const [index, log] of logs.entries()) {
     const shard = index + 1;
-    for (const [position, { command, prepared, at }] of log.entries()) {
-      for (const [id] of log[position - 1]?.prepared ?? []) {
-        if (prepared.some(([other]) => other === id)) continue;
-        const tx = txn(id);
-        const ts = command.type === 'commit' ? command.timestamp : 0;
-        facts.resolved.push({ tx, shard, ts });
-        if (ts > 0 && coordinatorOf(tx) === shard)
-          facts.committed.push({ tx, ts, at, seen: seenIn(used.get(id) ?? []) });
-      }
+    for (const { id, ts, at } of resolutionsIn(log)) {
+      const tx = txn(id);
+      facts.resolved.push({ tx, shard, ts });
+      if (ts > 0 && coordinatorOf(tx) === shard)
+        facts.committed.push({ tx, ts, at, seen: seenIn(used.get(id) ?? []) });
     }
     for (const [id, ts] of log.at(-1)?.prepared ?? []) {
       const rows = (used.get(id) ?? []).filter(([key]) => shardOf(key) === shard);

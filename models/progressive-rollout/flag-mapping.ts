@@ -52,12 +52,15 @@ interface Scale {
   readonly shares: readonly number[];
 }
 
+/** The value that a board has stored for the flag. */
+function storedAt(world: World, board: BoardName): number | undefined {
+  return lastRecord<Notice>(world, board)?.table.get(flag);
+}
+
 export function flagMapping({ users, shares }: Scale): Model['mapping'] {
   const inShares = (percent = 0) => shares.indexOf(percent);
-  const stands = (world: World, board: BoardName) => {
-    const value = lastRecord<Notice>(world, board)?.table.get(flag);
-    return board === 'share' ? inShares(value) : (value ?? 0);
-  };
+  const stands = (world: World, board: BoardName) =>
+    board === 'share' ? inShares(storedAt(world, board)) : (storedAt(world, board) ?? 0);
   const knows = (world: World, host: NodeId) => {
     const memory = lastRecord<HostRecord>(world, host);
     return { share: inShares(memory?.share.get(flag)), switch: memory?.switch.get(flag) ?? 0 };
@@ -85,27 +88,32 @@ export function flagMapping({ users, shares }: Scale): Model['mapping'] {
     return work === undefined ? { shown: 'nothing' } : decided(work.decision);
   };
 
-  function taken({ node, effects, event, before, after }: MappingContext): MappedOf<typeof spec> {
-    return effects.flatMap((effect): readonly Action[] => {
-      if (effect.kind === 'send' && effect.message.type === 'Page')
-        return workOf(before, node, effect.message.dest)
-          ? [['Finish', effect.message.dest, node]]
-          : [];
+  function taken(step: MappingContext): MappedOf<typeof spec> {
+    const { node, event, before } = step;
+    return step.effects.flatMap((effect): readonly Action[] => {
+      if (effect.kind === 'send' && effect.message.type === 'Page') {
+        const user = effect.message.dest;
+        return workOf(before, node, user) ? [['Finish', user, node]] : [];
+      }
       if (effect.kind === 'setTimer' && effect.timer.startsWith('work ')) {
         const request = (event as { readonly message: Message }).message as MessageOf<'Open'>;
         if (isMapped(request.source, request)) return [['Begin', request.source, node]];
         return workOf(before, node, request.source) ? [['Abandon', request.source, node]] : [];
       }
-      if (effect.kind !== 'persist') return [];
-      if (node === 'share' || node === 'switch')
-        return stands(after, node) === stands(before, node)
-          ? []
-          : [['Raise', node, stands(after, node)]];
-      if (event.type !== 'deliver' || event.message.type !== 'Board') return [];
-      const { board } = event.message as MessageOf<'Board'>;
-      const value = knows(after, node)[board];
-      return value === knows(before, node)[board] ? [] : [['Learn', node, board, value]];
+      return effect.kind === 'persist' ? actionsOfRecord(step) : [];
     });
+  }
+
+  /** A board stores its own new value, and a host the value that it has heard from a board. */
+  function actionsOfRecord({ node, event, before, after }: MappingContext): readonly Action[] {
+    if (node === 'share' || node === 'switch') {
+      const value = stands(after, node);
+      return value === stands(before, node) ? [] : [['Raise', node, value]];
+    }
+    if (event.type !== 'deliver' || event.message.type !== 'Board') return [];
+    const { board } = event.message as MessageOf<'Board'>;
+    const value = knows(after, node)[board];
+    return value === knows(before, node)[board] ? [] : [['Learn', node, board, value]];
   }
 
   return spec.mapping({

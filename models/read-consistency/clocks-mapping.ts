@@ -133,20 +133,35 @@ function votes({ node, before, after }: MappingContext): readonly Action[] {
   return [[isLate || isTransfer ? 'Join' : 'Vote', node, term]];
 }
 
+/** A replica promises not to vote for a while whenever it hears from a current leader. */
 function promises(step: MappingContext): readonly Action[] {
-  const { event, node, before, after, effects } = step;
+  const { event, node, before, after } = step;
   if (event.type === 'timer' && event.timer === 'promise') return [['PromiseEnds', node]];
   const request = received(step, 'AppendEntriesRequest');
-  const own = replicaIn(before, node)?.raft.server.currentTerm;
-  if (request === undefined || own === undefined || request.term < own) return [];
-  // A crash in the middle of the step stands for the timer.
-  const isSet = effects.some((effect) => effect.kind === 'setTimer' && effect.timer === 'promise');
-  if (!isSet && replicaIn(after, node) !== undefined) return [];
-  const leader = replicaIn(before, request.source);
-  const round = roundOf(leader, leader?.host.lease?.round) ?? Number.POSITIVE_INFINITY;
-  const confirms = leaseAt(before, request.source)?.term === request.term && request.round >= round;
-  if (confirms) return [['Confirm', node, request.source]];
+  if (request === undefined || !startsPromise(step, request.term)) return [];
+  if (confirmsLease(before, request)) return [['Confirm', node, request.source]];
   return promiseAt(before, node) === promiseAt(after, node) ? [] : [['Promise', node]];
+}
+
+/** Whether the replica accepts a leader of this term, and restarts the timer of its promise. */
+function startsPromise({ node, before, after, effects }: MappingContext, term: number): boolean {
+  const currentTerm = replicaIn(before, node)?.raft.server.currentTerm;
+  if (currentTerm === undefined || term < currentTerm) return false;
+  // A replica that crashes within the step promises at its restart, so the crash counts too.
+  const hasCrashed = replicaIn(after, node) === undefined;
+  return (
+    hasCrashed || effects.some((effect) => effect.kind === 'setTimer' && effect.timer === 'promise')
+  );
+}
+
+/** Whether the leader sent this request after it asked for the lease that it has now. */
+function confirmsLease(
+  world: World,
+  request: Extract<ServerMessage, { readonly type: 'AppendEntriesRequest' }>,
+): boolean {
+  const leader = replicaIn(world, request.source);
+  const leaseRound = roundOf(leader, leader?.host.lease?.round) ?? Number.POSITIVE_INFINITY;
+  return leaseAt(world, request.source)?.term === request.term && request.round >= leaseRound;
 }
 
 function reads(step: MappingContext): readonly Action[] {
@@ -162,9 +177,10 @@ function reads(step: MappingContext): readonly Action[] {
     );
   for (const reply of newReplies(step, 'lease')) {
     const id = requestOf(old, reply);
-    const isOwn =
+    // The read had a round of heartbeats of its own, which this step has completed.
+    const hadOwnRound =
       roundOf(old, id) !== undefined && roundOf(replicaIn(after, node), id) === undefined;
-    actions.push([isOwn ? 'ReadByIndex' : 'ReadByLease', node]);
+    actions.push([hadOwnRound ? 'ReadByIndex' : 'ReadByLease', node]);
   }
   return actions;
 }

@@ -1,5 +1,5 @@
 /** Deadlines, service times, hedging delays and jitter, checked on a clock. */
-import { type NodeId, type TimedProperty, within } from 'lockstep/model';
+import { type NodeId, type TimedProperty, type TimedStep, within } from 'lockstep/model';
 import { timerParts } from '../../impl/lib/timer-name.ts';
 import type { FrontState } from '../../impl/retry-budget/front.ts';
 import { keyOf, type Message, type Setting } from '../../impl/retry-budget/message.ts';
@@ -22,11 +22,15 @@ function meetsDeadlines(setting: Setting): TimedProperty {
     () => {
       const deadlines = new Map<string, number>();
       const pausedUntil = new Map<NodeId, number>();
-      return (step) => {
+      const notePauseAndDeadline = (step: TimedStep): void => {
         const { at, node, event } = step;
         if (event.type === 'pause') pausedUntil.set(node, at + event.ticks);
         const request = received(step, 'Request');
         if (request) deadlines.set(`${node} ${keyOf(request)}`, at + Math.max(0, request.left));
+      };
+      return (step) => {
+        const { at, node, event } = step;
+        notePauseAndDeadline(step);
         const [message] = sent(step, 'Request', 'Response');
         if (message === undefined || event.type === 'call') return undefined;
         const key =

@@ -101,13 +101,16 @@ export function verdictOn(arrived: Segment, known: Connection | undefined, host:
   if (known === undefined || known.state === 'CLOSED' || known.state === 'LISTEN')
     return type === 'Reset' ? 'ignore' : 'reset';
   const { seq, ack } = classify(arrived, known, host.context.setting);
-  if (known.state === 'SYN-SENT') {
-    if (type === 'Reset') return ack === 'all' ? 'abort' : 'ignore';
-    if (type !== 'Syn' && ack !== 'all') return 'reset';
-    return type.startsWith('Syn') ? 'synchronize' : 'ignore';
-  }
+  if (known.state === 'SYN-SENT') return verdictInSynSent(type, ack === 'all');
   if (type === 'Reset' && known.state === 'TIME-WAIT') return 'ignore';
   if (type === 'Reset') return seq === 'next' ? 'abort' : 'challenge';
   if (type !== 'Syn' && known.state === 'SYN-RECEIVED' && ack !== 'all') return 'reset';
   return type === 'Syn' || seq === 'outside' || ack === 'unsent' ? 'challenge' : 'accept';
+}
+
+/** A host in SYN-SENT has no receive window yet, so only the acknowledgement can be checked. */
+function verdictInSynSent(type: Segment['type'], acknowledgesSyn: boolean): Verdict {
+  if (type === 'Reset') return acknowledgesSyn ? 'abort' : 'ignore';
+  if (type !== 'Syn' && !acknowledgesSyn) return 'reset';
+  return type.startsWith('Syn') ? 'synchronize' : 'ignore';
 }

@@ -52,17 +52,8 @@ function endsIn(history: readonly RecordedOperation[]): readonly End[] {
   for (const { process, operation, outcome } of history) {
     const asked = operation as Operation;
     if (outcome?.type === 'ok') {
-      const { session, early } = outcome.output as Connected;
-      const end = endOf(process, session);
-      end.isConfirmed = true;
-      end.isClient ||= asked.type === 'connect';
-      if (asked.type === 'connect' && early === 'taken') end.written += asked.early;
-      if (asked.type === 'write') end.written += asked.bytes;
-      if (asked.type === 'close') end.mayHaveClosed = true;
-      if (asked.type !== 'read') continue;
-      const { bytes, hasEnded } = outcome.output as Received;
-      end.read += bytes;
-      end.hasEnded ||= hasEnded;
+      const { session } = outcome.output as Connected;
+      addSuccess(endOf(process, session), asked, outcome.output);
     } else if (outcome?.type !== 'fail' && (asked.type === 'write' || asked.type === 'close')) {
       const { connection } = asked;
       const session = sessions.get(`${process} ${connection}`) ?? sessions.get(connection);
@@ -73,6 +64,20 @@ function endsIn(history: readonly RecordedOperation[]): readonly End[] {
     }
   }
   return ends;
+}
+
+function addSuccess(end: End, asked: Operation, output: unknown): void {
+  end.isConfirmed = true;
+  if (asked.type === 'connect') {
+    end.isClient = true;
+    if ((output as Connected).early === 'taken') end.written += asked.early;
+  } else if (asked.type === 'write') end.written += asked.bytes;
+  else if (asked.type === 'close') end.mayHaveClosed = true;
+  else if (asked.type === 'read') {
+    const { bytes, hasEnded } = output as Received;
+    end.read += bytes;
+    end.hasEnded ||= hasEnded;
+  }
 }
 
 /** The 0-RTT data whose `connect` did not report it as taken. */

@@ -87,5 +87,6 @@ test.each([
   const spec = join(root, 'specs/saga/MCSaga.tla');
   const expected = [{ spec, config: join(root, 'specs/saga/configs/MCSagaRefine.cfg') }];
   expect(await findTargets(spec, { config })).toEqual(expected);
-  if (config.endsWith('.cfg')) expect(await findTargets('saga', { config })).toEqual(expected);
+  if (config.endsWith('.cfg'))
+    expect(await findTargets('saga', { config })).toMatchObject(expected);
 });

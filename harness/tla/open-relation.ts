@@ -1,6 +1,7 @@
 /**
  * The next-state relation as a search for inferred actions needs it: with some actions left out,
- * with given integers in place of Nat, or with a bound lifted. Each variant is compiled on first use.
+ * with given integers in place of Nat, or with a bound lifted. Each variant is compiled on first
+ * use.
  */
 import { compileProgram, type Program } from './compile/program.ts';
 import { EvaluationError, orError } from './diagnostic.ts';

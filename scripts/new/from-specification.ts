@@ -1,7 +1,8 @@
 /** `new --from`: a folder with a copy of a specification, a proposed model, and empty programs. */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { type ModelOutline, outlineModel, type Role } from '../../harness/conformance/api.ts';
+import { textOf } from '../../harness/files.ts';
 import { loadFor } from '../../harness/project-paths.ts';
 import type { LoadedSpec } from '../../harness/tla/api.ts';
 import { CommandError } from '../command/command-error.ts';
@@ -36,7 +37,7 @@ export async function filesFromSpecification(
     .filter((file) => existsSync(file));
   const copies = [...modules, configPath].map((file) => [
     `${name}/${basename(file)}`,
-    readFileSync(file, 'utf8'),
+    textOf(file) ?? '',
   ]);
   return {
     ...Object.fromEntries(copies),

@@ -1,7 +1,7 @@
 /**
- * Binds a mapping by name to a specification that has its own conventions: hidden variables, another
- * network, numbered nodes and so on. A world then determines only a part of the specification's
- * state, and follower.ts infers the rest.
+ * Binds a mapping by name to a specification that has its own conventions: hidden variables,
+ * another network, numbered nodes and so on. A world then determines only a part of the
+ * specification's state, and follower.ts infers the rest.
  */
 import type { Envelope, NodeId } from '../../../../impl/protocol.ts';
 import type { World } from '../../../simulation/world.ts';

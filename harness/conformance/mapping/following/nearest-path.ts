@@ -1,6 +1,6 @@
 /**
- * Finds the actions that come closest to a refused step, and lists where the code differs from them.
- * This only describes a step that is already refused.
+ * Finds the actions that come closest to a refused step, and lists where the code differs from
+ * them. This only describes a step that is already refused.
  */
 import type { Envelope } from '../../../../impl/protocol.ts';
 import { showValue } from '../../../simulation/describe.ts';

@@ -1,7 +1,7 @@
 /**
- * Relates the messages of the code to those in the network variables of a specification. Every field
- * of the specification's message must agree with the code's, unless the model hides it. Fields that
- * only the code has are its own business, like the other fields of a node.
+ * Relates the messages of the code to those in the network variables of a specification. Every
+ * field of the specification's message must agree with the code's, unless the model hides it.
+ * Fields that only the code has are its own business, like the other fields of a node.
  */
 import type { Envelope } from '../../../../impl/protocol.ts';
 import type { Spec, State } from '../../../tla/spec.ts';
@@ -40,7 +40,9 @@ export interface Entry extends PlacedMessage {
 
 /** One way in which a message of the code differs from an entry. */
 export interface Mismatch {
-  /** `missing`: the code has no such field. `form`: the entry is no record, and needs a function. */
+  /**
+   * `missing`: the code has no such field. `form`: the entry is no record, and needs a function.
+   */
   readonly kind: 'variable' | 'channel' | 'type' | 'field' | 'missing' | 'form';
   readonly field: string;
 }
@@ -194,7 +196,9 @@ export function choiceOf(form: MessageForm | undefined): MessageChoice | undefin
   return typeof form === 'object' && 'channel' in form ? form.message : form;
 }
 
-/** What the message is in this variable: itself, its translation, or undefined if it is not there. */
+/**
+ * What the message is in this variable: itself, its translation, or undefined if it is not there.
+ */
 function contentOf({ name, form }: NetworkVariable, message: Envelope): unknown {
   const choice = choiceOf(form);
   if (typeof choice === 'function') return callModel(`network.${name}`, () => choice(message));

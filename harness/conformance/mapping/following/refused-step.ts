@@ -1,6 +1,6 @@
 /**
- * Finds the cause of a step that no actions explain. The model is examined first, because its bounds,
- * its links and its translation of messages can each refuse correct code.
+ * Finds the cause of a step that no actions explain. The model is examined first, because its
+ * bounds, its links and its translation of messages can each refuse correct code.
  */
 import { assumptionOf } from '../../../simulation/link.ts';
 import { EvaluationError, orError } from '../../../tla/diagnostic.ts';

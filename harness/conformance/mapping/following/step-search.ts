@@ -18,7 +18,9 @@ export interface Step extends Successor {
 }
 
 export interface SearchOptions {
-  /** Once the step is explained, the search goes on for other explanations up to this many states. */
+  /**
+   * Once the step is explained, the search goes on for other explanations up to this many states.
+   */
   readonly patience: number;
   /** Whether the first exact explanation is enough. */
   readonly isGreedy?: boolean;
@@ -94,7 +96,8 @@ export class StepSearch {
   /** Whether the action changes only variables of the step's node, and those of no node. */
   isOwn(from: State, to: State): boolean {
     return this.#correspondence.origins.every(({ kind, nodes }, index) => {
-      const [before, after] = [from[index] as Value, to[index] as Value];
+      const before = from[index] as Value;
+      const after = to[index] as Value;
       if (before === after || nodes.length === 0) return true;
       if (kind === 'field' || kind === 'record') return this.goal.nodes.includes(nodes[0] ?? '');
       if (!haveSameDomain(after, before)) return false;

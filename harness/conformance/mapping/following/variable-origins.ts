@@ -167,7 +167,9 @@ class OriginFinder {
     return { variable, kind: 'field', nodes: owners };
   }
 
-  /** `node[n].term` is the field `term` of node `n`, and `leader.term` that of the one such node. */
+  /**
+   * `node[n].term` is the field `term` of node `n`, and `leader.term` that of the one such node.
+   */
   #ofRecords(variable: string, value: Value): Origin | undefined {
     const entries = entriesOf(value);
     const owners = this.#ownersOf(variable, value);

@@ -13,7 +13,9 @@ import { loadGrammar } from '../../../../harness/tla/syntax/grammar.ts';
 
 beforeAll(() => loadGrammar(grammarFiles));
 
-/** The initial network, a send of `n`, a receipt by node `b` that binds `n`, and the model's part. */
+/**
+ * The initial network, a send of `n`, a receipt by node `b` that binds `n`, and the model's part.
+ */
 const networks = {
   'a set of all sent': ['{}', 'net \\cup {[round |-> n]}', "[round |-> n] \\in net /\\ net' = net"],
   'a bag': [

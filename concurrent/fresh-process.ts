@@ -1,7 +1,8 @@
 /**
- * Replays a run on fresh modules. A test is a closure, which only its own file and runner can make
- * again, so a new process runs that file up to the check. The checks before it make no runs there,
- * and return the results that they had here.
+ * Replays a run in a new process, whose modules no earlier run has changed. A test is a closure, so
+ * it cannot be sent to that process. Instead, the child process runs the test's file up to the same
+ * check. The checks before that one make no runs there, and return the results that they had in the
+ * parent process. The two processes exchange a request and an answer through a temporary folder.
  */
 import { join } from 'node:path';
 import { realProcess } from './control/real-process.ts';
@@ -9,11 +10,12 @@ import type { Test } from './options.ts';
 import type { Report, Result } from './result.ts';
 import { currentTest, type RunningTest } from './runners.ts';
 
-// Node's own, whatever the test runner mocks.
+// The test runner may have mocked `node:fs`, so the module is taken from Node itself.
 const files = realProcess.getBuiltinModule('node:fs');
 
+/** This environment variable is set only in the child process, and names the temporary folder. */
 const folderVariable = 'LOCKSTEP_FRESH_PROCESS';
-const millisMax = 30_000;
+const childMillisMax = 30_000;
 
 /** What the first run of a process showed. */
 export type FreshRun =
@@ -21,76 +23,102 @@ export type FreshRun =
   | { readonly outcome: 'fails'; readonly report: Report }
   | { readonly outcome: 'undecided'; readonly reason: string };
 
-interface Earlier {
-  /** The test that made the check. */
+/** A check that the parent process has begun. */
+interface CheckRecord {
+  /** The name of the test that made the check. */
   readonly name: string | undefined;
   /** Absent if the check threw. */
   result?: Result;
 }
 
+/** What the parent process asks of the child process. */
 interface Request {
   readonly file: string;
   readonly name: string | undefined;
-  /** The source of `create`, by which the process knows that it has reached the same check. */
+  /** The source of `create`, by which the child knows that it has reached the same check. */
   readonly create: string;
+  /** The test runner's configuration, which must be the same in the child. */
   readonly setting: string | undefined;
   readonly token: string;
-  readonly earlier: Earlier[];
+  /** The checks of the file that precede the failing one. The child removes each that it meets. */
+  readonly earlier: CheckRecord[];
 }
 
-/** The checks of the current file, up to the one that is running. */
-let sequence: { readonly file: string | undefined; readonly checks: Earlier[] } | undefined;
-/** In a fresh process: what it was asked, less the checks that it has passed. */
-let asked: Request | undefined;
+interface Actions {
+  check(): Promise<Result>;
+  replay(token: string): Promise<FreshRun>;
+}
 
-export const isFirstCheck = (): boolean => sequence?.checks.length === 1;
+/** The checks of the current test file, up to the one that is running. */
+let currentFile: { readonly file: string | undefined; readonly checks: CheckRecord[] } | undefined;
+/** The request of the parent process. It is undefined in any process but a child. */
+let parentRequest: Request | undefined;
 
-/** Makes the `check`. In a fresh process it skips it, or makes the `replay` and ends the test. */
-export async function inSequence(
-  test: Test,
-  { check, replay }: { check(): Promise<Result>; replay(token: string): Promise<FreshRun> },
-): Promise<Result> {
+export const isFirstCheck = (): boolean => currentFile?.checks.length === 1;
+
+/** Makes the `check` in an ordinary process, and at most the `replay` in a child process. */
+export async function checkOrReplay(test: Test, { check, replay }: Actions): Promise<Result> {
   const { file, name, isScript, setting } = currentTest() ?? {};
   const folder = realProcess.env[folderVariable];
-  if (folder) asked ??= JSON.parse(files.readFileSync(join(folder, 'request.json'), 'utf8'));
-  if (!folder || asked === undefined || asked.file !== file) {
-    if (sequence === undefined || sequence.file !== file) sequence = { file, checks: [] };
-    const entry: Earlier = { name };
-    sequence.checks.push(entry);
-    entry.result = await check();
-    return entry.result;
-  }
-  const at = asked.earlier.findIndex((entry) => entry.name === name);
-  const [{ result } = {}] = at < 0 ? [] : asked.earlier.splice(at, 1);
-  if (result !== undefined) return result;
-  const answer = join(folder, 'answer.json');
-  if (at < 0 && name === asked.name && !files.existsSync(answer)) {
-    const isSame = String(test.create) === asked.create && setting === asked.setting;
-    const run = isSame ? await replay(asked.token).catch(() => notReached) : notReached;
-    files.writeFileSync(answer, JSON.stringify(run));
+  if (!folder) return checkAndRecord(check, file, name);
+  parentRequest ??= readJson<Request>(join(folder, 'request.json'));
+  const request = parentRequest;
+  if (request.file !== file) return checkAndRecord(check, file, name);
+
+  const earlierCheck = takeEarlierCheck(request, name);
+  if (earlierCheck?.result !== undefined) return earlierCheck.result;
+
+  const answerFile = join(folder, 'answer.json');
+  if (earlierCheck === undefined && name === request.name && !files.existsSync(answerFile)) {
+    const isSameCheck = String(test.create) === request.create && setting === request.setting;
+    const answer = isSameCheck ? await replay(request.token).catch(() => notReached) : notReached;
+    files.writeFileSync(answerFile, JSON.stringify(answer));
     if (isScript) realProcess.exit();
   }
+  // The error ends the test, so that the child runs nothing after the check.
   throw new Error('This process only confirms a failure on fresh modules.');
+}
+
+/** Keeps the result of the check, because a later check of the file may need a child process. */
+async function checkAndRecord(
+  check: Actions['check'],
+  file: string | undefined,
+  name: string | undefined,
+): Promise<Result> {
+  if (currentFile === undefined || currentFile.file !== file) currentFile = { file, checks: [] };
+  const record: CheckRecord = { name };
+  currentFile.checks.push(record);
+  record.result = await check();
+  return record.result;
+}
+
+function takeEarlierCheck({ earlier }: Request, name: string | undefined): CheckRecord | undefined {
+  const index = earlier.findIndex((record) => record.name === name);
+  return index < 0 ? undefined : earlier.splice(index, 1)[0];
+}
+
+function readJson<T>(path: string): T {
+  return JSON.parse(files.readFileSync(path, 'utf8'));
 }
 
 export const undecided = (reason: string): FreshRun => ({ outcome: 'undecided', reason });
 const notReached = undecided('a new process did not reach this check with the same configuration');
 
-/** It blocks, so that no timeout of the test runner replaces the report. */
+/** This function is synchronous, so that no timeout of the test runner can replace the report. */
 export function replayInFreshProcess(test: Test, token: string): FreshRun {
   const running = currentTest();
   if (running?.args === undefined || realProcess.env[folderVariable])
     return undecided('only a script, or a test of node:test, Vitest or Jest, can be run again');
   const { file, name, setting } = running;
-  const earlier = sequence?.checks.slice(0, -1) ?? [];
+  const earlier = currentFile?.checks.slice(0, -1) ?? [];
   try {
-    return ask(running, { file, name, setting, create: String(test.create), token, earlier });
+    return runChild(running, { file, name, setting, create: String(test.create), token, earlier });
   } catch (error) {
     return undecided(`no new process could be started (${(error as Error).message})`);
   }
 }
 
-function ask({ args }: RunningTest, request: Request): FreshRun {
+function runChild({ args }: RunningTest, request: Request): FreshRun {
   const temporary = realProcess.getBuiltinModule('node:os').tmpdir();
   const folder = files.mkdtempSync(join(temporary, 'lockstep-fresh-'));
   try {
@@ -98,25 +126,25 @@ function ask({ args }: RunningTest, request: Request): FreshRun {
     const options = {
       env: { ...realProcess.env, [folderVariable]: folder },
       stdio: 'ignore',
-      timeout: millisMax,
+      timeout: childMillisMax,
       killSignal: 'SIGKILL',
       detached: realProcess.platform !== 'win32',
     } as const;
     const { spawnSync } = realProcess.getBuiltinModule('node:child_process');
     const { pid } = spawnSync(realProcess.execPath, args, options);
-    if (pid > 0 && options.detached) endGroup(pid);
-    const answer = join(folder, 'answer.json');
-    return files.existsSync(answer) ? JSON.parse(files.readFileSync(answer, 'utf8')) : notReached;
+    if (pid > 0 && options.detached) endProcessGroup(pid);
+    const answerFile = join(folder, 'answer.json');
+    return files.existsSync(answerFile) ? readJson<FreshRun>(answerFile) : notReached;
   } finally {
     files.rmSync(folder, { recursive: true, force: true });
   }
 }
 
-/** Ends the workers and servers that the process has left. */
-function endGroup(pid: number): void {
+/** Ends the workers and servers that the child process has left running. */
+function endProcessGroup(pid: number): void {
   try {
     realProcess.kill(-pid, 'SIGKILL');
   } catch {
-    // It has left none.
+    // The group is empty, because the child has left nothing running.
   }
 }

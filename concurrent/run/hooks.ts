@@ -9,7 +9,7 @@ import { isThenable } from '../data.ts';
 import { unknown } from '../finding.ts';
 import { defaultChooser } from './events.ts';
 import type { RunParts } from './requests.ts';
-import type { Stage } from './scheduler.ts';
+import type { Stage } from './stage.ts';
 
 /** A hook of the test that has been called, and may still be running. */
 export interface Task {
@@ -25,7 +25,7 @@ export class Hooks {
   readonly #stepsMax: number;
   readonly #timeoutMillis: number;
   /** Set during `create` and `cleanup`, which may do real I/O. */
-  #allowIo: ((found: Escape) => void) | undefined;
+  #allowIo: ((io: Escape) => void) | undefined;
 
   constructor(parts: RunParts, stepsMax: number, timeoutMillis: number) {
     this.#parts = parts;
@@ -33,14 +33,16 @@ export class Hooks {
     this.#timeoutMillis = timeoutMillis;
   }
 
-  onEscape(found: Escape): void {
+  /** Real I/O has begun. Outside `create` and `cleanup`, that makes the run's verdict `unknown`. */
+  onEscape(io: Escape): void {
     const { control, recording, real } = this.#parts;
-    if (this.#allowIo !== undefined && !found.isFatal) return this.#allowIo(found);
+    if (this.#allowIo !== undefined && !io.isFatal) return this.#allowIo(io);
     // The callbacks of a connection that `create` opened run in the context of `create`.
     if (control.owner === noCall && real.isInFlight) return;
-    recording.overrule(unknown('escape', found.reasonCode, found.text));
+    recording.overrule(unknown('escape', io.reasonCode, io.text));
   }
 
+  /** Starts a hook without waiting for it. The caller plays a stage until the task is done. */
   call(hook: () => unknown, onEnd?: () => void): Task {
     const task: Task = { isDone: false };
     const end = (result: Partial<Task>): void => {
@@ -75,45 +77,48 @@ export class Hooks {
     };
   }
 
-  /** Runs `create` or `cleanup` to its end. */
+  /** Runs `create` or `cleanup` to its end, and notes any real I/O that it leaves unfinished. */
   async callWithIo(hook: () => unknown): Promise<Task> {
     const { scheduler } = this.#parts;
-    const open = new Map<number | undefined, Escape>();
-    const complete = (id: number) => void open.delete(id);
+    // Real I/O has completed when Node calls its callback, or destroys its resource.
+    const openIo = new Map<number | undefined, Escape>();
+    const complete = (asyncId: number) => void openIo.delete(asyncId);
     const completions = createHook({ before: complete, destroy: complete });
-    let first: Escape | undefined;
-    this.#allowIo = (found) => {
-      first ??= found;
-      if (found.requestId !== undefined) open.set(found.requestId, found);
+    let firstIo: Escape | undefined;
+    this.#allowIo = (io) => {
+      firstIo ??= io;
+      if (io.requestId !== undefined) openIo.set(io.requestId, io);
       completions.enable();
     };
-    // A fast request may complete between the hook's end and the end of its turn. A cleared timer
-    // is only known by then.
-    let openAtEnd: Escape | undefined;
+    // Requests are examined at the moment when the hook ends, because a fast request may complete
+    // later in the same turn. Timers are examined after that turn, when Node has reported the
+    // cleared ones.
+    let requestOpenAtEnd: Escape | undefined;
     const task = this.call(hook, () => {
-      openAtEnd = [...open.values()].find(({ type }) => type.includes('REQ'));
+      requestOpenAtEnd = [...openIo.values()].find(({ type }) => type.includes('REQ'));
     });
     const isSynchronous = task.isDone;
     if (!isSynchronous) {
       const stage = this.calmStage(() => task.isDone);
       await scheduler.play({
         ...stage,
-        whenIdle: () => (first === undefined ? stage.whenIdle?.() : this.#awaitIo(task)),
+        whenIdle: () => (firstIo === undefined ? stage.whenIdle?.() : this.#awaitIo(task)),
       });
     }
-    if (first !== undefined) completions.disable();
+    if (firstIo !== undefined) completions.disable();
     this.#allowIo = undefined;
-    task.unfinished = isSynchronous ? first : (openAtEnd ?? [...open.values()][0]);
+    // A synchronous hook cannot have awaited any of its I/O.
+    task.unfinished = isSynchronous ? firstIo : (requestOpenAtEnd ?? [...openIo.values()][0]);
     return task;
   }
 
   /**
-   * While a hook does real I/O, a virtual timer waits for its delay in real time. It may be the
-   * timeout of that I/O.
+   * While a hook does real I/O, a virtual timer waits for its delay in real time. The timer may be
+   * the timeout of that I/O, which would otherwise always fire first.
    */
   async #awaitIo(task: Task): Promise<void> {
     const { control, scheduler, recording } = this.#parts;
-    // A warm-up run mostly waits for nothing.
+    // In a warm-up run, the wait is mostly in vain, so it is cut to a tenth.
     const share = recording.isWarmUp ? 0.1 : 1;
     const hasNews = () => task.isDone || scheduler.pending.length > 0;
     while (!hasNews()) {

@@ -94,47 +94,73 @@ export async function driveBySpec(
   checkOptions(options, { depth: atLeast(1), cover: choice('paths', 'edges'), runs: atLeast(1) });
   const { depth = 6, cover = 'paths', runs: runsMax = 100_000 } = options;
   const spec = await (await loadTla()).openBehaviours(file);
-  return withControl(async (control) => {
-    const seen = new Set<string>();
-    const actions = new Set<string>();
-    const paths: Path[] = [{ moves: [], states: spec.initial }];
-    for (let runs = 1; runs <= paths.length; runs++) {
-      if (runs > runsMax)
-        return {
-          verdict: 'unknown',
-          runs: runsMax,
-          ...withReason(
-            'search-limit',
-            `There are more than ${runsMax} behaviours. Raise runs, or lower depth.`,
-          ),
-        };
-      const path = paths[runs - 1]!;
-      const result = await new DriveRun(control, spec, actions).play(create, path);
-      if ('verdict' in result) {
-        const text = printableLines(`${describe(path)}\n\n${result.explain()}`);
-        return result.verdict === 'violation'
-          ? { verdict: 'violation', runs, story: text }
-          : { verdict: 'unknown', runs, ...withReason(result.reasonCode, text) };
-      }
-      const key = cover === 'edges' ? spec.key(result) : undefined;
-      if (
-        path.moves.length === depth ||
-        paths.length > runsMax ||
-        (key !== undefined && seen.has(key))
-      )
-        continue;
-      if (key !== undefined) seen.add(key);
-      for (const move of spec.moves(result))
-        paths.push({ moves: [...path.moves, move], states: move.states });
+  return withControl((control) => playAll(control, spec, { create, depth, cover, runsMax }));
+}
+
+interface Exploration {
+  readonly create: CreateDriver;
+  readonly depth: number;
+  readonly cover: 'paths' | 'edges';
+  readonly runsMax: number;
+}
+
+/**
+ * A breadth-first search, in which `paths` is the queue. Live objects cannot be copied, so each
+ * path is played from the beginning, on a new instance of the code.
+ */
+async function playAll(
+  control: Control,
+  spec: Behaviours,
+  { create, depth, cover, runsMax }: Exploration,
+): Promise<DriveOutcome> {
+  const expandedStates = new Set<string>();
+  const driverActions = new Set<string>();
+  const paths: Path[] = [{ moves: [], states: spec.initial }];
+  for (let runs = 1; runs <= paths.length; runs++) {
+    if (runs > runsMax) return tooManyRuns(runsMax);
+    const path = paths[runs - 1]!;
+    const statesOrFinding = await new DriveRun(control, spec, driverActions).play(create, path);
+    if ('verdict' in statesOrFinding) return failedOutcome(statesOrFinding, path, runs);
+    if (path.moves.length === depth || paths.length > runsMax) continue;
+    if (cover === 'edges') {
+      const key = spec.key(statesOrFinding);
+      if (expandedStates.has(key)) continue;
+      expandedStates.add(key);
     }
-    for (const { moves } of paths.slice(1)) actions.delete(moves.at(-1)!.action);
-    if (paths.length > 1 && actions.size === 0) return { verdict: 'ok', runs: paths.length };
-    const report =
-      paths.length === 1
-        ? `No action of ${spec.module} is enabled in the initial state.`
-        : `Never played: ${[...actions].join(', ')}. Raise depth, or remove from the driver what ${spec.module} cannot do.`;
-    return { verdict: 'vacuous', runs: paths.length, ...withReason('never-reached', report) };
-  });
+    for (const move of spec.moves(statesOrFinding))
+      paths.push({ moves: [...path.moves, move], states: move.states });
+  }
+  return okOrVacuous(spec, paths, driverActions);
+}
+
+function tooManyRuns(runsMax: number): DriveOutcome {
+  const text = `There are more than ${runsMax} behaviours. Raise runs, or lower depth.`;
+  return { verdict: 'unknown', runs: runsMax, ...withReason('search-limit', text) };
+}
+
+function failedOutcome(finding: Finding, path: Path, runs: number): DriveOutcome {
+  const text = printableLines(`${describe(path)}\n\n${finding.explain()}`);
+  return finding.verdict === 'violation'
+    ? { verdict: 'violation', runs, story: text }
+    : { verdict: 'unknown', runs, ...withReason(finding.reasonCode, text) };
+}
+
+/** All paths have passed. That is `ok` only if they have played every action of the driver. */
+function okOrVacuous(
+  spec: Behaviours,
+  paths: readonly Path[],
+  driverActions: ReadonlySet<string>,
+): DriveOutcome {
+  const runs = paths.length;
+  // Every prefix of a path is a path too, so the last moves include all actions that were played.
+  const playedActions = new Set(paths.map(({ moves }) => moves.at(-1)?.action));
+  const unplayedActions = [...driverActions].filter((action) => !playedActions.has(action));
+  if (runs > 1 && unplayedActions.length === 0) return { verdict: 'ok', runs };
+  const text =
+    runs === 1
+      ? `No action of ${spec.module} is enabled in the initial state.`
+      : `Never played: ${unplayedActions.join(', ')}. Raise depth, or remove from the driver what ${spec.module} cannot do.`;
+  return { verdict: 'vacuous', runs, ...withReason('never-reached', text) };
 }
 
 function withReason(
@@ -150,6 +176,7 @@ function describe({ moves }: Path): string {
     : `After ${moves.map(({ text }) => text).join(', ')}:`;
 }
 
+/** Plays one path on a new instance of the code. */
 class DriveRun {
   readonly #control: Control;
   readonly #spec: Behaviours;
@@ -201,7 +228,7 @@ class DriveRun {
     const created = this.#control.enter(noCall, async () => create((millis) => this.#pass(millis)));
     created.catch(() => {});
     await this.#settle();
-    // The first promise wins if it has settled.
+    // The race gives the driver if `create` has finished by now, and `undefined` otherwise.
     return Promise.race([created, undefined]);
   }
 
@@ -219,11 +246,11 @@ class DriveRun {
     for (let timers = 0; timers < timersMax; timers++) {
       await control.endOfTurn();
       const [pass] = this.#passes;
-      const left = pass === undefined ? 0 : pass.until - time.elapsed;
-      if (time.untilNext <= left) control.fireTimer();
+      const millisLeft = pass === undefined ? 0 : pass.until - time.elapsed;
+      if (time.untilNext <= millisLeft) control.fireTimer();
       else if (pass === undefined) return;
       else {
-        time.jump(left);
+        time.jump(millisLeft);
         this.#passes.shift()?.resolve();
       }
     }
@@ -234,6 +261,7 @@ class DriveRun {
     );
   }
 
+  /** If no state has the code's values, the violation shows the differences from the nearest. */
   #matching(
     states: readonly State[],
     values: Readonly<Record<string, unknown>>,

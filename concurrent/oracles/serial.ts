@@ -89,6 +89,14 @@ function* ordersOf(
   }
 }
 
+function timeDependence({ hasDelayed }: Recording): Finding {
+  const ending = hasDelayed
+    ? 'a delayed call took effect. Set earlyTimersMax: 0.'
+    : 'a slow call took effect. Use atEnd.';
+  const text = `The results depend on time, and 'serial' cannot tell when ${ending}`;
+  return unknown('limit', 'serial-undecided', text);
+}
+
 export class Serial {
   readonly #run: (program: Program) => Promise<Recording>;
   readonly #remembered = new Map<string, Observed>();
@@ -132,29 +140,14 @@ export class Serial {
   async #decide(actual: Recording): Promise<SerialFinding | undefined> {
     const tried = await this.#search(actual, undefined);
     if (tried === undefined) return undefined;
-    let isSteady = true;
     const closest = await this.#closest(actual, tried);
-    for (const order of closest) {
-      const isShifted =
-        order === closest[0] &&
-        this.#fitsButForTimes(actual, order, await this.#observe(actual, order, undefined));
-      for (let round = 1; round <= (isShifted ? repeatsForTimes : repeats); round++)
-        isSteady = (await this.#probe(actual, order, round)) && isSteady;
-    }
+    let isSteady = await this.#probeAll(actual, closest);
     const hasTimePassed = actual.endMillis > actual.startMillis;
     for (const timing of hasTimePassed ? ([undefined, 'start', 'end'] as const) : [undefined]) {
       const orders = await this.#search(actual, timing);
       if (orders === undefined) return undefined;
-      if (orders.length >= ordersMax)
-        return unknown(
-          'limit',
-          'history-too-large',
-          `A run has more than ${ordersMax} serial orders.`,
-        );
-      for (const order of orders) {
-        const { finding } = await this.#observe(actual, order, timing);
-        if (finding?.verdict === 'unknown') return finding;
-      }
+      const doubt = await this.#doubtAbout(actual, orders, timing);
+      if (doubt !== undefined) return doubt;
     }
     // A rare branch may be taken only with the random numbers of this run.
     for (const order of closest) isSteady &&= await this.#probe(actual, order, actual.seed);
@@ -167,20 +160,44 @@ export class Serial {
       );
     const nearest = await this.#closest(actual, tried);
     for (const order of nearest)
-      if (await this.#dependsOnTime(actual, order))
-        return unknown(
-          'limit',
-          'serial-undecided',
-          `The results depend on time, and 'serial' cannot tell when ${
-            actual.hasDelayed
-              ? 'a delayed call took effect. Set earlyTimersMax: 0.'
-              : 'a slow call took effect. Use atEnd.'
-          }`,
-        );
+      if (await this.#dependsOnTime(actual, order)) return timeDependence(actual);
     const [order = []] = nearest;
     const serial = await this.#observe(actual, order, undefined);
     const surplus = this.#surplus(actual, serial);
     return { ...violation('not serial', this.#explain(actual, order, serial)), surplus };
+  }
+
+  /** Repeats the closest orders. Returns whether all but their generated values repeat. */
+  async #probeAll(actual: Recording, closest: readonly Order[]): Promise<boolean> {
+    let isSteady = true;
+    for (const order of closest) {
+      const differsOnlyInTimes =
+        order === closest[0] &&
+        this.#fitsButForTimes(actual, order, await this.#observe(actual, order, undefined));
+      const rounds = differsOnlyInTimes ? repeatsForTimes : repeats;
+      for (let round = 1; round <= rounds; round++)
+        isSteady = (await this.#probe(actual, order, round)) && isSteady;
+    }
+    return isSteady;
+  }
+
+  /** None of these orders fits. That proves nothing if some were not tried, or were undecided. */
+  async #doubtAbout(
+    actual: Recording,
+    orders: readonly Order[],
+    timing: Timing,
+  ): Promise<Finding | undefined> {
+    if (orders.length >= ordersMax)
+      return unknown(
+        'limit',
+        'history-too-large',
+        `A run has more than ${ordersMax} serial orders.`,
+      );
+    for (const order of orders) {
+      const { finding } = await this.#observe(actual, order, timing);
+      if (finding?.verdict === 'unknown') return finding;
+    }
+    return undefined;
   }
 
   /**

@@ -20,12 +20,19 @@ type Send = (
   options: WrapOptions,
 ) => Promise<unknown>;
 
-/** How the code came by an object. */
-interface Route {
+/** How the code has reached an object, starting from a wrapped target. */
+interface AccessPath {
+  /** The path as reports show it, such as `db.user` or `pool.connect()`. */
   readonly name: string;
+  /** The options that were given to `env.wrap`. */
   readonly options: WrapOptions;
   /** A returned object may be a row or a resource, whose synchronous methods are no requests. */
   readonly isReturned?: boolean;
+}
+
+/** The number of unfinished requests that have one callback as an argument. */
+interface CallbackUses {
+  count: number;
 }
 
 /** How deep a dependency is looked for inside other objects. */
@@ -40,14 +47,14 @@ const isCallable = (value: unknown): value is AnyFunction =>
 const isAsync = (value: unknown): boolean =>
   types.isAsyncFunction(value) && !types.isGeneratorFunction(value);
 
-/** A member that every object or every event emitter has. */
+/** Whether every object or every event emitter has this member. Calling it is no request. */
 export function isLocal(key: string | symbol, member: unknown): boolean {
   if (typeof key === 'symbol' || key in Object.prototype) return true;
   return member === Reflect.get(EventEmitter.prototype, key);
 }
 
 /** The methods that the object itself defines, without those of its class. */
-function methodsOf(object: object): unknown[] {
+function ownMethodsOf(object: object): unknown[] {
   return Object.entries(Object.getOwnPropertyDescriptors(object))
     .filter(([key, { value }]) => typeof value === 'function' && !isLocal(key, value))
     .map(([, { value }]) => value);
@@ -58,26 +65,43 @@ function isDependency(value: object, isReturned: boolean, depth = 0): boolean {
   if (typeof value === 'function') return depth === 0 && isCallable(value);
   const isList = Array.isArray(value) || ArrayBuffer.isView(value);
   if (isList || types.isNativeError(value) || isThenable(value)) return false;
-  if (methodsOf(value).length > 0) return true;
-  for (let at = Object.getPrototypeOf(value); at !== null; at = Object.getPrototypeOf(at)) {
-    if (typeof at.constructor !== 'function') continue;
-    if (sourceOf(at.constructor).includes('[native code]')) break;
-    if (methodsOf(at).some((method) => !isReturned || isAsync(method))) return true;
-  }
-  const holds = ({ value: part }: PropertyDescriptor) =>
-    Object(part) === part && isDependency(part, true, depth + 1);
-  return depth < nestingMax && Object.values(Object.getOwnPropertyDescriptors(value)).some(holds);
+  if (ownMethodsOf(value).length > 0) return true;
+  if (hasClassMethods(value, isReturned)) return true;
+  const holdsDependency = ({ value: member }: PropertyDescriptor) =>
+    Object(member) === member && isDependency(member, true, depth + 1);
+  return (
+    depth < nestingMax &&
+    Object.values(Object.getOwnPropertyDescriptors(value)).some(holdsDependency)
+  );
 }
 
+/**
+ * Whether the object inherits methods from a class that is not built in. A returned object may be a
+ * row with synchronous helpers, so only its async methods count.
+ */
+function hasClassMethods(object: object, isReturned: boolean): boolean {
+  let prototype = Object.getPrototypeOf(object);
+  for (; prototype !== null; prototype = Object.getPrototypeOf(prototype)) {
+    if (typeof prototype.constructor !== 'function') continue;
+    if (sourceOf(prototype.constructor).includes('[native code]')) return false;
+    if (ownMethodsOf(prototype).some((method) => !isReturned || isAsync(method))) return true;
+  }
+  return false;
+}
+
+/**
+ * Translates the values that pass between the code under test and a target. The code gets a proxy
+ * for each dependency, and the target gets the original back.
+ */
 export class Handles {
   readonly #recording: Recording;
   readonly #send: Send;
   readonly #countRequests: () => number;
-  /** What the other side gets for each object. One that crosses as itself maps to itself. */
+  /** The proxy of each object. An object that must not get a proxy maps to itself. */
   readonly #proxies = new WeakMap<object, object>();
   readonly #originals = new WeakMap<object, object>();
-  /** For each callback, the requests that have it as an argument and have not finished. */
-  readonly #lenders = new Map<unknown, { count: number }>();
+  /** The callbacks that the code has passed to a target. */
+  readonly #callbackUses = new Map<unknown, CallbackUses>();
 
   constructor(recording: Recording, send: Send, countRequests: () => number) {
     this.#recording = recording;
@@ -85,11 +109,12 @@ export class Handles {
     this.#countRequests = countRequests;
   }
 
+  /** The object behind a proxy. Any other value is returned as it is. */
   original<T>(value: T): T {
     return (this.#originals.get(value as object) as T | undefined) ?? value;
   }
 
-  /** The value is wrapped already, or belongs to the code. */
+  /** Marks a value as needing no proxy, because it is wrapped already or belongs to the code. */
   exempt<T>(value: T): T {
     if (Object(value) === value && !this.#proxies.has(value as object))
       this.#proxies.set(value as object, value as object);
@@ -97,91 +122,95 @@ export class Handles {
   }
 
   /**
-   * The value as the code gets it from a target. The I/O of a real one is detected as an escape.
+   * Returns what the code gets for a value from a target. The values of a real target get no proxy,
+   * because any I/O through them is detected as an escape.
    */
-  expose(value: unknown, route: Route): unknown {
-    if (Object(value) !== value || route.options.real) return value;
+  expose(value: unknown, path: AccessPath): unknown {
+    if (Object(value) !== value || path.options.real) return value;
     const object = value as object;
-    if (this.#lenders.has(this.original(object))) return this.original(object);
-    const known = this.#proxies.get(object);
-    if (known !== undefined) return known;
+    // A target may hand one of the code's own callbacks back.
+    if (this.#callbackUses.has(this.original(object))) return this.original(object);
+    const existingProxy = this.#proxies.get(object);
+    if (existingProxy !== undefined) return existingProxy;
     if (Symbol.asyncIterator in object)
-      this.#doubt(
-        `${route.name} is a stream or an async iterator, whose items are not scheduled. Wrap a function that returns one item or all of them.`,
+      this.#raiseDoubt(
+        `${path.name} is a stream or an async iterator, whose items are not scheduled. Wrap a function that returns one item or all of them.`,
       );
-    else if (isDependency(object, route.isReturned === true)) return this.#watch(object, route);
+    else if (isDependency(object, path.isReturned === true)) return this.#createProxy(object, path);
     return value;
   }
 
   /** The arguments as the target gets them, and a function to call when the target has finished. */
-  lend(args: readonly unknown[], route: Route): [given: unknown[], finish: () => void] {
-    const { name, options } = route;
+  lend(args: readonly unknown[], path: AccessPath): [given: unknown[], finish: () => void] {
+    const { name, options } = path;
     if (options.real && args.some((arg) => this.#hasCallback(arg)))
-      this.#doubt(
+      this.#raiseDoubt(
         `${name} is given a callback, and the requests inside it are not scheduled. Use env.database, or make them one by one: for a transaction, BEGIN, the statements and COMMIT on a wrapped connection.`,
       );
-    const lenders: { count: number }[] = [];
+    const usesOfRequest: CallbackUses[] = [];
     const given = args.map((arg) => {
       if (options.real || this.#originals.has(arg as object) || !isCallable(arg))
         return this.exempt(this.original(arg));
-      const lender = this.#lenders.get(arg) ?? this.#guard(arg, route);
-      lender.count++;
-      lenders.push(lender);
+      const uses = this.#callbackUses.get(arg) ?? this.#guardCallback(arg, path);
+      uses.count++;
+      usesOfRequest.push(uses);
       return this.#proxies.get(arg);
     });
     const finish = () => {
-      for (const lender of lenders) lender.count--;
+      for (const uses of usesOfRequest) uses.count--;
     };
     return [given, finish];
   }
 
+  /** Whether the value is a function or contains one. `copy` serves only to visit every leaf. */
   #hasCallback(value: unknown): boolean {
-    let found = false;
+    let hasCallback = false;
     copy(value, (leaf) => {
-      found ||= isCallable(leaf);
+      hasCallback ||= isCallable(leaf);
     });
-    return found;
+    return hasCallback;
   }
 
   /**
-   * Only an async callback that its request awaits, as in a transaction, runs at a time that the
-   * schedule decides.
+   * Gives a callback a proxy that checks when it is called. The schedule decides the time of an
+   * async callback that runs within its request, as in a transaction. Any other call raises a
+   * doubt.
    */
-  #guard(callback: AnyFunction, route: Route): { count: number } {
-    const lender = { count: 0 };
-    const inner = { ...route, name: `${route.name}(...)` };
+  #guardCallback(callback: AnyFunction, path: AccessPath): CallbackUses {
+    const uses = { count: 0 };
+    const innerPath = { ...path, name: `${path.name}(...)` };
     const guard = new Proxy(callback, {
       apply: (_, self, args) => {
         const result = callback.apply(
           self,
-          args.map((arg) => this.expose(arg, inner)),
+          args.map((arg) => this.expose(arg, innerPath)),
         );
-        if (lender.count === 0 || !isThenable(result))
-          this.#doubt(
-            `${route.name} calls a callback, whose time is not scheduled. Wrap a function that returns a promise instead.`,
+        if (uses.count === 0 || !isThenable(result))
+          this.#raiseDoubt(
+            `${path.name} calls a callback, whose time is not scheduled. Wrap a function that returns a promise instead.`,
           );
         return result;
       },
     });
-    this.#lenders.set(callback, lender);
+    this.#callbackUses.set(callback, uses);
     this.#remember(callback, guard);
-    return lender;
+    return uses;
   }
 
-  #watch(target: object, route: Route): object {
-    // A proxy must return the members of a frozen object unchanged.
+  #createProxy(target: object, path: AccessPath): object {
+    // A proxy must return the members of a frozen object unchanged, so it stands on a copy of one.
     const shell = typeof target === 'object' && Object.isFrozen(target) ? { ...target } : target;
     const proxy = new Proxy(shell, {
-      apply: (_, self, args) => this.#call(target as AnyFunction, self, args, route),
+      apply: (_, self, args) => this.#call(target as AnyFunction, self, args, path),
       get: (_, key) => {
         const member: unknown = Reflect.get(target, key);
-        const inner = { ...route, name: `${route.name}.${String(key)}` };
-        if (!isCallable(member)) return this.expose(member, inner);
+        const innerPath = { ...path, name: `${path.name}.${String(key)}` };
+        if (!isCallable(member)) return this.expose(member, innerPath);
         if (key === 'constructor') return member;
         // `call`, `apply` and `bind` must go through the proxy.
         if (typeof target === 'function' && key in Function.prototype) return member;
         if (isLocal(key, member)) return member.bind(target);
-        return (...args: unknown[]) => this.#call(member, target, args, inner);
+        return (...args: unknown[]) => this.#call(member, target, args, innerPath);
       },
       set: (_, key, value) => Reflect.set(target, key, value),
     });
@@ -189,21 +218,23 @@ export class Handles {
     return proxy;
   }
 
-  #call(method: AnyFunction, self: unknown, args: unknown[], route: Route): unknown {
-    const { name, options, isReturned } = route;
+  /** An async method becomes a request. Any other method runs at once. */
+  #call(method: AnyFunction, self: unknown, args: unknown[], path: AccessPath): unknown {
+    const { name, options, isReturned } = path;
     if (isAsync(method)) return this.#send(name, method.bind(self), args, options);
-    const before = this.#countRequests();
+    const requestsBefore = this.#countRequests();
     const result = method.apply(
       self,
       args.map((arg) => this.original(arg)),
     );
     // The method is wrapped already, or calls one that is.
-    if (this.#countRequests() > before) return result;
-    if (isThenable(result) || !isReturned || args.some(isCallable))
-      this.#doubt(
+    if (this.#countRequests() > requestsBefore) return result;
+    const isPlainAccessor = isReturned && !isThenable(result) && !args.some(isCallable);
+    if (!isPlainAccessor)
+      this.#raiseDoubt(
         `${name} is not scheduled, because it is not declared async. Declare it so, or pass its object through env.wrap.`,
       );
-    return this.expose(result, { ...route, name: `${name}()`, isReturned: true });
+    return this.expose(result, { ...path, name: `${name}()`, isReturned: true });
   }
 
   #remember(original: object, proxy: object): void {
@@ -211,7 +242,7 @@ export class Handles {
     this.#originals.set(proxy, original);
   }
 
-  #doubt(text: string): void {
+  #raiseDoubt(text: string): void {
     const recording = this.#recording;
     if (recording.isClosed || recording.doubt !== undefined) return;
     const where = sourceLine();

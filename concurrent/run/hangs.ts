@@ -22,15 +22,20 @@ export interface Wait {
   readonly missing: string;
   /** Whether further events were possible. */
   readonly isBusy: boolean;
-  /** `Infinity` if the test could state it, and does not. */
+  /**
+   * Absent if the option does not apply to this wait, and `Infinity` if the test has not set it.
+   */
   readonly recoveryMillis?: number;
   /** Its value changes when the wait ends. */
   progress(): unknown;
 }
 
 /**
- * Something has not returned. Closes the recording, and gives it a `limit` or a `finding` unless
- * that is a hang.
+ * Examines a wait that has not ended, and closes the recording. The caller may report a hang unless
+ * the recording then has one of these:
+ *
+ * - a `limit`, because the code is still busy and has missed no bound;
+ * - a `finding`, because the wait ends in real time, through something that is not under control.
  */
 export async function confirmHang(parts: RunParts, wait: Wait): Promise<void> {
   const { control, recording, scheduler } = parts;

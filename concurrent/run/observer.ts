@@ -13,6 +13,7 @@ import type { Ended, Observation } from './recording.ts';
 import type { RunParts } from './requests.ts';
 import { changesOf, type Hole, holesIn, type Snapshot, snapshotOf } from './snapshot.ts';
 
+/** The most stack frames that a report shows for one change. */
 const callersMax = 4;
 
 type Spec = NonNullable<Test['spec']>;
@@ -21,8 +22,9 @@ type Spec = NonNullable<Test['spec']>;
 export function startObserving(parts: RunParts, spec: Spec, subject: unknown): () => void {
   const { control, recording, scheduler } = parts;
   const observer = new Observer(parts, spec, subject);
-  const locate = (): void => observer.locate();
-  // A callback may run inside another one, in the middle of its step.
+  const locate = (): void => observer.locateChange();
+  // A callback may run inside another one. The state is recorded only after the outermost callback,
+  // because the code is in the middle of a step until then.
   let depth = 0;
   let call: number | undefined;
   const hook = createHook({
@@ -42,6 +44,7 @@ export function startObserving(parts: RunParts, spec: Spec, subject: unknown): (
   hook.enable();
   scheduler.afterEvent = ({ kind, label }) => {
     if (recording.isDetailed) locate();
+    // The labels of these events, such as `s3` and `e3.1`, contain the id of their call.
     const isOfCall = kind === 'start' || kind === 'effect';
     observer.record(isOfCall ? Number.parseInt(label.slice(1), 10) : undefined);
   };
@@ -62,10 +65,11 @@ class Observer {
   readonly #spec: Spec;
   readonly #observe: () => unknown;
   #last: Snapshot | undefined;
+  /** Set while `observe` runs, because its own promises and timers would call the hooks again. */
   #isReading = false;
-  /** The project's frames, innermost first, when the current change first showed. */
+  /** The project's frames, innermost first, at the moment when the current change first showed. */
   #stack: readonly string[] = [];
-  /** The line that led to the callback which made it. */
+  /** The source line that scheduled the callback which made the current change. */
   #origin: string | undefined;
 
   constructor(parts: RunParts, spec: Spec, subject: unknown) {
@@ -74,47 +78,61 @@ class Observer {
     this.#observe = () => spec.observe?.(subject);
   }
 
-  /** `callId`: the call on whose behalf the code has run since the last look. */
+  /**
+   * Reads the state, and adds an observation if it has changed. `callId` is the call on whose
+   * behalf the code has run since the last reading.
+   */
   record(callId: number | undefined): void {
-    const { recording } = this.#parts;
-    const before = this.#last;
-    const stack = this.#stack;
-    const origin = this.#origin;
+    const previous = this.#last;
     const values = this.#read(true);
-    [this.#last, this.#stack, this.#origin] = [values, [], undefined];
-    if (values === undefined) return;
-    if (values !== before) {
-      const where =
-        stack.length > 0
-          ? `at or before ${stack.join(', called from ')}`
-          : origin && `in a callback from ${origin}`;
-      const call = [...recording.open].find(({ id }) => id === callId);
-      const line = this.#add({
-        ...this.#context(values),
-        where,
-        call,
-        allowed: this.#allowed(call),
-      });
-      if (before !== undefined) {
-        const text = (): string => `[state:${line}] ${changesOf(before, values)}`;
-        recording.add(undefined, text, stack.at(-1) ?? origin);
-      }
-      recording.rowsByLine.set(line, recording.rows.length);
+    this.#last = values;
+    if (values !== undefined) {
+      const hasChanged = values !== previous;
+      if (hasChanged) this.#addChange(previous, values, callId);
+      if (this.#parts.recording.namedSteps.length > 0) this.#assignNamedSteps(values, hasChanged);
     }
-    if (recording.namedSteps.length > 0) this.#name(values, values !== before);
+    this.#stack = [];
+    this.#origin = undefined;
   }
 
-  #context(values: Snapshot): Observation {
+  /** The initial state has no `previous` state, and gets no row in the report. */
+  #addChange(previous: Snapshot | undefined, values: Snapshot, callId: number | undefined): void {
+    const { recording } = this.#parts;
+    const call = [...recording.open].find(({ id }) => id === callId);
+    const line = this.#add({
+      ...this.#observationOf(values),
+      where: this.#placeOfChange(),
+      call,
+      allowed: this.#allowedActions(call),
+    });
+    if (previous !== undefined) {
+      const text = (): string => `[state:${line}] ${changesOf(previous, values)}`;
+      recording.add(undefined, text, this.#stack.at(-1) ?? this.#origin);
+    }
+    recording.rowsByLine.set(line, recording.rows.length);
+  }
+
+  #placeOfChange(): string | undefined {
+    if (this.#stack.length > 0) return `at or before ${this.#stack.join(', called from ')}`;
+    return this.#origin && `in a callback from ${this.#origin}`;
+  }
+
+  /** An observation in the current turn, which belongs to no call and has no place in the code. */
+  #observationOf(values: Snapshot): Observation {
     const { messages } = this.#parts.recording;
     const { turn } = this;
     return { values, turn, messages, where: undefined, call: undefined, allowed: undefined };
   }
 
+  /** Returns the index of the observation, which reports use as its line. */
   #add(observation: Observation): number {
     return this.#parts.recording.observations.push(observation) - 1;
   }
 
-  #allowed(call: Ended | undefined): readonly string[] | undefined {
+  /**
+   * The actions that `spec.actions` allows this call, or undefined if it does not restrict them.
+   */
+  #allowedActions(call: Ended | undefined): readonly string[] | undefined {
     const { recording } = this.#parts;
     const { actions = {} } = this.#spec;
     if (call === undefined || !Object.hasOwn(actions, call.input.type)) return undefined;
@@ -130,35 +148,43 @@ class Observer {
   }
 
   /**
-   * Steps belong to the change of their own callback, or else to the last changes of their call,
-   * one each.
+   * Assigns the steps that `env.step` has just named to observations:
+   *
+   * - If the same callback has changed the state, all steps belong to that change.
+   * - Otherwise they belong to the latest changes of their call that have no steps yet, one step
+   *   for each change. If there are too few changes, the earliest change gets the remaining steps.
+   * - If there is no such change, the steps get an observation of the unchanged state.
    */
-  #name(values: Snapshot, hasChanged: boolean): void {
+  #assignNamedSteps(values: Snapshot, hasChanged: boolean): void {
     const { observations, namedSteps, rowsByLine, rows } = this.#parts.recording;
-    const named = namedSteps.splice(0);
-    const steps = named.map(({ step }) => step);
-    const own = observations.filter(({ call }) => call && call.id === named[0]!.call);
-    const unnamed = own.slice(own.findLastIndex((one) => one.steps !== undefined) + 1);
-    const changes = hasChanged ? observations.slice(-1) : unnamed.slice(-steps.length);
+    const callId = namedSteps[0]!.call;
+    const steps = namedSteps.splice(0).map(({ step }) => step);
+    const changesOfCall = observations.filter(({ call }) => call && call.id === callId);
+    const lastNamed = changesOfCall.findLastIndex((change) => change.steps !== undefined);
+    const unnamedChanges = changesOfCall.slice(lastNamed + 1);
+    const changes = hasChanged ? observations.slice(-1) : unnamedChanges.slice(-steps.length);
     if (changes.length === 0)
-      rowsByLine.set(this.#add({ ...this.#context(values), steps }), rows.length);
+      rowsByLine.set(this.#add({ ...this.#observationOf(values), steps }), rows.length);
     for (const change of changes.toReversed())
       change.steps = change === changes[0] ? steps : [steps.pop()!];
   }
 
-  /** These show whether a violation is only due to a value that `undefined` has kept. */
+  /**
+   * Records where `observe` returned `undefined`, and the last value was assumed. The oracle uses
+   * these observations to see whether a violation is only due to such an assumed value.
+   */
   #addPartial(values: Snapshot, holes: readonly Hole[]): void {
     const { partialObservations } = this.#parts.recording;
     const last = partialObservations.at(-1);
     if (last?.values !== values || !isDeepStrictEqual(last.holes, holes))
-      partialObservations.push({ ...this.#context(values), holes });
+      partialObservations.push({ ...this.#observationOf(values), holes });
   }
 
   /**
-   * An assignment has no hook. The nearest line is that of the next send, timer, `await` or return
-   * from an async function.
+   * Saves the current stack if the state has just changed. An assignment calls no hook, so the
+   * nearest line is that of the next send, timer, `await` or return from an async function.
    */
-  locate(): void {
+  locateChange(): void {
     if (this.#stack.length > 0 || this.#read(false) === this.#last) return;
     const { control, lines } = this.#parts;
     const stack = control.outside(stackFrames).flatMap((frame) => projectLine([frame]) ?? []);
@@ -167,8 +193,8 @@ class Observer {
   }
 
   /**
-   * An exception in an async hook would end the process. In the middle of a step, `observe` may
-   * well fail.
+   * Calls `observe`, and never throws, because an exception in an async hook would end the process.
+   * An error counts only at the end of a step, because the state may be incomplete before that.
    */
   #read(isEndOfStep: boolean): Snapshot | undefined {
     const { control, recording } = this.#parts;

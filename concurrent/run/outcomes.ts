@@ -1,11 +1,12 @@
 /**
- * What the error or the HTTP status of a call means. A fault or a delay explains the calls that it
- * overlaps. A later call may be the first use of what it broke, so recovery.ts repeats that one.
+ * Decides what the error or the HTTP status of a call means: no effect (`fail`), an unknown effect
+ * (`info`), or a bug. A fault or a delay explains the failure of a call that it overlaps. A later
+ * call may fail too, as the first use of a broken connection, so recovery.ts repeats such a call.
  */
 import type { OutcomeType } from '../../harness/consistency/history.ts';
 import { lineOfError } from '../control/source-line.ts';
 import { causesOf, errorText, quoted, show, toData, wordingOf } from '../data.ts';
-import { originOf } from '../finding.ts';
+import { originOf, type Violation } from '../finding.ts';
 import type { Test } from '../options.ts';
 import type { Call } from './events.ts';
 import type { Failure } from './recording.ts';
@@ -18,7 +19,7 @@ export const mistakes = /^(TypeError|ReferenceError|RangeError|SyntaxError|Asser
 export interface Attempted {
   readonly call: Call;
   readonly delays: number;
-  /** Undefined during an outage. */
+  /** Undefined if the call started during an outage, so that it always counts as disturbed. */
   readonly disturbances: number | undefined;
 }
 
@@ -42,6 +43,16 @@ const isContention = (status: number): boolean => [409, 423, 429].includes(statu
 
 export const statusWording = (status: number | undefined): string => `the status ${status}`;
 
+function unexpectedError(call: Call, error: unknown): Violation {
+  const explain = (): string => {
+    const where = lineOfError(error);
+    const advice =
+      'If this error is expected, match it with refusals (the call had no effect) or indeterminate (it may have had one).';
+    return `Unexpected error from ${call.type}${where ? `, at ${where}` : ''}: ${quoted(error)}\n${advice}`;
+  };
+  return { verdict: 'violation', kind: 'unexpected error', origin: originOf(error), explain };
+}
+
 export class Outcomes {
   readonly #parts: RunParts;
   readonly #test: Test;
@@ -58,9 +69,10 @@ export class Outcomes {
     const { call } = started;
     const status = this.#requests.statuses.get(call.id) ?? 0;
     if (!isUnavailable(status) && !isContention(status)) return { outcome: 'ok' };
-    // A client that turns the status into an ordinary result answers for that result.
-    const isShown = Object(value).status === status || toData(value) === status;
-    if (this.#test.object !== 'serial' && !isShown) return { outcome: 'ok' };
+    // If a client hides the status behind an ordinary result, that result is checked like any
+    // other.
+    const returnsStatus = Object(value).status === status || toData(value) === status;
+    if (this.#test.object !== 'serial' && !returnsStatus) return { outcome: 'ok' };
     const wording = statusWording(status);
     if (!isUnavailable(status) || !this.#wasDisturbed(started))
       return { outcome: 'ok', failure: { kind: 'status', wording, text: wording } };
@@ -75,6 +87,7 @@ export class Outcomes {
     const text = errorText(error);
     const matches = (pattern: RegExp | undefined): boolean =>
       pattern !== undefined && text.search(pattern) >= 0;
+    // A failure is kept for recovery.ts only if no fault or delay overlapped the call.
     const ending = (outcome: OutcomeType, kind: Failure['kind']): Ending =>
       this.#wasDisturbed(started)
         ? { outcome }
@@ -96,22 +109,19 @@ export class Outcomes {
       );
       return { outcome: 'info' };
     }
-    const explain = (): string => {
-      const where = lineOfError(error);
-      const advice =
-        'If this error is expected, match it with refusals (the call had no effect) or indeterminate (it may have had one).';
-      return `Unexpected error from ${call.type}${where ? `, at ${where}` : ''}: ${quoted(error)}\n${advice}`;
-    };
-    const origin = originOf(error);
-    this.#parts.recording.fail({ verdict: 'violation', kind: 'unexpected error', origin, explain });
+    this.#parts.recording.fail(unexpectedError(call, error));
     return { outcome: 'info' };
   }
 
+  /** Whether a fault, a recovery or a delay has occurred since the call started. */
   #wasDisturbed({ disturbances }: Attempted): boolean {
     return disturbances !== this.#parts.scheduler.disturbances;
   }
 
-  /** Drivers have timeouts and limits on retries, whose errors may have any wording. */
+  /**
+   * Whether a call to a host or a database was delayed or refused. Drivers then give up through
+   * their timeouts and their limits on retries, with errors that may have any wording.
+   */
   #wasHeldUp({ call, delays }: Attempted): boolean {
     const { scheduler } = this.#parts;
     return (
@@ -120,12 +130,14 @@ export class Outcomes {
     );
   }
 
-  /** Whether the error is an injected one, or has one as its cause or in its message. */
+  /** Whether the error is an injected cause, or has cause as its cause or in its message. */
   #isInjected(error: unknown): boolean {
     const { injected } = this.#requests;
     return (
       injected.size > 0 &&
-      causesOf(error).some((one) => injected.has(one) || errorText(one).includes('injected error'))
+      causesOf(error).some(
+        (cause) => injected.has(cause) || errorText(cause).includes('injected error'),
+      )
     );
   }
 }

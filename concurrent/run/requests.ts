@@ -46,8 +46,12 @@ interface Request {
   readonly options: WrapOptions;
   /** The asynchronous context of the caller, in which the target runs. */
   readonly context: AsyncResource;
-  /** A member that the code asked its promise for, although promises do not have it. */
+  /**
+   * A member that the code asked the request's promise for, although promises do not have it. The
+   * code may have expected a builder or a stream, as in `db.select().where()`.
+   */
   missing?: { readonly key: string | symbol; readonly where: string | undefined };
+  /** Whether the target has been called, or a fault has ruled that out. */
   isPerformed?: boolean;
   /** Whether the target returned a primitive value, and not a promise. `missing` covers objects. */
   isSynchronous?: boolean;
@@ -75,7 +79,8 @@ export class Requests {
   /** The requests with a `missing` member that have not taken effect. */
   suspects = 0;
   readonly #parts: RunParts;
-  readonly #counts = new Map<number, number>();
+  /** The number of requests that each call has sent. */
+  readonly #countsByCall = new Map<number, number>();
   /**
    * Objects that a target returned. They may be handles, such as connections, whose identity
    * matters.
@@ -83,21 +88,21 @@ export class Requests {
   readonly #returned = new Set<unknown>();
   readonly #handles: Handles;
   /** The name that each set of options was given with. */
-  readonly #targets = new Map<WrapOptions, string>();
+  readonly #targetNames = new Map<WrapOptions, string>();
   /** Each request, by the promise that the code got for it. */
-  readonly #sent = new Map<object, Request>();
-  #total = 0;
+  readonly #requestsByPromise = new Map<object, Request>();
+  #requestCount = 0;
 
   constructor(parts: RunParts) {
     this.#parts = parts;
-    this.#handles = new Handles(parts.recording, this.#send.bind(this), () => this.#total);
+    this.#handles = new Handles(parts.recording, this.#send.bind(this), () => this.#requestCount);
   }
 
   wrap<T extends object>(name: string, target: T, given: WrapOptions = {}): T {
-    return this.#handles.exempt(this.#wrap(name, this.#handles.original(target), given));
+    return this.#handles.exempt(this.#createProxy(name, this.#handles.original(target), given));
   }
 
-  #wrap<T extends object>(name: string, target: T, given: WrapOptions): T {
+  #createProxy<T extends object>(name: string, target: T, given: WrapOptions): T {
     if (typeof name !== 'string' || Object(target) !== target || isThenable(target))
       throw new TypeError(
         'env.wrap takes a name, and then a function or an object that is not a promise',
@@ -105,7 +110,7 @@ export class Requests {
     checkWrapOptions(given);
     // The copy also identifies the lane of an ordered target.
     const options = { ...given };
-    this.#targets.set(options, name);
+    this.#targetNames.set(options, name);
     this.#parts.recording.declareFaults(name, options.faults);
     this.#parts.recording.hasRealTarget ||= options.real === true;
     const send = this.#send.bind(this);
@@ -138,10 +143,11 @@ export class Requests {
     });
   }
 
+  /** Implements `env.work`: a request that has no effect, and so only an answer. */
   work(name: string, column: number | undefined): Promise<void> {
     const { recording, scheduler } = this.#parts;
-    const owner = this.#owner(name);
-    const where = this.#where();
+    const owner = this.#currentOwner(name);
+    const where = this.#sourceLineIfDetailed();
     recording.add(column ?? owner.column, () => `  ${name} begins`, where);
     return new Promise((resolve) => {
       scheduler.offer(
@@ -165,23 +171,26 @@ export class Requests {
 
   /** The requests whose promise the code has not waited for. */
   get unawaited(): readonly Pick<Request, 'name' | 'where' | 'isPerformed' | 'isSynchronous'>[] {
-    return [...this.#sent].filter(([promise]) => !isAwaited(promise)).map(([, request]) => request);
+    return [...this.#requestsByPromise]
+      .filter(([promise]) => !isAwaited(promise))
+      .map(([, request]) => request);
   }
 
-  #where(): string | undefined {
+  #sourceLineIfDetailed(): string | undefined {
     return this.#parts.recording.isDetailed ? sourceLine() : undefined;
   }
 
+  /** The id of a new request, such as `3.1` for the first request of call 3. */
   nextId(owner: Owner): string {
     this.onRequest?.(owner);
     const { call } = owner;
-    const count = (this.#counts.get(call) ?? 0) + 1;
-    this.#counts.set(call, count);
-    this.#total++;
+    const count = (this.#countsByCall.get(call) ?? 0) + 1;
+    this.#countsByCall.set(call, count);
+    this.#requestCount++;
     return `${call}.${count}`;
   }
 
-  #owner(name: string): Owner {
+  #currentOwner(name: string): Owner {
     const { control, recording } = this.#parts;
     if (control.owner !== undefined) return control.owner;
     const text = `${name} was called at ${sourceLine()} by a callback that is not under control, such as an event of a real client.`;
@@ -189,15 +198,16 @@ export class Requests {
     return noCall;
   }
 
+  /** Offers the request's effect to the scheduler. The target is called when that event fires. */
   #send(
     name: string,
     target: AnyFunction,
     args: unknown[],
     options: WrapOptions,
   ): Promise<unknown> {
-    const owner = this.#owner(name);
+    const owner = this.#currentOwner(name);
     const id = this.nextId(owner);
-    const where = this.#where();
+    const where = this.#sourceLineIfDetailed();
     // The target is not part of the caller's host, and survives its crash.
     const context = this.#parts.control.enter(
       { call: owner.call, column: owner.column },
@@ -221,37 +231,37 @@ export class Requests {
         resolve,
         reject,
       };
-      this.#note(request, () => 'is sent');
+      this.#addRow(request, () => 'is sent');
       this.#parts.scheduler.offer(
         'effect',
         `e${id}`,
         (fault) => (fault === undefined ? this.#succeed(request) : this.#inject(request, fault)),
         {
           faults: options.faults,
-          target: this.#targets.get(options),
+          target: this.#targetNames.get(options),
           lane: options.ordered ? options : undefined,
         },
       );
     });
-    this.#sent.set(promise, request);
-    return watched(promise, (key) => this.#suspect(request, key));
+    this.#requestsByPromise.set(promise, request);
+    return watched(promise, (key) => this.#noteMissingMember(request, key));
   }
 
   #isHandle(value: unknown): boolean {
     return this.#returned.has(value) || this.#handles.original(value) !== value;
   }
 
-  #suspect(request: Request, key: string | symbol): void {
+  #noteMissingMember(request: Request, key: string | symbol): void {
     if (request.isPerformed || request.missing !== undefined) return;
     request.missing = { key, where: sourceLine() };
     this.suspects++;
   }
 
   /**
-   * Decides whether the `missing` member is the wrapper's fault. `response` is what the target
-   * returned, before any `await`.
+   * `response` is what the target returned, before any `await`. If it has the `missing` member, the
+   * code would have worked without the wrapper, so the verdict of the run becomes `unknown`.
    */
-  #examine(request: Request, response: unknown): void {
+  #examineResponse(request: Request, response: unknown): void {
     const { name, missing, isPerformed } = request;
     request.isPerformed = true;
     request.isSynchronous = response !== undefined && Object(response) !== response;
@@ -267,7 +277,7 @@ export class Requests {
     recording.isClosed = true;
   }
 
-  #note(request: Request, what: () => string, isMergeable = true): void {
+  #addRow(request: Request, what: () => string, isMergeable = true): void {
     const { owner, name, sent, where } = request;
     this.#parts.recording.add(
       owner.column,
@@ -278,39 +288,39 @@ export class Requests {
   }
 
   #succeed(request: Request): void {
-    this.#note(request, () => 'takes effect');
+    this.#addRow(request, () => 'takes effect');
     this.#perform(request, (hasFailed, value) => this.#answer(request, hasFailed, value));
   }
 
   #inject(request: Request, fault: Fault): void {
     const { recording, scheduler } = this.#parts;
     recording.hasRace = true;
-    recording.tried.add(faultName(this.#targets.get(request.options)!, fault));
+    recording.tried.add(faultName(this.#targetNames.get(request.options)!, fault));
     this.faultedCalls.add(request.owner.call);
-    this.#note(request, () => `FAULT: ${fault}`);
-    const fail = () => {
+    this.#addRow(request, () => `FAULT: ${fault}`);
+    const { effect, hasError } = requestFaults[fault];
+    const answer = (): void => {
+      if (!hasError) return;
       const error = request.options.error?.() ?? new Error('injected error');
       this.injected.add(error);
       this.#answer(request, true, error, false);
     };
-    const { effect, hasError } = requestFaults[fault];
-    const answer = hasError ? fail : () => {};
-    if (effect === 'first') this.#perform(request, answer);
-    else answer();
+    if (effect === 'first') return this.#perform(request, answer);
+    answer();
     // The target is never called, so it has no response to examine.
-    if (effect === 'never') this.#examine(request, undefined);
-    if (effect !== 'late') return;
-    const fire = () => {
-      this.#note(request, () => 'takes effect late', false);
+    if (effect === 'never') return this.#examineResponse(request, undefined);
+    scheduler.offer('effect', `l${request.id}`, () => {
+      this.#addRow(request, () => 'takes effect late', false);
       this.#perform(request, () => {});
-    };
-    scheduler.offer('effect', `l${request.id}`, fire);
+    });
   }
 
+  /** Calls the target in the caller's context, and passes its result or its error to `deliver`. */
   #perform(request: Request, deliver: Deliver): void {
     const { name, target, args, sent, options, context } = request;
     const { control, real } = this.#parts;
-    // An unchanged argument keeps its identity.
+    // The target gets the values that were sent. An argument that the caller has not changed since
+    // then is passed itself, in case its identity matters.
     const current = args.map((arg, at) =>
       arg === sent[at] || isDeepStrictEqual(arg, sent[at]) ? arg : sent[at],
     );
@@ -321,7 +331,7 @@ export class Requests {
         response = target(...given);
         return response;
       } finally {
-        this.#examine(request, response);
+        this.#examineResponse(request, response);
       }
     };
     const end: Deliver = (hasFailed, value) => {
@@ -351,12 +361,13 @@ export class Requests {
     });
   }
 
+  /** Offers the answer to the scheduler. The caller's promise settles when that event fires. */
   #answer(request: Request, hasFailed: boolean, value: unknown, isMergeable = true): void {
     if (isObject(value)) this.#returned.add(value);
     const fire = () => {
       if (request.owner.process?.isAlive === false) return;
       const verb = hasFailed ? 'throws' : 'answers';
-      this.#note(
+      this.#addRow(
         request,
         () => (value === undefined ? verb : `${verb} ${show(value)}`),
         isMergeable,

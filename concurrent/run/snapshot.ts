@@ -1,7 +1,7 @@
 /**
  * Copies what `observe` returns. The values may be the code's live objects, and the engine caches
  * conversions by identity, so a snapshot shares nothing with them. It shares its unchanged parts
- * with the snapshot before, and is that one if nothing changed.
+ * with the previous snapshot. If nothing has changed, the previous snapshot itself is returned.
  */
 import { types } from 'node:util';
 import { isThenable, show } from '../data.ts';
@@ -9,7 +9,7 @@ import { isThenable, show } from '../data.ts';
 export type Snapshot = Readonly<Record<string, unknown>>;
 
 const depthMax = 200;
-/** A variable has depth 1, and its entry for one host has depth 2. */
+/** A variable has depth 1, and its entry for entry host has depth 2. */
 const entryDepth = 2;
 
 type Entries = ReadonlyMap<unknown, unknown>;
@@ -30,7 +30,7 @@ export function snapshotOf(values: unknown, last: Snapshot | undefined): Snapsho
   if (isThenable(values)) throw new TypeError('observe must be synchronous');
   if (kindOf(values) !== 'record')
     throw new TypeError(`observe must return the variables as an object, not ${show(values)}`);
-  return copied(values, last, []) as Snapshot;
+  return copyOf(values, last, []) as Snapshot;
 }
 
 /** Where a state is undefined: as a whole, in a variable, or in its entry for an argument. */
@@ -41,14 +41,20 @@ export function holesIn(values: Snapshot | undefined): readonly Hole[] {
   const holes: Hole[] = [];
   for (const [name, value] of Object.entries(values)) {
     if (value === undefined) holes.push([name]);
-    else if (Array.isArray(value)) {
-      for (let at = 0; at < value.length; at++)
-        if (value[at] === undefined) holes.push([name, at + 1]);
-    } else if (typeof value === 'object')
-      for (const [key, entry] of types.isMap(value) ? value : Object.entries(value!))
-        if (entry === undefined) holes.push([name, key]);
+    else if (typeof value === 'object') addUndefinedEntries(holes, name, value!);
   }
   return holes;
+}
+
+function addUndefinedEntries(holes: Hole[], name: string, variable: object): void {
+  if (Array.isArray(variable)) {
+    // An array stands for a TLA+ sequence, whose indexes begin at 1.
+    for (let index = 0; index < variable.length; index++)
+      if (variable[index] === undefined) holes.push([name, index + 1]);
+    return;
+  }
+  for (const [key, entry] of types.isMap(variable) ? variable : Object.entries(variable))
+    if (entry === undefined) holes.push([name, key]);
 }
 
 export function remarksOnUndefined(names: ReadonlySet<string>): readonly string[] {
@@ -59,8 +65,10 @@ export function remarksOnUndefined(names: ReadonlySet<string>): readonly string[
 }
 
 /**
- * Most looks find no change, so this allocates little. `last` is finite, so it ends on a circular
- * value too.
+ * Whether the live value equals `last`, a part of the previous snapshot. Down to `entryDepth`, an
+ * undefined value means "unchanged"; a depth of `Infinity` switches that rule off. Most calls find
+ * no change, so this allocates little. `last` is finite, so a circular value ends the recursion
+ * too.
  */
 function isSame(value: unknown, last: unknown, depth: number): boolean {
   if (value === undefined) return last !== undefined && depth <= entryDepth;
@@ -87,34 +95,51 @@ function isSameMap(map: Entries, last: Entries, depth: number): boolean {
   return true;
 }
 
+/** The keys of a snapshot are copies, so a key that is an object is looked up by its content. */
 function entryOf(last: Entries, key: unknown): unknown {
   if (typeof key !== 'object') return last.get(key);
-  return [...last].find(([other]) => isSame(key, other, Infinity))?.[1];
+  return [...last].find(([lastKey]) => isSame(key, lastKey, Infinity))?.[1];
 }
 
-function copied(value: unknown, last: unknown, path: readonly unknown[]): unknown {
+/** Copies a value, and reuses the parts of `last` that are equal. `path` leads to the value. */
+function copyOf(value: unknown, last: unknown, path: readonly unknown[]): unknown {
   if (isSame(value, last, path.length)) return last;
   if (typeof value !== 'object' && value !== undefined) return value;
   const kind = kindOf(value);
   if (kind === undefined) throw refusal(show(value), path);
   if (path.length > depthMax) throw refusal('a circular structure', path.slice(0, entryDepth));
-  const old = kindOf(last) === kind ? last : undefined;
-  const part = (key: unknown, one: unknown, was?: unknown) => copied(one, was, [...path, key]);
-  const field = (key: string | number, one: unknown) => part(key, one, (old as Snapshot)?.[key]);
-  if (Array.isArray(value)) return Array.from(value, (one, at) => field(at, one));
-  if (types.isSet(value)) return new Set(Array.from(value, (one, at) => part(at, one)));
-  if (types.isMap(value))
-    return new Map(
-      Array.from(value, ([key, one]) => [
-        part(key, key),
-        part(key, one, old && entryOf(old as Entries, key)),
-      ]),
-    );
-  const fields = Object.entries(value!);
-  const { name = 'Object' } = value!.constructor ?? {};
+  const reusable = kindOf(last) === kind ? last : undefined;
+  if (types.isMap(value)) return copyOfMap(value, reusable as Entries | undefined, path);
+  if (types.isSet(value))
+    return new Set(Array.from(value, (item, index) => copyOf(item, undefined, [...path, index])));
+  if (Array.isArray(value)) {
+    const lastItems = reusable as readonly unknown[] | undefined;
+    return Array.from(value, (item, index) => copyOf(item, lastItems?.[index], [...path, index]));
+  }
+  return copyOfRecord(value!, reusable as Snapshot | undefined, path);
+}
+
+function copyOfMap(map: Entries, last: Entries | undefined, path: readonly unknown[]): Entries {
+  return new Map(
+    Array.from(map, ([key, entry]) => [
+      copyOf(key, undefined, [...path, key]),
+      copyOf(entry, last && entryOf(last, key), [...path, key]),
+    ]),
+  );
+}
+
+function copyOfRecord(
+  record: object,
+  last: Snapshot | undefined,
+  path: readonly unknown[],
+): object {
+  const fields = Object.entries(record);
+  const { name = 'Object' } = record.constructor ?? {};
   if (fields.length === 0 && name !== 'Object')
     throw refusal(`a ${name} without public fields`, path);
-  return Object.fromEntries(fields.map(([key, one]) => [key, field(key, one)]));
+  return Object.fromEntries(
+    fields.map(([key, field]) => [key, copyOf(field, last?.[key], [...path, key])]),
+  );
 }
 
 function refusal(what: string, [variable = 'the state', ...keys]: readonly unknown[]): TypeError {
@@ -133,13 +158,13 @@ export function changesOf(before: Snapshot, after: Snapshot): string {
     return isLong ? `${place} changes` : `${place} = ${shown}`;
   };
   const changes = Object.entries(after).flatMap(([name, value]) => {
-    const old = before[name];
-    if (value === old) return [];
-    if (!types.isMap(value) || !types.isMap(old)) return [text(name, value)];
-    const entries = [...value].filter(([key, one]) => one !== old.get(key));
+    const previous = before[name];
+    if (value === previous) return [];
+    if (!types.isMap(value) || !types.isMap(previous)) return [text(name, value)];
+    const entries = [...value].filter(([key, entry]) => entry !== previous.get(key));
     return entries.length === 0
       ? [text(name, value)]
-      : entries.map(([key, one]) => text(`${name}[${show(key)}]`, one));
+      : entries.map(([key, entry]) => text(`${name}[${show(key)}]`, entry));
   });
   return changes.join(', ');
 }

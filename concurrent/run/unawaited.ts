@@ -1,6 +1,7 @@
 /**
- * The code may have failed only because a wrapped method gave it a promise, as in
- * `if (client.isClosed())`. The effects of its requests show that.
+ * A wrapped method always returns a promise, even if the target is synchronous. The code may have
+ * failed only for that reason, as in `if (client.isClosed())`. To find out, the requests that the
+ * code never awaited take effect after the run, and their targets' results are examined.
  */
 import { unknown } from '../finding.ts';
 import type { Hooks } from './hooks.ts';
@@ -13,10 +14,10 @@ export async function examineRequests(
   hooks: Hooks,
 ): Promise<void> {
   const { unawaited } = requests;
-  const isOpen = (): boolean =>
+  const hasUnexaminedRequest = (): boolean =>
     requests.suspects > 0 ||
     (recording.isDetailed && unawaited.some(({ isPerformed }) => !isPerformed));
-  if (isOpen()) await scheduler.play(hooks.calmStage(() => !isOpen()));
+  if (hasUnexaminedRequest()) await scheduler.play(hooks.calmStage(() => !hasUnexaminedRequest()));
   const request = unawaited.find(({ isSynchronous }) => isSynchronous);
   if (request === undefined) return;
   const { name, where } = request;

@@ -82,23 +82,38 @@ function* candidates(test: Test, { program, recording }: Trial): Generator<Candi
   const ids = program.clients.flat().map(({ id }) => id);
   const without = (...removed: readonly number[]): Program => withoutCalls(test, program, removed);
   for (const id of ids) yield { program: without(id), chooser: planChooser(plan) };
-  for (const a of ids)
-    for (const b of ids) if (a < b) yield { program: without(a, b), chooser: planChooser(plan) };
+  for (const pair of pairsOf(ids)) yield { program: without(...pair), chooser: planChooser(plan) };
   if (recording.stepCost > 1 && program.hasTicks)
     yield { program: { ...program, hasTicks: false }, chooser: planChooser(plan), isSimpler: true };
   if (recording.stepCost > 1) yield* smallerRuns(test, program, recording);
   for (const simpler of simplerPlans(plan)) yield { program, chooser: planChooser(simpler) };
-  for (const [at, { label }] of plan.entries()) {
-    if (!/^d[2-9]/.test(label)) continue;
-    const shorter = plan.with(at, { label: `d${Number(label.slice(1)) - 1}` });
+  for (const shorter of shorterDelays(plan))
     yield { program, chooser: planChooser(shorter), isSimpler: true };
-  }
   if (test.scenario === undefined)
     for (const merged of fewerClients(program, recording.steps))
       yield { program: merged, chooser: planChooser(plan) };
   for (const simpler of simplerArguments(test, program))
     yield { program: simpler, chooser: planChooser(plan), isSimpler: true };
-  // Fewer calls, or whole turns, may fail under a schedule that is unlike this one.
+  yield* randomSchedules(test, program, plan);
+}
+
+function* pairsOf(ids: readonly number[]): Generator<readonly [number, number]> {
+  for (const lower of ids) for (const higher of ids) if (lower < higher) yield [lower, higher];
+}
+
+/** Each plan has one delay that is ten times shorter. The step `d3` is a delay of 10^3 ms. */
+function* shorterDelays(plan: readonly Step[]): Generator<readonly Step[]> {
+  for (const [at, { label }] of plan.entries())
+    if (/^d[2-9]/.test(label)) yield plan.with(at, { label: `d${Number(label.slice(1)) - 1}` });
+}
+
+/** Fewer calls, or whole turns, may fail under a schedule that is unlike the current plan. */
+function* randomSchedules(
+  test: Test,
+  program: Program,
+  plan: readonly Step[],
+): Generator<Candidate> {
+  const ids = program.clients.flat().map(({ id }) => id);
   const random = seededRandom(1);
   const wholeTurns = {
     ...test,
@@ -109,7 +124,7 @@ function* candidates(test: Test, { program, recording }: Trial): Generator<Candi
   for (let round = 0; round < reschedules; round++) {
     for (const id of ids)
       yield {
-        program: without(id),
+        program: withoutCalls(test, program, [id]),
         chooser: randomChooser(random, { ...wholeTurns, microtasks: hasGaps }, 0, plan.length),
       };
     for (let more = hasGaps ? 4 : 1; more > 0; more--)

@@ -58,6 +58,13 @@ function realReading(tokens: readonly Token[], at: number): string | undefined {
     : undefined;
 }
 
+/** The text that replaces the SQL from `start` up to `end`. */
+interface Edit {
+  readonly start: number;
+  readonly end: number;
+  readonly text: string;
+}
+
 /**
  * `onReal` is told what stays on the real clock. Strings are data, except a function's body and the
  * SQL that it executes.
@@ -69,49 +76,76 @@ export function onVirtualClock(
 ): string {
   if (!mentionsTime.test(sql)) return sql;
   let result = '';
-  let done = 0;
-  const replace = (from: Token, to: Token, text: string): void => {
-    result += sql.slice(done, from.start) + text;
-    done = to.end;
-  };
+  let copiedUpTo = 0;
   for (const tokens of statementsOf(sql)) {
-    const head = tokens
-      .slice(0, 4)
-      .map(({ word }) => word)
-      .join(' ');
-    const hasBody = /^(do |create (or replace )?(function|procedure)\b)/.test(head);
-    let executes = false;
-    for (const [at, token] of tokens.entries()) {
-      const { word, text } = token;
-      if (word === 'execute' || word === 'using') executes = isBody && word === 'execute';
-      if (word !== 'age' && !mentionsTime.test(word)) continue;
-      const [before = '', after, next] = [-1, 1, 2].map((offset) => tokens[at + offset]?.word);
-      const isName = /^(\.|as|function)$/.test(before);
-      const isQualified = before === '.' && /^"?pg_catalog"?$/.test(tokens[at - 2]?.word ?? '');
-      const real = realReading(tokens, at);
-      const isCode =
-        (hasBody && (before === 'as' || head.startsWith('do'))) ||
-        executes ||
-        (isBody && startsAsSql.test(word));
-      const hasTwin =
-        word === 'age'
-          ? isCall(tokens, at) && hasOneArgument(tokens, at + 1)
-          : functions.test(word) && after === '(' && next === ')';
-      if (real !== undefined) onReal(real);
-      else if (hasTwin && (isQualified || !isName)) {
-        const first = tokens[isQualified ? at - 2 : at]!;
-        replace(first, token, twinOf(sql.slice(first.start, token.end), text));
-      } else if (Object.hasOwn(keywords, word) && !isName)
-        replace(token, token, `${schema}.${text}${after === '(' ? '' : '()'}`);
-      else if (isCode)
-        replace(
-          token,
-          token,
-          withinQuotes(text, (code) => onVirtualClock(code, onReal, true)),
-        );
+    for (const { start, end, text } of editsOf(tokens, { sql, onReal, isBody })) {
+      result += sql.slice(copiedUpTo, start) + text;
+      copiedUpTo = end;
     }
   }
-  return result + sql.slice(done);
+  return result + sql.slice(copiedUpTo);
+}
+
+interface Rewriting {
+  readonly sql: string;
+  onReal(what: string): void;
+  /** Whether the SQL is the body of a function, a procedure or a DO block. */
+  readonly isBody: boolean;
+}
+
+/** The edits of one statement, in the order of their positions. */
+function editsOf(tokens: readonly Token[], { sql, onReal, isBody }: Rewriting): readonly Edit[] {
+  const head = tokens
+    .slice(0, 4)
+    .map(({ word }) => word)
+    .join(' ');
+  const edits: Edit[] = [];
+  // In a body, the strings between EXECUTE and USING are SQL.
+  let isExecuted = false;
+  for (const [at, { word, text, start, end }] of tokens.entries()) {
+    if (word === 'execute' || word === 'using') isExecuted = isBody && word === 'execute';
+    if (word !== 'age' && !mentionsTime.test(word)) continue;
+    const reading = realReading(tokens, at);
+    if (reading !== undefined) {
+      onReal(reading);
+      continue;
+    }
+    const edit = twinEdit(sql, tokens, at);
+    if (edit !== undefined) edits.push(edit);
+    else if (isExecuted || isBodyOf(head, tokens[at - 1]) || (isBody && startsAsSql.test(word))) {
+      const rewritten = withinQuotes(text, (code) => onVirtualClock(code, onReal, true));
+      edits.push({ start, end, text: rewritten });
+    }
+  }
+  return edits;
+}
+
+/** Whether a string after this token is the body of the statement that begins with `head`. */
+function isBodyOf(head: string, previous: Token | undefined): boolean {
+  if (head.startsWith('do ')) return true;
+  return previous?.word === 'as' && /^create (or replace )?(function|procedure)\b/.test(head);
+}
+
+/** If this token reads the clock through a function or a keyword, the edit that calls its twin. */
+function twinEdit(sql: string, tokens: readonly Token[], at: number): Edit | undefined {
+  const { word, text, start, end } = tokens[at]!;
+  const previous = tokens[at - 1]?.word ?? '';
+  // After one of these words, the token names a column, an alias or a function of the user's.
+  const isName = /^(\.|as|function)$/.test(previous);
+  const isQualified = previous === '.' && /^"?pg_catalog"?$/.test(tokens[at - 2]?.word ?? '');
+  if (hasTwin(tokens, at) && (isQualified || !isName)) {
+    const nameStart = isQualified ? tokens[at - 2]!.start : start;
+    return { start: nameStart, end, text: twinOf(sql.slice(nameStart, end), text) };
+  }
+  if (!Object.hasOwn(keywords, word) || isName) return undefined;
+  return { start, end, text: `${schema}.${text}${tokens[at + 1]?.word === '(' ? '' : '()'}` };
+}
+
+/** `age` reads the clock only if it has one argument. The other functions have none. */
+function hasTwin(tokens: readonly Token[], at: number): boolean {
+  const { word } = tokens[at]!;
+  if (word === 'age') return isCall(tokens, at) && hasOneArgument(tokens, at + 1);
+  return functions.test(word) && tokens[at + 1]?.word === '(' && tokens[at + 2]?.word === ')';
 }
 
 function withinQuotes(text: string, rewrite: (code: string) => string): string {

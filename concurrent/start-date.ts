@@ -1,8 +1,8 @@
 /**
- * Chooses the date at which runs start. It is in 2030, so that a run can be repeated on any day.
- * But a database may have dates of the real present, such as a session that lasts a day, or this
- * year's partition. A failure may then be due to the date alone, so a check from the real date
- * decides.
+ * Chooses the date at which the virtual clock starts. The usual date is in 2030, so that a run can
+ * be repeated on any day. But a database may contain dates of the real present, such as a session
+ * that lasts a day, or this year's partition. A failure may then be due to the date alone, so the
+ * check is repeated from today's date, and that result counts.
  */
 import type { Control } from './control/control.ts';
 import type { Test } from './options.ts';
@@ -13,30 +13,39 @@ import { hasRealDates } from './services/services.ts';
 const cause = 'The database has dates of the real present';
 const advice = 'Create such data in reset, from now().';
 
-export async function withFittingDate(
-  test: Test,
-  control: Control,
-  check: (test: Test, startsToday: boolean) => Promise<Result>,
-): Promise<Result> {
+type Check = (test: Test, startsToday: boolean) => Promise<Result>;
+
+export async function withFittingDate(test: Test, control: Control, check: Check): Promise<Result> {
   if (test.replay !== undefined && fromToken(test, test.replay).program.startsToday)
     return check(test, true);
-  const usual = check(test, false);
-  // A reset or a `create` that fails throws.
-  const first = await usual.catch(() => undefined);
-  if (first?.verdict === 'unknown' || !(await hasRealDates(control))) return usual;
-  if (first?.verdict === 'ok')
-    return withRemark(first, `${cause}, and the virtual clock starts in 2030. ${advice}`);
-  if (first?.token !== undefined) {
-    const repeated = await check({ ...test, replay: first.token }, true);
-    const { runs, steps, shrinkRuns = 0 } = first;
-    if (repeated.verdict === 'violation') return { ...repeated, runs, steps, shrinkRuns };
-    if (repeated.verdict !== 'ok') return first;
+  const checkIn2030 = check(test, false);
+  // A check throws if a reset or `create` fails. The date may have caused that error too.
+  const resultIn2030 = await checkIn2030.catch(() => undefined);
+  if (resultIn2030?.verdict === 'unknown' || !(await hasRealDates(control))) return checkIn2030;
+  if (resultIn2030?.verdict === 'ok')
+    return withRemark(resultIn2030, `${cause}, and the virtual clock starts in 2030. ${advice}`);
+  return checkFromToday(test, check, resultIn2030);
+}
+
+/** `resultIn2030` is a violation or vacuous, or undefined if that check threw. */
+async function checkFromToday(
+  test: Test,
+  check: Check,
+  resultIn2030: Result | undefined,
+): Promise<Result> {
+  // A replay of the failing run is much cheaper than a new search, so it is tried first.
+  if (resultIn2030?.token !== undefined) {
+    const replayToday = await check({ ...test, replay: resultIn2030.token }, true);
+    const { runs, steps, shrinkRuns = 0 } = resultIn2030;
+    if (replayToday.verdict === 'violation') return { ...replayToday, runs, steps, shrinkRuns };
+    if (replayToday.verdict !== 'ok') return resultIn2030;
   }
-  const second = await check(test, true);
-  // A search that is undecided clears no violation.
-  if (second.verdict !== 'ok') return second.verdict === 'violation' ? second : (first ?? second);
+  const resultToday = await check(test, true);
+  if (resultToday.verdict === 'violation') return resultToday;
+  // A search that is undecided or vacuous is no reason to drop the earlier result.
+  if (resultToday.verdict !== 'ok') return resultIn2030 ?? resultToday;
   return withRemark(
-    second,
+    resultToday,
     `${cause}, and the test does not pass in 2030, so the virtual clock started today. ${advice}`,
   );
 }

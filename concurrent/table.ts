@@ -8,67 +8,79 @@ import type { Row } from './run/recording.ts';
 /** A longer table shows only its first and last rows. */
 const headRows = 60;
 const tailRows = 15;
+/** The text of a cell is wrapped at `widthMax` characters, and cut off at `textMax`. */
 const widthMax = 72;
+const textMax = 1000;
+
+/** The number of a client, counted from 0, or the name of a host. */
+type Column = number | string;
+
+export function table(allRows: readonly Row[]): string {
+  const rows = abridge(mergeGroups(allRows));
+  const columns = columnsOf(rows);
+  // Each line has one more cell than there are columns, for the note.
+  const header = [...columns.map(headingOf), ''];
+  const lines = [header, ...rows.flatMap((row) => linesOf(row, columns))];
+  const widths = columns.map((_, index) => Math.max(...lines.map((cells) => cells[index]!.length)));
+  const format = (cells: readonly string[]): string =>
+    cells
+      .map((cell, index) => cell.padEnd(widths[index] ?? 0))
+      .join(' | ')
+      .trimEnd();
+  return lines.map(format).join('\n');
+}
 
 /**
- * A request that is sent, takes effect and is answered without interruption is one row, and so is a
- * repeating timer.
+ * Keeps only the last of adjacent rows in one group. So a request that is sent, takes effect and is
+ * answered without interruption becomes one row, and the ticks of a repeating timer do too. A step
+ * that shares a turn keeps its row and the row before it, because the gap between them matters.
  */
-function merged(rows: readonly Row[]): readonly Row[] {
-  return rows.filter(({ group, gap }, at) => {
-    const next = rows[at + 1];
-    return (
-      group === undefined || next?.group !== group || gap !== undefined || next.gap !== undefined
-    );
+function mergeGroups(rows: readonly Row[]): readonly Row[] {
+  return rows.filter(({ group, gap }, index) => {
+    const next = rows[index + 1];
+    const isLastOfGroup = group === undefined || next?.group !== group;
+    return isLastOfGroup || gap !== undefined || next.gap !== undefined;
   });
 }
 
-/** A long text continues on further lines. */
-function wrapped(text: string): readonly string[] {
-  const arrow = text.lastIndexOf(' -> ', widthMax);
-  const at = arrow > widthMax / 2 ? arrow : text.lastIndexOf(' ', widthMax);
-  return text.length <= widthMax || at < widthMax / 4
-    ? [text]
-    : [text.slice(0, at), ...wrapped(`   ${text.slice(at)}`)];
+function abridge(rows: readonly Row[]): readonly Row[] {
+  const omitted = rows.length - headRows - tailRows;
+  const ellipsis: Row = { column: undefined, text: () => `... ${omitted} more rows ...` };
+  return omitted > 1 ? rows.toSpliced(headRows, omitted, ellipsis) : rows;
 }
 
+/** All clients up to the highest that has a row, and then the hosts in order of appearance. */
+function columnsOf(rows: readonly Row[]): readonly Column[] {
+  const usedColumns = [...new Set(rows.map(({ column = 0 }) => column))];
+  const lastClient = Math.max(0, ...usedColumns.filter((column) => typeof column === 'number'));
+  const hosts = usedColumns.filter((column) => typeof column === 'string');
+  return [...Array(lastClient + 1).keys(), ...hosts];
+}
+
+function headingOf(column: Column): string {
+  return typeof column === 'string' ? printable(column) : `c${column + 1}`;
+}
+
+/** The cells of each line that a row takes. Only the first line has the note. */
+function linesOf(row: Row, columns: readonly Column[]): readonly (readonly string[])[] {
+  const text = row.column === undefined ? '' : printable(row.text().slice(0, textMax));
+  return wrap(text).map((line, index) => [
+    ...columns.map((column) => (row.column === column ? line : '')),
+    index === 0 ? printable(noteOf(row)) : '',
+  ]);
+}
+
+/** Breaks a long text before a late arrow, or else at a space. A very long word is not broken. */
+function wrap(text: string): readonly string[] {
+  const arrowIndex = text.lastIndexOf(' -> ', widthMax);
+  const breakIndex = arrowIndex > widthMax / 2 ? arrowIndex : text.lastIndexOf(' ', widthMax);
+  if (text.length <= widthMax || breakIndex < widthMax / 4) return [text];
+  return [text.slice(0, breakIndex), ...wrap(`   ${text.slice(breakIndex)}`)];
+}
+
+/** The last cell of a row. It also has the text of a row that belongs to no client or host. */
 function noteOf({ column, text, where, gap }: Row): string {
   const sharedTurn =
     gap === undefined ? '' : `(same turn, ${gap} ${gap === 1 ? 'microtask' : 'microtasks'} later)`;
   return [column === undefined ? text().trim() : '', where, sharedTurn].filter(Boolean).join('  ');
-}
-
-export function table(allRows: readonly Row[]): string {
-  const all = merged(allRows);
-  const omitted = all.length - headRows - tailRows;
-  const ellipsis: Row = { column: undefined, text: () => `... ${omitted} more rows ...` };
-  const rows = omitted > 1 ? all.toSpliced(headRows, omitted, ellipsis) : all;
-  const used = [...new Set(rows.map(({ column = 0 }) => column))];
-  const length = Math.max(0, ...used.filter((column) => typeof column === 'number')) + 1;
-  const columns = [...Array(length).keys(), ...used.filter((column) => typeof column === 'string')];
-  const lines = [
-    [
-      ...columns.map((column) =>
-        typeof column === 'string' ? printable(column) : `c${column + 1}`,
-      ),
-      '',
-    ],
-    ...rows.flatMap((row) =>
-      wrapped(row.column === undefined ? '' : printable(row.text().slice(0, 1000))).map(
-        (text, at) => [
-          ...columns.map((column) => (row.column === column ? text : '')),
-          at === 0 ? printable(noteOf(row)) : '',
-        ],
-      ),
-    ),
-  ];
-  const widths = columns.map((_, at) => Math.max(...lines.map((cells) => cells[at]!.length)));
-  return lines
-    .map((cells) =>
-      cells
-        .map((cell, at) => cell.padEnd(widths[at] ?? 0))
-        .join(' | ')
-        .trimEnd(),
-    )
-    .join('\n');
 }

@@ -117,7 +117,7 @@ function finishGet(client: Client, page: Page): Step<Client> | undefined {
   };
 }
 
-function clientProgram(first: readonly NodeId[]): Program<Client> {
+function clientProgram(first: readonly NodeId[]): Program<Client, Envelope, unknown, Operation> {
   return {
     start: (self) => ({ state: { self, view: new Set(first), request: null }, effects: [] }),
     call(client, operation: Operation) {
@@ -156,6 +156,8 @@ function pageFor({ source, dest, key }: Get, isHit: boolean): Page {
   return { type: 'Page', source: dest, dest: source, key, isHit };
 }
 
+type Role = ReturnType<typeof clientProgram> | typeof serverProgram;
+
 const serverProgram: Program<Server> = {
   start: () => ({ state: { cached: new Set() }, effects: [] }),
   receive: (server, request: Get) => hit(server, request) ?? miss(server, request),
@@ -169,11 +171,11 @@ interface Nodes {
 }
 
 /** Throws if two servers have the same position, because clients could then disagree on a tie. */
-export function textbookRing({ clients, servers, first }: Nodes): Protocol {
+export function textbookRing({ clients, servers, first }: Nodes): Protocol<Role> {
   if (new Set(servers.map(hash)).size < servers.length) {
     throw new RangeError('two servers have the same position on the ring: rename one of them');
   }
-  const programs = new Map<NodeId, Program<unknown>>([
+  const programs = new Map<NodeId, Role>([
     ...clients.map((client) => [client, clientProgram(first)] as const),
     ...servers.map((server) => [server, serverProgram] as const),
   ]);

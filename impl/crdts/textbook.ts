@@ -133,7 +133,9 @@ function merge(replica: Replica, received: State): Step<Replica> {
   return { state: { ...replica, ...document }, effects: [persist(document)] };
 }
 
-function replicaProgram(replicas: readonly NodeId[]): Program<Replica> {
+type ReplicaProgram = Program<Replica, Envelope, unknown, Operation>;
+
+function replicaProgram(replicas: readonly NodeId[]): ReplicaProgram {
   return {
     start(self, records: readonly Document[]) {
       const document = records.at(-1) ?? { edits: zero(replicas), title: blank };
@@ -151,7 +153,7 @@ function replicaProgram(replicas: readonly NodeId[]): Program<Replica> {
 }
 
 /** The replicas of one document. Each of them takes calls. */
-export function textbookCrdt(replicas: readonly NodeId[]): Protocol {
+export function textbookCrdt(replicas: readonly NodeId[]): Protocol<ReplicaProgram> {
   const program = replicaProgram(replicas);
   const programs = new Map(replicas.map((replica) => [replica, program]));
   return protocolOf('crdts/textbook', programs, replicas);

@@ -53,6 +53,9 @@ export interface Message extends Envelope {
 
 export type Call = { readonly type: 'put'; readonly value: string } | { readonly type: 'get' };
 
+type ClientProgram = Program<Client, Message, never, Call, never, Effect>;
+type ReplicaProgram = Program<Replica, Message, readonly Version[], never, never, Effect>;
+
 type Next<Node> = Step<Node> | undefined;
 
 const timeoutTicks = 20;
@@ -190,10 +193,10 @@ function repairs(source: NodeId, to: readonly NodeId[], versions: readonly Versi
 // When each action is taken. `andThen(step, action)` continues a step with a further action, if
 // that is enabled; without a first step it is undefined.
 
-export function textbookDynamo(cluster: Cluster): Protocol {
+export function textbookDynamo(cluster: Cluster): Protocol<ClientProgram | ReplicaProgram> {
   const { replicas, clients } = cluster;
   const context = merge(clients, []);
-  const client: Program<Client, Message, never, Call, never, Effect> = {
+  const client: ClientProgram = {
     start: (self) => ({
       state: { self, cluster, phase: 'idle', request: 0, context, heard: new Set(), found: [] },
       effects: [],
@@ -204,7 +207,7 @@ export function textbookDynamo(cluster: Cluster): Protocol {
     timeout: giveUp,
   };
   const timer = setTimer('anti-entropy', antiEntropyTicks);
-  const replica: Program<Replica, Message, readonly Version[], never, never, Effect> = {
+  const replica: ReplicaProgram = {
     start: (self, records) => ({
       state: { self, cluster, versions: records.at(-1) ?? [] },
       effects: [timer],

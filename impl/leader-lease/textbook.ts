@@ -187,6 +187,8 @@ function replyTo({ source, token, value }: Write, type: Reply['type']): Reply {
   return { type, source: storage, dest: source, token, value };
 }
 
+type Role = typeof clientProgram | typeof storeProgram | typeof storageProgram;
+
 const storageProgram: Program<Storage> = {
   start: (_self, records: readonly Storage[]) => ({
     state: records.at(-1) ?? { fence: 0, data: null },
@@ -196,8 +198,8 @@ const storageProgram: Program<Storage> = {
 };
 
 /** The clients, a lock store named `store`, and a storage named `storage`. */
-export function textbookLease(clients: readonly NodeId[]): Protocol {
-  const programs = new Map<NodeId, Program<unknown>>([
+export function textbookLease(clients: readonly NodeId[]): Protocol<Role> {
+  const programs = new Map<NodeId, Role>([
     ...clients.map((client) => [client, clientProgram] as const),
     [store, storeProgram],
     [storage, storageProgram],

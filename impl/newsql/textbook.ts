@@ -226,7 +226,7 @@ function readOrWait(shard: Shard, request: Request): Step<Shard> {
 export function textbookSpanner(
   shards: readonly NodeId[],
   transactions: readonly NodeId[],
-): Protocol {
+): Protocol<typeof coordinatorProgram | typeof shardProgram> {
   return {
     name: 'textbook-spanner',
     nodes: [...shards, ...transactions],

@@ -284,7 +284,10 @@ export function restart(self: NodeId, servers: readonly NodeId[], saved?: Durabl
 // list.
 
 /** The module lets a leader stop at any index `last`. The code sends up to `entriesPerMessage`. */
-export function textbookRaft(servers: readonly NodeId[], entriesPerMessage = 2): Protocol {
+export function textbookRaft(
+  servers: readonly NodeId[],
+  entriesPerMessage = 2,
+): Protocol<Handlers> {
   const program: Handlers = {
     start: (self, records) => restart(self, servers, records.at(-1)),
     call: (server, operation) =>

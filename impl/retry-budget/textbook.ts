@@ -6,7 +6,7 @@
 import { protocolOf } from '../lib/define-protocol.ts';
 import { cancelTimer, complete, send, setTimer } from '../lib/effects.ts';
 import { murmur3 } from '../lib/hash/murmur3.ts';
-import type { Envelope, NodeId, Outcome, Program, Protocol, Step } from '../protocol.ts';
+import type { Effect, Envelope, NodeId, Outcome, Program, Protocol, Step } from '../protocol.ts';
 
 export interface Policy {
   /** How long to wait for the response to one attempt. */
@@ -139,7 +139,9 @@ function finish(client: Client, outcome: Outcome): Step<Client> {
   return { state: { ...client, attempt: 0 }, effects: [cancelTimer('timeout'), complete(outcome)] };
 }
 
-function clientProgram(policy: Policy): Program<Client> {
+function clientProgram(
+  policy: Policy,
+): Program<Client, Request | Response, unknown, Operation, unknown, Effect> {
   return {
     // The bucket starts empty, or restarting clients in an outage would add retries.
     start: (self) => ({
@@ -187,9 +189,11 @@ const serverProgram: Program<Server> = {
   }),
 };
 
+type Role = ReturnType<typeof clientProgram> | typeof serverProgram;
+
 /** Two nodes, named `client` and `server`. */
-export function textbookRetry(policy: Policy): Protocol {
-  const programs = new Map<NodeId, Program<unknown>>([
+export function textbookRetry(policy: Policy): Protocol<Role> {
+  const programs = new Map<NodeId, Role>([
     ['client', clientProgram(policy)],
     ['server', serverProgram],
   ]);

@@ -161,6 +161,8 @@ function reply(participant: Participant): Step<Participant> {
   return { state: participant, effects: [send(message)] };
 }
 
+type Role = ReturnType<typeof orchestratorProgram> | typeof participantProgram;
+
 const participantProgram: Program<Participant> = {
   start: (self, records: readonly Status[]) => ({
     state: { self, status: records.at(-1) ?? 'nothing', isSoldOut: false },
@@ -177,8 +179,8 @@ const participantProgram: Program<Participant> = {
 };
 
 /** An orchestrator named `agency`, whose call returns `committed` or `aborted`, and the plan. */
-export function textbookSaga(plan: readonly NodeId[]): Protocol {
-  const programs = new Map<NodeId, Program<unknown>>([
+export function textbookSaga(plan: readonly NodeId[]): Protocol<Role> {
+  const programs = new Map<NodeId, Role>([
     [orchestrator, orchestratorProgram(plan)],
     ...plan.map((participant) => [participant, participantProgram] as const),
   ]);

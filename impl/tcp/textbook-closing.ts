@@ -59,7 +59,7 @@ const closingServer: typeof serverProgram = {
     segment.type === 'Fin' ? receiveFin(server, segment) : serverProgram.receive?.(server, segment),
 };
 
-export const textbookTcp: Protocol = {
+export const textbookTcp: Protocol<typeof closingClient | typeof closingServer> = {
   name: 'textbook-tcp',
   nodes: ['client', 'server'],
   clients: ['client', 'server'],

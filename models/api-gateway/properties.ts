@@ -84,7 +84,7 @@ function checkSuccess(
   return isOwnEcho ? undefined : 'TenantIsolation';
 }
 
-/** The login from which an operation's credential descends. Undefined if nobody issued its token. */
+/** The login from which an operation's credential descends. Undefined for a forged token. */
 function familyOf(operation: UserOperation, tokens: Tokens): Family | undefined {
   const revoked = Number.POSITIVE_INFINITY;
   if (operation.type === 'login') return { ...operation, revoked };

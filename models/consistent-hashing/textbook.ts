@@ -8,6 +8,7 @@ import {
   freeClients,
   type Mutant,
   patch,
+  type TypesOf,
   type World,
 } from 'lockstep/model';
 import {
@@ -19,11 +20,13 @@ import {
 import { recoveredState } from '../lib/recovered-state.ts';
 import { keys, lesson, lessonScenarios } from './textbook-lesson.ts';
 
+type Ring = TypesOf<typeof textbookRing>;
+
 const clients = ['alice', 'bob'];
 const servers = ['cache1', 'cache2', 'cache3', 'cache4'];
 const first = ['cache2', 'cache4'];
 
-function workload(world: World): readonly Event[] {
+function workload(world: World<Ring>): readonly Event[] {
   return freeClients(world, 10).flatMap((client) => {
     const { view } = recoveredState<Client>(world, client);
     const changes = servers
@@ -41,11 +44,10 @@ interface Lookup {
 }
 
 /** The completed gets, each with the servers that its client had been told of. */
-function lookupsIn({ history }: World): readonly Lookup[] {
+function lookupsIn({ history }: World<Ring>): readonly Lookup[] {
   const views = new Map<string, readonly string[]>();
   const lookups: Lookup[] = [];
-  for (const { process, outcome, ...entry } of history) {
-    const operation = entry.operation as Operation;
+  for (const { process, operation, outcome } of history) {
     const view = views.get(process) ?? first;
     if (operation.type !== 'get') {
       const others = view.filter((server) => server !== operation.server);
@@ -59,7 +61,7 @@ function lookupsIn({ history }: World): readonly Lookup[] {
 
 const condition = {
   name: 'a key goes to a server of the view, and never moves between two that stay',
-  judge({ world }: FinishedRun): true | string {
+  judge({ world }: FinishedRun<Ring>): true | string {
     const lookups = lookupsIn(world);
     for (const { key, server, view } of lookups) {
       if (!view.includes(server)) return `${key} went to ${server}, which is not in the view`;

@@ -10,16 +10,19 @@ import {
   type Mutant,
   patch,
   type RecordedOperation,
+  type TypesOf,
   usualFaults,
   type World,
 } from 'lockstep/model';
-import { type Document, type Operation, textbookCrdt } from '../../impl/crdts/textbook.ts';
+import { textbookCrdt } from '../../impl/crdts/textbook.ts';
 import { lesson, lessonScenarios } from './textbook-lesson.ts';
+
+type Crdt = TypesOf<typeof textbookCrdt>;
 
 const replicas = ['a', 'b', 'c'];
 
 /** Each replica has a title of its own, and edits and reads by turns. */
-function workload(world: World): readonly Event[] {
+function workload(world: World<Crdt>): readonly Event[] {
   return freeClients(world, 6).map((replica) =>
     callsOf(world, replica) % 2 === 0
       ? call(replica, { type: 'edit', value: `by ${replica}` })
@@ -27,8 +30,8 @@ function workload(world: World): readonly Event[] {
   );
 }
 
-function editsIn(history: readonly RecordedOperation[]): readonly RecordedOperation[] {
-  return history.filter(({ operation }) => (operation as Operation).type === 'edit');
+function editsIn(history: readonly RecordedOperation<Crdt>[]): readonly RecordedOperation[] {
+  return history.filter(({ operation }) => operation.type === 'edit');
 }
 
 function isAcknowledged({ outcome }: RecordedOperation): boolean {
@@ -40,13 +43,13 @@ function isAcknowledged({ outcome }: RecordedOperation): boolean {
  */
 const condition = {
   name: 'reads are monotonic, see their own edits, and count no edit twice',
-  judge({ world: { history } }: FinishedRun): true | string {
+  judge({ world: { history } }: FinishedRun<Crdt>): true | string {
     const known = new Map<string, number>();
     for (const [index, { process, operation, outcome }] of history.entries()) {
       if (outcome?.type !== 'ok') continue;
       const least = known.get(process) ?? 0;
       const most = editsIn(history.slice(0, index)).length;
-      const isEdit = (operation as Operation).type === 'edit';
+      const isEdit = operation.type === 'edit';
       const count = isEdit ? least + 1 : (outcome.output as { edits: number }).edits;
       if (!isEdit && (count < least || count > most))
         return `${process} counts ${count} edits, but must count from ${least} to ${most}`;
@@ -57,8 +60,8 @@ const condition = {
 };
 
 /** Once messages get through, all replicas show one title, and count every acknowledged edit. */
-function settled({ nodes, history }: World): true | string {
-  const documents = replicas.map((replica) => nodes.get(replica)?.state as Document);
+function settled({ nodes, history }: World<Crdt>): true | string {
+  const documents = replicas.flatMap((replica) => nodes.get(replica)?.state ?? []);
   const titles = new Set(documents.map(({ title }) => title.value));
   if (titles.size > 1) return `the replicas show different titles: ${[...titles].join(', ')}`;
   const acknowledged = editsIn(history).filter(isAcknowledged).length;

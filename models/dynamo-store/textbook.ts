@@ -14,21 +14,18 @@ import {
   openOperations,
   patch,
   type RecordedOperation,
+  role,
   type Scenario,
   scenario,
+  type TypesOf,
   usualFaults,
   type World,
   work,
 } from 'lockstep/model';
-import {
-  type Call,
-  type Client,
-  type Message,
-  type Replica,
-  textbookDynamo,
-  type Version,
-} from '../../impl/dynamo-store/textbook.ts';
+import { textbookDynamo, type Version } from '../../impl/dynamo-store/textbook.ts';
 import { lesson } from './textbook-lesson.ts';
+
+type Dynamo = TypesOf<typeof textbookDynamo>;
 
 const replicas = ['n1', 'n2', 'n3'];
 const clients = ['alice', 'bob'];
@@ -38,15 +35,14 @@ const put = (node: string, value: string): Event => call(node, { type: 'put', va
 const get = (node: string): Event => call(node, { type: 'get' });
 
 /** Each put has a value of its own. */
-function workload(world: World): readonly Event[] {
+function workload(world: World<Dynamo>): readonly Event[] {
   const value = values[world.history.length];
   if (value === undefined) return [];
   return freeClients(world).flatMap((node) => [put(node, value), get(node)]);
 }
 
-function written({ operation }: RecordedOperation): readonly string[] {
-  const asked = operation as Call;
-  return asked.type === 'put' ? [asked.value] : [];
+function written({ operation }: RecordedOperation<Dynamo>): readonly string[] {
+  return operation.type === 'put' ? [operation.value] : [];
 }
 
 function returned({ outcome }: RecordedOperation): readonly string[] {
@@ -54,14 +50,14 @@ function returned({ outcome }: RecordedOperation): readonly string[] {
 }
 
 /** The values whose put had succeeded by this time. */
-function confirmedBefore({ history }: World, time: number): readonly string[] {
+function confirmedBefore({ history }: World<Dynamo>, time: number): readonly string[] {
   return history
     .filter((each) => each.outcome?.type === 'ok' && (each.return as number) < time)
     .flatMap(written);
 }
 
 /** For each value, those that its writer knew. Operations are in the order of their calls. */
-function ancestorsIn({ history }: World): ReadonlyMap<string, readonly string[]> {
+function ancestorsIn({ history }: World<Dynamo>): ReadonlyMap<string, readonly string[]> {
   const ancestors = new Map<string, readonly string[]>();
   for (const [index, operation] of history.entries()) {
     const seen = history
@@ -76,7 +72,7 @@ function ancestorsIn({ history }: World): ReadonlyMap<string, readonly string[]>
 
 const condition = {
   name: 'a get returns siblings that include every confirmed put',
-  judge({ world }: FinishedRun) {
+  judge({ world }: FinishedRun<Dynamo>) {
     const ancestors = ancestorsIn(world);
     for (const read of world.history) {
       if (written(read).length > 0 || read.outcome?.type !== 'ok') continue;
@@ -93,22 +89,23 @@ const condition = {
   },
 };
 
-const stateOf = <State>(world: World, node: string): State => world.nodes.get(node)?.state as State;
-const sentIn = (world: World): readonly Message[] => world.network.everSent as readonly Message[];
+const replica = role(textbookDynamo, 'versions');
+const client = role(textbookDynamo, 'found');
 
-function settled(world: World): boolean | string {
+function settled(world: World<Dynamo>): boolean | string {
   if (openOperations(world).length > 0) return 'a call has no answer';
   const contents = replicas.map((node) =>
-    stateOf<Replica>(world, node)
-      .versions.map(({ value }) => value)
+    replica
+      .state(world, node)
+      ?.versions.map(({ value }) => value)
       .sort()
       .join(),
   );
   return new Set(contents).size === 1 || `the replicas differ: ${contents.join(' and ')}`;
 }
 
-function versionsOf(world: World, wanted: readonly string[]): ReadonlySet<Version> {
-  const puts = sentIn(world).filter(({ type }) => type === 'Put');
+function versionsOf(world: World<Dynamo>, wanted: readonly string[]): ReadonlySet<Version> {
+  const puts = world.network.everSent.filter(({ type }) => type === 'Put');
   return new Set(puts.flatMap(({ versions }) => versions).filter((v) => wanted.includes(v.value)));
 }
 
@@ -118,13 +115,13 @@ const forEach = (nodes: readonly string[], value: (node: string) => unknown): un
 /** A message is JSON, so the code has arrays where the module has sets. */
 const mapping = mapByName({
   variables: {
-    versions: (world) =>
-      forEach(replicas, (node) => new Set(stateOf<Replica>(world, node).versions)),
-    found: (world) => forEach(clients, (node) => new Set(stateOf<Client>(world, node).found)),
-    messages: (world) =>
-      new Set(sentIn(world).map((m) => ({ ...m, versions: new Set(m.versions) }))),
-    confirmed: (world) => versionsOf(world, confirmedBefore(world, Number.POSITIVE_INFINITY)),
-    expected: (world) =>
+    versions: (world) => forEach(replicas, (node) => new Set(replica.state(world, node)?.versions)),
+    found: (world) => forEach(clients, (node) => new Set(client.state(world, node)?.found)),
+    messages: (world: World<Dynamo>) =>
+      new Set(world.network.everSent.map((m) => ({ ...m, versions: new Set(m.versions) }))),
+    confirmed: (world: World<Dynamo>) =>
+      versionsOf(world, confirmedBefore(world, Number.POSITIVE_INFINITY)),
+    expected: (world: World<Dynamo>) =>
       forEach(clients, (node) => {
         const last = lastOperation(world.history, node);
         const isGet = last && written(last).length === 0 && last.outcome?.type !== 'info';
@@ -133,7 +130,7 @@ const mapping = mapByName({
   },
 });
 
-function results({ world }: FinishedRun): string {
+function results({ world }: FinishedRun<Dynamo>): string {
   const gets = world.history.filter((each) => written(each).length === 0);
   return gets.map((each) => `[${returned(each)}]`).join(' ');
 }

@@ -11,6 +11,7 @@ import {
   patch,
   type RecordedOperation,
   stepProperty,
+  type TypesOf,
   usualFaults,
   type World,
 } from 'lockstep/model';
@@ -23,6 +24,8 @@ import {
 import { recoveredState } from '../lib/recovered-state.ts';
 import { lesson, lessonScenarios } from './textbook-lesson.ts';
 
+type Lease = TypesOf<typeof textbookLease>;
+
 const clients = ['alice', 'bob'];
 const callsMax = 6;
 
@@ -31,7 +34,7 @@ const values = clients.flatMap((client) =>
   Array.from({ length: callsMax }, (_, index) => `${client} ${index}`),
 );
 
-function workload(world: World): readonly Event[] {
+function workload(world: World<Lease>): readonly Event[] {
   return freeClients(world, callsMax).map((client) => {
     const { leads } = recoveredState<Client>(world, client);
     const value = `${client} ${callsOf(world, client)}`;
@@ -42,11 +45,11 @@ function workload(world: World): readonly Event[] {
 type WithToken = RecordedOperation & { readonly token: number };
 
 /** The leases that clients got, and the accepted writes with the token that their client held. */
-function successes({ history }: World): Record<Operation['type'], WithToken[]> {
+function successes({ history }: World<Lease>): Record<Operation['type'], WithToken[]> {
   const found: Record<Operation['type'], WithToken[]> = { acquire: [], write: [] };
   for (const entry of history) {
     if (entry.outcome?.type !== 'ok' || entry.outcome.output === false) continue;
-    const { type } = entry.operation as Operation;
+    const { type } = entry.operation;
     const held = found.acquire.findLast(({ process }) => process === entry.process)?.token;
     found[type].push({ ...entry, token: Number(type === 'write' ? held : entry.outcome.output) });
   }
@@ -55,7 +58,7 @@ function successes({ history }: World): Record<Operation['type'], WithToken[]> {
 
 const condition = {
   name: 'tokens are unique, and no leader writes after a later one',
-  judge({ world }: FinishedRun): true | string {
+  judge({ world }: FinishedRun<Lease>): true | string {
     const { acquire: leases, write: writes } = successes(world);
     const tokens = leases.map(({ token }) => token);
     if (new Set(tokens).size < tokens.length) return `a token was given twice: ${tokens}`;

@@ -17,11 +17,14 @@ import {
   type Scenario,
   type SpecAction,
   scenario,
+  type TypesOf,
   type World,
   work,
 } from 'lockstep/model';
 import { epsilon, type Transaction, textbookSpanner } from '../../impl/newsql/textbook.ts';
 import { lesson } from './textbook-lesson.ts';
+
+type Spanner = TypesOf<typeof textbookSpanner>;
 
 const transactions = ['t1', 't2', 't3', 't4', 't5'];
 
@@ -31,7 +34,7 @@ type Named = Transaction & { readonly name: string };
 const begin = (name: string, type: Transaction['type'], ...shards: readonly string[]): Event =>
   call(name, { type, shards, name } satisfies Named);
 
-function workload({ history }: World): readonly Event[] {
+function workload({ history }: World<Spanner>): readonly Event[] {
   const name = transactions[history.length];
   if (name === undefined) return [];
   const writes = [['a'], ['b'], ['a', 'b']].map((shards) => begin(name, 'write', ...shards));
@@ -46,11 +49,11 @@ const condition = isolationLevel<Named, Record<string, string | null>>(
   ],
 );
 
-function committedBefore(world: World, name: string): ReadonlySet<string> {
+function committedBefore(world: World<Spanner>, name: string): ReadonlySet<string> {
   const began = lastOperation(world.history, name)?.invoke ?? 0;
   const earlier = world.history.filter(
     ({ operation, outcome, return: ended = began }) =>
-      (operation as Named).type === 'write' && outcome?.type === 'ok' && ended < began,
+      operation.type === 'write' && outcome?.type === 'ok' && ended < began,
   );
   return new Set(earlier.map(({ process }) => process));
 }
@@ -65,12 +68,13 @@ function ticksFor(ticks: number): readonly SpecAction[] {
 const mapping = mapByName({
   variables: {
     now: ({ clock }) => clock?.now ?? 0,
-    before: (world) => new Map(transactions.map((name) => [name, committedBefore(world, name)])),
+    before: (world: World<Spanner>) =>
+      new Map(transactions.map((name) => [name, committedBefore(world, name)])),
   },
   actions: { elapse: ({ event }) => ticksFor(event.ticks) },
 });
 
-function lastRead({ world }: FinishedRun): string {
+function lastRead({ world }: FinishedRun<Spanner>): string {
   const { outcome } = world.history.at(-1) ?? {};
   if (outcome?.type !== 'ok') return 'no answer';
   const { a, b } = outcome.output as Record<string, string | null>;

@@ -13,6 +13,7 @@ import {
   type Mutant,
   patch,
   reboot,
+  role,
   type Scenario,
   type SequentialObject,
   scenario,
@@ -21,8 +22,10 @@ import {
   type World,
   work,
 } from 'lockstep/model';
-import { type Append, type Server, textbookRaft } from '../../impl/raft/textbook.ts';
+import { type Append, textbookRaft } from '../../impl/raft/textbook.ts';
 import { lesson } from './textbook-lesson.ts';
+
+const server = role(textbookRaft, 'role');
 
 const servers = ['s1', 's2', 's3'];
 const commands = ['a', 'b', 'c', 'd', 'e'];
@@ -42,8 +45,7 @@ const append = (node: string, command: string): Event => call(node, { type: 'app
 function workload(world: World): readonly Event[] {
   const command = commands[world.history.length];
   if (command === undefined) return [];
-  const leads = (node: string): boolean =>
-    (world.nodes.get(node)?.state as Server | undefined)?.role === 'Leader';
+  const leads = (node: string): boolean => server.state(world, node)?.role === 'Leader';
   return freeClients(world)
     .filter((node) => leads(node) || command === commands.at(-1))
     .map((node) => append(node, command));

@@ -8,20 +8,28 @@ import {
   type Moves,
   type Scenario,
   scenario,
+  type TypesOf,
   timer,
   type Widget,
   type World,
 } from 'lockstep/model';
-import type { Operation, Request, Server } from '../../impl/retry-budget/textbook.ts';
+import type {
+  Operation,
+  Request,
+  Server,
+  textbookRetry,
+} from '../../impl/retry-budget/textbook.ts';
 import { nodesWith, rowOf } from '../lib/picture.ts';
 
-const requestsIn = ({ network }: World) =>
-  (network.everSent as readonly Request[]).filter(({ type }) => type === 'Request');
+type Retry = TypesOf<typeof textbookRetry>;
+
+const requestsIn = ({ network }: World<Retry>) =>
+  network.everSent.filter((message) => message.type === 'Request');
 
 const requestText = ({ call, attempt }: Request): string =>
   `call ${call}${attempt > 1 ? ', retry' : ''}`;
 
-function picture(world: World): readonly Widget[] {
+function picture(world: World<Retry>): readonly Widget[] {
   const token: Cell = { text: 'token', group: 2, tone: 'solid' };
   const clients = nodesWith<{ tokens: number }>(world, 'tokens').map((node) => {
     const { tokens } = node.state;
@@ -56,7 +64,8 @@ export const lesson: Lesson = {
 const begin = call('client', { type: 'call', isIdempotent: true });
 const timesOut: Moves = [...lose('Request'), timer('client', 'timeout')];
 
-const requests = ({ world }: FinishedRun): string => requestsIn(world).map(requestText).join('; ');
+const requests = ({ world }: FinishedRun<Retry>): string =>
+  requestsIn(world).map(requestText).join('; ');
 
 export const lessonScenarios: readonly Scenario[] = [
   scenario('in an outage, two calls pay for one retry')

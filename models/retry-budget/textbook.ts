@@ -9,16 +9,14 @@ import {
   input,
   type Mutant,
   patch,
+  role,
+  type TypesOf,
   type World,
 } from 'lockstep/model';
-import {
-  type Operation,
-  type Policy,
-  type Request,
-  type Server,
-  textbookRetry,
-} from '../../impl/retry-budget/textbook.ts';
+import { type Policy, type Request, textbookRetry } from '../../impl/retry-budget/textbook.ts';
 import { lesson, lessonScenarios } from './textbook-lesson.ts';
+
+type Retry = TypesOf<typeof textbookRetry>;
 
 /** The same figures as in the configuration. */
 const policy: Policy = {
@@ -30,27 +28,25 @@ const policy: Policy = {
   tokensMax: 4,
 };
 
-function serverIn({ nodes }: World): Server {
-  return nodes.get('server')?.state as Server;
-}
+const server = role(textbookRetry, 'executed');
 
-function workload(callsMax: number): (world: World) => readonly Event[] {
+function workload(callsMax: number): (world: World<Retry>) => readonly Event[] {
   return (world) => [
     ...freeClients(world, callsMax).flatMap((client) =>
       [true, false].map((isIdempotent) => call(client, { type: 'call', isIdempotent })),
     ),
-    input('server', { isOverloaded: !serverIn(world).isOverloaded }),
+    input('server', { isOverloaded: !server.state(world, 'server')?.isOverloaded }),
   ];
 }
 
 const condition = {
   name: 'each outcome is true of what the server has executed',
-  judge({ world }: FinishedRun): true | string {
-    const executed: readonly Request[] = [...serverIn(world).executed];
+  judge({ world }: FinishedRun<Retry>): true | string {
+    const executed: readonly Request[] = [...(server.state(world, 'server')?.executed ?? [])];
     for (const [index, { operation, outcome }] of world.history.entries()) {
       const times = executed.filter((request) => request.call === index + 1).length;
       const least = outcome?.type === 'ok' ? 1 : 0;
-      const safe = (operation as Operation).isIdempotent ? policy.attemptsMax : 1;
+      const safe = operation.isIdempotent ? policy.attemptsMax : 1;
       const most = outcome?.type === 'fail' ? 0 : safe;
       if (times < least || times > most)
         return `call ${index + 1} ended as ${outcome?.type}, and was executed ${times} times`;

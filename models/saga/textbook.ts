@@ -9,24 +9,23 @@ import {
   input,
   type Mutant,
   patch,
+  role,
   usualFaults,
   type World,
 } from 'lockstep/model';
-import { type Participant, textbookSaga } from '../../impl/saga/textbook.ts';
+import { textbookSaga } from '../../impl/saga/textbook.ts';
 import { lesson, lessonScenarios } from './textbook-lesson.ts';
 
 const plan = ['airline', 'hotel', 'bank'];
 
-function participantAt({ nodes }: World, name: string): Participant | undefined {
-  return nodes.get(name)?.state as Participant | undefined;
-}
+const participants = role(textbookSaga, 'isSoldOut');
 
 /** The caller may ask again. A participant that is up may sell out, or get an item back. */
 function workload(callsMax: number): (world: World) => readonly Event[] {
   return (world) => [
     ...freeClients(world, callsMax).map((node) => call(node, { type: 'book' })),
     ...plan.flatMap((name) => {
-      const participant = participantAt(world, name);
+      const participant = participants.state(world, name);
       if (participant === undefined || participant.status === 'done') return [];
       return [input(name, { isSoldOut: !participant.isSoldOut })];
     }),

@@ -14,15 +14,21 @@ import {
   openOperations,
   overtake,
   patch,
+  role,
   type Scenario,
   scenario,
+  type TypesOf,
   timer,
   type World,
   work,
 } from 'lockstep/model';
-import { bufferSize, type Call, type Client, type Server } from '../../impl/tcp/textbook.ts';
+import { bufferSize, type Client, type Server } from '../../impl/tcp/textbook.ts';
 import { textbookTcp } from '../../impl/tcp/textbook-closing.ts';
 import { lesson } from './textbook-lesson.ts';
+
+type Tcp = TypesOf<typeof textbookTcp>;
+const client = role(textbookTcp, 'clientPhase');
+const server = role(textbookTcp, 'serverPhase');
 
 const bytes = 'abcdefgh';
 const connect = call('client', { type: 'connect' });
@@ -30,8 +36,9 @@ const write = (byte: string): Event => call('client', { type: 'write', byte });
 const close = call('client', { type: 'close' });
 const read = call('server', { type: 'read' });
 
-const clientOf = (world: World): Client => world.nodes.get('client')?.state as Client;
-const serverOf = (world: World): Server => world.nodes.get('server')?.state as Server;
+// Neither node crashes in this model, so both always have a state.
+const clientOf = (world: World): Client => client.state(world, 'client')!;
+const serverOf = (world: World): Server => server.state(world, 'server')!;
 
 /** The client writes eight different bytes, over as many connections as it likes. */
 function workload(world: World): readonly Event[] {
@@ -44,20 +51,19 @@ function workload(world: World): readonly Event[] {
 }
 
 /** What one application has written, and what the other has read. */
-function streamsOf({ history }: World): { readonly wrote: string; readonly got: string } {
+function streamsOf({ history }: World<Tcp>): { readonly wrote: string; readonly got: string } {
   let wrote = '';
   let got = '';
   for (const { operation, outcome } of history) {
-    const asked = operation as Call;
-    if (asked.type === 'write') wrote += asked.byte;
-    if (asked.type === 'read' && outcome?.type === 'ok') got += outcome.output;
+    if (operation.type === 'write') wrote += operation.byte;
+    if (operation.type === 'read' && outcome?.type === 'ok') got += outcome.output;
   }
   return { wrote, got };
 }
 
 const condition = {
   name: 'a reliable, ordered byte stream',
-  judge({ world }: FinishedRun) {
+  judge({ world }: FinishedRun<Tcp>) {
     const { wrote, got } = streamsOf(world);
     return wrote.startsWith(got) || `the client wrote "${wrote}", and the server read "${got}"`;
   },
@@ -70,7 +76,7 @@ function settled(world: World): boolean | string {
   return !isHeldBack || serverOf(world).buffer.length === bufferSize || 'a byte never arrives';
 }
 
-const got = ({ world }: FinishedRun): string => streamsOf(world).got;
+const got = ({ world }: FinishedRun<Tcp>): string => streamsOf(world).got;
 const both = work('client', 'server');
 const readAny: Move = (world) => (serverOf(world).buffer.length > 0 ? [read] : []);
 

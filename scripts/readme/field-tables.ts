@@ -120,7 +120,7 @@ function rowsOf(
           .getParameters()
           .map((each) => each.getText())
           .join(', ')}) => ${member.getReturnTypeNode()?.getText()}`
-      : member.getTypeNodeOrThrow().getText();
+      : asPlainFunctions(member.getTypeNodeOrThrow());
     const shown = (nested === undefined ? text : text.replace(nested.getText(), '{ ... }')).replace(
       /readonly |^\| |\/\/ .*/g,
       '',
@@ -155,4 +155,19 @@ function constantsOf(file: SourceFile): string {
       }),
     );
   return markdownTable(['move', 'meaning'], rows);
+}
+
+/** Writes each `Callback<[...], Result>` as the function type that it stands for. */
+function asPlainFunctions(type: Node): string {
+  let text = type.getText();
+  for (const reference of [type, ...type.getDescendants()].filter(Node.isTypeReference)) {
+    if (reference.getTypeName().getText() !== 'Callback') continue;
+    const [parameters = '', result = ''] = reference
+      .getTypeArguments()
+      .map((part) => part.getText());
+    const plain = `(${parameters.slice(1, -1)}) => ${result}`;
+    const isInUnion = Node.isUnionTypeNode(reference.getParent());
+    text = text.replace(reference.getText(), isInUnion ? `(${plain})` : plain);
+  }
+  return text;
 }

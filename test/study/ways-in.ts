@@ -40,7 +40,9 @@ export function testWaysIn(site: Site): void {
       if (!has(protocol)) context.skip();
       const page = await site.open(`${name}.html`);
       await page.waitForSelector('figure.run[data-unmatched="[]"]');
-      expect(await page.$eval('figcaption a', ({ href }) => href)).toContain(`/${protocol}.html#`);
+      expect(await page.$eval('figcaption a', ({ href }) => href)).toMatch(
+        new RegExp(`/${protocol}(-textbook)?\\.html#`),
+      );
       expect(await blemishesOf(page)).toEqual([]);
       expect(site.takeErrors()).toEqual([]);
       await page.close();

@@ -121,10 +121,9 @@ function rowsOf(
           .map((each) => each.getText())
           .join(', ')}) => ${member.getReturnTypeNode()?.getText()}`
       : asPlainFunctions(member.getTypeNodeOrThrow());
-    const shown = (nested === undefined ? text : text.replace(nested.getText(), '{ ... }')).replace(
-      /readonly |^\| |\/\/ .*/g,
-      '',
-    );
+    const shown = (
+      nested === undefined ? text : text.replace(asPlainFunctions(nested), '{ ... }')
+    ).replace(/readonly |^\| |\/\/ .*/g, '');
     const comment = commentOf(member);
     const [sentence = '', value = ''] =
       /(?:Default:|;\s+default:)\s+(.*?)\.(?=\s|$)/s.exec(comment) ?? [];

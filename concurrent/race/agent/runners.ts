@@ -62,16 +62,27 @@ const hiddenFromSinon = (invoke: Method): Method =>
   };
 
 /**
- * Jest's consoles collect their lines, and print them when no repetition is running. They count
- * stack frames to find the caller, so a getter replaces their method, and no wrapper.
+ * Jest's consoles count stack frames to find their caller, so a wrapper would shift the line that
+ * they print. A getter adds no frame. The setter is needed because Jest assigns another method to
+ * each console when its test file has ended.
  */
+function silenceInRepetitions(prototype: object, name: string): void {
+  const log: Method = Reflect.get(prototype, name);
+  Object.defineProperty(prototype, name, {
+    configurable: true,
+    get: (): Method => (isRepeating() ? () => {} : log),
+    set(value) {
+      Object.defineProperty(this, name, { value, writable: true, configurable: true });
+    },
+  });
+}
+
+/** Jest's consoles collect their lines, and print them when no repetition is running. */
 function hideLogsFromJest(consoles: Record<string, { prototype: object } | undefined>): void {
   for (const kind of ['BufferedConsole', 'CustomConsole'])
     for (const name of ['_log', '_logError']) {
       const { prototype = {} } = consoles[kind] ?? {};
-      const log = Reflect.get(prototype, name);
-      const get = (): Method => (isRepeating() ? () => {} : log);
-      if (log !== undefined) Object.defineProperty(prototype, name, { get, configurable: true });
+      if (name in prototype) silenceInRepetitions(prototype, name);
     }
 }
 

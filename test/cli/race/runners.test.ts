@@ -1,0 +1,29 @@
+/** A suite must pass under `lockstep race` as it does alone, whichever runner it has. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { isInstalled, startPostgres } from '../../../scripts/dev/bench/databases.ts';
+import { serve } from '../../concurrent/servers.ts';
+import { fixture, newDatabase, race, resultOf, workingFolder } from './support.ts';
+
+describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
+  serve(startPostgres);
+  const folder = workingFolder();
+
+  test('lets Jest replace the method of its console, and prints no line of a repetition', async () => {
+    const consolePackage = join(folder, 'node_modules/@jest/console');
+    mkdirSync(consolePackage, { recursive: true });
+    writeFileSync(
+      join(consolePackage, 'index.js'),
+      `for (const kind of ['BufferedConsole', 'CustomConsole'])
+        exports[kind] = class { _log(text) { process.stdout.write(text + '\\n'); } };`,
+    );
+    const ran = await race(folder, await newDatabase(), fixture('jest-console'), '--json');
+    expect(ran.stderr.trim().split('\n')).toEqual([
+      ...Array(2).fill('in the route'),
+      ...Array(2).fill('too late: after the tests'),
+      'in the next file',
+    ]);
+    expect(resultOf(ran).verdict).toBe('ok');
+  });
+});

@@ -6,6 +6,7 @@
 import type { History, Impossible, Operation } from '../history.ts';
 import { text } from '../objects/value.ts';
 import { mapKey } from '../plain.ts';
+import { type Sighting, Sightings } from './sightings.ts';
 import type { Sources } from './sources.ts';
 import { countUpTo } from './sums.ts';
 
@@ -14,83 +15,41 @@ export interface Register<Input, Output>
   describe(input: Input, output: Output | undefined, outcome: Operation['outcome']): string;
 }
 
-/** The operations that may have written one value, by invocation. */
+/** The operations that may have written one value, in the order of their invocations. */
 interface Writes {
   readonly indices: number[];
   invokes: Float64Array;
   /** For each prefix of `indices`, the write that returns last. */
-  readonly last: number[];
+  readonly lastToReturn: number[];
 }
 
-/** Evidence that the register held `key` at some moment between `from` and `to`. */
-interface Witness {
-  readonly index: number;
+/** A value that an operation found in the register. A successful compare-and-set also reads. */
+interface Read {
+  readonly operation: number;
+  readonly value: unknown;
+  /** The `mapKey` of the value. */
   readonly key: unknown;
-  readonly from: number;
-  readonly to: number;
+  /**
+   * Of the writes that can have supplied the value, the write that returns last. It is absent if
+   * only the initial state can have supplied the value.
+   */
+  readonly source: number | undefined;
+  /** Whether there is just one possible source: a single write, or the initial state. */
+  readonly hasSingleSource: boolean;
 }
 
+/** Finds the operation that returned first among those that saw an overwritten value. */
 export function staleOrLost<Input, Output>(
   history: History<Input, Output>,
   register: Register<Input, Output>,
 ): Impossible | undefined {
-  const writes = writesByValue(history, register);
-  const [written, read] = witnessesOf(history, register, writes);
-  const say = (index: number) => {
-    const { input, output, outcome } = history[index]!;
-    return register.describe(input, output, outcome);
-  };
-  const firstReads = new Map<unknown, number>();
-  const swaps = new Map<unknown, number>();
+  const checker = new ReadChecker(history, register);
   for (const index of [...history.keys()].sort((a, b) => byReturn(history[a]!, history[b]!))) {
-    const { input, output, outcome, invoke, return: returned } = history[index]!;
+    const { input, output, outcome } = history[index]!;
     if (outcome !== 'ok') continue;
     for (const value of register.needs(input, (output ?? null) as Output)) {
-      const key = mapKey(value);
-      const isInitial = register.isInitial(value, input);
-      const own = writes.get(key);
-      const count = own === undefined ? 0 : countUpTo(own.invokes, returned, true);
-      const source = own?.last[count - 1];
-      if (source === undefined && !isInitial) continue;
-      const blamed = { operation: index, others: source === undefined ? [] : [source] };
-      const old = source === undefined ? `the initial ${text(value)}` : text(value);
-      const isOnlySource = count + Number(isInitial) === 1;
-
-      const isSwap = register.brings(input, output).some((next) => mapKey(next ?? null) !== key);
-      const rival = swaps.get(key);
-      if (isOnlySource && rival !== undefined && (isSwap || history[rival]!.return < invoke)) {
-        const why = isSwap
-          ? `${say(rival)} also replaced ${old}, which was written only once`
-          : `${say(rival)} had replaced ${old} before it began`;
-        return { ...blamed, together: [rival], anomaly: isSwap ? 'a lost update' : 'stale', why };
-      }
-      if (isSwap) swaps.set(key, index);
-
-      const sourceEnd = source === undefined ? -Infinity : history[source]!.return;
-      const writer = written.between(sourceEnd, invoke, key);
-      if (writer !== undefined) {
-        const why = `${say(writer)} had replaced ${old} before it began`;
-        return { ...blamed, together: [writer], anomaly: 'stale', why };
-      }
-
-      // The only write of a value has taken effect once a read has returned that value.
-      const first = isOnlySource ? firstReads.get(key) : undefined;
-      const isProved = first !== undefined && history[first]!.return < sourceEnd;
-      const since = isProved ? history[first]!.return : sourceEnd;
-      const proof = isProved ? [first] : [];
-      const later = written.between(since, invoke, key);
-      if (later !== undefined) {
-        const why = `${say(later)} had replaced ${old} before it began`;
-        return { ...blamed, together: [...proof, later], anomaly: 'stale', why };
-      }
-      const reader = read.between(since, invoke, key);
-      if (reader !== undefined) {
-        const why = `${say(reader)} had seen a newer value before it began`;
-        const others = [...blamed.others, ...firstWriteSeenBy(history[reader]!, register, writes)];
-        const together = [...proof, reader];
-        return { ...blamed, others, together, anomaly: 'a non-monotonic read', why };
-      }
-      if (!firstReads.has(key)) firstReads.set(key, index);
+      const anomaly = checker.check(index, value);
+      if (anomaly !== undefined) return anomaly;
     }
   }
   return undefined;
@@ -98,96 +57,173 @@ export function staleOrLost<Input, Output>(
 
 const byReturn = (a: Operation, b: Operation) => (a.return === b.return ? 0 : a.return - b.return);
 
-function firstWriteSeenBy<Input, Output>(
-  { input, output }: Operation<Input, Output>,
-  register: Register<Input, Output>,
-  writes: ReadonlyMap<unknown, Writes>,
-): number[] {
-  const [value] = register.needs(input, (output ?? null) as Output);
-  const indices = writes.get(mapKey(value))?.indices ?? [];
-  return indices.length === 1 ? indices : [];
+/** Checks the reads of one history. They must be given in the order of their returns. */
+class ReadChecker<Input, Output> {
+  readonly #history: History<Input, Output>;
+  readonly #register: Register<Input, Output>;
+  readonly #writesByValue: ReadonlyMap<unknown, Writes>;
+  readonly #completedWrites: Sightings;
+  readonly #completedReads: Sightings;
+  /** For each value, the first read that returned it. */
+  readonly #firstReads = new Map<unknown, number>();
+  /** For each value, the latest compare-and-set that replaced it with another value. */
+  readonly #swaps = new Map<unknown, number>();
+
+  constructor(history: History<Input, Output>, register: Register<Input, Output>) {
+    this.#history = history;
+    this.#register = register;
+    this.#writesByValue = writesByValue(history, register);
+    const { writes, reads } = sightingsOf(history, register, this.#writesByValue);
+    this.#completedWrites = new Sightings(writes);
+    this.#completedReads = new Sightings(reads);
+  }
+
+  check(operation: number, value: unknown): Impossible | undefined {
+    const read = this.#withSource(operation, value);
+    // A value that nothing can have supplied is reported by sources.ts.
+    if (read === undefined) return undefined;
+    const { input, output } = this.#history[operation]!;
+    const { key } = read;
+    const isSwap = this.#register
+      .brings(input, output)
+      .some((next) => mapKey(next ?? null) !== key);
+    const anomaly = this.#alreadySwapped(read, isSwap) ?? this.#alreadyOverwritten(read);
+    if (isSwap) this.#swaps.set(key, operation);
+    if (!this.#firstReads.has(key)) this.#firstReads.set(key, operation);
+    return anomaly;
+  }
+
+  #withSource(operation: number, value: unknown): Read | undefined {
+    const { input, return: returned } = this.#history[operation]!;
+    const key = mapKey(value);
+    const isInitial = this.#register.isInitial(value, input);
+    const writes = this.#writesByValue.get(key);
+    const writesBegun = writes === undefined ? 0 : countUpTo(writes.invokes, returned, true);
+    const source = writes?.lastToReturn[writesBegun - 1];
+    if (source === undefined && !isInitial) return undefined;
+    const hasSingleSource = writesBegun + Number(isInitial) === 1;
+    return { operation, value, key, source, hasSingleSource };
+  }
+
+  /**
+   * A value with a single source never comes back once a compare-and-set has replaced it. So no
+   * second compare-and-set can replace it, and no later read can return it.
+   */
+  #alreadySwapped(read: Read, isSwap: boolean): Impossible | undefined {
+    const swap = this.#swaps.get(read.key);
+    if (swap === undefined || !read.hasSingleSource) return undefined;
+    if (isSwap) {
+      const why = `${this.#describe(swap)} also replaced ${valueText(read)}, which was written only once`;
+      return { ...blame(read), together: [swap], anomaly: 'a lost update', why };
+    }
+    const isAfterSwap = this.#history[swap]!.return < this.#history[read.operation]!.invoke;
+    return isAfterSwap ? this.#staleRead(read, swap, []) : undefined;
+  }
+
+  /** Looks for another value in the register after the source took effect, and before the read. */
+  #alreadyOverwritten(read: Read): Impossible | undefined {
+    const { key, source } = read;
+    const { invoke } = this.#history[read.operation]!;
+    const sourceEnd = source === undefined ? -Infinity : this.#history[source]!.return;
+    const writeAfterSource = this.#completedWrites.otherValueBetween(sourceEnd, invoke, key);
+    if (writeAfterSource !== undefined) return this.#staleRead(read, writeAfterSource, []);
+
+    // The only write of a value has taken effect once a read has returned that value. That may be
+    // long before the write itself returns, and the report then needs that read as evidence.
+    const firstRead = read.hasSingleSource ? this.#firstReads.get(key) : undefined;
+    const wasSeenEarly = firstRead !== undefined && this.#history[firstRead]!.return < sourceEnd;
+    const writtenBy = wasSeenEarly ? this.#history[firstRead]!.return : sourceEnd;
+    const evidence = wasSeenEarly ? [firstRead] : [];
+    const newerWrite = this.#completedWrites.otherValueBetween(writtenBy, invoke, key);
+    if (newerWrite !== undefined) return this.#staleRead(read, newerWrite, evidence);
+    const newerRead = this.#completedReads.otherValueBetween(writtenBy, invoke, key);
+    return newerRead === undefined ? undefined : this.#nonMonotonicRead(read, newerRead, evidence);
+  }
+
+  #staleRead(read: Read, newerWrite: number, evidence: readonly number[]): Impossible {
+    const why = `${this.#describe(newerWrite)} had replaced ${valueText(read)} before it began`;
+    return { ...blame(read), together: [...evidence, newerWrite], anomaly: 'stale', why };
+  }
+
+  #nonMonotonicRead(read: Read, newerRead: number, evidence: readonly number[]): Impossible {
+    const { operation, others } = blame(read);
+    return {
+      operation,
+      others: [...others, ...this.#onlyWriteSeenBy(newerRead)],
+      together: [...evidence, newerRead],
+      anomaly: 'a non-monotonic read',
+      why: `${this.#describe(newerRead)} had seen a newer value before it began`,
+    };
+  }
+
+  /** The write of the value that a read returned, unless there are several such writes. */
+  #onlyWriteSeenBy(reader: number): number[] {
+    const { input, output } = this.#history[reader]!;
+    const [value] = this.#register.needs(input, (output ?? null) as Output);
+    const indices = this.#writesByValue.get(mapKey(value))?.indices ?? [];
+    return indices.length === 1 ? indices : [];
+  }
+
+  #describe(operation: number): string {
+    const { input, output, outcome } = this.#history[operation]!;
+    return this.#register.describe(input, output, outcome);
+  }
+}
+
+/** Every report blames the read, and mentions the write that supplied its value. */
+function blame({ operation, source }: Read): { operation: number; others: number[] } {
+  return { operation, others: source === undefined ? [] : [source] };
+}
+
+function valueText({ value, source }: Read): string {
+  return source === undefined ? `the initial ${text(value)}` : text(value);
 }
 
 function writesByValue<Input, Output>(
   history: History<Input, Output>,
   register: Register<Input, Output>,
 ): Map<unknown, Writes> {
-  const writes = new Map<unknown, Writes>();
-  const none = new Float64Array();
+  const byValue = new Map<unknown, Writes>();
+  const unfilled = new Float64Array();
   for (const [index, { input, output, outcome }] of history.entries()) {
     if (outcome === 'fail') continue;
     for (const value of register.brings(input, output)) {
       const key = mapKey(value ?? null);
-      if (!writes.has(key)) writes.set(key, { indices: [], invokes: none, last: [] });
-      writes.get(key)!.indices.push(index);
+      if (!byValue.has(key)) byValue.set(key, { indices: [], invokes: unfilled, lastToReturn: [] });
+      byValue.get(key)!.indices.push(index);
     }
   }
-  for (const own of writes.values()) {
-    own.indices.sort((a, b) => history[a]!.invoke - history[b]!.invoke);
-    own.invokes = Float64Array.from(own.indices, (index) => history[index]!.invoke);
-    for (const index of own.indices) {
-      const last = own.last.at(-1) ?? index;
-      own.last.push(history[index]!.return > history[last]!.return ? index : last);
+  for (const writes of byValue.values()) {
+    writes.indices.sort((a, b) => history[a]!.invoke - history[b]!.invoke);
+    writes.invokes = Float64Array.from(writes.indices, (index) => history[index]!.invoke);
+    for (const index of writes.indices) {
+      const last = writes.lastToReturn.at(-1) ?? index;
+      writes.lastToReturn.push(history[index]!.return > history[last]!.return ? index : last);
     }
   }
-  return writes;
+  return byValue;
 }
 
-/**
- * The completed writes, and the completed reads. A read takes effect no earlier than the first
- * write of its value begins.
- */
-function witnessesOf<Input, Output>(
+/** Each completed write and each completed read shows a value that the register held. */
+function sightingsOf<Input, Output>(
   history: History<Input, Output>,
   register: Register<Input, Output>,
-  writes: ReadonlyMap<unknown, Writes>,
-): [Witnesses, Witnesses] {
-  const written: Witness[] = [];
-  const read: Witness[] = [];
-  for (const [index, { input, output, outcome, invoke, return: to }] of history.entries()) {
+  byValue: ReadonlyMap<unknown, Writes>,
+): { writes: Sighting[]; reads: Sighting[] } {
+  const writes: Sighting[] = [];
+  const reads: Sighting[] = [];
+  for (const [operation, { input, output, outcome, invoke, return: to }] of history.entries()) {
     if (outcome !== 'ok') continue;
     for (const value of register.brings(input, output))
-      written.push({ index, key: mapKey(value ?? null), from: invoke, to });
+      writes.push({ operation, key: mapKey(value ?? null), from: invoke, to });
     for (const value of register.needs(input, (output ?? null) as Output)) {
       const key = mapKey(value);
-      const first = register.isInitial(value, input) ? undefined : writes.get(key)?.invokes[0];
-      read.push({ index, key, from: Math.max(invoke, first ?? invoke), to });
+      // A read takes effect no earlier than the first write of its value begins.
+      const firstWrite = register.isInitial(value, input)
+        ? undefined
+        : byValue.get(key)?.invokes[0];
+      reads.push({ operation, key, from: Math.max(invoke, firstWrite ?? invoke), to });
     }
   }
-  return [new Witnesses(written), new Witnesses(read)];
-}
-
-class Witnesses {
-  readonly #froms: Float64Array;
-  /**
-   * For each suffix in the order of `from`: the witness that ends first, and the first to end that
-   * has another value.
-   */
-  readonly #first: (Witness | undefined)[];
-  readonly #second: (Witness | undefined)[];
-
-  constructor(witnesses: Witness[]) {
-    witnesses.sort((a, b) => a.from - b.from);
-    this.#froms = Float64Array.from(witnesses, ({ from }) => from);
-    this.#first = new Array(witnesses.length);
-    this.#second = new Array(witnesses.length);
-    let first: Witness | undefined;
-    let second: Witness | undefined;
-    for (let at = witnesses.length - 1; at >= 0; at--) {
-      const one = witnesses[at]!;
-      if (first === undefined || one.to < first.to) {
-        if (first?.key !== one.key) second = first;
-        first = one;
-      } else if (one.key !== first.key && one.to < (second?.to ?? Infinity)) second = one;
-      this.#first[at] = first;
-      this.#second[at] = second;
-    }
-  }
-
-  /** An operation that shows a value other than `key` strictly between two positions. */
-  between(after: number, before: number, key: unknown): number | undefined {
-    const at = countUpTo(this.#froms, after, true);
-    const found = this.#first[at]?.key === key ? this.#second[at] : this.#first[at];
-    return found !== undefined && found.to < before ? found.index : undefined;
-  }
+  return { writes, reads };
 }

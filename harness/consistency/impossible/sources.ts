@@ -27,48 +27,73 @@ export interface Sources<Input, Output> {
 }
 
 /**
- * The two earliest invoked writers of a value. Two are needed because an operation cannot be its
- * own source.
+ * The two writers of a value that were invoked first. Two are needed because an operation cannot be
+ * its own source.
  */
-interface Origin {
+interface FirstWriters {
   readonly first: number;
   readonly second?: number;
+}
+
+/** An observed value that no operation can have written in time. */
+interface Unsourced {
+  readonly value: unknown;
+  /** When the operation that observed the value returned. */
+  readonly returned: number;
+  /** The first writer of the value, if there is one. It was invoked too late. */
+  readonly lateWriter: number | undefined;
 }
 
 export function withoutSource<Input, Output>(
   history: History<Input, Output>,
   sources: Sources<Input, Output>,
 ): Impossible | undefined {
-  const origins = originsOf(history, sources);
-  const replaced = sources.replaces ? firstReplaced(history, sources) : Infinity;
+  const writersByValue = firstWritersByValue(history, sources);
+  const initialGoneBy = sources.replaces ? endOfFirstWrite(history, sources) : Infinity;
   for (let index = 0; index < history.length; index++) {
     const { input, outcome, output, invoke, return: returned } = history[index]!;
     if (outcome !== 'ok') continue;
     // An absent output means null (plain.ts), not unknown.
     for (const value of sources.needs(input, (output ?? null) as Output)) {
       if (sources.isInitial(value, input)) continue;
-      const origin = origins.get(mapKey(value));
-      const source = origin?.first === index ? origin.second : origin?.first;
-      if (source !== undefined && history[source]!.invoke <= returned) continue;
-      const shown = text(value);
-      const initially = invoke <= replaced ? sources.initially(value) : undefined;
-      const found = { operation: index, ...(initially && { initially }) };
-      const failed = failedSource(history, sources, { value, before: returned });
-      if (failed !== undefined) {
-        const why = `the operation that ${sources.verb} ${shown}${placeOf(history[failed]!)} is recorded as :fail, which means that it had no effect. A timeout must be recorded as :info`;
-        return { ...found, why, others: [failed] };
-      }
-      if (source === undefined) {
-        const twin = withOtherType(value);
-        const isMistyped = twin !== undefined && origins.has(mapKey(twin));
-        const hint = isMistyped ? `, but one ${sources.verb} ${text(twin)}, of another type` : '';
-        return { ...found, why: `no operation ${sources.verb} ${shown}${hint}` };
-      }
-      const why = `no operation had ${participle(sources.verb)} ${shown} by then`;
-      return { ...found, why, others: [source] };
+      const writer = firstWriterOtherThan(index, writersByValue.get(mapKey(value)));
+      if (writer !== undefined && history[writer]!.invoke <= returned) continue;
+      // Another initial state can explain the value only while that state may still be there.
+      const initially = invoke <= initialGoneBy ? sources.initially(value) : undefined;
+      const unsourced = { value, returned, lateWriter: writer };
+      const reason = reasonFor(unsourced, history, sources, writersByValue);
+      return { operation: index, ...(initially && { initially }), ...reason };
     }
   }
   return undefined;
+}
+
+function firstWriterOtherThan(operation: number, writers: FirstWriters | undefined) {
+  return writers?.first === operation ? writers.second : writers?.first;
+}
+
+/** Names the likeliest cause. Two of the causes are mistakes in the recording, and not bugs. */
+function reasonFor<Input, Output>(
+  unsourced: Unsourced,
+  history: History<Input, Output>,
+  sources: Sources<Input, Output>,
+  writersByValue: ReadonlyMap<unknown, FirstWriters>,
+): Pick<Impossible, 'why' | 'others'> {
+  const { value, lateWriter } = unsourced;
+  const { verb } = sources;
+  const failedWriter = lastFailedWriter(history, sources, unsourced);
+  if (failedWriter !== undefined) {
+    const why = `the operation that ${verb} ${text(value)}${placeOf(history[failedWriter]!)} is recorded as :fail, which means that it had no effect. A timeout must be recorded as :info`;
+    return { why, others: [failedWriter] };
+  }
+  if (lateWriter !== undefined) {
+    const why = `no operation had ${participle(verb)} ${text(value)} by then`;
+    return { why, others: [lateWriter] };
+  }
+  const converted = withOtherType(value);
+  const isMistyped = converted !== undefined && writersByValue.has(mapKey(converted));
+  const hint = isMistyped ? `, but one ${verb} ${text(converted)}, of another type` : '';
+  return { why: `no operation ${verb} ${text(value)}${hint}` };
 }
 
 /** A number as a string, or the reverse: many clients write the one and read the other. */
@@ -78,16 +103,16 @@ function withOtherType(value: unknown): string | number | undefined {
 }
 
 /** The last failed operation that would have been a source of the value. */
-function failedSource<Input, Output>(
+function lastFailedWriter<Input, Output>(
   history: History<Input, Output>,
   { brings }: Sources<Input, Output>,
-  { value, before }: { readonly value: unknown; readonly before: number },
+  { value, returned }: Unsourced,
 ): number | undefined {
   const index = history.findLastIndex(
     ({ input, outcome, invoke }) =>
       outcome === 'fail' &&
-      invoke <= before &&
-      brings(input, undefined).some((one) => mapKey(one ?? null) === mapKey(value)),
+      invoke <= returned &&
+      brings(input, undefined).some((written) => mapKey(written ?? null) === mapKey(value)),
   );
   return index < 0 ? undefined : index;
 }
@@ -96,7 +121,7 @@ const placeOf = (operation: Operation) =>
   operation.line === undefined ? '' : ` (${lineText(operation)})`;
 
 /** The time by which the initial value was certainly overwritten. */
-function firstReplaced<Input, Output>(
+function endOfFirstWrite<Input, Output>(
   history: History<Input, Output>,
   { brings }: Sources<Input, Output>,
 ): number {
@@ -108,24 +133,24 @@ function firstReplaced<Input, Output>(
 
 const participle = (verb: string) => (verb === 'wrote' ? 'written' : verb);
 
-function originsOf<Input, Output>(
+function firstWritersByValue<Input, Output>(
   history: History<Input, Output>,
   { brings }: Sources<Input, Output>,
-): Map<unknown, Origin> {
-  const origins = new Map<unknown, Origin>();
-  const began = (index: number) => history[index]!.invoke;
+): Map<unknown, FirstWriters> {
+  const byValue = new Map<unknown, FirstWriters>();
+  const invokeOf = (index: number) => history[index]!.invoke;
   for (let index = 0; index < history.length; index++) {
     const { input, outcome, output } = history[index]!;
     if (outcome === 'fail') continue;
     for (const value of brings(input, output)) {
       const key = mapKey(value ?? null);
-      const known = origins.get(key);
-      if (known === undefined) origins.set(key, { first: index });
-      else if (began(index) < began(known.first))
-        origins.set(key, { first: index, second: known.first });
-      else if (known.second === undefined || began(index) < began(known.second))
-        origins.set(key, { first: known.first, second: index });
+      const writers = byValue.get(key);
+      if (writers === undefined) byValue.set(key, { first: index });
+      else if (invokeOf(index) < invokeOf(writers.first))
+        byValue.set(key, { first: index, second: writers.first });
+      else if (writers.second === undefined || invokeOf(index) < invokeOf(writers.second))
+        byValue.set(key, { first: writers.first, second: index });
     }
   }
-  return origins;
+  return byValue;
 }

@@ -14,59 +14,65 @@ type SetInput =
 type SetOutput = boolean | null | readonly Value[];
 type SetOperation = Operation<SetInput, SetOutput>;
 
-/**
- * The lifetime of an element: when it may first be present, is certainly present, and may first be
- * removed.
- */
+/** When an element can be in the set, and when it must be. `Infinity` stands for never. */
 interface Life {
   readonly key: string;
   readonly value: Value;
+  /** The earliest invocation of an add. The element cannot be present before then. */
   mayAppear: number;
+  /** The earliest return of an add. The element has certainly been added by then. */
   appears: number;
+  /** The add that returned at `appears`. It is absent for an initial element. */
   adder: number | undefined;
+  /** The earliest invocation of a removal. The element cannot disappear before then. */
   mayDisappear: number;
 }
+
+type Lives = ReadonlyMap<string, Life>;
+type Reason = Omit<Impossible, 'operation'>;
 
 export function elementOutOfPlace(
   history: History<SetInput, SetOutput>,
   initial: ReadonlyMap<string, Value>,
 ): Impossible | undefined {
   const lives = livesOf(history, initial);
+  // An element that was added and never removed must be in every later read of the whole set.
   const lasting = [...lives.values()]
     .filter(({ mayDisappear, appears }) => mayDisappear === Infinity && appears < Infinity)
     .sort((a, b) => a.appears - b.appears);
-  const since = Float64Array.from(lasting, ({ appears }) => appears);
-  for (const [index, operation] of history.entries()) {
-    if (operation.outcome !== 'ok') continue;
-    const { input, output, invoke } = operation;
-    if (input.type === 'members') {
-      if (!Array.isArray(output)) continue;
-      const members: readonly Value[] = output;
-      const wrong = members.map((one) => added(lives, one, operation)).find((why) => why);
-      if (wrong !== undefined) {
-        const value = members.filter((one) => added(lives, one, operation) !== undefined);
-        const initially = {
-          what: 'the set was not empty initially',
-          value: [...initial.values(), ...value],
-        };
-        return { operation: index, ...wrong, initially };
-      }
-      const expected = countUpTo(since, invoke, false);
-      const names = new Set(members.map(contentKey));
-      const missed = missing(lasting, expected, names);
-      if (missed !== undefined)
-        return { operation: index, ...lost(missed), extent: extentOfLoss(history, lasting) };
-      continue;
+  const appearances = Float64Array.from(lasting, ({ appears }) => appears);
+
+  function wrongMembers(read: SetOperation): Reason | undefined {
+    if (!Array.isArray(read.output)) return undefined;
+    const members: readonly Value[] = read.output;
+    const unexpected = members.filter((member) => cannotBePresent(lives, member, read));
+    if (unexpected.length > 0) {
+      const value = [...initial.values(), ...unexpected];
+      const initially = { what: 'the set was not empty initially', value };
+      return { ...cannotBePresent(lives, unexpected[0]!, read)!, initially };
     }
-    const isPresent = wasPresent(input, output as boolean | null);
-    const wrong =
-      isPresent === true
-        ? added(lives, input.value, operation)
-        : isPresent === false
-          ? kept(lives.get(contentKey(input.value)), operation)
-          : undefined;
-    if (wrong !== undefined) return { operation: index, ...wrong };
+    const required = countUpTo(appearances, read.invoke, false);
+    const missing = firstMissing(lasting, required, new Set(members.map(contentKey)));
+    return missing && { ...lostElement(missing), extent: extentOfLoss(history, lasting) };
   }
+
+  for (const [index, operation] of history.entries()) {
+    const { input, outcome } = operation;
+    if (outcome !== 'ok') continue;
+    const reason =
+      input.type === 'members'
+        ? wrongMembers(operation)
+        : wrongPresence(lives, input.value, operation);
+    if (reason !== undefined) return { operation: index, ...reason };
+  }
+  return undefined;
+}
+
+/** Checks an add, a removal or a membership test against the life of its element. */
+function wrongPresence(lives: Lives, value: Value, operation: SetOperation): Reason | undefined {
+  const isPresent = wasPresent(operation.input, operation.output as boolean | null);
+  if (isPresent === true) return cannotBePresent(lives, value, operation);
+  if (isPresent === false) return cannotBeAbsent(lives.get(contentKey(value)), operation);
   return undefined;
 }
 
@@ -111,26 +117,28 @@ function wasPresent({ type }: SetInput, output: boolean | null): boolean | undef
   return type === 'add' ? !output : output;
 }
 
-type Reason = Omit<Impossible, 'operation'>;
-
-function added(
-  lives: ReadonlyMap<string, Life>,
+/** Why the element cannot be in the set during the operation, or `undefined` if it can. */
+function cannotBePresent(
+  lives: Lives,
   value: Value,
   { return: returned }: SetOperation,
 ): Reason | undefined {
   const life = lives.get(contentKey(value));
   if (life !== undefined && life.mayAppear <= returned) return undefined;
-  const isNever = life === undefined || life.mayAppear === Infinity;
-  const why = `no operation ${isNever ? 'added' : 'had added'} ${text(value)}${isNever ? '' : ' by then'}`;
+  const isNeverAdded = life === undefined || life.mayAppear === Infinity;
+  const why = isNeverAdded
+    ? `no operation added ${text(value)}`
+    : `no operation had added ${text(value)} by then`;
   return { why, initially: { what: 'the set held it initially', value: [value] } };
 }
 
-function kept(life: Life | undefined, operation: SetOperation): Reason | undefined {
+/** Why the element must be in the set throughout the operation, or `undefined` if it need not. */
+function cannotBeAbsent(life: Life | undefined, operation: SetOperation): Reason | undefined {
   if (life === undefined || life.appears >= operation.invoke) return undefined;
-  return life.mayDisappear <= operation.return ? undefined : lost(life);
+  return life.mayDisappear <= operation.return ? undefined : lostElement(life);
 }
 
-function lost({ value, adder }: Life): Reason {
+function lostElement({ value, adder }: Life): Reason {
   const before = adder === undefined ? 'was present initially' : 'had been added before';
   const why = `${text(value)} ${before}, and no operation removed it`;
   return { anomaly: 'stale', why, others: adder === undefined ? [] : [adder] };
@@ -138,29 +146,30 @@ function lost({ value, adder }: Life): Reason {
 
 /** Distinguishes lost elements from merely late ones, by the last read of the whole set. */
 function extentOfLoss(history: History<SetInput, SetOutput>, lasting: readonly Life[]): string {
-  const last = history[lastInvoked(history, ({ output }) => Array.isArray(output))!]!;
-  const names = new Set((last.output as readonly Value[]).map(contentKey));
-  const due = lasting.filter(({ appears }) => appears < last.invoke);
-  const gone = due.filter(({ key }) => !names.has(key));
-  const read = `last read${last.line === undefined ? '' : ` (${lineText(last)})`}`;
-  if (gone.length === 0)
-    return `Nothing is lost: the ${read} has all ${due.length} acknowledged elements.`;
-  const examples = gone.slice(0, examplesMax).map(({ value }) => text(value));
-  const more = gone.length > examplesMax ? ' and more' : '';
-  const verb = gone.length === 1 ? 'is' : 'are';
-  return `${gone.length} of ${due.length} acknowledged elements ${verb} lost: the ${read} lacks ${examples.join(', ')}${more}.`;
+  const lastRead = history[lastInvoked(history, ({ output }) => Array.isArray(output))!]!;
+  const keysRead = new Set((lastRead.output as readonly Value[]).map(contentKey));
+  const required = lasting.filter(({ appears }) => appears < lastRead.invoke);
+  const lost = required.filter(({ key }) => !keysRead.has(key));
+  const readText = `last read${lastRead.line === undefined ? '' : ` (${lineText(lastRead)})`}`;
+  if (lost.length === 0)
+    return `Nothing is lost: the ${readText} has all ${required.length} acknowledged elements.`;
+  const examples = lost.slice(0, examplesMax).map(({ value }) => text(value));
+  const more = lost.length > examplesMax ? ' and more' : '';
+  const verb = lost.length === 1 ? 'is' : 'are';
+  return `${lost.length} of ${required.length} acknowledged elements ${verb} lost: the ${readText} lacks ${examples.join(', ')}${more}.`;
 }
 
 const examplesMax = 5;
 
 /**
- * The first of the `expected` elements that is missing. Examines at most `names.size + 1` of them.
+ * Looks among the first `required` lasting elements for an element that a read lacks. The loop ends
+ * at the first miss, so it takes no longer than the read is long.
  */
-function missing(
+function firstMissing(
   lasting: readonly Life[],
-  expected: number,
-  names: ReadonlySet<string>,
+  required: number,
+  keysRead: ReadonlySet<string>,
 ): Life | undefined {
-  for (let at = 0; at < expected; at++) if (!names.has(lasting[at]!.key)) return lasting[at];
+  for (let at = 0; at < required; at++) if (!keysRead.has(lasting[at]!.key)) return lasting[at];
   return undefined;
 }

@@ -15,54 +15,55 @@ export interface RemovalCheck<Element, Input, Output> {
   readonly noun: string;
 }
 
+/** The value that an operation inserts or removes, in a list. Otherwise the list is empty. */
+type MovedValues<Input, Output> = (
+  input: Input,
+  output: Output | undefined,
+  type: 'insert' | 'remove',
+) => readonly unknown[];
+
 export function invalidRemoval<Element, Input, Output>(
   history: History<Input, Output>,
   { object, initial, verb, noun }: RemovalCheck<Element, Input, Output>,
 ): Impossible | undefined {
-  const access = (input: Input, output: Output | undefined, type: string) => {
-    const found = object.collection!.access(input, output);
-    return found?.type === type && 'value' in found ? [found.value] : [];
+  const moved: MovedValues<Input, Output> = (input, output, type) => {
+    const access = object.collection!.access(input, output);
+    return access?.type === type && 'value' in access ? [access.value] : [];
   };
-  const first = new Set(initial.map(mapKey));
+  const initialKeys = new Set(initial.map(mapKey));
   const unsourced = withoutSource(history, {
-    brings: (input) => access(input, undefined, 'insert'),
-    needs: (input, output) => access(input, output, 'remove'),
-    isInitial: (value) => first.has(mapKey(value)),
+    brings: (input) => moved(input, undefined, 'insert'),
+    needs: (input, output) => moved(input, output, 'remove'),
+    isInitial: (value) => initialKeys.has(mapKey(value)),
     verb,
     initially: (value) => ({ what: `the ${noun} held it initially`, value: [...initial, value] }),
   });
-  return unsourced ?? removedTooOften(history, { access, initial, verb });
+  return unsourced ?? removedTooOften(history, moved, { initial, verb });
 }
 
 function removedTooOften<Input, Output>(
   history: History<Input, Output>,
-  {
-    access,
-    initial,
-    verb,
-  }: {
-    access(input: Input, output: Output | undefined, type: string): readonly unknown[];
-    initial: readonly unknown[];
-    verb: string;
-  },
+  moved: MovedValues<Input, Output>,
+  { initial, verb }: { readonly initial: readonly unknown[]; readonly verb: string },
 ): Impossible | undefined {
-  const put = new Map<unknown, number>();
-  const count = (value: unknown) => put.set(mapKey(value), (put.get(mapKey(value)) ?? 0) + 1);
-  initial.forEach(count);
+  const insertions = new Map<unknown, number>();
+  const countInsertion = (value: unknown) =>
+    insertions.set(mapKey(value), (insertions.get(mapKey(value)) ?? 0) + 1);
+  initial.forEach(countInsertion);
   for (const { input, outcome } of history)
-    if (outcome !== 'fail') access(input, undefined, 'insert').forEach(count);
-  const taken = new Map<unknown, number[]>();
+    if (outcome !== 'fail') moved(input, undefined, 'insert').forEach(countInsertion);
+  const removalsByValue = new Map<unknown, number[]>();
   for (const [index, { input, output, outcome }] of history.entries()) {
     if (outcome !== 'ok') continue;
-    for (const value of access(input, (output ?? null) as Output, 'remove')) {
-      const before = taken.get(mapKey(value)) ?? [];
-      const times = put.get(mapKey(value)) ?? 0;
-      if (before.length >= times && times <= togetherMax) {
+    for (const value of moved(input, (output ?? null) as Output, 'remove')) {
+      const removals = removalsByValue.get(mapKey(value)) ?? [];
+      const times = insertions.get(mapKey(value)) ?? 0;
+      if (removals.length >= times && times <= togetherMax) {
         const why = `${text(value)} was ${verb} ${timesText(times)}, and already removed`;
-        return { operation: index, anomaly: 'a duplicate', why, together: before };
+        return { operation: index, anomaly: 'a duplicate', why, together: removals };
       }
-      before.push(index);
-      taken.set(mapKey(value), before);
+      removals.push(index);
+      removalsByValue.set(mapKey(value), removals);
     }
   }
   return undefined;

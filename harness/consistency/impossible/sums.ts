@@ -6,18 +6,18 @@
 import type { History, Operation } from '../history.ts';
 
 /** Prefix sums by position, separately for positive and negative amounts. */
-interface Line {
+interface PrefixSums {
   readonly positions: Float64Array;
-  readonly up: Float64Array;
-  readonly down: Float64Array;
+  readonly positive: Float64Array;
+  readonly negative: Float64Array;
 }
 
 export class Sums<Input, Output> {
   readonly #history: History<Input, Output>;
   readonly #amounts: Float64Array;
   /** Certain additions by return time, and possible additions by invocation time. */
-  readonly #certain: Line;
-  readonly #possible: Line;
+  readonly #certain: PrefixSums;
+  readonly #possible: PrefixSums;
 
   /** `amountOf` returns 0 for an operation that adds nothing. */
   constructor(history: History<Input, Output>, amountOf: (input: Input) => number) {
@@ -27,8 +27,8 @@ export class Sums<Input, Output> {
     );
     const adding = [...history.keys()].filter((index) => this.#amounts[index] !== 0);
     const certain = adding.filter((index) => history[index]!.outcome === 'ok');
-    this.#certain = this.#line(certain, (index) => history[index]!.return);
-    this.#possible = this.#line(adding, (index) => history[index]!.invoke);
+    this.#certain = this.#prefixSums(certain, (index) => history[index]!.return);
+    this.#possible = this.#prefixSums(adding, (index) => history[index]!.invoke);
   }
 
   /** Bounds on the sum of all other operations when this one takes effect. */
@@ -36,22 +36,31 @@ export class Sums<Input, Output> {
     const { invoke, return: returned } = this.#history[operation]!;
     const certain = countUpTo(this.#certain.positions, invoke, false);
     const possible = countUpTo(this.#possible.positions, returned, true);
-    const own = this.#amounts[operation]!;
+    // The sum is least if only the certain increases and all possible decreases have happened, and
+    // most in the opposite case. The operation is itself among the possible additions, so its
+    // amount is taken out again.
+    const ownAmount = this.#amounts[operation]!;
     return {
-      least: this.#certain.up[certain]! + this.#possible.down[possible]! - Math.min(own, 0),
-      most: this.#certain.down[certain]! + this.#possible.up[possible]! - Math.max(own, 0),
+      least:
+        this.#certain.positive[certain]! +
+        this.#possible.negative[possible]! -
+        Math.min(ownAmount, 0),
+      most:
+        this.#certain.negative[certain]! +
+        this.#possible.positive[possible]! -
+        Math.max(ownAmount, 0),
     };
   }
 
-  #line(operations: readonly number[], positionOf: (index: number) => number): Line {
+  #prefixSums(operations: readonly number[], positionOf: (index: number) => number): PrefixSums {
     const sorted = operations.toSorted((a, b) => positionOf(a) - positionOf(b));
-    const up = new Float64Array(sorted.length + 1);
-    const down = new Float64Array(sorted.length + 1);
+    const positive = new Float64Array(sorted.length + 1);
+    const negative = new Float64Array(sorted.length + 1);
     sorted.forEach((index, at) => {
-      up[at + 1] = up[at]! + Math.max(this.#amounts[index]!, 0);
-      down[at + 1] = down[at]! + Math.min(this.#amounts[index]!, 0);
+      positive[at + 1] = positive[at]! + Math.max(this.#amounts[index]!, 0);
+      negative[at + 1] = negative[at]! + Math.min(this.#amounts[index]!, 0);
     });
-    return { positions: Float64Array.from(sorted, positionOf), up, down };
+    return { positions: Float64Array.from(sorted, positionOf), positive, negative };
   }
 }
 
@@ -74,8 +83,9 @@ export function countUpTo(positions: Float64Array, position: number, withEqual: 
   let high = positions.length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    const isIn = positions[middle]! < position || (withEqual && positions[middle] === position);
-    if (isIn) low = middle + 1;
+    const isCounted =
+      positions[middle]! < position || (withEqual && positions[middle] === position);
+    if (isCounted) low = middle + 1;
     else high = middle;
   }
   return low;

@@ -28,15 +28,24 @@ export function firstInversion<Input, Output>(
   after: Measure<Input, Output>,
   before: Measure<Input, Output>,
 ): Inversion | undefined {
-  const at = ({ index }: Measured) => history[index]!;
-  const returned = measured(history, after).sort((a, b) => at(a).return - at(b).return);
-  const begun = measured(history, before).sort((a, b) => at(a).invoke - at(b).invoke);
+  const operationOf = ({ index }: Measured) => history[index]!;
+  const byReturn = measured(history, after).sort(
+    (a, b) => operationOf(a).return - operationOf(b).return,
+  );
+  const byInvocation = measured(history, before).sort(
+    (a, b) => operationOf(a).invoke - operationOf(b).invoke,
+  );
+  // Of the operations that returned before `later` began, `earlier` has the largest number.
   let earlier: Measured | undefined;
   let next = 0;
-  for (const later of begun) {
-    for (; next < returned.length && at(returned[next]!).return < at(later).invoke; next++)
-      if (earlier === undefined || returned[next]!.amount > earlier.amount)
-        earlier = returned[next];
+  for (const later of byInvocation) {
+    for (
+      ;
+      next < byReturn.length && operationOf(byReturn[next]!).return < operationOf(later).invoke;
+      next++
+    )
+      if (earlier === undefined || byReturn[next]!.amount > earlier.amount)
+        earlier = byReturn[next];
     if (earlier !== undefined && earlier.amount > later.amount) return { earlier, later };
   }
   return undefined;
@@ -46,10 +55,10 @@ function measured<Input, Output>(
   history: History<Input, Output>,
   measure: Measure<Input, Output>,
 ): Measured[] {
-  const found: Measured[] = [];
+  const measurements: Measured[] = [];
   for (const [index, operation] of history.entries()) {
     const amount = operation.outcome === 'ok' ? measure(operation) : undefined;
-    if (amount !== undefined) found.push({ index, amount });
+    if (amount !== undefined) measurements.push({ index, amount });
   }
-  return found;
+  return measurements;
 }

@@ -26,7 +26,10 @@ export interface Reading {
   readonly hasPairs?: boolean;
 }
 
-/** Returns an interpreter for the events of one history. */
+/**
+ * Returns an interpreter for the events of one history. In this file, a function that returns a
+ * string in place of its result reports a problem with the events.
+ */
 export function interpreter(
   { words, keyed }: Vocabulary,
   { format, notes, hasPairs }: Reading,
@@ -34,13 +37,49 @@ export function interpreter(
   const types = new Map<string, string>();
   for (const [type, { f }] of Object.entries(words)) for (const name of f) types.set(name, type);
   const keys = new Keys();
-  const isFilled = format === 'porcupine-kv';
+  const emptyMeansAbsent = format === 'porcupine-kv';
+  // Unless the object always has keys, the first operation decides whether the history has them.
   let hasKeys: boolean | undefined = keyed;
   let hasBegun = false;
+
+  /** Takes the key out of both events, and then translates them. */
+  function keyedOperation(
+    type: string,
+    invocation: HistoryEvent,
+    completion: HistoryEvent | undefined,
+  ): ReturnType<Interpret> {
+    const request = withSeparateKey(invocation, emptyMeansAbsent);
+    if (typeof request === 'string') return request;
+    const problem = keys.problem(request.key);
+    if (problem !== undefined) return problem;
+    const response = completionWithSeparateKey(request, completion, emptyMeansAbsent);
+    return typeof response === 'string' ? response : toOperation(type, request, response);
+  }
+
+  function toOperation(
+    type: string,
+    invocation: HistoryEvent,
+    completion: HistoryEvent | undefined,
+  ): ReturnType<Interpret> {
+    const word = words[type]!;
+    // The input is built in place: copying would dominate the time for a million operations.
+    const input: Record<string, unknown> = {};
+    input.type = word.each ?? type;
+    if (hasKeys) input.key = String(invocation.key);
+    if (word.each !== undefined) return removalsOfDrain(input, completion);
+    if (word.owned) input.owner = invocation.process;
+    const withArguments = eventWithArguments(word, invocation, completion, notes);
+    if (typeof withArguments === 'string') return withArguments;
+    const problem = addFields(input, withArguments, word) ?? kindProblem(word, input);
+    if (problem !== undefined) return problem;
+    const { outcome, output } = answerOf(word, completion);
+    return { input, outcome, output };
+  }
+
   return (invocation, completion) => {
     const type = types.get(invocation.f);
     if (type === undefined) {
-      if (hasBegun || !isSetup(invocation, completion)) return noWord(invocation, types);
+      if (hasBegun || !isSetup(invocation, completion)) return unknownOperation(invocation, types);
       notes.add(
         'init',
         invocation.line,
@@ -51,35 +90,21 @@ export function interpreter(
     hasBegun = true;
     const word = words[type]!;
     hasKeys ??= hasPairs ? invocation.key !== undefined : isKeyed(invocation, word);
-    const strayKey = hasKeys ? undefined : keyProblem(invocation, word, notes);
-    if (strayKey !== undefined) return strayKey;
-    const asked = hasKeys ? withoutKey(invocation, isFilled) : invocation;
-    if (typeof asked === 'string') return asked;
-    const problem = hasKeys ? keys.problem(asked.key) : undefined;
-    if (problem !== undefined) return problem;
-    const answered = hasKeys ? answerWithoutKey(asked, completion, isFilled) : completion;
-    if (typeof answered === 'string') return answered;
-    // The input is built in place: copying would dominate the time for a million operations.
-    const input: Record<string, unknown> = {};
-    input.type = word.each ?? type;
-    if (hasKeys) input.key = String(asked.key);
-    if (word.each !== undefined) return oneByOne(input, answered);
-    if (word.owned) input.owner = invocation.process;
-    const given = withArguments(word, asked, answered, notes);
-    if (typeof given === 'string') return given;
-    const wrong = addFields(input, given, word) ?? kindProblem(word, input);
-    if (wrong !== undefined) return wrong;
-    const { outcome, output } = answerOf(word, answered);
-    return { input, outcome, output };
+    if (hasKeys) return keyedOperation(type, invocation, completion);
+    return strayKeyProblem(invocation, word, notes) ?? toOperation(type, invocation, completion);
   };
 }
 
-/** For a history without keys: a key would be dropped, and a pair may have been meant as one. */
-function keyProblem(invocation: HistoryEvent, word: Word, notes: Notes): string | undefined {
+/**
+ * Checks an invocation in a history without keys. A key is an error there, because it would be
+ * dropped. A pair is taken as one value, with a note, because it may have been meant as [key
+ * value].
+ */
+function strayKeyProblem(invocation: HistoryEvent, word: Word, notes: Notes): string | undefined {
   const { f, key, line } = invocation;
   if (!isKeyed(invocation, word)) return undefined;
-  if (key !== undefined || (word.answer === 'value' && word.fields.length === 0))
-    return `this ${f} has a key, and earlier operations have none`;
+  const isRead = word.answer === 'value' && word.fields.length === 0;
+  if (key !== undefined || isRead) return `this ${f} has a key, and earlier operations have none`;
   if (word.isCompound)
     notes.add('pair', line, () => 'a pair is one value, because no read is invoked as [key nil]');
   return undefined;
@@ -90,8 +115,11 @@ function isSetup(invocation: HistoryEvent, completion: HistoryEvent | undefined)
   return invocation.f === 'init' && (invocation.value ?? completion?.value ?? null) === null;
 }
 
-/** The event that has the arguments of an operation, or what is wrong with the completion. */
-function withArguments(
+/**
+ * Chooses the event whose :value has the arguments of the operation. That is the invocation, unless
+ * an update completed with other arguments. completed-value.ts tells arguments from a mere reply.
+ */
+function eventWithArguments(
   word: Word,
   invocation: HistoryEvent,
   completion: HistoryEvent | undefined,
@@ -107,7 +135,7 @@ function withArguments(
   if (typeof value === 'boolean' && word.answer !== 'nothing') return invocation;
   const change = (): string =>
     `${f} was invoked with ${shown(invoked)} and completed with ${shown(value)}`;
-  if (isReply(word, invoked, value) || addFields({}, completion, word) !== undefined) {
+  if (isReply(word, invoked, value) || !hasValidArguments(completion, word)) {
     notes.add(`${f} reply`, line, () => `${change()}, which is taken as a reply and not checked`);
     return invocation;
   }
@@ -115,7 +143,11 @@ function withArguments(
   return completion;
 }
 
-function noWord({ f, value }: HistoryEvent, types: ReadonlyMap<string, string>): string {
+function hasValidArguments(event: HistoryEvent, word: Word): boolean {
+  return addFields({}, event, word) === undefined;
+}
+
+function unknownOperation({ f, value }: HistoryEvent, types: ReadonlyMap<string, string>): string {
   const isTransaction = Array.isArray(value) && Array.isArray(value[0]);
   const hint = isTransaction
     ? 'transactions are checked without --object'
@@ -132,11 +164,12 @@ function isKeyed({ key, value }: HistoryEvent, { fields }: Word): boolean {
   if (!Array.isArray(value) || value.length !== 2 || !isScalar(value[0])) return false;
   const [first, inner] = value as [unknown, unknown];
   const isEmpty = inner === null || (Array.isArray(inner) && inner.every((part) => part === null));
+  // A read is invoked as [key nil], and a compare-and-set as [key [from to]].
   if (fields.length === 0) return first !== null && isEmpty;
   return fields.length === 1 || !isScalar(inner);
 }
 
-const amounts: Readonly<Record<number, string>> = { 2: 'two', 3: 'three' };
+const numerals: Readonly<Record<number, string>> = { 2: 'two', 3: 'three' };
 
 /** Adds the invocation's arguments to the input, or returns what is wrong with them. */
 function addFields(
@@ -150,19 +183,20 @@ function addFields(
     input[fields[0]!] = value;
     return undefined;
   }
-  const isMap = typeof value === 'object' && value !== null && !Array.isArray(value);
-  const given: readonly unknown[] = isMap
-    ? fields.map((name) => (value as Record<string, unknown>)[name])
-    : fields.length === 1
-      ? [value]
-      : Array.isArray(value) && value.length === fields.length
-        ? value
-        : [];
-  const isWhole = given.length === fields.length && given.every((one) => fits(word, one));
-  if (!isWhole)
-    return `a ${f} has ${fields.length === 1 ? 'no scalar value' : `not ${amounts[fields.length]} values`}`;
-  for (let at = 0; at < fields.length; at++) input[fields[at]!] = given[at];
+  const values = argumentsIn(value, fields);
+  const isComplete = values.length === fields.length && values.every((part) => fits(word, part));
+  if (!isComplete)
+    return `a ${f} has ${fields.length === 1 ? 'no scalar value' : `not ${numerals[fields.length]} values`}`;
+  for (let at = 0; at < fields.length; at++) input[fields[at]!] = values[at];
   return undefined;
+}
+
+/** A :value holds its arguments as a map by name, as the one argument itself, or as a vector. */
+function argumentsIn(value: unknown, fields: readonly string[]): readonly unknown[] {
+  if (typeof value === 'object' && value !== null && !Array.isArray(value))
+    return fields.map((name) => (value as Record<string, unknown>)[name]);
+  if (fields.length === 1) return [value];
+  return Array.isArray(value) ? value : [];
 }
 
 type Answered = Pick<Operation, 'outcome' | 'output'>;
@@ -180,7 +214,8 @@ function answerOf(word: Word, completion: HistoryEvent | undefined): Answered {
   return { outcome: 'ok', output: value ?? null };
 }
 
-function oneByOne(input: object, completion: HistoryEvent | undefined) {
+/** A drain of a queue stands for one removal for each element that it returned. */
+function removalsOfDrain(input: object, completion: HistoryEvent | undefined) {
   if (completion?.type === 'fail') return { input, outcome: 'fail' as const };
   if (completion?.type !== 'ok')
     return 'an incomplete drain removed unknown elements: end the history before it';
@@ -200,8 +235,8 @@ function membersIn(answer: unknown): unknown {
 }
 
 /**
- * A write's value may be a map of named arguments, `{:value 3}`. It is one if no read returns a
- * map.
+ * Some clients write `{:value 3}` where they mean 3. If no read returns a map, such a map cannot be
+ * the value itself, so this function replaces it with its :value.
  */
 export function withNamedValues(history: History, notes: Notes): History {
   const isNamed = ({ input }: Operation): boolean => {
@@ -213,8 +248,8 @@ export function withNamedValues(history: History, notes: Notes): History {
   return history.map((operation) => {
     if (!isNamed(operation)) return operation;
     const input = operation.input as { readonly value: { readonly value: unknown } };
-    const { value, ...others } = input.value;
-    for (const name of Object.keys(others))
+    const { value, ...unusedFields } = input.value;
+    for (const name of Object.keys(unusedFields))
       notes.add(
         `value ${name}`,
         operation.line!,
@@ -230,10 +265,10 @@ function sorted(members: readonly unknown[]): unknown[] {
 }
 
 /**
- * In Porcupine's histories an absent key reads as the empty string. In other formats that is an
- * ordinary value.
+ * Splits a :value of the form [key value], unless the event has a :key already. In Porcupine's
+ * histories an absent key reads as the empty string, so `emptyMeansAbsent` turns that into null.
  */
-function withoutKey(event: HistoryEvent, isFilled: boolean): HistoryEvent | string {
+function withSeparateKey(event: HistoryEvent, emptyMeansAbsent: boolean): HistoryEvent | string {
   const { f, key, value } = event;
   if (key === undefined) {
     if (!Array.isArray(value) || value.length !== 2)
@@ -241,8 +276,8 @@ function withoutKey(event: HistoryEvent, isFilled: boolean): HistoryEvent | stri
     const { line, process, type, isAnswer = false } = event;
     return { line, process, type, f, key: value[0], value: value[1], isAnswer };
   }
-  const isNothing = isFilled && value === '' && f !== 'append';
-  return isNothing ? { ...event, value: null } : event;
+  const isAbsent = emptyMeansAbsent && value === '' && f !== 'append';
+  return isAbsent ? { ...event, value: null } : event;
 }
 
 function shown(value: unknown): string {
@@ -251,14 +286,14 @@ function shown(value: unknown): string {
 }
 
 /** The completion must have the invocation's key. A completion without a result may omit it. */
-function answerWithoutKey(
+function completionWithSeparateKey(
   { key }: HistoryEvent,
   completion: HistoryEvent | undefined,
-  isFilled: boolean,
+  emptyMeansAbsent: boolean,
 ): HistoryEvent | undefined | string {
   if (completion === undefined || completion.type !== 'ok') return completion;
   if (completion.key === undefined && (completion.value ?? null) === null) return completion;
-  const answered = withoutKey(completion, isFilled);
+  const answered = withSeparateKey(completion, emptyMeansAbsent);
   if (typeof answered === 'string' || answered.key === key || String(answered.key) === String(key))
     return answered;
   return `it was invoked with key ${key}, but completed with key ${answered.key}`;

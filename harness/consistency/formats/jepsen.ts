@@ -53,41 +53,69 @@ export function consumed<T>(read: Parsed<Recorded>, consume: Consume<T>): Parsed
 }
 
 /**
- * `undefined` if the events are out of order, or a process that was taken for a nemesis turns out
- * to be a client.
+ * Gives `consume` the client events while the file is parsed. Returns `undefined` if the file must
+ * be read whole instead: its events are out of order, or a process that was taken for a nemesis
+ * turns out to be a client.
  */
 function stream<T>(source: Source, consume: Consume<T>): Consumed<T> | undefined {
-  const nemesis: NemesisEvent[] = [];
-  const problems: FormatProblem[] = [];
-  const isClient = new Map<string, boolean>();
-  const notes = new Notes();
+  const sorter = new EventSorter();
   let isComplete = false;
-  function* events(): Generator<HistoryEvent> {
-    let count = 0;
-    let before = -1;
+  function* clientEvents(): Generator<HistoryEvent> {
     for (const batch of batchesOf(source))
       for (const form of batch) {
-        const index = indexOf(form);
-        if (typeof index === 'number' && index <= before) return;
-        before = typeof index === 'number' ? index : -1;
-        const event = toEvent(form, notes);
-        if (!('process' in event)) {
-          if (problems.push(event) === problemsMax) throw new HistoryFormatError(problems);
-          continue;
-        }
-        const { process } = event;
-        if (!isNumber(process) && !isClient.has(process)) isClient.set(process, isOfClient(event));
-        if (isNumber(process) || isClient.get(process)) {
-          count++;
-          yield event;
-        } else if (!isOfClient(event)) nemesis.push(nemesisEvent(event, count - 1));
-        else return;
+        const event = sorter.take(form);
+        if (sorter.needsWholeFile) return;
+        if (event !== undefined) yield event;
       }
-    if (problems.length > 0) throw new HistoryFormatError(problems);
+    if (sorter.problems.length > 0) throw new HistoryFormatError(sorter.problems);
     isComplete = true;
   }
-  const result = consume(events());
-  return isComplete ? { result, nemesis, unused: notes.list() } : undefined;
+  const result = consume(clientEvents());
+  return isComplete ? { result, nemesis: sorter.nemesis, unused: sorter.notes.list() } : undefined;
+}
+
+/** Sorts forms into client events, nemesis events and problems, without looking ahead. */
+class EventSorter {
+  readonly nemesis: NemesisEvent[] = [];
+  readonly problems: FormatProblem[] = [];
+  readonly notes = new Notes();
+  /**
+   * Set when a form shows that the earlier forms were put in the wrong order or the wrong group.
+   */
+  needsWholeFile = false;
+  /** For each process whose name is not a number: whether its first event was a client's. */
+  readonly #beganAsClient = new Map<string, boolean>();
+  #clientEvents = 0;
+  #previousIndex = -1;
+
+  /** Returns the event if it is a client's. Throws HistoryFormatError after too many problems. */
+  take(form: Form): HistoryEvent | undefined {
+    const index = indexOf(form);
+    if (typeof index === 'number' && index <= this.#previousIndex) {
+      this.needsWholeFile = true;
+      return undefined;
+    }
+    this.#previousIndex = typeof index === 'number' ? index : -1;
+    const event = toEvent(form, this.notes);
+    if (!('process' in event)) {
+      this.problems.push(event);
+      if (this.problems.length === problemsMax) throw new HistoryFormatError(this.problems);
+      return undefined;
+    }
+    if (isNumber(event.process) || this.#isNamedClient(event)) {
+      this.#clientEvents++;
+      return event;
+    }
+    if (provesClient(event)) this.needsWholeFile = true;
+    else this.nemesis.push(nemesisEvent(event, this.#clientEvents - 1));
+    return undefined;
+  }
+
+  #isNamedClient(event: HistoryEvent): boolean {
+    const { process } = event;
+    if (!this.#beganAsClient.has(process)) this.#beganAsClient.set(process, provesClient(event));
+    return this.#beganAsClient.get(process)!;
+  }
 }
 
 /** Separates client events from nemesis events, or returns the errors. */
@@ -95,13 +123,16 @@ export function recorded(all: readonly (HistoryEvent | FormatProblem)[]): Parsed
   const events: HistoryEvent[] = [];
   const nemesis: NemesisEvent[] = [];
   const problems: FormatProblem[] = [];
-  const names = new Set<string>();
+  const namedClients = new Set<string>();
   for (const event of all)
-    if ('process' in event && isOfClient(event) && !isNumber(event.process))
-      names.add(event.process);
+    if ('process' in event && provesClient(event) && !isNumber(event.process))
+      namedClients.add(event.process);
   for (const event of all) {
     if (!('process' in event)) problems.push(event);
-    else if (isNumber(event.process) || (names.has(event.process) && !isNemesis(event.process)))
+    else if (
+      isNumber(event.process) ||
+      (namedClients.has(event.process) && !isNemesis(event.process))
+    )
       events.push(event);
     else nemesis.push(nemesisEvent(event, events.length - 1));
   }
@@ -116,8 +147,12 @@ const nemesisEvent = ({ f, value, time }: HistoryEvent, after: number): NemesisE
   time,
 });
 
-/** A process is a client if its name is a number, or if it has an event that a nemesis does not. */
-const isOfClient = ({ type, f }: HistoryEvent) => type !== 'info' || f === 'txn';
+/**
+ * A process is a client if its name is a number, or if one of its events proves it. A nemesis has
+ * only :info events, and runs no transactions.
+ */
+const provesClient = ({ type, f }: HistoryEvent) => type !== 'info' || f === 'txn';
+/** Only the first character is tested, because this runs for every event. */
 const isNumber = (process: string) => process.charCodeAt(0) <= 57 && process.charCodeAt(0) >= 48;
 const isNemesis = (process: string) => /^:?nemesis\b/.test(process);
 
@@ -129,7 +164,7 @@ const indexOf = ({ value }: Form) => (value as { index?: unknown } | null)?.inde
  */
 function inOrder(forms: readonly Form[]): readonly Form[] {
   const isIndexed =
-    forms.every((one) => typeof indexOf(one) === 'number') &&
+    forms.every((form) => typeof indexOf(form) === 'number') &&
     new Set(forms.map(indexOf)).size === forms.length;
   if (isIndexed) return forms.toSorted((a, b) => Number(indexOf(a)) - Number(indexOf(b)));
   return fileIndexOf(forms[0]!.line) === fileIndexOf(forms.at(-1)!.line) ? forms : byTime(forms);
@@ -160,16 +195,10 @@ function byTime(forms: readonly Form[]): readonly Form[] {
   return timed.map(({ form }) => form);
 }
 
-const kinds = ['invoke', 'ok', 'fail', 'info'] as const;
-const types = new Map<unknown, HistoryEvent['type']>(
-  kinds.flatMap(
-    (kind) =>
-      [
-        [kind, kind],
-        [`:${kind}`, kind],
-      ] as const,
-  ),
-);
+/** JSON histories write a type with or without the colon of an EDN keyword. */
+const types = new Map<unknown, HistoryEvent['type']>();
+for (const type of ['invoke', 'ok', 'fail', 'info'] as const)
+  types.set(type, type).set(`:${type}`, type);
 
 /** The fields that are read, and the remarks that Jepsen itself adds. */
 const knownFields = new Set(
@@ -194,26 +223,33 @@ function toEvent({ value: form, line }: Form, notes: Notes): HistoryEvent | Form
   const { process, type, f = '', value, key, time } = form as Record<string, unknown>;
   const name = process === undefined ? '' : String(process);
   if (!isNumber(name) && isNemesis(name))
-    return { line, time: asWritten(time), process: name, type: 'info', f: named(f), value };
+    return { line, time: asWritten(time), process: name, type: 'info', f: functionName(f), value };
   const kind = types.get(type);
   if (kind === undefined)
-    return { line, message: type === undefined ? noEvent(form) : noType(type) };
+    return { line, message: type === undefined ? notAnEvent(form) : noType(type) };
   if (typeof f !== 'string') return { line, message: 'f is not a name' };
   const unread = unreadIn(value) ?? unreadIn(process) ?? unreadIn(key);
   if (unread !== undefined) return { line, message: unread.reason };
   for (const field in form)
     if (!knownFields.has(field)) notes.add(field, line, () => `the field ${field} is not used`);
-  const event = { line, time: asWritten(time), process: name, type: kind, f: named(f), value };
+  const event = {
+    line,
+    time: asWritten(time),
+    process: name,
+    type: kind,
+    f: functionName(f),
+    value,
+  };
   const keyed = key === undefined ? event : { ...event, key };
   return (form as Record<string, unknown>)['final?'] === true ? { ...keyed, isFinal: true } : keyed;
 }
 
 /** Other recorders write whole operations, whose inputs are specific to the program. */
-const noEvent = (form: object) =>
+const notAnEvent = (form: object) =>
   `this is not an event: it has ${Object.keys(form).slice(0, 6).join(', ')}, and no type. Operations of another recorder can be written as ndjson: process, input, invoke, return, outcome, output`;
 
 export const noType = (type: unknown) =>
   `there is no event of type ${JSON.stringify(type)}; there are invoke, ok, fail and info`;
 
-const named = (f: unknown) =>
+const functionName = (f: unknown) =>
   typeof f !== 'string' ? JSON.stringify(f) : f.startsWith(':') ? f.slice(1) : f;

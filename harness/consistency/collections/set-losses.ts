@@ -5,7 +5,7 @@
  * tried to add.
  */
 import type { Fault } from '../faults.ts';
-import type { History } from '../history.ts';
+import type { History, Operation } from '../history.ts';
 import { countUpTo } from '../impossible/sums.ts';
 import { snapshotSet } from '../objects/set.ts';
 import { contentKey, mapKey } from '../plain.ts';
@@ -30,7 +30,7 @@ export function checkSetLosses(
 ): Counted {
   const { initial = [], faults = [] } = options;
   const setting = { object: snapshotSet, types: ['add', 'members'], faults };
-  return judgeByKey(history, setting, (part) => ofSet(part, initial));
+  return judgeByKey(history, setting, (part) => judgeSet(part, initial));
 }
 
 /** The elements that clients tried to add. */
@@ -62,63 +62,94 @@ function learn(element: Element, index: number, end: number): void {
   element.since = end;
 }
 
-function ofSet(history: History<ElementInput>, initial: readonly unknown[]): Judged {
-  const elements = elementsOf(history, initial);
+/** A value that a read should not have returned, with the first read that returned it. */
+type WrongValues = Map<unknown, readonly [value: unknown, read: number]>;
+
+/** What the reads of one set have shown. The maps are keyed by `mapKey`. */
+interface Observations {
+  readonly elements: ReadonlyMap<unknown, Element>;
+  readonly unexpected: WrongValues;
+  readonly duplicated: WrongValues;
+}
+
+function judgeSet(history: History<ElementInput>, initial: readonly unknown[]): Judged {
   const reads = history.flatMap(({ input, outcome }, index) =>
     input.type === 'members' && outcome === 'ok' ? [index] : [],
   );
-  const last = reads.reduce(
+  const lastRead = reads.reduce(
     (a, b) => (history[b]!.invoke >= history[a]!.invoke ? b : a),
     reads[0]!,
   );
-  const unexpected = new Map<unknown, readonly [value: unknown, read: number]>();
-  const duplicated = new Map<unknown, readonly [value: unknown, read: number]>();
+  const observations: Observations = {
+    elements: elementsOf(history, initial),
+    unexpected: new Map(),
+    duplicated: new Map(),
+  };
   // In this order, a read comes after all those that ended before it began.
   for (const index of reads.sort((a, b) => history[a]!.return - history[b]!.return)) {
-    const { output, invoke, return: end } = history[index]!;
-    if (!Array.isArray(output))
+    const read = history[index]!;
+    if (!Array.isArray(read.output))
       return { counts: {}, problem: ['a read returned no list of elements.', index] };
-    const met = new Set<unknown>();
-    for (const value of output) {
-      const key = mapKey(value);
-      const element = elements.get(key);
-      const wrong = element === undefined ? unexpected : met.has(key) ? duplicated : undefined;
-      if (wrong !== undefined && !wrong.has(key)) wrong.set(key, [value, index]);
-      if (element === undefined || wrong !== undefined) continue;
-      met.add(key);
-      if (element.since < invoke) element.seen++;
-      learn(element, index, end);
-      element.isInLastRead ||= index === last;
-    }
+    observe(observations, read, index, index === lastRead);
   }
-  const all = [...elements.values()];
+  const all = [...observations.elements.values()];
   const stable = all.filter(({ isInLastRead }) => isInLastRead);
-  const lastStart = history[last]?.invoke ?? -Infinity;
-  const lost = all.filter((one) => !one.isInLastRead && one.since < lastStart);
+  const lastStart = history[lastRead]?.invoke ?? -Infinity;
+  const lost = all.filter(({ isInLastRead, since }) => !isInLastRead && since < lastStart);
   const starts = Float64Array.from(reads, (index) => history[index]!.invoke).sort();
+  const wasMissedByARead = ({ seen, since }: Element): boolean =>
+    seen < reads.length - countUpTo(starts, since, true);
   const counts = {
     attempted: all.length,
     acknowledged: all.filter(({ isAcknowledged }) => isAcknowledged).length,
     stable: stable.length,
-    stale: stable.filter((one) => one.seen < reads.length - countUpTo(starts, one.since, true))
-      .length,
+    stale: stable.filter(wasMissedByARead).length,
     recovered: stable.filter(({ isAcknowledged }) => !isAcknowledged).length,
     neverRead: all.length - stable.length - lost.length,
     lost: lost.length,
-    unexpected: unexpected.size,
-    duplicated: duplicated.size,
+    unexpected: observations.unexpected.size,
+    duplicated: observations.duplicated.size,
   };
+  const problem = firstProblem(lost, observations, lastRead);
+  return problem === undefined ? { counts } : { counts, problem };
+}
+
+/** Adds the values that one read returned to the observations. */
+function observe(
+  { elements, unexpected, duplicated }: Observations,
+  { output, invoke, return: end }: Operation,
+  index: number,
+  isLastRead: boolean,
+): void {
+  const keysRead = new Set<unknown>();
+  for (const value of output as readonly unknown[]) {
+    const key = mapKey(value);
+    const element = elements.get(key);
+    if (element === undefined || keysRead.has(key)) {
+      const wrongValues = element === undefined ? unexpected : duplicated;
+      if (!wrongValues.has(key)) wrongValues.set(key, [value, index]);
+      continue;
+    }
+    keysRead.add(key);
+    if (element.since < invoke) element.seen++;
+    learn(element, index, end);
+    element.isInLastRead ||= isLastRead;
+  }
+}
+
+function firstProblem(
+  lost: readonly Element[],
+  { unexpected, duplicated }: Observations,
+  lastRead: number,
+): Judged['problem'] {
   if (lost.length > 0) {
     const { value, known } = lost[0]!;
     const sentence = `${contentKey(value)} is lost: it was in the set, and the last read lacks it.`;
-    return { counts, problem: known === undefined ? [sentence, last] : [sentence, known, last] };
+    return known === undefined ? [sentence, lastRead] : [sentence, known, lastRead];
   }
   for (const [value, read] of unexpected.values())
-    return {
-      counts,
-      problem: [`a read returned ${contentKey(value)}, which no client tried to add.`, read],
-    };
+    return [`a read returned ${contentKey(value)}, which no client tried to add.`, read];
   for (const [value, read] of duplicated.values())
-    return { counts, problem: [`a read returned ${contentKey(value)} twice.`, read] };
-  return { counts };
+    return [`a read returned ${contentKey(value)} twice.`, read];
+  return undefined;
 }

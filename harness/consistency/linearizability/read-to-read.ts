@@ -19,7 +19,7 @@ import { byInvocation } from '../validate.ts';
 import { amountOf, DriftGuide } from './drift.ts';
 import { search } from './search.ts';
 import { type AnyObject, startingFrom } from './steps.ts';
-import { subsetsWithSum, type Update } from './subset-sums.ts';
+import { type Problem, subsetsWithSum, type Update } from './subset-sums.ts';
 
 /**
  * The number of reads that the search goes back before it assumes that one more indeterminate
@@ -233,17 +233,32 @@ class ReadSearch {
           first,
           difference,
         };
-        for (const sum of subsetsWithSum(problem, () => this.#mayContinue())) {
-          const isEmpty = sum.size === 0 && read.adds.length === 0;
-          const next = this.#withRefusals(prefix, [...sum], read);
-          const isTooFar = next && guide?.overshoots(read, prefix.drift, next.drift);
-          if (next !== undefined && !isTooFar) yield { ...next, paid: next.paid + count };
-          // A read that fits at once loses nothing by going first.
-          if (isEmpty && amounts !== undefined) return false;
-        }
+        const fitsAtOnce = yield* this.#extensionsTo(read, prefix, problem, count);
+        // A read that fits at once loses nothing by going first.
+        if (fitsAtOnce) return false;
       }
     }
     return true;
+  }
+
+  /**
+   * Yields the extensions that end with this read, one for each solution of the problem. Each pays
+   * for `count` indeterminate updates. Returns true if the read needs no update before it.
+   */
+  *#extensionsTo(
+    read: Entry,
+    prefix: Prefix,
+    problem: Problem<Entry>,
+    count: number,
+  ): Generator<Prefix, boolean> {
+    for (const updates of subsetsWithSum(problem, () => this.#mayContinue())) {
+      const changesNothing = updates.size === 0 && read.adds.length === 0;
+      const next = this.#withRefusals(prefix, [...updates], read);
+      if (next !== undefined && !this.#guide?.overshoots(read, prefix.drift, next.drift))
+        yield { ...next, paid: next.paid + count };
+      if (changesNothing && problem.difference !== undefined) return true;
+    }
+    return false;
   }
 
   /**

@@ -2,7 +2,7 @@
  * Mutual exclusion without leases: a lock stays held until its holder releases it. A lock that can
  * expire violates this specification; check it against fencing-lock.ts.
  */
-import type { Answer, History, Impossible, SequentialObject } from '../history.ts';
+import type { Answer, History, Impossible, Operation, SequentialObject } from '../history.ts';
 import { phrase } from './value.ts';
 
 export type LockInput =
@@ -61,41 +61,62 @@ function releasedByAnother(
 
 /** Finds a grant made while another owner certainly held the lock. */
 function heldByAnother(history: History<LockInput, LockOutput>): Impossible | undefined {
-  const releases = new Map<string, { invoke: number; return: number }[]>();
-  const grants: number[] = [];
-  for (const [index, { input, output, outcome, invoke, return: returned }] of history.entries()) {
-    if (outcome === 'fail' || output === false) continue;
-    if (input.type === 'acquire' && outcome === 'ok') grants.push(index);
-    if (input.type !== 'release') continue;
-    const own = releases.get(input.owner) ?? [];
-    own.push({ invoke, return: returned });
-    releases.set(input.owner, own);
-  }
-  const firstRelease = new Map<number, number>();
-  for (const own of releases.values()) own.sort((a, b) => b.return - a.return);
-  // Go through the grants backwards, so that each release is examined once.
-  const earliest = new Map<string, { at: number; invoke: number }>();
   const at = (index: number) => history[index]!;
-  for (const grant of grants.toSorted((a, b) => at(b).invoke - at(a).invoke)) {
-    const { owner } = at(grant).input;
-    const own = releases.get(owner) ?? [];
-    const seen = earliest.get(owner) ?? { at: 0, invoke: Infinity };
-    for (; seen.at < own.length && own[seen.at]!.return >= at(grant).invoke; seen.at++)
-      seen.invoke = Math.min(seen.invoke, own[seen.at]!.invoke);
-    earliest.set(owner, seen);
-    firstRelease.set(grant, seen.invoke);
-  }
+  const grants = [...history.keys()].filter((index) => {
+    const { input, output, outcome } = at(index);
+    return input.type === 'acquire' && outcome === 'ok' && output !== false;
+  });
+  const heldUntil = earliestReleases(history, grants);
   const byReturn = grants.toSorted((a, b) => at(a).return - at(b).return);
   let returned = 0;
+  // Of the grants that returned before the current grant began, this one is held longest.
   let longest = -1;
   for (const grant of grants.toSorted((a, b) => at(a).invoke - at(b).invoke)) {
     for (; at(byReturn[returned]!).return < at(grant).invoke; returned++) {
-      const one = byReturn[returned]!;
-      if (longest === -1 || firstRelease.get(one)! > firstRelease.get(longest)!) longest = one;
+      const earlier = byReturn[returned]!;
+      if (longest === -1 || heldUntil.get(earlier)! > heldUntil.get(longest)!) longest = earlier;
     }
-    if (longest === -1 || firstRelease.get(longest)! <= at(grant).return) continue;
+    if (longest === -1 || heldUntil.get(longest)! <= at(grant).return) continue;
     const why = `${at(longest).input.owner} held the lock, and had not begun to release it`;
     return { operation: grant, together: [longest], why };
   }
   return undefined;
+}
+
+/**
+ * For each grant, the earliest invocation of a release that may have ended it, or `Infinity`. Such
+ * a release is by the same owner, and had not returned when the acquire began.
+ */
+function earliestReleases(
+  history: History<LockInput, LockOutput>,
+  grants: readonly number[],
+): Map<number, number> {
+  const releasesByOwner = possibleReleases(history);
+  const byGrant = new Map<number, number>();
+  // Go through the grants backwards, so that each release is examined once.
+  const cursors = new Map<string, { next: number; earliest: number }>();
+  for (const grant of grants.toSorted((a, b) => history[b]!.invoke - history[a]!.invoke)) {
+    const { input, invoke } = history[grant]!;
+    const releases = releasesByOwner.get(input.owner) ?? [];
+    const cursor = cursors.get(input.owner) ?? { next: 0, earliest: Infinity };
+    for (; cursor.next < releases.length && releases[cursor.next]!.return >= invoke; cursor.next++)
+      cursor.earliest = Math.min(cursor.earliest, releases[cursor.next]!.invoke);
+    cursors.set(input.owner, cursor);
+    byGrant.set(grant, cursor.earliest);
+  }
+  return byGrant;
+}
+
+/** The releases of each owner that may have taken effect, from the last to return to the first. */
+function possibleReleases(history: History<LockInput, LockOutput>): Map<string, Operation[]> {
+  const byOwner = new Map<string, Operation[]>();
+  for (const operation of history) {
+    const { input, output, outcome } = operation;
+    if (input.type !== 'release' || outcome === 'fail' || output === false) continue;
+    const releases = byOwner.get(input.owner) ?? [];
+    releases.push(operation);
+    byOwner.set(input.owner, releases);
+  }
+  for (const releases of byOwner.values()) releases.sort((a, b) => b.return - a.return);
+  return byOwner;
 }

@@ -12,37 +12,69 @@ import type { Spoiler } from './spoiled.ts';
 
 type Write = Extract<Access, { readonly type: 'append' | 'write' }>;
 
+interface FirstWrite {
+  readonly write: Write;
+  /** When the transaction of the write began. */
+  readonly invoke: number;
+}
+
+/** A read that returns a written value, and its transaction. */
+interface Observation {
+  readonly reader: Transaction;
+  readonly read: Access;
+}
+
 export function* spoilTransactions(history: TransactionalHistory): Spoiler<TransactionalHistory> {
   const committed = history.transactions.filter(({ outcome }) => outcome === 'ok');
-  const alone = (reader: Transaction, read: Access): TransactionalHistory => ({
-    ...history,
-    transactions: [{ ...reader, accesses: [read] }],
-  });
-  // A weak level may allow such a read and still forbid a cycle, so acceptance decides nothing.
-  for (const reader of committed) {
-    const read = reader.accesses.find((access) => access.type === 'read' && !isInitial(access));
-    if (read === undefined) continue;
-    yield alone(reader, read);
+  const observation = actualObservation(committed) ?? possibleObservation(committed, history);
+  if (observation !== undefined) {
+    // With all other transactions left out, the value that was read has no writer. A weak level may
+    // allow such a read and still forbid a cycle, so acceptance decides nothing.
+    const { reader, read } = observation;
+    yield { ...history, transactions: [{ ...reader, accesses: [read] }] };
     return undefined;
   }
-  const firstWrites = new Map<TransactionKey, { readonly write: Write; readonly invoke: number }>();
-  for (const { accesses, invoke } of committed)
-    for (const write of accesses)
-      if (write.type !== 'read' && !firstWrites.has(write.key))
-        firstWrites.set(write.key, { write, invoke });
+  if (committed.some(hasWrite)) return 'observation';
+  return history.transactions.some(hasWrite) ? 'acknowledgement' : 'update';
+}
+
+function hasWrite({ accesses }: Transaction): boolean {
+  return accesses.some(({ type }) => type !== 'read');
+}
+
+/** The first read that returned something other than the initial value. */
+function actualObservation(committed: readonly Transaction[]): Observation | undefined {
+  for (const reader of committed) {
+    const read = reader.accesses.find((access) => access.type === 'read' && !isInitial(access));
+    if (read !== undefined) return { reader, read };
+  }
+  return undefined;
+}
+
+/** The first read that could have seen a write to its key, changed so that it does. */
+function possibleObservation(
+  committed: readonly Transaction[],
+  { model, isUntimed }: TransactionalHistory,
+): Observation | undefined {
+  const firstWrites = firstWritesByKey(committed);
   for (const reader of committed)
     for (const read of reader.accesses) {
       const first = firstWrites.get(read.key);
       if (read.type !== 'read' || read.value === undefined || first === undefined) continue;
-      if (first.invoke > reader.return && history.isUntimed !== true) continue;
+      if (first.invoke > reader.return && isUntimed !== true) continue;
       const { value } = first.write;
-      yield alone(reader, { ...read, value: history.model === 'list-append' ? [value] : value });
-      return undefined;
+      return { reader, read: { ...read, value: model === 'list-append' ? [value] : value } };
     }
-  if (firstWrites.size > 0) return 'observation';
-  const writes = ({ accesses }: Transaction): boolean =>
-    accesses.some(({ type }) => type !== 'read');
-  return history.transactions.some(writes) ? 'acknowledgement' : 'update';
+  return undefined;
+}
+
+function firstWritesByKey(committed: readonly Transaction[]): Map<TransactionKey, FirstWrite> {
+  const firstWrites = new Map<TransactionKey, FirstWrite>();
+  for (const { accesses, invoke } of committed)
+    for (const write of accesses)
+      if (write.type !== 'read' && !firstWrites.has(write.key))
+        firstWrites.set(write.key, { write, invoke });
+  return firstWrites;
 }
 
 function isInitial({ value }: Access): boolean {

@@ -46,7 +46,7 @@ const pairsMax = 4_000_000;
 function orderOfOwn(compiled: Compiled): Forced[] | 'unknown' {
   const { reads, writes, committed } = compiled;
   const { session } = sessionsOf(compiled);
-  const own = new Map<string, number[]>();
+  const sessionWriters = new Map<string, number[]>();
   const forced: Forced[] = [];
   const recorded = new Set<number>();
   const cell = (key: number, t: number) => `${key} ${session[t]}`;
@@ -54,7 +54,7 @@ function orderOfOwn(compiled: Compiled): Forced[] | 'unknown' {
     for (let slot = reads.first[t]!; slot < reads.first[t + 1]!; slot++) {
       const key = reads.key[slot]!;
       const second = reads.from[slot]!;
-      for (const first of own.get(cell(key, t)) ?? []) {
+      for (const first of sessionWriters.get(cell(key, t)) ?? []) {
         const pair = first * (committed.length + 1) + second + 1;
         if (first === second || (recorded.has(pair) && second !== initial)) continue;
         if (recorded.add(pair).size > pairsMax) return 'unknown';
@@ -62,8 +62,8 @@ function orderOfOwn(compiled: Compiled): Forced[] | 'unknown' {
       }
     }
     for (let at = writes.first[t]!; at < writes.first[t + 1]!; at++) {
-      const list = own.get(cell(writes.key[at]!, t));
-      if (list === undefined) own.set(cell(writes.key[at]!, t), [t]);
+      const list = sessionWriters.get(cell(writes.key[at]!, t));
+      if (list === undefined) sessionWriters.set(cell(writes.key[at]!, t), [t]);
       else list.push(t);
     }
   }
@@ -78,31 +78,38 @@ function orderOfReads(compiled: Compiled): Forced[] {
   /** By key and session: the writers seen that are not known to come before another one of them. */
   const seen = new Map<string, Set<number>>();
   const cell = (key: number, t: number) => `${key} ${session[t]}`;
-  for (let t = 0; t < committed.length; t++) {
-    const begin = reads.first[t]!;
-    const end = reads.first[t + 1]!;
-    for (let slot = begin; slot < end; slot++) {
+
+  function orderBeforeReads(t: number): void {
+    for (let slot = reads.first[t]!; slot < reads.first[t + 1]!; slot++) {
       const key = reads.key[slot]!;
       const second = reads.from[slot]!;
-      const others = seen.get(cell(key, t));
-      if (others === undefined) continue;
-      for (const first of others)
+      const writers = seen.get(cell(key, t));
+      if (writers === undefined) continue;
+      for (const first of writers)
         if (first !== second && first !== t) forced.push({ first, second, reader: t, key });
     }
-    // Earlier observed writers precede the version read now. A transaction's reads are compared
-    // with what its session saw before it, not with each other, so the update waits until after its
-    // last read.
+  }
+
+  /** A session that has seen a writer has seen all of its writes, also those to other keys. */
+  function markAsSeen(writer: number, reader: number): void {
+    for (let at = writes.first[writer]!; at < writes.first[writer + 1]!; at++) {
+      const writers = seen.get(cell(writes.key[at]!, reader));
+      if (writers === undefined) seen.set(cell(writes.key[at]!, reader), new Set([writer]));
+      else writers.add(writer);
+    }
+  }
+
+  for (let t = 0; t < committed.length; t++) {
+    orderBeforeReads(t);
+    // The writers that were seen earlier now precede the version that was read, so they can be
+    // forgotten. A transaction's reads are compared with what its session saw before it, not with
+    // each other, so the update waits until after its last read.
+    const begin = reads.first[t]!;
+    const end = reads.first[t + 1]!;
     for (let slot = begin; slot < end; slot++)
       if (reads.from[slot] !== initial) seen.delete(cell(reads.key[slot]!, t));
-    for (let slot = begin; slot < end; slot++) {
-      const from = reads.from[slot]!;
-      if (from === initial) continue;
-      for (let at = writes.first[from]!; at < writes.first[from + 1]!; at++) {
-        const others = seen.get(cell(writes.key[at]!, t));
-        if (others === undefined) seen.set(cell(writes.key[at]!, t), new Set([from]));
-        else others.add(from);
-      }
-    }
+    for (let slot = begin; slot < end; slot++)
+      if (reads.from[slot] !== initial) markAsSeen(reads.from[slot]!, t);
   }
   return forced;
 }
@@ -155,13 +162,13 @@ export function sessionCycle(
   // always the case.
   const rank = orderByIndex(pack(2 * count, base));
   const rankOf = (node: number) => (node < count ? rank[node]! : rank[node - count]! - 0.5);
-  for (const own of ordersOfSessions(compiled, level, forced).values()) {
-    if (own.every(({ from, to }) => rankOf(from) < rankOf(to))) continue;
-    const edges = new Edges(base.count + own.length);
+  for (const sessionSteps of ordersOfSessions(compiled, level, forced).values()) {
+    if (sessionSteps.every(({ from, to }) => rankOf(from) < rankOf(to))) continue;
+    const edges = new Edges(base.count + sessionSteps.length);
     for (let e = 0; e < base.count; e++) edges.add(base.from[e]!, base.to[e]!, base.kind[e]!);
-    for (const { from, to, kind } of own) edges.add(from, to, kind);
-    const found = cyclicPart(2 * count, edges, -1);
-    if (found !== undefined) return anyCycle(found);
+    for (const { from, to, kind } of sessionSteps) edges.add(from, to, kind);
+    const cyclic = cyclicPart(2 * count, edges, -1);
+    if (cyclic !== undefined) return anyCycle(cyclic);
   }
   return undefined;
 }

@@ -36,12 +36,12 @@ const chainRules: Readonly<Partial<Record<AnomalyName, ChainRule>>> = {
 export function withEvidence(compiled: Compiled, witness: Witness): Witness {
   const { anomaly, cycle = [] } = witness;
   const { end, invoke, process } = compiled.times;
-  const forced = usedOrders(compiled, witness).map((one): Forced => {
-    const { first, reader } = one;
+  const forced = usedOrders(compiled, witness).map((order): Forced => {
+    const { first, reader } = order;
     if (anomaly.endsWith('-realtime') && end[first]! < invoke[reader]!)
-      return { ...one, isTimed: true };
+      return { ...order, isTimed: true };
     const chain = causalChain(compiled, first, reader, chainRules[anomaly]);
-    return chain === undefined ? one : { ...one, chain };
+    return chain === undefined ? order : { ...order, chain };
   });
   const transactions = new Set(witness.transactions);
   for (const { first, reader, chain = [] } of forced)
@@ -82,36 +82,84 @@ export function causalChain(
   last: number,
   rule: ChainRule = causal,
 ): Step[] | undefined {
-  const { reads } = compiled;
-  const before = predecessors(compiled);
-  const next = new Map<number, Step>();
-  const chainFrom = (step: Step) => {
-    const chain = [step];
-    while (chain.at(-1)!.to !== last) chain.push(next.get(chain.at(-1)!.to)!);
-    return chain;
-  };
-  let layer = [last];
-  for (let count = 0; layer.length > 0; count++) {
-    for (const to of count > 0 || rule.endsInSession ? [...layer] : [])
-      for (let from = before[to]!; from !== -1 && from !== last; from = before[from]!) {
-        const step = { from, to, kind: kinds.session };
-        if (from === first && rule.startsInSession && count >= rule.readsMin)
-          return chainFrom(step);
-        if (next.has(from)) break;
-        next.set(from, step);
-        layer.push(from);
+  return new ChainSearch(compiled, first, last).shortestChain(rule);
+}
+
+/**
+ * A breadth-first search backwards from `last` to `first`. Layer n has the transactions from which
+ * a chain with n reads leads to `last`.
+ */
+class ChainSearch {
+  readonly #reads: Compiled['reads'];
+  readonly #predecessors: Int32Array;
+  readonly #first: number;
+  readonly #last: number;
+  /** For each transaction that was reached, the first step of its chain to `last`. */
+  readonly #nextSteps = new Map<number, Step>();
+  #layer: number[];
+
+  constructor(compiled: Compiled, first: number, last: number) {
+    this.#reads = compiled.reads;
+    this.#predecessors = predecessors(compiled);
+    this.#first = first;
+    this.#last = last;
+    this.#layer = [last];
+  }
+
+  shortestChain(rule: ChainRule): Step[] | undefined {
+    for (let readCount = 0; this.#layer.length > 0; readCount++) {
+      if (readCount > 0 || rule.endsInSession) {
+        const sessionStep = this.#followSessions(
+          rule.startsInSession && readCount >= rule.readsMin,
+        );
+        if (sessionStep !== undefined) return this.#chainFrom(sessionStep);
       }
-    if (count === rule.readsMax) break;
-    const sources: number[] = [];
-    for (const to of layer)
+      if (readCount === rule.readsMax) break;
+      const readStep = this.#followReads();
+      if (readStep !== undefined) return this.#chainFrom(readStep);
+    }
+    return undefined;
+  }
+
+  /**
+   * Adds the earlier transactions of the layer's sessions to the layer. Returns the step from
+   * `first` if that is one of them, and the chain may start with a session step here.
+   */
+  #followSessions(mayStart: boolean): Step | undefined {
+    const before = this.#predecessors;
+    for (const to of [...this.#layer])
+      for (let from = before[to]!; from !== -1 && from !== this.#last; from = before[from]!) {
+        const step = { from, to, kind: kinds.session };
+        if (from === this.#first && mayStart) return step;
+        if (this.#nextSteps.has(from)) break;
+        this.#nextSteps.set(from, step);
+        this.#layer.push(from);
+      }
+    return undefined;
+  }
+
+  /**
+   * Replaces the layer with the writers that it read from. Returns the step from `first` if that is
+   * one of them.
+   */
+  #followReads(): Step | undefined {
+    const reads = this.#reads;
+    const writers: number[] = [];
+    for (const to of this.#layer)
       for (const from of reads.from.subarray(reads.first[to]!, reads.first[to + 1]!)) {
         const step = { from, to, kind: kinds.wr };
-        if (from === first) return chainFrom(step);
-        if (from === initial || from === last || next.has(from)) continue;
-        next.set(from, step);
-        sources.push(from);
+        if (from === this.#first) return step;
+        if (from === initial || from === this.#last || this.#nextSteps.has(from)) continue;
+        this.#nextSteps.set(from, step);
+        writers.push(from);
       }
-    layer = sources;
+    this.#layer = writers;
+    return undefined;
   }
-  return undefined;
+
+  #chainFrom(step: Step): Step[] {
+    const chain = [step];
+    while (chain.at(-1)!.to !== this.#last) chain.push(this.#nextSteps.get(chain.at(-1)!.to)!);
+    return chain;
+  }
 }

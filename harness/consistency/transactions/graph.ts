@@ -83,53 +83,95 @@ export interface Components {
 }
 
 export function components(graph: Graph): Components {
-  const { nodes, start, target } = graph;
-  const of = new Int32Array(nodes).fill(-1);
-  const low = new Int32Array(nodes);
-  const index = new Int32Array(nodes);
-  const cursor = new Int32Array(nodes);
-  const stack = new Int32Array(nodes);
-  const path = new Int32Array(nodes);
-  const cyclic: number[][] = [];
-  let height = 0;
-  let depth = 0;
-  let counter = 0;
-  let count = 0;
-  for (let root = 0; root < nodes; root++) {
-    if (index[root] !== 0) continue;
-    path[depth++] = root;
-    while (depth > 0) {
-      const node = path[depth - 1]!;
-      if (index[node] === 0) {
-        index[node] = low[node] = ++counter;
-        cursor[node] = start[node]!;
-        stack[height++] = node;
+  const search = new ComponentSearch(graph);
+  for (let root = 0; root < graph.nodes; root++) search.visitFrom(root);
+  return { of: search.componentOf, count: search.count, cyclic: search.cyclic };
+}
+
+/**
+ * Tarjan's depth-first search. It keeps its own path, because a long one would overflow the stack.
+ */
+class ComponentSearch {
+  /** -1 for a node whose component is not complete. */
+  readonly componentOf: Int32Array;
+  readonly cyclic: number[][] = [];
+  count = 0;
+  readonly #graph: Graph;
+  /** The order in which the nodes were reached, from 1. It is 0 for the other nodes. */
+  readonly #index: Int32Array;
+  /** The lowest index on the stack that each node is known to reach (Tarjan's lowlink). */
+  readonly #low: Int32Array;
+  /** For each node on the path, the position of its next edge to follow. */
+  readonly #nextEdge: Int32Array;
+  readonly #path: Int32Array;
+  /** The nodes that were reached, and whose component is not complete. */
+  readonly #stack: Int32Array;
+  #height = 0;
+  #reached = 0;
+
+  constructor(graph: Graph) {
+    this.#graph = graph;
+    this.componentOf = new Int32Array(graph.nodes).fill(-1);
+    this.#index = new Int32Array(graph.nodes);
+    this.#low = new Int32Array(graph.nodes);
+    this.#nextEdge = new Int32Array(graph.nodes);
+    this.#path = new Int32Array(graph.nodes);
+    this.#stack = new Int32Array(graph.nodes);
+  }
+
+  visitFrom(root: number): void {
+    const index = this.#index;
+    if (index[root] !== 0) return;
+    const low = this.#low;
+    const path = this.#path;
+    this.#enter(root, 0);
+    for (let depth = 0; depth >= 0; ) {
+      const node = path[depth]!;
+      const child = this.#nextChild(node);
+      if (child !== -1) {
+        this.#enter(child, ++depth);
+        continue;
       }
-      let deeper = false;
-      const end = start[node + 1]!;
-      while (cursor[node]! < end) {
-        const next = target[cursor[node]!++]!;
-        if (index[next] === 0) {
-          path[depth++] = next;
-          deeper = true;
-          break;
-        }
-        if (of[next] === -1 && index[next]! < low[node]!) low[node] = index[next]!;
-      }
-      if (deeper) continue;
-      depth--;
-      const parent = depth > 0 ? path[depth - 1]! : -1;
-      if (parent >= 0 && low[node]! < low[parent]!) low[parent] = low[node]!;
-      if (low[node] !== index[node]) continue;
-      const bottom = height;
-      do of[stack[--height]!] = count;
-      while (stack[height] !== node);
-      const members = stack.subarray(height, bottom);
-      if (members.length > 1 || hasEdge(graph, node, node)) cyclic.push([...members]);
-      count++;
+      const parent = --depth >= 0 ? path[depth]! : -1;
+      if (parent !== -1 && low[node]! < low[parent]!) low[parent] = low[node]!;
+      if (low[node] === index[node]) this.#completeComponent(node);
     }
   }
-  return { of, count, cyclic };
+
+  #enter(node: number, depth: number): void {
+    this.#path[depth] = node;
+    this.#index[node] = this.#low[node] = ++this.#reached;
+    this.#nextEdge[node] = this.#graph.start[node]!;
+    this.#stack[this.#height++] = node;
+  }
+
+  /** Follows the node's edges up to the next node that was not reached yet. Returns it, or -1. */
+  #nextChild(node: number): number {
+    const { start, target } = this.#graph;
+    const index = this.#index;
+    const low = this.#low;
+    const end = start[node + 1]!;
+    for (let edge = this.#nextEdge[node]!; edge < end; edge++) {
+      const next = target[edge]!;
+      if (index[next] === 0) {
+        this.#nextEdge[node] = edge + 1;
+        return next;
+      }
+      if (this.componentOf[next] === -1 && index[next]! < low[node]!) low[node] = index[next]!;
+    }
+    return -1;
+  }
+
+  /** The component of `root` consists of `root` and all nodes above it on the stack. */
+  #completeComponent(root: number): void {
+    const stack = this.#stack;
+    const top = this.#height;
+    do this.componentOf[stack[--this.#height]!] = this.count;
+    while (stack[this.#height] !== root);
+    if (top - this.#height > 1 || hasEdge(this.#graph, root, root))
+      this.cyclic.push([...stack.subarray(this.#height, top)]);
+    this.count++;
+  }
 }
 
 export function hasEdge({ start, target }: Graph, from: number, to: number): boolean {

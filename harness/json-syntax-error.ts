@@ -20,43 +20,49 @@ type Expected =
   | 'nothing';
 
 const space = /[ \t\n\r]*/y;
-const token =
+const tokenPattern =
   /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][-+]?\d+)?(?![\w.])|(?:true|false|null)(?!\w)|[[\]{},:]/y;
 const escapes = /\\(?:["\\/bfnrt]|u[\da-fA-F]{4})/y;
 
 /** Returns undefined if the text is valid JSON with at most `depthMax` levels. */
 export function findSyntaxError(text: string, depthMax: number): SyntaxProblem | undefined {
-  const open: string[] = [];
+  const openers: string[] = [];
   let expected: Expected = 'a value';
-  let comma = 0;
-  const after = (): Expected =>
-    open.length === 0 ? 'nothing' : open.at(-1) === '[' ? ', or ]' : ', or }';
+  let lastComma = 0;
   for (let at = afterSpace(text, 0), end = at; at < text.length; at = afterSpace(text, end)) {
-    const found = tokenAt(text, at);
-    if (typeof found !== 'string') return found;
-    end = at + found.length;
-    const isCloser = found === ']' || found === '}';
-    if (isCloser && /^a (value|name)$/.test(expected) && open.length > 0 && text[comma] === ',')
-      return { at: comma, message: `trailing comma before ${found}: remove it` };
-    if (!fits(found, expected)) return { at, message: misplaced(found, expected) };
-    if (found === '[' || found === '{') {
-      open.push(found);
-      if (open.length > depthMax) return { at, message: `nested more than ${depthMax} deep` };
-      expected = found === '[' ? 'a value or ]' : 'a name or }';
-    } else if (found === ',') {
-      comma = at;
-      expected = open.at(-1) === '[' ? 'a value' : 'a name';
-    } else if (found === ':') expected = 'a value';
-    else if (expected.startsWith('a name') && !isCloser) expected = ':';
-    else {
-      if (isCloser) open.pop();
-      expected = after();
-    }
+    const token = tokenAt(text, at);
+    if (typeof token !== 'string') return token;
+    end = at + token.length;
+    const needsEntry = openers.length > 0 && (expected === 'a value' || expected === 'a name');
+    if (isCloser(token) && needsEntry && text[lastComma] === ',')
+      return { at: lastComma, message: `trailing comma before ${token}: remove it` };
+    if (!fits(token, expected)) return { at, message: misplaced(token, expected) };
+    if (token === '[' || token === '{') openers.push(token);
+    else if (isCloser(token)) openers.pop();
+    else if (token === ',') lastComma = at;
+    if (openers.length > depthMax) return { at, message: `nested more than ${depthMax} deep` };
+    expected = expectedAfter(token, expected, openers.at(-1));
   }
   if (expected === 'nothing') return undefined;
   const message =
     text.trim() === '' ? 'the input is empty' : `expected ${expected}, found the end of the input`;
   return { at: text.trimEnd().length, message };
+}
+
+function isCloser(token: string): boolean {
+  return token === ']' || token === '}';
+}
+
+/** `opener` is the innermost bracket that is still open after the token. */
+function expectedAfter(token: string, before: Expected, opener: string | undefined): Expected {
+  if (token === '[') return 'a value or ]';
+  if (token === '{') return 'a name or }';
+  if (token === ',') return opener === '[' ? 'a value' : 'a name';
+  if (token === ':') return 'a value';
+  if (before.startsWith('a name') && !isCloser(token)) return ':';
+  // The token has completed a value.
+  if (opener === undefined) return 'nothing';
+  return opener === '[' ? ', or ]' : ', or }';
 }
 
 function afterSpace(text: string, from: number): number {
@@ -67,8 +73,8 @@ function afterSpace(text: string, from: number): number {
 
 function tokenAt(text: string, at: number): string | SyntaxProblem {
   if (text[at] === '"') return stringAt(text, at);
-  token.lastIndex = at;
-  return token.exec(text)?.[0] ?? { at, message: describeUnexpected(text, at) };
+  tokenPattern.lastIndex = at;
+  return tokenPattern.exec(text)?.[0] ?? { at, message: describeUnexpected(text, at) };
 }
 
 function stringAt(text: string, start: number): string | SyntaxProblem {
@@ -86,19 +92,19 @@ function stringAt(text: string, start: number): string | SyntaxProblem {
   return { at: start, message: 'this string is never closed' };
 }
 
-function fits(found: string, expected: Expected): boolean {
-  if (found === ',' || found === ':' || found === ']' || found === '}')
-    return expected.startsWith(found) || expected.endsWith(` ${found}`);
-  return expected.startsWith('a value') || (expected.startsWith('a name') && found.startsWith('"'));
+function fits(token: string, expected: Expected): boolean {
+  if (token === ',' || token === ':' || token === ']' || token === '}')
+    return expected.startsWith(token) || expected.endsWith(` ${token}`);
+  return expected.startsWith('a value') || (expected.startsWith('a name') && token.startsWith('"'));
 }
 
-function misplaced(found: string, expected: Expected): string {
-  const shown = found.length > 40 ? `${found.slice(0, 40)}...` : found;
+function misplaced(token: string, expected: Expected): string {
+  const shown = token.length > 40 ? `${token.slice(0, 40)}...` : token;
   if (expected === 'nothing')
-    return found === ','
+    return token === ','
       ? 'trailing comma after the value: remove it'
       : `unexpected ${shown} after the value`;
-  if (expected.startsWith('a name') && /^[-\d\w]/.test(found))
+  if (expected.startsWith('a name') && /^[-\d\w]/.test(token))
     return `a name needs double quotes: "${shown}"`;
   return `expected ${expected}, found ${shown}`;
 }

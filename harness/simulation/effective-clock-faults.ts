@@ -23,8 +23,25 @@ export function clockFaultCounter(injected: Count, effective: Count): (step: App
   const pauses = new Set<NodeId>();
   /** With the offset before the jump. */
   const jumps = new Map<NodeId, number>();
+
+  /** A pause is effective once time passes while the paused node has something to handle. */
+  function checkPauses({ before, after }: Applied): void {
+    for (const node of pauses)
+      if (isPaused(before, node) && hasWaitingInput(after, node) && pauses.delete(node))
+        effective('pause');
+  }
+
+  /** A drift or a jump is effective once it changes a step of its node. */
+  function checkClockOfNode(step: Applied): void {
+    const { node } = step;
+    if (drifts.has(node) && showsDrift(step) && drifts.delete(node)) effective('clock drift');
+    const offset = jumps.get(node);
+    if (offset !== undefined && differsWith(step, { offset }) && jumps.delete(node))
+      effective('clock jump');
+  }
+
   return (step) => {
-    const { event, before, after, node } = step;
+    const { event, before, node } = step;
     if (before.clock === undefined) return;
     if (event.type === 'drift' && event.rate !== 1) {
       injected('clock drift');
@@ -35,16 +52,8 @@ export function clockFaultCounter(injected: Count, effective: Count): (step: App
     } else if (event.type === 'pause') {
       injected('pause');
       pauses.add(node);
-    } else if (event.type === 'elapse') {
-      for (const paused of pauses)
-        if (isPaused(before, paused) && hasWaitingInput(after, paused) && pauses.delete(paused))
-          effective('pause');
-    } else if (nodeOfStep(event) !== undefined) {
-      if (drifts.has(node) && showsDrift(step) && drifts.delete(node)) effective('clock drift');
-      const offset = jumps.get(node);
-      if (offset !== undefined && differsWith(step, { offset }) && jumps.delete(node))
-        effective('clock jump');
-    }
+    } else if (event.type === 'elapse') checkPauses(step);
+    else if (nodeOfStep(event) !== undefined) checkClockOfNode(step);
   };
 }
 

@@ -23,30 +23,45 @@ export function pairsOf(text: string): Pairs {
   const start = text.includes('=') ? text.search(firstKey) : -1;
   if (start < 0) return { head: text, fields: {} };
   const head = text.slice(0, start);
-  const fields = new Map<string, string>();
-  const shadowed = new Map<string, string>();
-  let open: string | undefined;
+  const pairs = new PairCollector();
   token.lastIndex = start;
-  for (let found = token.exec(text); found !== null; found = token.exec(text)) {
-    const [whole, key, quoted, bare = ''] = found;
-    if (key === undefined) {
-      // Some loggers do not quote a value with spaces. After a quoted value, a word is a flag.
-      if (whole.includes('="')) return { head, fields: undefined };
-      if (open !== undefined) fields.set(open, `${fields.get(open)}${whole}`);
-    } else if (key === 'msg' && fields.has(key)) return { head, fields: undefined };
-    // The logger's own time comes before an attribute of that name.
-    else if (key === 'time' && fields.has(key)) open = undefined;
-    else {
-      if (fields.has(key) && !shadowed.has(key)) shadowed.set(key, fields.get(key) as string);
-      fields.set(key, quoted === undefined ? bare : unescaped(quoted));
-      open = quoted === undefined ? key : undefined;
-    }
+  for (let match = token.exec(text); match !== null; match = token.exec(text)) {
+    const [whole, key, quoted, bare = ''] = match;
+    const hasBrokenQuote = key === undefined && whole.includes('="');
+    const startsSecondRecord = key === 'msg' && pairs.fields.has(key);
+    if (hasBrokenQuote || startsSecondRecord) return { head, fields: undefined };
+    if (key === undefined) pairs.addWord(whole);
+    else pairs.addPair(key, quoted, bare);
   }
+  const { fields, shadowed } = pairs;
   return {
     head,
     fields: Object.fromEntries(fields),
     shadowed: shadowed.size === 0 ? undefined : Object.fromEntries(shadowed),
   };
+}
+
+class PairCollector {
+  readonly fields = new Map<string, string>();
+  readonly shadowed = new Map<string, string>();
+  /** The key of the last pair, if its value had no quotes and so may go on after a space. */
+  #unquotedKey: string | undefined;
+
+  addPair(key: string, quoted: string | undefined, bare: string): void {
+    const earlier = this.fields.get(key);
+    this.#unquotedKey = undefined;
+    // The logger's own time comes before an attribute of that name.
+    if (key === 'time' && earlier !== undefined) return;
+    if (earlier !== undefined && !this.shadowed.has(key)) this.shadowed.set(key, earlier);
+    this.fields.set(key, quoted === undefined ? bare : unescaped(quoted));
+    if (quoted === undefined) this.#unquotedKey = key;
+  }
+
+  /** Some loggers do not quote a value with spaces. After a quoted value, a word is a flag. */
+  addWord(word: string): void {
+    const key = this.#unquotedKey;
+    if (key !== undefined) this.fields.set(key, `${this.fields.get(key)}${word}`);
+  }
 }
 
 /** Escapes that JSON lacks, such as Go's `\x00`, are left as they are. */

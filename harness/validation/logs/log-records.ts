@@ -55,33 +55,58 @@ const dockerPartBytes = 16_381;
 
 /** Each piece ends with a line. Throws TraceError if an object is nested too deeply. */
 export function* recordsOf(pieces: Iterable<string>, file: string): Generator<LogRecord> {
-  const partial = new Map<unknown, Envelope & { readonly line: number }>();
-  const opened = ({ content, outer }: Envelope, line: number): readonly LogRecord[] =>
-    content
-      .split('\n')
-      .flatMap((text) => recordsIn(text, line, file).map((each) => ({ ...each, outer })));
-  let number = 0;
+  const envelopes = new EnvelopeOpener(file);
+  let line = 0;
   for (const piece of pieces) {
     for (const text of (piece.endsWith('\n') ? piece.slice(0, -1) : piece).split('\n')) {
-      number++;
+      line++;
       const cri = criEnvelope(text);
-      const records = cri === undefined ? recordsIn(text, number, file) : [undefined];
-      for (const record of records) {
-        const envelope = record === undefined ? cri : jsonEnvelope(record.fields);
-        if (envelope === undefined) {
-          yield record as LogRecord;
-          continue;
-        }
-        const { stream } = envelope.outer;
-        const { content = '', line = number } = partial.get(stream) ?? {};
-        const whole = { ...envelope, content: content + envelope.content, line };
-        partial.delete(stream);
-        if (envelope.isPartial) partial.set(stream, whole);
-        else yield* opened(whole, line);
+      if (cri !== undefined) {
+        yield* envelopes.open(cri, line);
+        continue;
+      }
+      for (const record of recordsIn(text, line, file)) {
+        const envelope = jsonEnvelope(record.fields);
+        if (envelope === undefined) yield record;
+        else yield* envelopes.open(envelope, line);
       }
     }
   }
-  for (const rest of partial.values()) yield* opened(rest, rest.line);
+  yield* envelopes.unfinished();
+}
+
+/** Joins the parts of a line that a container runtime has split over several envelopes. */
+class EnvelopeOpener {
+  readonly #file: string;
+  /** For each stream, the parts of its unfinished line, and the line of the first part. */
+  readonly #partial = new Map<unknown, Envelope & { readonly line: number }>();
+
+  constructor(file: string) {
+    this.#file = file;
+  }
+
+  /** Returns the records that this envelope completes. */
+  open(envelope: Envelope, line: number): readonly LogRecord[] {
+    const { stream } = envelope.outer;
+    const earlier = this.#partial.get(stream);
+    const content = (earlier?.content ?? '') + envelope.content;
+    const joined = { ...envelope, content, line: earlier?.line ?? line };
+    this.#partial.delete(stream);
+    if (!envelope.isPartial) return this.#recordsIn(joined, joined.line);
+    this.#partial.set(stream, joined);
+    return [];
+  }
+
+  /** The records of the lines whose last part never came. */
+  *unfinished(): Generator<LogRecord> {
+    for (const parts of this.#partial.values()) yield* this.#recordsIn(parts, parts.line);
+  }
+
+  #recordsIn({ content, outer }: Envelope, line: number): readonly LogRecord[] {
+    return content
+      .split('\n')
+      .flatMap((text) => recordsIn(text, line, this.#file).map((record) => ({ ...record, outer })));
+  }
 }
 
 export function withoutEscapes(text: string): string {

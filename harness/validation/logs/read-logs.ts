@@ -11,8 +11,9 @@ import { Clocks } from './clocks.ts';
 import { type Indented, meaningsOf } from './continuations.ts';
 import { Edges } from './edges.ts';
 import { type NodeNames, nodeNames } from './file-names.ts';
+import { FileSurvey } from './file-survey.ts';
 import { ForeignStrings } from './foreign-strings.ts';
-import { isLogged, notALog, noticeIn, rotationGaps } from './gaps.ts';
+import { notALog, noticeIn, rotationGaps } from './gaps.ts';
 import { type Evidence, guessesOf, likeliestInterpretation } from './guesses.ts';
 import { Leads } from './leads.ts';
 import { formOf, LogFile, type StoredEvent } from './log-file.ts';
@@ -22,7 +23,7 @@ import { mergeByTime } from './merge.ts';
 import { type EventMeaning, type Meaning, Messages } from './messages.ts';
 import { hostOf, postgresLevel } from './prefix.ts';
 import { alternatives, likeliest, type Strings, stringsOf } from './readings.ts';
-import { Skipped, type Unread } from './skipped.ts';
+import { type Notice, Skipped, type Unread } from './skipped.ts';
 import { Sources } from './sources.ts';
 import { lazy, type Scratch } from './spool.ts';
 import { type OpenedTrace, type ReadTrace, readAt, storedTrace } from './stored-trace.ts';
@@ -45,6 +46,7 @@ interface Template {
 const shownMax = 300;
 /** Syslog writes this in place of equal lines. */
 const repetition = /last message repeated \d+ time/;
+const repeated: Meaning = { kind: 'unread', why: 'stands for repeated lines' };
 
 export function isHeader({ fields, json }: LogRecord): boolean {
   return fields.trace === 'lockstep' && json !== undefined;
@@ -99,38 +101,30 @@ class LogReader {
     this.#files.push(log);
     let followsEvent = false;
     let lastEvent: LogRecord | undefined;
+    // A record that is cut off counts as such only at the end of the file, so it waits here until
+    // it is known whether another record follows.
     let cutOff: Unread | undefined;
-    let firstLine: number | undefined;
-    let hasFields = false;
-    let hasBrace = false;
-    let isLog = false;
     const edges = new Edges();
-    for (const { record, meaning: own, only } of meaningsOf(records, this.#messages)) {
+    const survey = new FileSurvey();
+    for (const { record, meaning: ownMeaning, only } of meaningsOf(records, this.#messages)) {
       edges.add(record);
       if (cutOff !== undefined) this.#skipped.unread(cutOff);
       cutOff = undefined;
-      hasFields ||= record.json !== undefined;
-      hasBrace ||= record.text === '{';
-      firstLine ??= record.line;
-      isLog ||= own.kind !== 'other' || own.hasRule === true || isLogged(record);
+      survey.add(record, ownMeaning);
       if (isHeader(record)) {
         this.#addHeader(record, file);
         continue;
       }
       const { line, damage } = record;
-      const meaning: Meaning =
-        followsEvent && repetition.test(record.text)
-          ? { kind: 'unread', why: 'stands for repeated lines' }
-          : own;
+      const meaning: Meaning = followsEvent && repetition.test(record.text) ? repeated : ownMeaning;
       followsEvent = meaning.kind === 'event';
-      if (followsEvent) lastEvent = record;
-      const notice =
-        meaning.kind === 'other' && !meaning.hasRule ? noticeIn(record, log, lastEvent) : undefined;
-      if (notice !== undefined) this.#skipped.notice(notice);
-      else if (meaning.kind === 'other') this.#skipped.other(meaning.label);
-      else if (meaning.kind === 'event')
+      if (meaning.kind === 'event') {
+        lastEvent = record;
         this.#errors.attempt(`${file}:${line}`, () => this.#addEvent(record, meaning, log, only));
-      else {
+      } else if (meaning.kind === 'other') {
+        const notice = meaning.hasRule ? undefined : noticeIn(record, log, lastEvent);
+        this.#skip(meaning.label, notice);
+      } else {
         const unread = { file, line, why: meaning.why, notBefore: log.last?.nanos };
         if (damage === 'cut off') cutOff = unread;
         else this.#skipped.unread(unread);
@@ -138,10 +132,20 @@ class LogReader {
     }
     log.edges = edges.times(log.first?.kind, this.#mapping.time);
     if (cutOff !== undefined) this.#skipped.cutOff(cutOff);
-    if (!isLog && firstLine !== undefined) this.#skipped.gap(notALog(file, firstLine));
-    if (hasBrace && !hasFields && log.length === 0)
+    this.#checkIsLog(log, survey);
+  }
+
+  /** Counts a line that is no event. `notice` is set if the line says that lines were dropped. */
+  #skip(label: string, notice: Notice | undefined): void {
+    if (notice === undefined) this.#skipped.other(label);
+    else this.#skipped.notice(notice);
+  }
+
+  #checkIsLog(log: LogFile, { firstLineIfNoLog, isIndentedJson }: FileSurvey): void {
+    if (firstLineIfNoLog !== undefined) this.#skipped.gap(notALog(log.name, firstLineIfNoLog));
+    if (isIndentedJson && log.length === 0)
       throw new TraceError(
-        `${file} has no line with a JSON object; a log must have one on each line`,
+        `${log.name} has no line with a JSON object; a log must have one on each line`,
       );
   }
 

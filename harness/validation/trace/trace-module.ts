@@ -108,17 +108,28 @@ TraceOf(traceChanges, traceName) ==
   SelectSeq(traceChanges, LAMBDA traceChange : traceChange.var = traceName)`;
 
 function formulas(parts: TraceModuleParts): readonly string[] {
-  const { variables, invariants, branches, hidden, unloggedMax } = parts;
-  const same = (variable: string, i: number) =>
-    parts.isUnchanged
-      ? [
-          parts.isHidden[i] === true
-            ? `  /\\ TraceChanged(traceWas[${i + 1}], TraceOf(traceAfter, "${variable}")) # <<>>`
-            : `  /\\ <<${variable}'>> = TraceChanged(traceWas[${i + 1}], TraceOf(traceAfter, "${variable}"))`,
-        ]
-      : [];
-  const judged = invariants.map((name) => `  ELSE IF ~${name} THEN "${name}"`);
-  const hiddenSteps = hidden.map((step) => `     \\/ ${step}`);
+  const hasHidden = parts.hidden.length > 0;
+  return [
+    ...stateComparisons(parts),
+    ...invariantCheck(parts),
+    ...loggedActions(parts),
+    ...initialStates(parts),
+    ...loggedStep,
+    ...(hasHidden ? hiddenStep(parts) : []),
+    ...clockStep,
+    `TraceNext == TraceTakeStep \\/ TraceTick${hasHidden ? ' \\/ TraceTakeHiddenStep' : ''}`,
+    '',
+    ...verdicts,
+  ];
+}
+
+/** The conjunct that says that a variable has changed only as the line says. */
+function onlyLoggedChanges(variable: string, position: number, isHidden: boolean): string {
+  const changed = `TraceChanged(traceWas[${position + 1}], TraceOf(traceAfter, "${variable}"))`;
+  return isHidden ? `  /\\ ${changed} # <<>>` : `  /\\ <<${variable}'>> = ${changed}`;
+}
+
+function stateComparisons({ variables, isUnchanged, isHidden }: TraceModuleParts): string[] {
   return [
     '\\* The states before and after a line match the logged values.',
     'TraceFitsBefore(traceBefore) ==',
@@ -129,26 +140,41 @@ function formulas(parts: TraceModuleParts): readonly string[] {
     'TraceFitsAfter(traceAfter, traceWas) ==',
     '  /\\ TRUE',
     ...variables.flatMap((name, i) => [
-      ...same(name, i),
+      ...(isUnchanged ? [onlyLoggedChanges(name, i, isHidden[i] === true)] : []),
       `  /\\ TraceAgrees(${name}', traceWas[${i + 1}], TraceOf(traceAfter, "${name}"))`,
     ]),
     '',
+  ];
+}
+
+function invariantCheck({ invariants }: TraceModuleParts): string[] {
+  return [
     'TraceIsOver == traceLine = Len(TraceLog) + 1',
     'TraceJudged ==',
     '  IF traceBroken # "" THEN traceBroken',
-    ...judged,
+    ...invariants.map((name) => `  ELSE IF ~${name} THEN "${name}"`),
     '  ELSE ""',
     '',
+  ];
+}
+
+function loggedActions({ next, branches }: TraceModuleParts): string[] {
+  return [
     '\\* A logged action must also be a step of the next-state relation.',
-    `TraceStepOrStutter == (UNCHANGED TraceVars) \\/ (${parts.next})`,
+    `TraceStepOrStutter == (UNCHANGED TraceVars) \\/ (${next})`,
     '',
     'TraceAction(traceAction) ==',
     '  \\/ traceAction.name = "none" /\\ UNCHANGED TraceVars',
     '  \\/ traceAction.name = "any" /\\ TraceStepOrStutter',
     ...branches.map((branch) => `  \\/ ${branch}`),
     '',
+  ];
+}
+
+function initialStates({ init, variables }: TraceModuleParts): string[] {
+  return [
     'TraceInit ==',
-    `  \\/ /\\ (${parts.init})`,
+    `  \\/ /\\ (${init})`,
     '     /\\ TraceFitsBefore(TraceInitial)',
     '     /\\ traceLine = 1 /\\ traceStep = 1 /\\ traceHidden = 0',
     '     /\\ traceStart = <<>> /\\ traceBroken = ""',
@@ -156,52 +182,60 @@ function formulas(parts: TraceModuleParts): readonly string[] {
     '     /\\ traceLine = 0 /\\ traceStep = 0 /\\ traceHidden = 0',
     '     /\\ traceStart = <<>> /\\ traceBroken = ""',
     '',
-    '\\* One action of the line. The state is compared after the last action.',
-    'TraceTakeStep ==',
-    '  /\\ traceLine \\in 1 .. Len(TraceLog)',
-    '  /\\ LET traceEvent == TraceLog[traceLine]',
-    '         traceWas == IF traceStep = 1 THEN TraceVars ELSE traceStart',
-    '     IN  /\\ traceStep = 1 => TraceFitsBefore(traceEvent.before)',
-    '         /\\ TraceAction(traceEvent.actions[traceStep])',
-    '         /\\ IF traceStep < Len(traceEvent.actions)',
-    "            THEN /\\ traceStep' = traceStep + 1",
-    "                 /\\ traceStart' = traceWas",
-    "                 /\\ traceLine' = traceLine",
-    '            ELSE /\\ TraceFitsAfter(traceEvent.after, traceWas)',
-    "                 /\\ traceStep' = 1",
-    "                 /\\ traceStart' = <<>>",
-    "                 /\\ traceLine' = traceLine + 1",
-    "  /\\ traceHidden' = 0",
-    "  /\\ traceBroken' = TraceJudged",
-    '',
-    ...(hidden.length === 0
-      ? []
-      : [
-          '\\* An unlogged step.',
-          'TraceTakeHiddenStep ==',
-          '  /\\ traceLine \\in 1 .. Len(TraceLog)',
-          '  /\\ traceStep = 1',
-          `  /\\ traceHidden < ${unloggedMax}`,
-          '  /\\ \\/ FALSE',
-          ...hiddenSteps,
-          "  /\\ traceHidden' = traceHidden + 1",
-          "  /\\ traceBroken' = TraceJudged",
-          '  /\\ UNCHANGED <<traceLine, traceStep, traceStart>>',
-          '',
-        ]),
-    'TraceTick ==',
-    '  /\\ traceLine = 0 /\\ traceStep < TraceEnd',
-    "  /\\ traceStep' = traceStep + 1",
-    '  /\\ UNCHANGED <<traceLine, traceHidden, traceStart, traceBroken>>',
-    '  /\\ UNCHANGED TraceVars',
-    '',
-    `TraceNext == TraceTakeStep \\/ TraceTick${hidden.length === 0 ? '' : ' \\/ TraceTakeHiddenStep'}`,
-    '',
-    'ASSUME TLCSet(1, FALSE)',
-    'TraceNotedInv == TraceIsOver => TLCSet(1, TRUE)',
-    '\\* Every line is explained: checked after all paths have ended.',
-    'TraceIsExplainedInv == traceLine = 0 /\\ traceStep = TraceEnd => TLCGet(1)',
-    '\\* The invariants hold on every behaviour that explains all lines.',
-    'TraceKeepsInvariantsInv == TraceIsOver => TraceJudged = ""',
   ];
 }
+
+const loggedStep = [
+  '\\* One action of the line. The state is compared after the last action.',
+  'TraceTakeStep ==',
+  '  /\\ traceLine \\in 1 .. Len(TraceLog)',
+  '  /\\ LET traceEvent == TraceLog[traceLine]',
+  '         traceWas == IF traceStep = 1 THEN TraceVars ELSE traceStart',
+  '     IN  /\\ traceStep = 1 => TraceFitsBefore(traceEvent.before)',
+  '         /\\ TraceAction(traceEvent.actions[traceStep])',
+  '         /\\ IF traceStep < Len(traceEvent.actions)',
+  "            THEN /\\ traceStep' = traceStep + 1",
+  "                 /\\ traceStart' = traceWas",
+  "                 /\\ traceLine' = traceLine",
+  '            ELSE /\\ TraceFitsAfter(traceEvent.after, traceWas)',
+  "                 /\\ traceStep' = 1",
+  "                 /\\ traceStart' = <<>>",
+  "                 /\\ traceLine' = traceLine + 1",
+  "  /\\ traceHidden' = 0",
+  "  /\\ traceBroken' = TraceJudged",
+  '',
+];
+
+function hiddenStep({ hidden, unloggedMax }: TraceModuleParts): string[] {
+  return [
+    '\\* An unlogged step.',
+    'TraceTakeHiddenStep ==',
+    '  /\\ traceLine \\in 1 .. Len(TraceLog)',
+    '  /\\ traceStep = 1',
+    `  /\\ traceHidden < ${unloggedMax}`,
+    '  /\\ \\/ FALSE',
+    ...hidden.map((step) => `     \\/ ${step}`),
+    "  /\\ traceHidden' = traceHidden + 1",
+    "  /\\ traceBroken' = TraceJudged",
+    '  /\\ UNCHANGED <<traceLine, traceStep, traceStart>>',
+    '',
+  ];
+}
+
+const clockStep = [
+  'TraceTick ==',
+  '  /\\ traceLine = 0 /\\ traceStep < TraceEnd',
+  "  /\\ traceStep' = traceStep + 1",
+  '  /\\ UNCHANGED <<traceLine, traceHidden, traceStart, traceBroken>>',
+  '  /\\ UNCHANGED TraceVars',
+  '',
+];
+
+const verdicts = [
+  'ASSUME TLCSet(1, FALSE)',
+  'TraceNotedInv == TraceIsOver => TLCSet(1, TRUE)',
+  '\\* Every line is explained: checked after all paths have ended.',
+  'TraceIsExplainedInv == traceLine = 0 /\\ traceStep = TraceEnd => TLCGet(1)',
+  '\\* The invariants hold on every behaviour that explains all lines.',
+  'TraceKeepsInvariantsInv == TraceIsOver => TraceJudged = ""',
+];

@@ -39,41 +39,82 @@ const choicesMin = 4096;
 const patience = 2;
 
 export function searchWitness(moves: Moves, first: readonly Candidate[]): Attempt {
-  const { counts } = moves;
-  const total = moves.trace.events.length;
-  // The choices above `top` were given up. Their visited pairs are dead ends, whatever way leads to
-  // them.
-  const choices: Choice[] = [
-    { from: undefined, ways: 0, waiting: first.toReversed(), visited: new Set() },
-  ];
-  let furthest: Candidate | undefined;
-  let avoided: Fault | undefined;
-  const live = (): Candidate[] =>
-    [furthest ?? [], ...choices.map(({ from, waiting }) => [from ?? [], waiting].flat())].flat();
-  let top = 0;
-  for (let idle = 0; top >= 0 && idle <= patience * moves.limit; ) {
-    if (moves.renew(live)) for (const { visited } of choices) visited.clear();
-    const choice = choices[top] as Choice;
-    const candidate = nextCandidate(moves, choice);
-    if (candidate === undefined) top--;
-    else if (candidate.fault !== undefined) {
-      if (candidate.fault.position >= (avoided?.position ?? 0)) avoided = candidate.fault;
-    } else if (choice.visited.size < choice.visited.add(keyOf(candidate)).size) {
-      candidate.from = [];
-      counts.states++;
-      counts.widest = Math.max(counts.widest, choice.visited.size);
-      idle++;
-      if (candidate.cut.size > (furthest?.cut.size ?? -1)) {
-        [furthest, idle] = [candidate, 0];
-        counts.explained = Math.max(counts.explained, candidate.cut.size);
-      }
-      if (candidate.cut.size === total) break;
-      const visited = choices[++top]?.visited ?? new Set();
-      choices[top] = { from: candidate, ways: 0, waiting: [], visited };
-      if (top >= 2 * choicesMin) top -= choices.splice(0, choicesMin).length;
-    }
+  return new WitnessSearch(moves, first).run();
+}
+
+class WitnessSearch {
+  readonly #moves: Moves;
+  /**
+   * The choices above `#top` were given up. They are kept because their visited candidates are dead
+   * ends, whatever way leads to them.
+   */
+  readonly #choices: Choice[];
+  #top = 0;
+  /** The number of candidates that were visited since the search last explained another event. */
+  #idle = 0;
+  #furthest: Candidate | undefined;
+  #avoided: Fault | undefined;
+
+  constructor(moves: Moves, first: readonly Candidate[]) {
+    this.#moves = moves;
+    this.#choices = [{ from: undefined, ways: 0, waiting: first.toReversed(), visited: new Set() }];
   }
-  return { furthest, avoided, isExhaustive: top < 0 && choices[0]?.from === undefined };
+
+  run(): Attempt {
+    const moves = this.#moves;
+    const choices = this.#choices;
+    const live = (): Candidate[] => this.#liveCandidates();
+    while (this.#top >= 0 && this.#idle <= patience * moves.limit) {
+      if (moves.renew(live)) for (const { visited } of choices) visited.clear();
+      const choice = choices[this.#top] as Choice;
+      const candidate = nextCandidate(moves, choice);
+      if (candidate === undefined) this.#top--;
+      else if (candidate.fault !== undefined) this.#avoid(candidate.fault);
+      else if (this.#visit(candidate, choice)) {
+        if (candidate.cut.size === moves.trace.events.length) break;
+        this.#continueFrom(candidate);
+      }
+    }
+    const hasAllChoices = choices[0]?.from === undefined;
+    const isExhaustive = this.#top < 0 && hasAllChoices;
+    return { furthest: this.#furthest, avoided: this.#avoided, isExhaustive };
+  }
+
+  /** The candidates that the search may still use. */
+  #liveCandidates(): Candidate[] {
+    const inChoices = this.#choices.map(({ from, waiting }) => [from ?? [], waiting].flat());
+    return [this.#furthest ?? [], ...inChoices].flat();
+  }
+
+  #avoid(fault: Fault): void {
+    if (fault.position >= (this.#avoided?.position ?? 0)) this.#avoided = fault;
+  }
+
+  /** Counts the candidate. Returns false if it was visited before at this position. */
+  #visit(candidate: Candidate, { visited }: Choice): boolean {
+    const visitedBefore = visited.size;
+    if (visited.add(keyOf(candidate)).size === visitedBefore) return false;
+    const { counts } = this.#moves;
+    candidate.from = [];
+    counts.states++;
+    counts.widest = Math.max(counts.widest, visited.size);
+    this.#idle++;
+    if (candidate.cut.size > (this.#furthest?.cut.size ?? -1)) {
+      this.#furthest = candidate;
+      this.#idle = 0;
+      counts.explained = Math.max(counts.explained, candidate.cut.size);
+    }
+    return true;
+  }
+
+  /** Opens the choice at the next position, and forgets the oldest choices to bound the memory. */
+  #continueFrom(candidate: Candidate): void {
+    const choices = this.#choices;
+    this.#top++;
+    const visited = choices[this.#top]?.visited ?? new Set();
+    choices[this.#top] = { from: candidate, ways: 0, waiting: [], visited };
+    if (this.#top >= 2 * choicesMin) this.#top -= choices.splice(0, choicesMin).length;
+  }
 }
 
 function nextCandidate(moves: Moves, choice: Choice): Candidate | undefined {

@@ -64,7 +64,7 @@ export async function validate(
   files: readonly string[],
   options: ValidateCommandOptions,
 ): Promise<number> {
-  const { json, frontier, seconds = Infinity } = options;
+  const { json, seconds = Infinity } = options;
   const typed = flagsOf(options);
   if (needsMemoryGuard(estimatedBytes(files) + searchBytes))
     return runWithMemoryGuard([
@@ -81,45 +81,11 @@ export async function validate(
   const source = await findSpec(name, options.config);
   const line = progressUnless(json, `validate ${name}`);
   const again = command('npx', 'lockstep', 'validate', name, ...files.map(shortPath), ...typed);
-  const check = async (opened: OpenedTrace, asRecorded: AsRecorded): Promise<Validated> => {
-    const { spec, config } = await source.load(opened.header);
-    const { trace, remarks, skipped, reading, merge } = opened.read(asRecorded(spec));
-    const emit = (folder: string): string =>
-      writeEmitted(emitTrace(spec.specification, trace, config), folder, [
-        ...spec.specification.texts.keys(),
-      ]);
-    const emitted = options.emit === undefined ? {} : { emitted: emit(options.emit) };
-    const limits = {
-      onProgress: watchingMemory(line.update),
-      ...(frontier === undefined ? {} : { frontierMax: frontier }),
-    };
-    const checked = validateTrace(spec, trace, {
-      ...limits,
-      seconds: secondsLeft(),
-      ...(json === true ? { reproduce: again } : {}),
-    });
-    const advice =
-      merge && checked.verdict === 'violation'
-        ? skewAdvice({
-            passes: (skew, seconds) =>
-              validateTrace(spec, merge.traceWith(skew), { ...limits, seconds }).verdict === 'ok',
-            skew: merge.skew,
-            secondsUsed: checked.seconds,
-            secondsLeft: secondsLeft(),
-          })
-        : undefined;
-    return {
-      ...checked,
-      skipped,
-      ...(reading && { reading }),
-      remarks: [...remarks, ...(checked.remarks ?? []), ...(advice === undefined ? [] : [advice])],
-      ...emitted,
-    };
-  };
+  const job = { source, options, again, secondsLeft, onProgress: watchingMemory(line.update) };
   const work = async (): Promise<Validated> => {
     const opened = openTrace(files, options, { scratch, isLate: () => secondsLeft() <= 0 });
     const model = await source.modelOf(opened.header);
-    return inItsRevision(model, opened.header, (asRecorded) => check(opened, asRecorded));
+    return inItsRevision(model, opened.header, (asRecorded) => checkTrace(opened, asRecorded, job));
   };
   const result = await source
     .blamed(work)
@@ -132,6 +98,53 @@ export async function validate(
   if (json === true) printJson({ ...result, reasonCode: reasonOf(result), exitCode });
   else printResult(result, again);
   return exitCode;
+}
+
+interface Job {
+  readonly source: Awaited<ReturnType<typeof findSpec>>;
+  readonly options: ValidateCommandOptions;
+  /** The command that repeats this validation. */
+  readonly again: string;
+  readonly secondsLeft: () => number;
+  readonly onProgress: OnProgress;
+}
+
+async function checkTrace(
+  opened: OpenedTrace,
+  asRecorded: AsRecorded,
+  { source, options, again, secondsLeft, onProgress }: Job,
+): Promise<Validated> {
+  const { json, frontier } = options;
+  const { spec, config } = await source.load(opened.header);
+  const { trace, remarks, skipped, reading, merge } = opened.read(asRecorded(spec));
+  const emit = (folder: string): string =>
+    writeEmitted(emitTrace(spec.specification, trace, config), folder, [
+      ...spec.specification.texts.keys(),
+    ]);
+  const emitted = options.emit === undefined ? {} : { emitted: emit(options.emit) };
+  const limits = { onProgress, ...(frontier === undefined ? {} : { frontierMax: frontier }) };
+  const checked = validateTrace(spec, trace, {
+    ...limits,
+    seconds: secondsLeft(),
+    ...(json === true ? { reproduce: again } : {}),
+  });
+  const advice =
+    merge && checked.verdict === 'violation'
+      ? skewAdvice({
+          passes: (skew, seconds) =>
+            validateTrace(spec, merge.traceWith(skew), { ...limits, seconds }).verdict === 'ok',
+          skew: merge.skew,
+          secondsUsed: checked.seconds,
+          secondsLeft: secondsLeft(),
+        })
+      : undefined;
+  return {
+    ...checked,
+    skipped,
+    ...(reading && { reading }),
+    remarks: [...remarks, ...(checked.remarks ?? []), ...(advice === undefined ? [] : [advice])],
+    ...emitted,
+  };
 }
 
 interface Validated extends ValidateResult {

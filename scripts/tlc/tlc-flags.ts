@@ -129,19 +129,26 @@ export function readTlcFlags(typed: readonly string[]): Read {
       if (isOwnWithValue(word)) words.push(...typed.slice(++i, i + 1));
       continue;
     }
-    const { takes, maybe, format }: Flag = table[name];
-    const next = typed[i + 1];
-    const hasFormat = format === true || (next !== undefined && maybe?.test(next) === true);
-    const value = takes === undefined ? undefined : typed[i + (hasFormat ? 2 : 1)];
-    if (takes !== undefined) refuseUnfit(name, takes, value, format === true);
-    i += (hasFormat ? 1 : 0) + (takes === undefined ? 0 : 1);
-    flags.push({
-      name,
-      ...(hasFormat && next !== undefined ? { format: next } : {}),
-      ...(value === undefined ? {} : { value }),
-    });
+    const { flag, wordsTaken } = readFlag(name, typed.slice(i + 1, i + 3));
+    flags.push(flag);
+    i += wordsTaken;
   }
   return { words, flags };
+}
+
+/** Reads the format and the argument of a flag from the words that follow it. */
+function readFlag(
+  name: keyof typeof table,
+  [next, afterNext]: readonly string[],
+): { readonly flag: TypedFlag; readonly wordsTaken: number } {
+  const { takes, maybe, format }: Flag = table[name];
+  const hasFormat = format === true || (next !== undefined && maybe?.test(next) === true);
+  const flag = hasFormat && next !== undefined ? { name, format: next } : { name };
+  const formatWords = hasFormat ? 1 : 0;
+  if (takes === undefined) return { flag, wordsTaken: formatWords };
+  const value = hasFormat ? afterNext : next;
+  refuseUnfit(name, takes, value, format === true);
+  return { flag: { ...flag, value: value as string }, wordsTaken: formatWords + 1 };
 }
 
 /** An expression may begin with a minus. */

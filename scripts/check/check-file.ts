@@ -74,10 +74,11 @@ interface Search extends CheckInput {
 }
 
 async function searchAndReport(
-  { spec, settings, input, adjusted, remarks, isEmpty }: Search,
+  search: Search,
   options: CheckOptions,
   tool: ToolReport | undefined,
 ): Promise<number> {
+  const { spec, settings, input, remarks, isEmpty } = search;
   const line = progressUnless(tool !== undefined || options.json, `check ${input.config.file}`);
   const engine = {
     ...settings,
@@ -116,26 +117,32 @@ async function searchAndReport(
       ...result,
       remarks: [...(result.remarks ?? []), resume ?? []].flat(),
     });
-  // TLC 1.7.4 reads neither Toolbox models nor CONFIG sections.
-  const isForTlc =
-    options.inductive === undefined && !/\.(launch|tla)( |$)/.test(input.config.file);
-  const first = adjusted === undefined ? '' : '. Save the configuration below, and run';
-  const larger =
-    isForTlc && resume === undefined
-      ? `  TLC keeps all of its states on disk, and can check larger models${first}:\n  ${largerModels(spec, options)}`
-      : undefined;
   const overBudget = 'outcome' in run && run.outcome.overBudget;
   const reasonCode = reasonOfSearch({ ...result, overBudget });
-  if (options.json === true) printJson({ ...result, reasonCode });
-  else report(run, result, input.config.file, larger);
-  if (isEmpty && pluscal.length === 0 && options.json !== true)
+  if (options.json === true) {
+    printJson({ ...result, reasonCode });
+    return result.exitCode;
+  }
+  report(run, result, input.config.file, resume ? undefined : tlcAdvice(search, options));
+  if (isEmpty && pluscal.length === 0)
     print('  nothing to check: the module has no Spec, no Init and Next, and no ASSUME');
-  if (options.json !== true && result.exitCode !== exitCodes.ok) {
+  if (result.exitCode !== exitCodes.ok) {
     printReason(reasonCode);
+    const { adjusted } = search;
     if (adjusted !== undefined && options.inductive === undefined) printAdjusted(adjusted);
     print(resume ?? reproduce(spec, options));
   }
   return result.exitCode;
+}
+
+/** The advice for a model that is too large for the engine, if TLC can run the same files. */
+function tlcAdvice({ spec, input, adjusted }: Search, options: CheckOptions): string | undefined {
+  // TLC 1.7.4 reads neither Toolbox models nor CONFIG sections.
+  const isForTlc =
+    options.inductive === undefined && !/\.(launch|tla)( |$)/.test(input.config.file);
+  if (!isForTlc) return undefined;
+  const firstStep = adjusted === undefined ? '' : '. Save the configuration below, and run';
+  return `  TLC keeps all of its states on disk, and can check larger models${firstStep}:\n  ${largerModels(spec, options)}`;
 }
 
 /** Remarks on PlusCal in every module, also if they have errors. */

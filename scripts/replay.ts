@@ -3,53 +3,22 @@
  * one event list.
  */
 
-import {
-  accountsOfEvents,
-  type LeftOut,
-  lacksClock,
-  leftOut,
-  mermaid,
-  replayEvents,
-  type Scene,
-  sceneOfEvents,
-  spaceTime,
-  startClock,
-  type Verdict,
-  variationLines,
-} from '../harness/conformance/api.ts';
-import { printable } from '../harness/printable.ts';
-import { codeFor } from '../harness/reasons.ts';
-import type { Event } from '../harness/simulation/api.ts';
+import { mermaid, type Scene, sceneOfEvents, spaceTime } from '../harness/conformance/api.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodes } from './command/exit-codes.ts';
 import { refuseIgnored } from './command/ignored-flags.ts';
-import {
-  bracket,
-  command,
-  count,
-  plain,
-  plural,
-  print,
-  printJson,
-  printReason,
-} from './command/output.ts';
+import { command, plain, plural, print, printJson } from './command/output.ts';
 import { diagramFile, recordedTrace } from './command/output-kinds.ts';
 import { refuseForeign, writeOwned } from './command/owned-path.ts';
 import { progressUnless } from './command/progress.ts';
 import { exitCodeOf } from './command/verdict-codes.ts';
 import { locateModel } from './models/located-model.ts';
 import { parseRun, type StoredRun } from './replay/failure-file.ts';
+import { failuresOf, judgeList, printListJson, printListResult } from './replay/list-result.ts';
 import { olderListLines, openList, saveUpgraded } from './replay/older-list.ts';
 import { readText, refuseMissingFolders } from './repository.ts';
 import type { ShownRun } from './site.ts';
-import {
-  briefLines,
-  detailsHint,
-  type FailureFlags,
-  investigationOf,
-  notCheckedNote,
-  shrinkSecondsOf,
-} from './verify/failure-output.ts';
+import type { FailureFlags } from './verify/failure-output.ts';
 import { runAlone } from './verify/part-command.ts';
 import { recordTrace, withSpec } from './verify/parts.ts';
 import { printPart } from './verify/protocol-report.ts';
@@ -137,97 +106,31 @@ async function replayList(
   stored: StoredRun,
   { json, file, token, diagram, ...options }: ReplayCommandOptions,
 ): Promise<number> {
-  const { model, failureOfWholeList, run, older } = await openList(await locateModel(name), stored);
-  const { events } = run;
-  const investigation = investigationOf(shrinkSecondsOf(options));
-  const replayed = (how: { readonly buildsReport: boolean; readonly shrinks?: true }) =>
-    withSpec(model, (spec, report) =>
-      replayEvents(model, spec, events, { ...report, investigation, ...how }),
-    );
-  const shrinks = options.shrinkSeconds !== undefined;
-  const asSaved = await replayed({ buildsReport: !shrinks });
-  const failure =
-    (asSaved && shrinks && (await replayed({ buildsReport: true, shrinks }))) || asSaved;
+  const list = await openList(await locateModel(name), stored);
+  const { model, run, older } = list;
+  const failures = await failuresOf(list, options);
+  const { failure } = failures;
   if (diagram !== undefined || options.mermaid === true) {
     const scene =
       failure?.scene ??
-      (await withSpec(model, (spec, report) => sceneOfEvents(model, spec, events, report)));
+      (await withSpec(model, (spec, report) => sceneOfEvents(model, spec, run.events, report)));
     if (diagram !== undefined) draw(scene, diagram);
     if (options.mermaid === true) printMermaid(scene);
   }
-  // A run that failed ended with the last of its events.
-  const left = leftOut(model.replay, events, asSaved && asSaved.events.length - 1);
-  const lostCall = older?.migrated && left.some(({ event }) => events[event - 1]?.type === 'call');
-  const passed = lostCall ? 'vacuous' : verdictWithout(left, events.length);
-  const { accounts = [], unjudged } = failure
-    ? {}
-    : await withSpec(model, (spec) => accountsOfEvents(model, spec, events));
-  const verdict = failure ? 'violation' : unjudged === undefined ? passed : 'unknown';
-  const reasonCode = codeFor(verdict, { unknown: 'undecided-history', vacuous: 'events-skipped' });
-  const exitCode = exitCodeOf(verdict);
+  const result = await judgeList(list, failures);
   const backup = options.upgrade && older && file ? saveUpgraded(file, run, older) : undefined;
-  if (json === true) {
-    const found = failure === undefined ? { failureOfWholeList, accounts, unjudged } : { failure };
-    const counts = { events: events.length, ignored: left.length, leftOut: left };
-    printJson({ verdict, reasonCode, exitCode, ...counts, older, backup, ...found });
-  } else if (options.mermaid !== true) {
-    for (const line of older ? olderListLines(older, backup) : []) print(plain(line));
-    for (const line of leftOutLines(left, events.length)) print(line);
-    if (failure === undefined && failureOfWholeList !== undefined)
-      print(`With the calls that are not offered, a check fails: ${printable(failureOfWholeList)}`);
-    const isBrief = failure !== undefined && options.details !== true;
-    const whole = failure ? [failure.whole ?? failure.story] : variationLines(run);
-    for (const text of isBrief ? briefLines(failure) : whole.map(plain)) print(text);
-    const note =
-      unjudged === undefined ? notCheckedNote({ verdict, accounts }) : `  ${printable(unjudged)}`;
-    const { clock } = model.replay;
-    if (failure !== undefined && lacksClock(clock, events)) print(missingClock(startClock(clock)));
-    const happened = `for ${count(events.length - left.length)} of ${plural(events.length, 'event')}`;
-    const isPart = verdict === 'ok' && left.length > 0;
-    print(
-      `${bracket(verdict)}${isPart ? ` ${happened}` : ''}${isBrief ? `  ${detailsHint}` : note}`,
-    );
-    printReason(reasonCode);
-    if (failure !== undefined)
+  if (json === true) printListJson(list, result, backup);
+  else if (options.mermaid !== true) {
+    printListResult(list, result, { backup, details: options.details === true });
+    if (failure !== undefined) {
+      const isShrunk = options.shrinkSeconds !== undefined;
       print(
-        shrinks ? reproduceFailure(name, failure) : lockstep(['replay', name], { file, token }),
+        isShrunk ? reproduceFailure(name, failure) : lockstep(['replay', name], { file, token }),
       );
+    }
   }
   if (options.open === true) await stepThrough(name, failure ?? run);
-  return exitCode;
-}
-
-/**
- * The verdict of a run without a failure. Events that the code no longer reaches are only a remark,
- * because that happens to every failing list once its bug is fixed. If the model excludes an event
- * that the code could take, the run is vacuous.
- */
-function verdictWithout(left: readonly LeftOut[], total: number): Verdict {
-  return left.length === total || left.some(({ possible }) => possible) ? 'vacuous' : 'ok';
-}
-
-function missingClock(start: Event): string {
-  return (
-    'This list runs without a clock, but all histories of the model have one, so correct code may fail it. ' +
-    `To run it on a clock, start it with ${JSON.stringify(start)}.`
-  );
-}
-
-/** The number of skipped events that are printed. `--json` lists all. */
-const namedMax = 20;
-
-/** Events are numbered from 0, as in the table of a report. */
-function leftOutLines(left: readonly LeftOut[], total: number): readonly string[] {
-  if (left.length === 0) return [plural(total, 'event')];
-  const named = left
-    .slice(0, namedMax)
-    .map(({ event, what, why }) => `  event ${event - 1}, ${printable(what)}: ${printable(why)}`);
-  const more = left.length - named.length;
-  return [
-    `${plural(total, 'event')}, ${count(left.length)} of them did not happen`,
-    ...named,
-    ...(more > 0 ? [`  and ${count(more)} more`] : []),
-  ];
+  return exitCodeOf(result.verdict);
 }
 
 /** Writes SVG or Mermaid, depending on the file extension. */

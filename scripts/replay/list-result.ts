@@ -1,0 +1,160 @@
+/** Replays one stored event list, decides its verdict, and prints the result. */
+import {
+  accountsOfEvents,
+  type Failure,
+  type LeftOut,
+  lacksClock,
+  leftOut,
+  replayEvents,
+  startClock,
+  type Verdict,
+  variationLines,
+} from '../../harness/conformance/api.ts';
+import { printable } from '../../harness/printable.ts';
+import { codeFor, type ReasonCode } from '../../harness/reasons.ts';
+import type { Event } from '../../harness/simulation/api.ts';
+import { bracket, count, plain, plural, print, printJson, printReason } from '../command/output.ts';
+import { exitCodeOf } from '../command/verdict-codes.ts';
+import {
+  briefLines,
+  detailsHint,
+  type FailureFlags,
+  investigationOf,
+  notCheckedNote,
+  shrinkSecondsOf,
+} from '../verify/failure-output.ts';
+import { withSpec } from '../verify/parts.ts';
+import { type OpenedList, olderListLines } from './older-list.ts';
+
+interface Failures {
+  /** The failure of the list as it was saved. */
+  readonly asSaved: Failure | undefined;
+  /** The failure to report. With `--shrink-seconds` it is the shrunk one. */
+  readonly failure: Failure | undefined;
+}
+
+type Accounts = Awaited<ReturnType<typeof accountsOfEvents>>;
+
+interface ListResult {
+  readonly verdict: Verdict;
+  readonly reasonCode: ReasonCode | undefined;
+  readonly failure: Failure | undefined;
+  /** The events of the list that did not happen. */
+  readonly left: readonly LeftOut[];
+  /** What was checked. It is empty after a failure. */
+  readonly accounts: NonNullable<Accounts['accounts']>;
+  /** Why the history of the run has no verdict. */
+  readonly unjudged: Accounts['unjudged'];
+}
+
+export async function failuresOf(
+  { model, run }: OpenedList,
+  flags: FailureFlags,
+): Promise<Failures> {
+  const investigation = investigationOf(shrinkSecondsOf(flags));
+  const replay = (how: { readonly buildsReport: boolean; readonly shrinks?: true }) =>
+    withSpec(model, (spec, report) =>
+      replayEvents(model, spec, run.events, { ...report, investigation, ...how }),
+    );
+  const shrinks = flags.shrinkSeconds !== undefined;
+  const asSaved = await replay({ buildsReport: !shrinks });
+  if (asSaved === undefined || !shrinks) return { asSaved, failure: asSaved };
+  return { asSaved, failure: (await replay({ buildsReport: true, shrinks })) ?? asSaved };
+}
+
+export async function judgeList(
+  { model, run: { events }, older }: OpenedList,
+  { asSaved, failure }: Failures,
+): Promise<ListResult> {
+  // A run that failed ended with the last of its events.
+  const left = leftOut(model.replay, events, asSaved && asSaved.events.length - 1);
+  const migrationLostACall =
+    older?.migrated && left.some(({ event }) => events[event - 1]?.type === 'call');
+  const { accounts = [], unjudged } = failure
+    ? {}
+    : await withSpec(model, (spec) => accountsOfEvents(model, spec, events));
+  let verdict: Verdict;
+  if (failure !== undefined) verdict = 'violation';
+  else if (unjudged !== undefined) verdict = 'unknown';
+  else verdict = migrationLostACall ? 'vacuous' : verdictWithout(left, events.length);
+  const reasonCode = codeFor(verdict, { unknown: 'undecided-history', vacuous: 'events-skipped' });
+  return { verdict, reasonCode, failure, left, accounts, unjudged };
+}
+
+/** `backup` is the path of the copy that `--upgrade` made. */
+export function printListJson(
+  { run, older, failureOfWholeList }: OpenedList,
+  { verdict, reasonCode, failure, left, accounts, unjudged }: ListResult,
+  backup: string | undefined,
+): void {
+  const exitCode = exitCodeOf(verdict);
+  const counts = { events: run.events.length, ignored: left.length, leftOut: left };
+  const findings = failure === undefined ? { failureOfWholeList, accounts, unjudged } : { failure };
+  printJson({ verdict, reasonCode, exitCode, ...counts, older, backup, ...findings });
+}
+
+export function printListResult(
+  { model, run, older, failureOfWholeList }: OpenedList,
+  result: ListResult,
+  { backup, details }: { readonly backup: string | undefined; readonly details: boolean },
+): void {
+  const { failure, left } = result;
+  const { events } = run;
+  for (const line of older ? olderListLines(older, backup) : []) print(plain(line));
+  for (const line of leftOutLines(left, events.length)) print(line);
+  if (failure === undefined) {
+    if (failureOfWholeList !== undefined)
+      print(`With the calls that are not offered, a check fails: ${printable(failureOfWholeList)}`);
+    for (const line of variationLines(run)) print(plain(line));
+  } else {
+    const report = details ? [plain(failure.whole ?? failure.story)] : briefLines(failure);
+    for (const text of report) print(text);
+    const { clock } = model.replay;
+    if (lacksClock(clock, events)) print(missingClock(startClock(clock)));
+  }
+  print(verdictLine(result, events.length, details));
+  printReason(result.reasonCode);
+}
+
+function verdictLine(result: ListResult, total: number, details: boolean): string {
+  const { verdict, failure, left, accounts, unjudged } = result;
+  if (failure !== undefined && !details) return `${bracket(verdict)}  ${detailsHint}`;
+  const isPartial = verdict === 'ok' && left.length > 0;
+  const extent = isPartial ? ` for ${count(total - left.length)} of ${plural(total, 'event')}` : '';
+  const note =
+    unjudged === undefined ? notCheckedNote({ verdict, accounts }) : `  ${printable(unjudged)}`;
+  return `${bracket(verdict)}${extent}${note}`;
+}
+
+/**
+ * The verdict of a run without a failure. Events that the code no longer reaches are only a remark,
+ * because that happens to every failing list once its bug is fixed. If the model excludes an event
+ * that the code could take, the run is vacuous.
+ */
+function verdictWithout(left: readonly LeftOut[], total: number): Verdict {
+  return left.length === total || left.some(({ possible }) => possible) ? 'vacuous' : 'ok';
+}
+
+function missingClock(start: Event): string {
+  return (
+    'This list runs without a clock, but all histories of the model have one, so correct code may fail it. ' +
+    `To run it on a clock, start it with ${JSON.stringify(start)}.`
+  );
+}
+
+/** The number of skipped events that are printed. `--json` lists all. */
+const namedMax = 20;
+
+/** Events are numbered from 0, as in the table of a report. */
+function leftOutLines(left: readonly LeftOut[], total: number): readonly string[] {
+  if (left.length === 0) return [plural(total, 'event')];
+  const named = left
+    .slice(0, namedMax)
+    .map(({ event, what, why }) => `  event ${event - 1}, ${printable(what)}: ${printable(why)}`);
+  const more = left.length - named.length;
+  return [
+    `${plural(total, 'event')}, ${count(left.length)} of them did not happen`,
+    ...named,
+    ...(more > 0 ? [`  and ${count(more)} more`] : []),
+  ];
+}

@@ -3,11 +3,28 @@ import { compile } from '../../../../harness/consistency/transactions/compile.ts
 import { kinds } from '../../../../harness/consistency/transactions/dependencies.ts';
 import { timedWriters } from '../../../../harness/consistency/transactions/timed-writers.ts';
 import { timesOf } from '../../../../harness/consistency/transactions/times.ts';
+import type { Transaction } from '../../../../harness/consistency/transactions/transactions.ts';
 import { randomHistory } from './random.ts';
 
 /** Whether the pairs lead from `a` to `b`, along writers of one key. */
 function reach(next: ReadonlyMap<number, readonly number[]>, a: number, b: number): boolean {
   return (next.get(a) ?? []).some((one) => one === b || reach(next, one, b));
+}
+
+/** For each writer of the key, the writers that the pairs put directly after it. */
+function successors(
+  pairs: readonly { key: number; first: number; second: number }[],
+  key: number,
+): Map<number, number[]> {
+  const after = new Map<number, number[]>();
+  for (const pair of pairs)
+    if (pair.key === key) after.set(pair.first, [...(after.get(pair.first) ?? []), pair.second]);
+  return after;
+}
+
+function isOrdered(earlier: Transaction, later: Transaction, by: number): boolean {
+  const isInTime = earlier.return < later.invoke;
+  return isInTime && (by === kinds.realTime || earlier.process === later.process);
 }
 
 // Histories of four transactions, on which every level is compared with its definition, are too
@@ -34,16 +51,10 @@ it('writers in the order of time are those of which one had returned before the 
     for (const by of [kinds.realTime, kinds.session]) {
       const pairs = [...timedWriters(compiled, by)];
       for (const [key, writers] of compiled.open.entries()) {
-        const after = new Map<number, number[]>();
-        for (const pair of pairs)
-          if (pair.key === key)
-            after.set(pair.first, [...(after.get(pair.first) ?? []), pair.second]);
+        const after = successors(pairs, key);
         for (const a of writers)
           for (const b of writers) {
-            const one = transactions[a]!;
-            const other = transactions[b]!;
-            const inTime = one.return < other.invoke;
-            const expected = inTime && (by === kinds.realTime || one.process === other.process);
+            const expected = isOrdered(transactions[a]!, transactions[b]!, by);
             expect(reach(after, a, b), `seed ${seed}`).toBe(expected);
             seen[expected ? 'ordered' : 'open']++;
           }

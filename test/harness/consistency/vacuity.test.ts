@@ -190,6 +190,21 @@ describe('with an object', () => {
           ),
       ),
     ];
+    /** The histories in which one operation has an output that other updates would have given. */
+    function* withOtherOutputs(object: AnyObject, history: History): Generator<History> {
+      const successes = history.filter(({ outcome }) => outcome === 'ok');
+      for (const changed of successes) {
+        const updates = successes.filter(
+          (update) =>
+            update !== changed &&
+            update.invoke <= changed.return &&
+            !object.isRead?.(update.input, update.output),
+        );
+        for (const output of outputsAfter(object, object.initial, updates, changed))
+          if (!isSameAnswer(output, changed.output))
+            yield history.with(history.indexOf(changed), { ...changed, output });
+      }
+    }
     let vacuous = 0;
     for (const kind of [...kinds, ...searchedKinds])
       for (let seed = 0; seed < cases(300, 100); seed++) {
@@ -198,20 +213,8 @@ describe('with an object', () => {
         if (checkLinearizable(history, object).verdict !== 'ok') continue;
         if (new VacuityCheck().add(history, { object }).isSettled) continue;
         vacuous++;
-        const successes = history.filter(({ outcome }) => outcome === 'ok');
-        for (const one of successes) {
-          const updates = successes.filter(
-            (other) =>
-              other !== one &&
-              other.invoke <= one.return &&
-              !object.isRead?.(other.input, other.output),
-          );
-          for (const output of outputsAfter(object, object.initial, updates, one)) {
-            if (isSameAnswer(output, one.output)) continue;
-            const spoiled = history.map((other) => (other === one ? { ...one, output } : other));
-            expect(checkLinearizable(spoiled, object).verdict, `${kind.name} ${seed}`).toBe('ok');
-          }
-        }
+        for (const spoiled of withOtherOutputs(object, history))
+          expect(checkLinearizable(spoiled, object).verdict, `${kind.name} ${seed}`).toBe('ok');
       }
     expect(vacuous).toBeGreaterThan(100);
   });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { applyAll, applyDetailed } from '../../../harness/simulation/apply.ts';
+import { type Applied, applyAll, applyDetailed } from '../../../harness/simulation/apply.ts';
 import type { Event } from '../../../harness/simulation/event.ts';
 import { keyOf, worldKey } from '../../../harness/simulation/key.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
@@ -81,25 +81,29 @@ function copies(world: World): Map<string, number> {
   return count;
 }
 
+/** The copies that must be in flight after the step. */
+function expectedCopies({ event, before, effects, lost }: Applied): Map<string, number> {
+  const expected = copies(before);
+  const add = (message: Envelope, n: number) =>
+    expected.set(keyOf(message), (expected.get(keyOf(message)) ?? 0) + n);
+  for (const effect of effects) if (effect.kind === 'send') add(effect.message, 1);
+  for (const message of lost) add(message, -1);
+  if (event.type === 'duplicate') add(event.message, 1);
+  if (event.type === 'deliver' || event.type === 'drop') add(event.message, -1);
+  for (const [key, count] of expected) if (count === 0) expected.delete(key);
+  return expected;
+}
+
 describe('each step', () => {
   it('conserves copies: sent and duplicated ones come, delivered, dropped and lost ones go', () => {
     fc.assert(
       fc.property(runs, ([picks, setting]) => {
         const { steps } = randomRun(picks, setting);
-        for (const { event, before, after, effects, lost } of steps) {
-          if (before.options.network === 'set' && before.options.link === undefined) {
+        for (const step of steps) {
+          const { before, after } = step;
+          if (before.options.network === 'set' && before.options.link === undefined)
             expect(after.network.inFlight).toEqual([]);
-            continue;
-          }
-          const expected = copies(before);
-          const add = (message: Envelope, n: number) =>
-            expected.set(keyOf(message), (expected.get(keyOf(message)) ?? 0) + n);
-          for (const effect of effects) if (effect.kind === 'send') add(effect.message, 1);
-          for (const message of lost) add(message, -1);
-          if (event.type === 'duplicate') add(event.message, 1);
-          if (event.type === 'deliver' || event.type === 'drop') add(event.message, -1);
-          for (const [key, count] of expected) if (count === 0) expected.delete(key);
-          expect(copies(after)).toEqual(expected);
+          else expect(copies(after)).toEqual(expectedCopies(step));
         }
       }),
     );

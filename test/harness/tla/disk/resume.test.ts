@@ -71,6 +71,23 @@ const strings = `z' = IF x' = y' THEN CHOOSE s \\in {ToString(x'), ToString(70 -
 const symmetric = "\\E m \\in M : z' = IF x = 0 THEN {m} ELSE z";
 const noteOnStorage = /on disk/;
 
+/** A search that saves a checkpoint after some of its steps, and is killed after some. */
+function savingAndDying(store: SearchStore, random: () => number): Parameters<typeof observe>[3] {
+  return (spec, options) => {
+    const steps = checkStepwise(spec, { ...options, store });
+    try {
+      for (let step = steps.next(); ; step = steps.next()) {
+        if (step.done === true) return step.value;
+        if (!store.hasWorkLeft) continue;
+        if (random() < 0.4) store.save();
+        if (random() < 0.08) throw new Killed();
+      }
+    } finally {
+      steps.return(undefined as never);
+    }
+  };
+}
+
 describe('a search that is killed at random moments resumes to the result of an unbroken one', () => {
   test.each<[string, ReturnType<typeof grid>, number, CheckOptions?]>([
     ['no violation', grid(keep), 0],
@@ -110,19 +127,7 @@ describe('a search that is killed at random moments resumes to the result of an 
         let looks = 0;
         const memory = { used: () => (looks++ < threshold ? 0 : 2 ** 21), isFull: () => undefined };
         const store = new SearchStore(disk, { bytesMax: 2 ** 21, memory, recovered });
-        const run: Parameters<typeof observe>[3] = (spec, all) => {
-          const steps = checkStepwise(spec, { ...all, store });
-          try {
-            for (let step = steps.next(); ; step = steps.next()) {
-              if (step.done === true) return step.value;
-              if (!store.hasWorkLeft) continue;
-              if (random() < 0.4) store.save();
-              if (random() < 0.08) throw new Killed();
-            }
-          } finally {
-            steps.return(undefined as never);
-          }
-        };
+        const run = savingAndDying(store, random);
         try {
           const { result } = observe(files, options, random() < 0.3 ? 200 : undefined, run);
           const remarks = (result.remarks as string[]).filter((each) => !noteOnStorage.test(each));

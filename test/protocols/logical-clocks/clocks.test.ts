@@ -101,6 +101,20 @@ const move = fc.record({
   n: fc.nat(),
 });
 
+/**
+ * The time of the process after a Tick or a Jump, or `undefined` if the move is not enabled. Only
+ * the third clock is ever set, and the others stay together.
+ */
+function movedClock(
+  now: ReadonlyMap<string, number>,
+  { process, type, n }: { process: string; type: 'Tick' | 'Jump'; n: number },
+): number | undefined {
+  if (process === 'p3') return type === 'Jump' ? n % 10 : undefined;
+  const time = now.get(process) ?? 0;
+  const timeOfPeer = now.get(process === 'p1' ? 'p2' : 'p1') ?? 0;
+  return type === 'Tick' && time < 9 && time < timeOfPeer + 2 ? time + 1 : undefined;
+}
+
 test.prop([fc.array(move, { minLength: 1, maxLength: 30 })], { seed: 1, numRuns: 60 })(
   'hybrid clocks are those of HybridClock.tla, also where a clock is wrong',
   (moves) => {
@@ -112,11 +126,9 @@ test.prop([fc.array(move, { minLength: 1, maxLength: 30 })], { seed: 1, numRuns:
       const time = now.get(process) ?? 0;
       const last = hybrid.get(process) ?? firstHybrid;
       if (type === 'Tick' || type === 'Jump') {
-        // Only the third clock is ever set, and the others stay together.
-        const isWrong = process === 'p3';
-        const other = now.get(process === 'p1' ? 'p2' : 'p1') ?? 0;
-        if (isWrong ? type === 'Tick' : type === 'Jump' || time >= 9 || time >= other + 2) continue;
-        now.set(process, isWrong ? n % 10 : time + 1);
+        const moved = movedClock(now, { process, type, n });
+        if (moved === undefined) continue;
+        now.set(process, moved);
         const shown = { [`now[${process}]`]: now.get(process) };
         lines.push({ action: type, args: [process], state: shown });
         continue;

@@ -57,6 +57,13 @@ function allows(from: string, to: string): boolean {
   if (part === 'scripts' && other.startsWith('harness/'))
     return to === `${other}/api.ts` || from.startsWith('scripts/dev/');
   if (openParts.includes(part)) return true;
+  if (to === 'harness/json.ts') return from.startsWith('harness/');
+  return isSharedWith(from, to) || partAllows(from, to);
+}
+
+/** Single files that may be imported from outside their part. */
+function isSharedWith(from: string, to: string): boolean {
+  const part = partOf(from);
   if (to === 'impl/protocol.ts' || to === 'impl/adapter.ts') return true;
   // The simulator holds programs to the runtime's own encoding.
   if (to === 'impl/runtime/cbor.ts' && part === 'harness/simulation') return true;
@@ -64,8 +71,13 @@ function allows(from: string, to: string): boolean {
   // of reasons.
   if (sharedByAllParts.includes(to) && from.startsWith('harness/')) return true;
   // Outside conformance, so that a process that only hands out jobs need not load all of that.
-  if (to === 'harness/invalid-model.ts' && part === 'harness/conformance') return true;
-  if (to === 'harness/json.ts') return from.startsWith('harness/');
+  return to === 'harness/invalid-model.ts' && part === 'harness/conformance';
+}
+
+/** The direction of the imports between whole parts. */
+function partAllows(from: string, to: string): boolean {
+  const part = partOf(from);
+  const other = partOf(to);
   if (part.startsWith('impl')) {
     return part === 'impl/runtime'
       ? other.startsWith('impl')

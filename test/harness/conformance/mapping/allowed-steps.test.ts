@@ -164,7 +164,7 @@ describe('a step is allowed', () => {
   });
 
   it('where the action leaves a variable to a conjunct beside it in Next', () => {
-    const bump = String.raw`Bump == crashes' = crashes + 1`;
+    const bump = "Bump == crashes' = crashes + 1";
     const crash = String.raw`Bump /\ UNCHANGED <<total, last, open, requests>>`;
     const lines = [{ action: 'Bump', state: { crashes: 1 } }];
     expect(validated(withNext({ crash }, bump), lines).verdict).toBe('ok');

@@ -68,7 +68,7 @@ ASSUME M(1)!In(2)!Sum = 13 /\ M(3)!In(4)!Sum = 17`;
 
 describe('a number behind a part that applies an operator', () => {
   it('names an argument, and none if that is an operator', () => {
-    const body = String.raw`
+    const body = `
 VARIABLE x
 Use(F(_), a) == F(a)
 Init == x = 1

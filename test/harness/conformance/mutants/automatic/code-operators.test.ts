@@ -47,7 +47,7 @@ describe('operators on code', () => {
     ['arithmetic', 'a + b', ['a - b']],
     ['arithmetic', 'a += -b', ['a -= -b', 'a += b']],
     ['arithmetic', 'i++', ['i--']],
-    ['text emptied', 'f(`a ${b}`)', ["f('')"]],
+    ['text emptied', `f(\`a \${b}\`)`, ["f('')"]],
     ['method', 'a.some(f)', ['a.every(f)']],
     ['call dropped', 'f(a.filter(g))', ['f(a)']],
     ['call dropped', 'a.set(b, c);', []],
@@ -60,7 +60,7 @@ describe('operators on code', () => {
   it.each([
     'type A = 1 | 2;',
     "import { a } from './a.ts';",
-    'if (a === b) throw new RangeError(`no ${a}`);',
+    `if (a === b) throw new RangeError(\`no \${a}\`);`,
     'const actions = { f: [1, 2] } satisfies Actions;',
     'interface A { readonly b: true }',
   ])('none: %s', (text) => {

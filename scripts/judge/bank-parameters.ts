@@ -16,7 +16,7 @@ import {
 import type { AccountedReport } from './accounts.ts';
 import { undecided, withRemarks } from './history-report.ts';
 import { parsedInitial } from './initial-objects.ts';
-import type { LevelOptions } from './judge-transactions.ts';
+import type { LevelOptions } from './level-options.ts';
 
 /** The default of `:total-amount`. */
 const jepsenTotal = 100;

@@ -11,7 +11,8 @@ import type { HistorySource } from './history-source.ts';
 import { judgeStateless, statelessChecks } from './judge-findings.ts';
 import { judgeObjectFile } from './judge-object.ts';
 import { isReplicated, judgeReplicatedFile } from './judge-replicated.ts';
-import { judgeTransactionFile, type LevelOptions } from './judge-transactions.ts';
+import { judgeTransactionFile } from './judge-transactions.ts';
+import type { LevelOptions } from './level-options.ts';
 import { objectHint } from './objects.ts';
 
 export interface JudgeOptions extends LevelOptions {

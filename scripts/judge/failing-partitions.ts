@@ -5,7 +5,7 @@
 import { checkLinearizable, type History, partitions } from '../../harness/consistency/api.ts';
 import { count } from '../command/output.ts';
 import type { Limits } from './judge-hints.ts';
-import type { Judged } from './objects.ts';
+import type { ChosenObject } from './objects.ts';
 
 export interface FailingPartitions {
   /** Sorted by name. They include the partition that the report explains. */
@@ -18,7 +18,7 @@ export interface FailingPartitions {
 interface Subject {
   /** Operations with equal timestamps overlap here, so that no failure rests on their order. */
   readonly history: History;
-  readonly object: Judged['object'];
+  readonly object: ChosenObject['object'];
   readonly limits: Limits;
 }
 

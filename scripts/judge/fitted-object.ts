@@ -10,10 +10,10 @@ import {
 } from '../../harness/consistency/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
-import type { Judged } from './objects.ts';
+import type { ChosenObject } from './objects.ts';
 
 /** `initial`: the value of --initial, if given. */
-export function fittedTo(judged: Judged, history: History, initial?: string): Judged {
+export function fittedTo(judged: ChosenObject, history: History, initial?: string): ChosenObject {
   const { object, vocabulary } = judged;
   if (vocabulary === undefined) return judged;
   const one = object.name === 'bank' ? bankOf(judged, history, initial) : judged;
@@ -21,7 +21,7 @@ export function fittedTo(judged: Judged, history: History, initial?: string): Ju
 }
 
 /** Jepsen histories do not record a bank's initial balances, and users know at most the total. */
-function bankOf(judged: Judged, history: History, initial = 'null'): Judged {
+function bankOf(judged: ChosenObject, history: History, initial = 'null'): ChosenObject {
   const begin = JSON.parse(initial) as number | null | Balances;
   if (begin === null || typeof begin === 'number') {
     const total = begin ?? undefined;

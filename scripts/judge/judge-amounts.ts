@@ -19,7 +19,7 @@ import {
 } from '../../harness/consistency/api.ts';
 import { type AccountedReport, withAccounts } from './accounts.ts';
 import { reportOf } from './judge-findings.ts';
-import { type LevelOptions, limitsOf } from './judge-transactions.ts';
+import { type LevelOptions, limitsOf } from './level-options.ts';
 
 /** By the value of `--object`. */
 export const levelsOfAmounts: ReadonlyMap<string, readonly string[]> = new Map([

@@ -13,7 +13,7 @@ import { type AccountedReport, withAccounts } from './accounts.ts';
 import type { HistoryReport } from './history-report.ts';
 import { parsedInitial } from './initial-objects.ts';
 import { reportOf } from './judge-findings.ts';
-import type { LevelOptions } from './judge-transactions.ts';
+import type { LevelOptions } from './level-options.ts';
 
 /** By the value of `--object`. */
 export const lossChecks: ReadonlyMap<string, typeof checkSetLosses> = new Map([

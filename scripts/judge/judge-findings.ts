@@ -22,7 +22,7 @@ import { printNotes, readHistoryFile } from './history-file.ts';
 import { flagsOf, type HistoryReport, undecided, withRemarks } from './history-report.ts';
 import type { HistorySource } from './history-source.ts';
 import { parsedInitial } from './initial-objects.ts';
-import type { LevelOptions } from './judge-transactions.ts';
+import type { LevelOptions } from './level-options.ts';
 
 /** By the value of `--object`. */
 export const convergentTypes: ReadonlyMap<string, 'set' | 'counter'> = new Map([

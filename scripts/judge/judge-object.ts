@@ -39,8 +39,8 @@ import { judgeLosses, lossChecks } from './judge-collections.ts';
 import { convergenceAdvice, convergentTypes, judgeConvergence } from './judge-findings.ts';
 import { adviceFor, type Limits } from './judge-hints.ts';
 import { judgeRegisterLevels } from './judge-registers.ts';
-import type { LevelOptions } from './judge-transactions.ts';
-import { type Judged, objectNamed } from './objects.ts';
+import type { LevelOptions } from './level-options.ts';
+import { type ChosenObject, objectNamed } from './objects.ts';
 
 export async function judgeObjectFile(
   source: HistorySource,
@@ -62,7 +62,7 @@ export async function judgeObjectFile(
 
 function judgeAtLevel(
   name: string,
-  { history: asWritten, faults, ...judged }: Judged & Recording,
+  { history: asWritten, faults, ...judged }: ChosenObject & Recording,
   options: LevelOptions,
 ): AccountedReport {
   const { object } = judged;
@@ -129,7 +129,7 @@ interface Report {
   readonly options: LevelOptions;
   readonly history: History;
   readonly faults: readonly Fault[];
-  readonly judged: Judged;
+  readonly judged: ChosenObject;
   readonly limits: Limits;
   readonly verdict: Verdict;
   readonly contradiction: Contradiction | undefined;
@@ -148,7 +148,7 @@ interface Checked {
  * A user's object rejects an unknown operation with a TypeError. Operations of built-in objects
  * were validated earlier.
  */
-function checkOrRefuse(ordered: Untied, judged: Judged, limits: Limits): Checked {
+function checkOrRefuse(ordered: Untied, judged: ChosenObject, limits: Limits): Checked {
   try {
     return checkTied(ordered, judged, limits);
   } catch (error) {
@@ -161,7 +161,7 @@ function checkOrRefuse(ordered: Untied, judged: Judged, limits: Limits): Checked
  * If events with equal timestamps had to be ordered, the result is a violation only if every order
  * violates.
  */
-function checkTied({ history, loose }: Untied, judged: Judged, limits: Limits): Checked {
+function checkTied({ history, loose }: Untied, judged: ChosenObject, limits: Limits): Checked {
   const verdict = check(history, judged, limits);
   if (loose === undefined || verdict.verdict !== 'violation') return { history, verdict };
   const unordered = loose.map((one, index) => ({ ...one, process: String(index) }));
@@ -172,7 +172,7 @@ function checkTied({ history, loose }: Untied, judged: Judged, limits: Limits): 
   return { history, verdict: { verdict: 'unknown', reason, steps: certain.steps } };
 }
 
-function check(history: History, { object }: Judged, limits: Limits): Verdict {
+function check(history: History, { object }: ChosenObject, limits: Limits): Verdict {
   const line = progressLine(`judge ${object.name}`);
   // Linearizability does not depend on processes, so a process may continue after an indeterminate
   // (`info`) outcome.

@@ -31,7 +31,7 @@ import { exitCodes } from '../command/exit-codes.ts';
 import { bracket, duration, plural, table } from '../command/output.ts';
 import { type AccountedReport, withAccounts } from './accounts.ts';
 import { flagsOf, type HistoryReport } from './history-report.ts';
-import { type LevelOptions, limitsOf } from './judge-transactions.ts';
+import { type LevelOptions, limitsOf } from './level-options.ts';
 
 /** A level, or a bound on staleness. */
 type Asked = { readonly level: RegisterLevel } | StalenessBound;

@@ -40,20 +40,7 @@ import { formatOf, notesOf, printNotes, refusal } from './history-file.ts';
 import { flagsOf, type HistoryReport, undecided } from './history-report.ts';
 import type { HistorySource } from './history-source.ts';
 import { parsedInitial } from './initial-objects.ts';
-
-export interface LevelOptions {
-  readonly format?: string;
-  readonly level?: string;
-  readonly all?: boolean;
-  readonly budget?: number;
-  readonly seconds?: number;
-  /** The initial value of every register, as JSON. */
-  readonly initial?: string;
-  readonly negativeBalances?: boolean;
-  /** Where to write the page with the plots and the picture of a violation. */
-  readonly html?: string;
-  readonly json?: boolean;
-}
+import { type LevelOptions, limitsOf } from './level-options.ts';
 
 /** The strongest level, and the strongest that a history without timestamps can satisfy. */
 const strongestOfAll = 'strict-serializable';
@@ -135,17 +122,6 @@ function keyProblem({ transactions }: TransactionalHistory): string | undefined 
       if (problem !== undefined) return `${lineText(transaction)}: ${problem}`;
     }
   return undefined;
-}
-
-/** `--budget` and `--seconds` as the checkers take them. */
-export function limitsOf({ budget, seconds }: LevelOptions): {
-  stepsMax?: number;
-  millisMax?: number;
-} {
-  return {
-    ...(budget !== undefined && { stepsMax: budget }),
-    ...(seconds !== undefined && { millisMax: seconds * 1000 }),
-  };
 }
 
 function levelNamed(name: string): ElleLevel {

@@ -6,14 +6,17 @@ import { initialObjects, parsedInitial } from './initial-objects.ts';
 
 const names = Object.keys(initialObjects).join(', ');
 
-export interface Judged {
+export interface ChosenObject {
   readonly object: AnyObject;
   /** The names of its operations in event histories. Absent for a user's object. */
   readonly vocabulary: Vocabulary | undefined;
 }
 
 /** `initial`: the initial state as JSON. Throws CommandError if there is no such object. */
-export async function objectNamed(name: string, initial: string | undefined): Promise<Judged> {
+export async function objectNamed(
+  name: string,
+  initial: string | undefined,
+): Promise<ChosenObject> {
   if (Object.hasOwn(initialObjects, name)) {
     const { takes, from } = initialObjects[name]!;
     const object = from(parsedInitial(initial));

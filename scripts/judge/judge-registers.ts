@@ -33,8 +33,8 @@ import { type AccountedReport, withAccounts } from './accounts.ts';
 import { flagsOf, type HistoryReport } from './history-report.ts';
 import { type LevelOptions, limitsOf } from './level-options.ts';
 
-/** A level, or a bound on staleness. */
-type Asked = { readonly level: RegisterLevel } | StalenessBound;
+/** What `--level` asks for: a level, or a bound on staleness. */
+type Requirement = { readonly level: RegisterLevel } | StalenessBound;
 
 interface Subject {
   readonly history: History;
@@ -50,17 +50,17 @@ export function judgeRegisterLevels(
 ): AccountedReport {
   const { history, object } = subject;
   const level = options.level ?? 'linearizable';
-  const asked = askedFor(level);
+  const requirement = requirementNamed(level);
   const begin = performance.now();
   const millisLeft = countdown(limitsOf(options));
-  const { judgement, found } = judged(asked, subject, options, millisLeft);
+  const { judgement, result } = checkRequirement(requirement, subject, options, millisLeft);
   const seconds = (performance.now() - begin) / 1000;
-  const answer = explained(found, subject, millisLeft());
+  const answer = withContradiction(result, subject, millisLeft());
   const { compiled, levels } = judgement;
   const lost = compiled && levels.linearizable.verdict !== 'ok' ? lostWrites(compiled) : undefined;
   const { verdict } = answer;
-  // Where a weaker level holds, a stale final read is expected. `eventual` is the exception: it
-  // lets any write win.
+  // If a weak level holds, a final read that lacks a write is only stale, so the text does not call
+  // the write lost. `eventual` is the exception: it lets any write win, and so hides real losses.
   const showsLost = verdict === 'violation' || level === 'eventual' || options.all === true;
   const report: HistoryReport = {
     verdict,
@@ -69,7 +69,7 @@ export function judgeRegisterLevels(
       seconds,
       object: object.name,
       level,
-      ...dataOf(answer, judgement, level),
+      ...jsonOf(answer, judgement, level),
       lostWrites: lost && { lost: lost.lost, acknowledged: lost.acknowledged },
     }),
     explanation: () => [
@@ -84,27 +84,33 @@ export function judgeRegisterLevels(
     flags: ['--object', name, ...flagsOf(options, ['format', 'initial']), '--level', level],
   };
   const check = (spoiled: History): RegisterVerdict =>
-    judged(asked, { ...subject, history: spoiled }, options, () => Infinity).found;
+    checkRequirement(requirement, { ...subject, history: spoiled }, options, () => Infinity).result;
   return withAccounts(report, history, () => new VacuityCheck().add(history, { object, check }));
 }
 
-function judged(asked: Asked, subject: Subject, options: LevelOptions, millisLeft: () => number) {
+/** `judgement` has the verdicts on all levels, and `result` is the verdict on the requirement. */
+function checkRequirement(
+  requirement: Requirement,
+  subject: Subject,
+  options: LevelOptions,
+  millisLeft: () => number,
+): { judgement: RegisterJudgement; result: RegisterVerdict } {
   const { history, object, faults } = subject;
   const limits = { ...limitsOf(options), faults: () => faults };
-  const wanted = 'level' in asked ? asked.level : 'linearizable';
+  const wanted = 'level' in requirement ? requirement.level : 'linearizable';
   const judgement = judgeRegisters(history, object, { ...limits, wanted });
-  if ('level' in asked) return { judgement, found: judgement.levels[asked.level] };
-  const found = judgeStaleness(subject, judgement, asked, {
+  if ('level' in requirement) return { judgement, result: judgement.levels[requirement.level] };
+  const result = judgeStaleness(subject, judgement, requirement, {
     ...limits,
     millisMax: millisLeft(),
   });
-  return { judgement, found };
+  return { judgement, result };
 }
 
 type Explained = RegisterVerdict & { readonly contradiction?: Contradiction };
 
 /** A violation of linearizability is explained by its smallest contradiction. */
-function explained(
+function withContradiction(
   answer: RegisterVerdict,
   { history, object, faults }: Subject,
   millisMax: number,
@@ -123,6 +129,7 @@ function pageOf(
 ): string | undefined {
   if (answer.verdict !== 'violation') return undefined;
   const { unordered, shown, words, by, contradiction } = answer;
+  // A search that finds no order is drawn on a timeline. Other violations name their operations.
   if (unordered !== undefined && contradiction !== undefined)
     return drawViolation(history, object, unordered, { contradiction, faults });
   if (shown === undefined || compiled === undefined) return undefined;
@@ -132,11 +139,13 @@ function pageOf(
 function witnessOf(answer: RegisterVerdict, { index }: RegisterJudgement, level: string) {
   if (answer.verdict !== 'violation') return null;
   const { words, by = level, shown, unordered } = answer;
-  const operations = unordered?.core ?? shown?.transactions.map((t) => index?.[t] ?? t) ?? [];
+  // The weaker levels are checked on transactions of one access. `index` leads back to operations.
+  const operationOf = (transaction: number) => index?.[transaction] ?? transaction;
+  const operations = unordered?.core ?? shown?.transactions.map(operationOf) ?? [];
   return { level: by, operations: [...new Set(operations)], words };
 }
 
-function dataOf(answer: RegisterVerdict, judgement: RegisterJudgement, level: string) {
+function jsonOf(answer: RegisterVerdict, judgement: RegisterJudgement, level: string) {
   const { levels, staleness } = judgement;
   const { strongest, weakestViolated } = frontierOf(registerLevels, levels);
   return {
@@ -151,7 +160,7 @@ function dataOf(answer: RegisterVerdict, judgement: RegisterJudgement, level: st
   };
 }
 
-function askedFor(name: string): Asked {
+function requirementNamed(name: string): Requirement {
   const bound = /^staleness=(\d+(?:\.\d+)?)(t?)$/.exec(name);
   if (bound !== null)
     return { bound: Number(bound[1]), by: bound[2] === 't' ? 'time' : 'versions' };
@@ -176,16 +185,16 @@ function reportLines(answer: RegisterVerdict, { levels, staleness }: RegisterJud
 }
 
 function levelTable({ levels }: RegisterJudgement): string {
-  const rows = Object.entries(levels).map(([name, one]) => [
+  const rows = Object.entries(levels).map(([name, result]) => [
     name,
-    bracket(one.verdict),
-    cause(one),
+    bracket(result.verdict),
+    cause(result),
   ]);
   return table([{ title: 'level' }, { title: 'verdict' }, { title: 'because' }], rows.reverse());
 }
 
-function cause(one: RegisterVerdict): string {
-  if (one.verdict === 'ok') return '';
-  if (one.verdict === 'unknown') return one.reason;
-  return one.by === undefined ? one.words.split('\n')[0]! : `${one.by} is violated`;
+function cause(result: RegisterVerdict): string {
+  if (result.verdict === 'ok') return '';
+  if (result.verdict === 'unknown') return result.reason;
+  return result.by === undefined ? result.words.split('\n')[0]! : `${result.by} is violated`;
 }

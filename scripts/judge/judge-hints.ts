@@ -6,6 +6,7 @@
 import {
   checkLinearizable,
   type History,
+  type Operation,
   type Verdict,
   type Violation,
   vocabularies,
@@ -20,7 +21,8 @@ export interface Limits {
   readonly millisLeft: () => number;
 }
 
-interface Asked {
+/** The check that found the violation. */
+interface Check {
   /** The value of `--object`. */
   readonly name: string;
   readonly history: History;
@@ -33,82 +35,101 @@ const roundsMax = 8;
 /** A user would not type a longer initial state. */
 const initialLengthMax = 60;
 
-export function adviceFor(violation: Violation, asked: Asked): string | undefined {
-  if (!Object.hasOwn(initialObjects, asked.name)) return undefined;
-  const hints = [otherSetting(violation, asked), otherOutcomes(violation, asked)];
+export function adviceFor(violation: Violation, check: Check): string | undefined {
+  if (!Object.hasOwn(initialObjects, check.name)) return undefined;
+  const hints = [optionHint(violation, check), timeoutHint(violation, check)];
   return hints.filter((hint) => hint !== undefined).join('\n\n') || undefined;
 }
 
-/** New clients often record a timeout as a failure. */
-function otherOutcomes({ stuck, impossible }: Violation, asked: Asked): string | undefined {
-  const { history, options } = asked;
-  // The explanation names the failed operation already.
-  if (impossible?.others?.some((index) => history[index]!.outcome === 'fail')) return undefined;
-  if (!history.some((one) => one.outcome === 'fail' && one.invoke <= history[stuck]!.return))
-    return undefined;
-  const relaxed = history.map((one) =>
-    one.outcome === 'fail' ? { ...one, outcome: 'info' as const, return: Infinity } : one,
+/** New clients often record a timeout as a failure. This tries all failures as timeouts. */
+function timeoutHint({ stuck, impossible }: Violation, check: Check): string | undefined {
+  const { history, options } = check;
+  const explanationNamesFailure = impossible?.others?.some((index) => hasFailed(history[index]!));
+  if (explanationNamesFailure) return undefined;
+  const mayExplainViolation = (operation: Operation): boolean =>
+    hasFailed(operation) && operation.invoke <= history[stuck]!.return;
+  if (!history.some(mayExplainViolation)) return undefined;
+  const withTimeouts = history.map((operation) =>
+    hasFailed(operation) ? { ...operation, outcome: 'info' as const, return: Infinity } : operation,
   );
-  const verdict = retried({ ...asked, history: relaxed }, parsedInitial(options.initial));
+  const verdict = checkAgain({ ...check, history: withTimeouts }, parsedInitial(options.initial));
   if (verdict?.verdict !== 'ok') return undefined;
   return 'If operations that are recorded as :fail can have taken effect, this history is linearizable.\nA timeout must be recorded as :info.';
 }
 
-function otherSetting(violation: Violation, asked: Asked): string | undefined {
-  const { name, options } = asked;
+const hasFailed = ({ outcome }: Operation): boolean => outcome === 'fail';
+
+/** Suggests another `--object`, or a value for `--initial`. */
+function optionHint(violation: Violation, check: Check): string | undefined {
+  const { name, options } = check;
   if (options.initial !== undefined) return undefined;
-  if (name === 'lock' && retried({ ...asked, name: 'mutex' }, undefined)?.verdict === 'ok')
+  if (name === 'lock' && checkAgain({ ...check, name: 'mutex' }, undefined)?.verdict === 'ok')
     return 'Only its holder can release a lock. As a mutex, which anybody may release, this history is\nlinearizable: --object mutex';
   const initially = violation.impossible?.initially;
   if (initially === undefined) return undefined;
+  // A key-value store takes one value for all keys, which is simpler, or else a value for each key.
   const initial =
-    workingInitial(violation, asked, name === 'kv' ? 'same' : 'merged') ??
-    (name === 'kv' ? workingInitial(violation, asked, 'merged') : undefined);
+    name === 'kv'
+      ? (searchInitial(violation, check, withElements, 1) ??
+        searchInitial(violation, check, withValueOfKey, roundsMax))
+      : searchInitial(violation, check, withElements, roundsMax);
   if (initial === undefined) return undefined;
   return `If ${initially.what}, this history is linearizable:\nadd ${command('--initial', initial)}`;
 }
 
+/** Adds the value that a violation suggests for one key to the initial state found so far. */
+type Merge = (initial: unknown, suggested: unknown, key: string) => unknown;
+
+const withValueOfKey: Merge = (initial, suggested, key) => ({
+  ...(initial as object),
+  [key]: suggested,
+});
+
+/** A list of elements is added to the earlier elements. Any other value replaces the state. */
+const withElements: Merge = (initial, suggested) =>
+  Array.isArray(suggested)
+    ? [...new Set([...((initial ?? []) as unknown[]), ...suggested])]
+    : suggested;
+
 /**
- * `same`: the first suggestion as it is. `merged`: the suggestions of several rounds, for several
- * elements or keys.
+ * Looks for an initial state with which the history is linearizable, and returns it as JSON. A
+ * violation suggests a value that explains just one operation. So each round merges the suggestion
+ * into the state, and checks the history again for the next violation.
  */
-function workingInitial(
+function searchInitial(
   violation: Violation,
-  asked: Asked,
-  how: 'same' | 'merged',
+  check: Check,
+  merge: Merge,
+  rounds: number,
 ): string | undefined {
   let verdict: Verdict | undefined = violation;
   let initial: unknown;
   const tried = new Set<string>();
-  while (verdict?.verdict === 'violation' && tried.size < (how === 'same' ? 1 : roundsMax)) {
-    const value: unknown = verdict.impossible?.initially?.value;
-    if (value === undefined) return undefined;
-    if (asked.name === 'kv' && how === 'merged')
-      initial = { ...(initial as object), [verdict.partition]: value };
-    else if (Array.isArray(value))
-      initial = [...new Set([...((initial ?? []) as unknown[]), ...value])];
-    else initial = value;
+  while (verdict?.verdict === 'violation' && tried.size < rounds) {
+    const suggested: unknown = verdict.impossible?.initially?.value;
+    if (suggested === undefined) return undefined;
+    initial = merge(initial, suggested, verdict.partition);
     const text = JSON.stringify(initial);
     if (tried.has(text) || text.length > initialLengthMax) return undefined;
     tried.add(text);
-    verdict = retried(asked, initial);
+    verdict = checkAgain(check, initial);
   }
   return verdict?.verdict === 'ok' ? JSON.stringify(initial) : undefined;
 }
 
 /**
- * `undefined` if the initial state is invalid. Advice is optional, so its search gets fewer steps
- * than a verdict's.
+ * Checks the history from another initial state. Returns `undefined` if that state is invalid or
+ * the time is up. Advice is optional, so its search gets fewer steps than the search for a verdict.
  */
-function retried({ name, history, limits }: Asked, initial: unknown): Verdict | undefined {
+function checkAgain({ name, history, limits }: Check, initial: unknown): Verdict | undefined {
   const object = initialObjects[name]!.from(initial);
   if (object === undefined || limits.millisLeft() === 0) return undefined;
-  const judged = fittedTo(
+  const fitted = fittedTo(
     { object, vocabulary: vocabularies[name] },
     history,
     JSON.stringify(initial),
   );
-  return checkLinearizable(history, judged.object, {
+  return checkLinearizable(history, fitted.object, {
     afterInfo: 'go on',
     stepsMax: limits.stepsMax ?? 2_000_000 + 100 * history.length,
     millisMax: limits.millisLeft(),

@@ -18,7 +18,7 @@ import { undecided, withRemarks } from './history-report.ts';
 import { parsedInitial } from './initial-objects.ts';
 import type { LevelOptions } from './level-options.ts';
 
-/** The default of `:total-amount`. */
+/** The total that Jepsen's bank test uses unless `:total-amount` says otherwise. */
 const jepsenTotal = 100;
 
 /**
@@ -26,46 +26,75 @@ const jepsenTotal = 100;
  */
 export function withNegativeBalances(bank: AnyObject, { initial }: LevelOptions): AnyObject {
   const given = (parsedInitial(initial) ?? undefined) as number | Balances | undefined;
-  const [total, opening] = typeof given === 'object' ? [totalOf(given), given] : [given];
+  // `--initial` has either the opening balances or just their total.
+  const opening = typeof given === 'object' ? given : undefined;
+  const total = typeof given === 'object' ? totalOf(given) : given;
   return {
     ...bank,
     impossible: (part) => wrongRead(part, total, { opening, allowsNegative: true }),
   };
 }
 
+interface Subject {
+  readonly history: History;
+  readonly object: AnyObject;
+}
+
 /** States the parameter that the verdict rests on, if the user did not give it. */
 export function withParameters(
   report: AccountedReport,
-  { history, object }: { readonly history: History; readonly object: AnyObject },
+  subject: Subject,
   options: LevelOptions,
 ): AccountedReport {
-  if (report.verdict === 'violation' && options.negativeBalances !== true) {
-    const isOnlyNegative =
-      checkQuickly(history, object) &&
-      !checkQuickly(history, withNegativeBalances(object, options));
-    const advice =
-      'Every total is right. If the test allows overdrafts, check --level jepsen --negative-balances.';
-    return withRemarks(report, isOnlyNegative ? [advice] : []);
-  }
-  if (report.verdict !== 'ok' || (parsedInitial(options.initial) ?? null) !== null) return report;
-  const totals = partitions(history, object).flatMap(([, part]) =>
-    inferredTotal(part.map((index) => history[index]!)),
+  if (report.verdict === 'violation' && options.negativeBalances !== true)
+    return withRemarks(report, overdraftAdvice(subject, options));
+  const isTotalGiven = (parsedInitial(options.initial) ?? null) !== null;
+  if (report.verdict !== 'ok' || isTotalGiven) return report;
+  return withInferredTotal(report, subject, options);
+}
+
+/** Suggests `--negative-balances` if the reads are wrong only because a balance is negative. */
+function overdraftAdvice({ history, object }: Subject, options: LevelOptions): readonly string[] {
+  const hasWrongRead = (bank: AnyObject): boolean => checkQuickly(history, bank) !== undefined;
+  if (!hasWrongRead(object) || hasWrongRead(withNegativeBalances(object, options))) return [];
+  return [
+    'Every total is right. If the test allows overdrafts, check --level jepsen --negative-balances.',
+  ];
+}
+
+/**
+ * Without `--initial` the total comes from the first read. A faulty transfer before that read would
+ * change the total of all reads alike, and Jepsen's conditions could not notice it. So at that
+ * level, an `ok` with an unusual total that no opening read confirms becomes `unknown`.
+ */
+function withInferredTotal(
+  report: AccountedReport,
+  { history, object }: Subject,
+  { level }: LevelOptions,
+): AccountedReport {
+  const totals = partitions(history, object).flatMap(
+    ([, operations]) => inferredTotal(operations.map((index) => history[index]!)) ?? [],
   );
-  const doubtful = totals.find(({ total, isOpening }) => !isOpening && total !== jepsenTotal);
+  const doubtful = totals.find(
+    ({ total, hasOpeningRead }) => !hasOpeningRead && total !== jepsenTotal,
+  );
   const shown = doubtful ?? totals[0];
   if (shown === undefined) return report;
   const guess = `The total ${shown.total} is taken from the first read; give it with --initial.`;
-  if (doubtful === undefined || options.level !== 'jepsen') return withRemarks(report, [guess]);
+  if (doubtful === undefined || level !== 'jepsen') return withRemarks(report, [guess]);
   return undecided(
     report,
     `${guess}\nA transfer before that read may have changed it, and Jepsen's default is ${jepsenTotal}.`,
   );
 }
 
-/** Of one bank whose reads agree. `isOpening`: a read returned before any transfer began. */
-function inferredTotal(history: History): { total: number; isOpening: boolean }[] {
-  const isOpening = openingReads(history).length > 0;
-  return readsIn(history)
-    .slice(0, 1)
-    .map((index) => ({ total: totalOf(history[index]!.output), isOpening }));
+/**
+ * The total of one bank whose reads agree, if it has a read. An opening read is a read that
+ * returned before any transfer began.
+ */
+function inferredTotal(history: History): { total: number; hasOpeningRead: boolean } | undefined {
+  const [firstRead] = readsIn(history);
+  if (firstRead === undefined) return undefined;
+  const hasOpeningRead = openingReads(history).length > 0;
+  return { total: totalOf(history[firstRead]!.output), hasOpeningRead };
 }

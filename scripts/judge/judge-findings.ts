@@ -40,42 +40,50 @@ export function judgeConvergence(
   const initial = parsedInitial(options.initial);
   const check = (checked: History) =>
     checkConvergence(checked, convergentTypes.get(name)!, { initial, faults });
-  const found = check(history);
-  const { acknowledged, lost, late } = found;
-  const isGuessed = found.verdict !== 'unknown' && !history.some(({ isFinal }) => isFinal);
-  const report = withRemarks(
-    reportOf(found, { name, level: 'eventual', history, begin }, options),
-    isGuessed
-      ? [
-          "No read is marked as final, so each process's last read after all updates counts as final.",
-        ]
-      : [],
+  const finding = check(history);
+  const guessesFinalReads =
+    finding.verdict !== 'unknown' && !history.some(({ isFinal }) => isFinal);
+  const plain = reportOf(finding, { name, level: 'eventual', history, begin }, options);
+  const report = withElementCounts(
+    withRemarks(plain, guessesFinalReads ? [guessedFinalReads] : []),
+    finding,
   );
-  const counts =
-    lost === undefined || late === undefined || found.verdict === 'unknown'
-      ? []
-      : [
-          `${plural(acknowledged, 'acknowledged element')}: ${count(lost)} lost, ${count(late)} visible only after a delay.`,
-        ];
-  const counted: HistoryReport = {
-    ...report,
-    data: () => ({ ...report.data(), acknowledged, lost, late }),
-    explanation: () => [...report.explanation(), ...counts],
-  };
+  // A violation must not rest on the guess. It is withdrawn if the very last reads pass.
   const mayBeStale =
-    isGuessed &&
-    found.verdict === 'violation' &&
+    guessesFinalReads &&
+    finding.verdict === 'violation' &&
     check(withLastReadsFinal(history)).verdict === 'ok';
-  const reason =
-    'A later read has every update, so that read may only be stale. Mark the final reads, or check --level jepsen.';
-  return withAccounts(mayBeStale ? undecided(counted, reason) : counted, history, () =>
-    acknowledged === 0
+  return withAccounts(mayBeStale ? undecided(report, possiblyStale) : report, history, () =>
+    finding.acknowledged === 0
       ? { result: vacuous('acknowledgement') }
       : new VacuityCheck().add(history, { object, check }),
   );
 }
 
-/** Marks as final the reads of each key after which no successful one began. */
+const guessedFinalReads =
+  "No read is marked as final, so each process's last read after all updates counts as final.";
+const possiblyStale =
+  'A later read has every update, so that read may only be stale. Mark the final reads, or check --level jepsen.';
+
+/** Adds how many elements of a set were lost or late. A counter has no such counts. */
+function withElementCounts(
+  report: HistoryReport,
+  { verdict, acknowledged, lost, late }: ReturnType<typeof checkConvergence>,
+): HistoryReport {
+  const lines =
+    lost === undefined || late === undefined || verdict === 'unknown'
+      ? []
+      : [
+          `${plural(acknowledged, 'acknowledged element')}: ${count(lost)} lost, ${count(late)} visible only after a delay.`,
+        ];
+  return {
+    ...report,
+    data: () => ({ ...report.data(), acknowledged, lost, late }),
+    explanation: () => [...report.explanation(), ...lines],
+  };
+}
+
+/** Marks a read as final if no successful read of the same key began after it returned. */
 function withLastReadsFinal(history: History): History {
   const keyOf = (input: unknown): unknown => (input as { readonly key?: unknown }).key;
   const isRead = ({ input, outcome }: History[number]): boolean =>
@@ -83,10 +91,10 @@ function withLastReadsFinal(history: History): History {
   const lastStarts = new Map<unknown, number>();
   for (const { input, invoke } of history.filter(isRead))
     lastStarts.set(keyOf(input), Math.max(invoke, lastStarts.get(keyOf(input)) ?? invoke));
-  return history.map((one) =>
-    isRead(one) && one.return >= lastStarts.get(keyOf(one.input))!
-      ? { ...one, isFinal: true }
-      : one,
+  return history.map((operation) =>
+    isRead(operation) && operation.return >= lastStarts.get(keyOf(operation.input))!
+      ? { ...operation, isFinal: true }
+      : operation,
   );
 }
 
@@ -109,8 +117,9 @@ export function judgeStateless(
   options: LevelOptions,
 ): AccountedReport {
   const { level, check } = statelessChecks.get(name)!;
-  const [extra] = flagsOf(options, ['level', 'all', 'initial']);
-  if (extra !== undefined) throw new CommandError(exitCodes.usage, `${name} takes no ${extra}`);
+  const [strayFlag] = flagsOf(options, ['level', 'all', 'initial']);
+  if (strayFlag !== undefined)
+    throw new CommandError(exitCodes.usage, `${name} takes no ${strayFlag}`);
   const { history, faults, notes } = readHistoryFile(source, vocabularies[name], options.format);
   printNotes(notes);
   const subject = { name, level, history, begin: performance.now() };
@@ -127,14 +136,15 @@ interface Subject {
   readonly begin: number;
 }
 
+/** The report of a check that has just ended. */
 export function reportOf(
-  found: Finding,
+  finding: Finding,
   { name, level, history, begin }: Subject,
   options: LevelOptions,
 ): HistoryReport {
   const seconds = (performance.now() - begin) / 1000;
-  const { verdict } = found;
-  const isViolated = found.verdict === 'violation';
+  const { verdict } = finding;
+  const isViolated = finding.verdict === 'violation';
   return {
     verdict,
     data: () => ({
@@ -144,12 +154,12 @@ export function reportOf(
       seconds,
       strongest: verdict === 'ok' ? level : null,
       weakestViolated: isViolated ? level : null,
-      witness: isViolated ? { operations: found.operations, words: found.words } : null,
-      ...(found.verdict === 'unknown' && { reason: found.reason }),
+      witness: isViolated ? { operations: finding.operations, words: finding.words } : null,
+      ...(finding.verdict === 'unknown' && { reason: finding.reason }),
     }),
     explanation() {
-      if (found.verdict === 'violation') return [`${found.words}\n`];
-      return found.verdict === 'unknown' ? [found.reason] : [];
+      if (finding.verdict === 'violation') return [`${finding.words}\n`];
+      return finding.verdict === 'unknown' ? [finding.reason] : [];
     },
     summary: `${level}: ${plural(history.length, 'operation')} on a ${statelessChecks.get(name)?.noun ?? name} in ${duration(seconds)}`,
     flags: [

@@ -13,28 +13,30 @@ import { exitCodes } from '../command/exit-codes.ts';
 import type { ChosenObject } from './objects.ts';
 
 /** `initial`: the value of --initial, if given. */
-export function fittedTo(judged: ChosenObject, history: History, initial?: string): ChosenObject {
-  const { object, vocabulary } = judged;
-  if (vocabulary === undefined) return judged;
-  const one = object.name === 'bank' ? bankOf(judged, history, initial) : judged;
-  return { ...one, object: fitted(one.object, history, vocabulary.keyed === true) };
+export function fittedTo(chosen: ChosenObject, history: History, initial?: string): ChosenObject {
+  const { object, vocabulary } = chosen;
+  if (vocabulary === undefined) return chosen;
+  const unkeyed = object.name === 'bank' ? bankOf(chosen, history, initial) : chosen;
+  return { ...unkeyed, object: fitted(unkeyed.object, history, vocabulary.keyed === true) };
 }
 
 /** Jepsen histories do not record a bank's initial balances, and users know at most the total. */
-function bankOf(judged: ChosenObject, history: History, initial = 'null'): ChosenObject {
-  const begin = JSON.parse(initial) as number | null | Balances;
-  if (begin === null || typeof begin === 'number') {
-    const total = begin ?? undefined;
-    return { ...judged, object: unopenedBank(history, total) };
+function bankOf(chosen: ChosenObject, history: History, initial = 'null'): ChosenObject {
+  const totalOrBalances = JSON.parse(initial) as number | null | Balances;
+  if (totalOrBalances === null || typeof totalOrBalances === 'number') {
+    const total = totalOrBalances ?? undefined;
+    return { ...chosen, object: unopenedBank(history, total) };
   }
   for (const { input } of history) {
     const { type, from, to } = input as { type: string; from: string; to: string };
-    const unknown = [from, to].find((one) => type === 'transfer' && !Object.hasOwn(begin, one));
-    if (unknown !== undefined)
+    const missingAccount = [from, to].find(
+      (account) => type === 'transfer' && !Object.hasOwn(totalOrBalances, account),
+    );
+    if (missingAccount !== undefined)
       throw new CommandError(
         exitCodes.usage,
-        `--initial has no account ${JSON.stringify(unknown)}`,
+        `--initial has no account ${JSON.stringify(missingAccount)}`,
       );
   }
-  return judged;
+  return chosen;
 }

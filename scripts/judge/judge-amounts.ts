@@ -43,10 +43,11 @@ export function judgeAmounts(
 ): AccountedReport {
   const { level = 'jepsen' } = options;
   const begin = performance.now();
+  // The stronger levels imply Jepsen's conditions, so their search runs only if those hold.
   const quick = jepsenFinding(subject);
-  const found =
+  const finding =
     level === 'jepsen' || quick.verdict !== 'ok' ? quick : serialFinding(subject, options);
-  const report = reportOf(found, { name, level, history: subject.history, begin }, options);
+  const report = reportOf(finding, { name, level, history: subject.history, begin }, options);
   return withAccounts(report, subject.history, () => {
     // The total of a bank and the count of a counter show in every read.
     if (!hasRead(subject)) return { result: vacuous('observation') };
@@ -65,10 +66,10 @@ export function jepsenAdvice(
     return undefined;
   const snapshots =
     name === 'bank' ? '\nIf reads may see old snapshots, check --level snapshot-isolation.' : '';
-  return holds(name) + snapshots;
+  return jepsenHoldsText(name) + snapshots;
 }
 
-const holds = (name: string): string =>
+const jepsenHoldsText = (name: string): string =>
   `Jepsen's weaker condition holds (--level jepsen):\n${conditions[name]}.`;
 
 function hasRead({ history, object }: Subject): boolean {
@@ -88,12 +89,12 @@ function jepsenFinding({ history, object, faults }: Subject): Finding {
 }
 
 function serialFinding({ history, object, faults }: Subject, options: LevelOptions): Finding {
-  const found = checkSerializable(history, object, limitsOf(options));
-  if (found.verdict === 'ok') return { verdict: 'ok' };
-  if (found.verdict !== 'violation')
+  const finding = checkSerializable(history, object, limitsOf(options));
+  if (finding.verdict === 'ok') return { verdict: 'ok' };
+  if (finding.verdict !== 'violation')
     return {
       verdict: 'unknown',
-      reason: `No order of the transfers that explains every read was found within the limits.\n${holds(object.name)}`,
+      reason: `No order of the transfers that explains every read was found within the limits.\n${jepsenHoldsText(object.name)}`,
     };
   const describe = ({ input, output, outcome }: Operation) =>
     object.describe(input, output, outcome);
@@ -101,7 +102,7 @@ function serialFinding({ history, object, faults }: Subject, options: LevelOptio
     'bank: every read has the right total, but no order of the transfers explains them all, however old',
     'their snapshots are. No order gets past this operation:',
     '',
-    ...listOperations([history[found.stuck]!], describe, faults),
+    ...listOperations([history[finding.stuck]!], describe, faults),
   ];
-  return { verdict: 'violation', words: lines.join('\n'), operations: [found.stuck] };
+  return { verdict: 'violation', words: lines.join('\n'), operations: [finding.stuck] };
 }

@@ -49,14 +49,14 @@ export function judgeReplicatedFile(
   const { history, faults } = readReplicated(source, name);
   const begin = performance.now();
   const millisMax = (options.seconds ?? Infinity) * 1000;
-  const found = judgeReplicated(history, name, { isCausal: level === 'causal', millisMax });
+  const finding = judgeReplicated(history, name, { isCausal: level === 'causal', millisMax });
   const seconds = (performance.now() - begin) / 1000;
-  if (typeof found === 'string')
-    throw new CommandError(exitCodes.usage, `${source.name}: ${found}`);
-  const { verdict } = found;
-  const isBroken = found.verdict === 'violation';
-  const words = isBroken
-    ? explainVisibility(history, found, describeReplicated, faults)
+  if (typeof finding === 'string')
+    throw new CommandError(exitCodes.usage, `${source.name}: ${finding}`);
+  const { verdict } = finding;
+  const isViolated = finding.verdict === 'violation';
+  const words = isViolated
+    ? explainVisibility(history, finding, describeReplicated, faults)
     : undefined;
   const report: HistoryReport = {
     verdict,
@@ -65,13 +65,13 @@ export function judgeReplicatedFile(
       operations: history.length,
       seconds,
       strongest: verdict === 'ok' ? level : null,
-      weakestViolated: isBroken ? level : null,
-      witness: isBroken ? { operations: found.operations, words } : null,
-      ...(found.verdict === 'unknown' && { reason: found.reason }),
+      weakestViolated: isViolated ? level : null,
+      witness: isViolated ? { operations: finding.operations, words } : null,
+      ...(finding.verdict === 'unknown' && { reason: finding.reason }),
     }),
     explanation() {
       if (words !== undefined) return [`${words}\n`];
-      return found.verdict === 'unknown' ? [found.reason] : [];
+      return finding.verdict === 'unknown' ? [finding.reason] : [];
     },
     summary: `${level}: ${plural(history.length, 'operation')} on a ${name} in ${duration(seconds)}`,
     flags: ['--object', name, ...flagsOf(options, ['level'])],
@@ -82,11 +82,11 @@ export function judgeReplicatedFile(
   };
   const isRead = ({ input, outcome }: History[number]): boolean =>
     outcome === 'ok' && (input as { readonly type: string }).type === 'read';
-  return withAccounts(report, history, () =>
-    history.some(isRead) || !history.some(({ outcome }) => outcome === 'ok')
-      ? new VacuityCheck().add(history, { check })
-      : { result: vacuous('observation') },
-  );
+  return withAccounts(report, history, () => {
+    const hasOnlyUpdates = history.some(({ outcome }) => outcome === 'ok') && !history.some(isRead);
+    if (hasOnlyUpdates) return { result: vacuous('observation') };
+    return new VacuityCheck().add(history, { check });
+  });
 }
 
 function readReplicated(source: HistorySource, name: ReplicatedName): Recording {

@@ -22,7 +22,10 @@ interface Ended {
 /** A user's object may have any number of types. Further ones are counted together. */
 const typesMax = 20;
 
-/** `vacuity` is called only for an `ok`. */
+/**
+ * Adds the counts of outcomes to a report, and turns an `ok` that could not have failed into
+ * `vacuous`. `vacuity` is called only for an `ok`.
+ */
 export function withAccounts(
   report: HistoryReport,
   operations: readonly Ended[],
@@ -30,9 +33,9 @@ export function withAccounts(
 ): AccountedReport {
   const outcomes = outcomesOf(operations);
   const data = (): object => ({ ...report.data(), outcomes: Object.fromEntries(outcomes) });
-  const found = report.verdict === 'ok' ? vacuity().result : undefined;
-  if (found?.verdict !== 'vacuous') return { ...report, outcomes, data };
-  const reason = `The check could not have failed: ${found.reason}.`;
+  const vacuityResult = report.verdict === 'ok' ? vacuity().result : undefined;
+  if (vacuityResult?.verdict !== 'vacuous') return { ...report, outcomes, data };
+  const reason = `The check could not have failed: ${vacuityResult.reason}.`;
   return {
     ...report,
     verdict: 'vacuous',
@@ -47,25 +50,25 @@ export function withAccounts(
  */
 export function accountLines({ outcomes, verdict }: AccountedReport): readonly string[] {
   if (outcomes.size === 0) return [];
-  const numbers = (['ok', 'fail', 'info'] as const).map((title) => ({
+  const columns = (['ok', 'fail', 'info'] as const).map((title) => ({
     title,
     align: 'right' as const,
   }));
   const rows = [...outcomes].map(([type, counts]) => [
     plain(type),
-    ...numbers.map(({ title }) => count(counts[title])),
+    ...columns.map(({ title }) => count(counts[title])),
   ]);
   const untested = [...outcomes].flatMap(([type, { ok }]) => (ok === 0 ? [plain(type)] : []));
   const remarks =
     verdict === 'ok' && untested.length > 0 ? [`No ${untested.join(' and no ')} succeeded.`] : [];
-  return [table([{ title: 'operation' }, ...numbers], rows), ...remarks, ''];
+  return [table([{ title: 'operation' }, ...columns], rows), ...remarks, ''];
 }
 
 function outcomesOf(operations: readonly Ended[]): Outcomes {
   const outcomes = new Map<string, Record<OutcomeType, number>>();
   for (const { input, outcome } of operations) {
-    const own = typeOf(input);
-    const type = outcomes.size < typesMax || outcomes.has(own) ? own : '(others)';
+    const actualType = typeOf(input);
+    const type = outcomes.size < typesMax || outcomes.has(actualType) ? actualType : '(others)';
     const counts = outcomes.get(type);
     if (counts !== undefined) counts[outcome]++;
     else outcomes.set(type, { ok: 0, fail: 0, info: 0, [outcome]: 1 });

@@ -35,35 +35,40 @@ interface ObjectFactory {
 
 const isScalar = (value: unknown): value is Value =>
   value === null || ['string', 'number', 'boolean'].includes(typeof value);
-const isFilled = (value: unknown): value is NonNullable<Value> => value !== null && isScalar(value);
+const isNonNullScalar = (value: unknown): value is NonNullable<Value> =>
+  value !== null && isScalar(value);
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
-const isRecordOf = <T>(value: unknown, is: (part: unknown) => part is T) =>
-  isRecord(value) && Object.values(value).every(is);
+const isRecordOf = <T>(value: unknown, isValid: (part: unknown) => part is T) =>
+  isRecord(value) && Object.values(value).every(isValid);
 const isInteger = (value: unknown): value is number => Number.isSafeInteger(value);
 
 /** An object that holds one value, which may be a list or a map. */
-const cell = (make: (initial: Value) => AnyObject): ObjectFactory => ({
+const holdingOneValue = (make: (initial: Value) => AnyObject): ObjectFactory => ({
   takes: 'any value',
   from: (given = null) => make(given as Value),
 });
 
 /** An object that holds elements. */
-const filled = (
+const holdingElements = (
   takes: string,
-  is: (element: unknown) => boolean,
+  isValid: (element: unknown) => boolean,
   make: (elements: readonly never[]) => AnyObject,
 ): ObjectFactory => ({
   takes,
   from: (given = []) =>
-    Array.isArray(given) && given.every(is) ? make(given as never[]) : undefined,
+    Array.isArray(given) && given.every(isValid) ? make(given as never[]) : undefined,
 });
 
-const elements = (object: AnyObject) =>
-  filled('a list of its elements, such as [1,2]', isScalar, (values: readonly Value[]) => ({
-    ...object,
-    initial: new Map(values.map((value) => [contentKey(value), value])),
-  }));
+const setOf = (object: AnyObject) =>
+  holdingElements(
+    'a list of its elements, such as [1,2]',
+    isScalar,
+    (values: readonly Value[]) => ({
+      ...object,
+      initial: new Map(values.map((value) => [contentKey(value), value])),
+    }),
+  );
 
 export const initialObjects: Readonly<Record<string, ObjectFactory>> = {
   bank: {
@@ -76,7 +81,7 @@ export const initialObjects: Readonly<Record<string, ObjectFactory>> = {
         : undefined;
     },
   },
-  'cas-register': cell(casRegister),
+  'cas-register': holdingOneValue(casRegister),
   counter: {
     takes: 'an integer, such as 100',
     from: (given = 0) => (isInteger(given) ? { ...counter, initial: given } : undefined),
@@ -99,7 +104,7 @@ export const initialObjects: Readonly<Record<string, ObjectFactory>> = {
         ? { ...lock, initial: given === null ? null : String(given) }
         : undefined,
   },
-  log: filled('a list of its entries, such as ["a","b"]', isFilled, (entries) => {
+  log: holdingElements('a list of its entries, such as ["a","b"]', isNonNullScalar, (entries) => {
     const object = log();
     const append = (state: typeof object.initial, value: NonNullable<Value>) =>
       object.apply(state, { type: 'append', value })[0]!.state;
@@ -110,7 +115,7 @@ export const initialObjects: Readonly<Record<string, ObjectFactory>> = {
     from: (given = false) =>
       typeof given === 'boolean' ? { ...mutex, initial: given } : undefined,
   },
-  'priority-queue': filled(
+  'priority-queue': holdingElements(
     'a list of numbers, such as [1,2]',
     (value) => typeof value === 'number',
     (values: readonly number[]) => ({
@@ -118,14 +123,14 @@ export const initialObjects: Readonly<Record<string, ObjectFactory>> = {
       initial: values.toSorted((a, b) => a - b),
     }),
   ),
-  queue: filled('a list, the oldest first, such as [1,2]', isFilled, (initial) => ({
+  queue: holdingElements('a list, the oldest first, such as [1,2]', isNonNullScalar, (initial) => ({
     ...queue,
     initial,
   })),
-  register: cell(register),
-  set: elements(set),
-  'snapshot-set': elements(snapshotSet),
-  stack: filled('a list, the top last, such as [1,2]', isFilled, (initial) => ({
+  register: holdingOneValue(register),
+  set: setOf(set),
+  'snapshot-set': setOf(snapshotSet),
+  stack: holdingElements('a list, the top last, such as [1,2]', isNonNullScalar, (initial) => ({
     ...stack,
     initial,
   })),

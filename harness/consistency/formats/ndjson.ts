@@ -61,42 +61,55 @@ export function readNdjson(
   source: Source,
   accept: Accept = (operation) => operation,
 ): Parsed<Recording> {
-  const written: Form[] = [];
-  const problems: FormatProblem[] = [];
-  try {
-    for (const form of formsOf(source, true)) written.push(form);
-  } catch (error) {
-    if (!(error instanceof HistoryFormatError)) throw error;
-    problems.push(...error.problems);
-  }
-  const forms = fromPorcupine(written);
-  const counted = inNumbers(forms);
-  if (typeof counted === 'string')
-    return locatedProblems(source, [{ line: forms[0]!.line, message: counted }]);
+  const { forms, problems } = formsAndSyntaxErrors(source);
+  const withNumericTimes = inNumbers(forms);
+  if (typeof withNumericTimes === 'string')
+    return locatedProblems(source, [{ line: forms[0]!.line, message: withNumericTimes }]);
   const operations: Operation[] = [];
   const faults: Fault[] = [];
   // A list may be on a single line, so errors also give the operation's index.
   const isList = /^\s*\[/.test(startOf(source));
-  for (const [index, { value, line }] of counted.entries()) {
-    const read = isFault(value) ? faultIn(value) : parseOperation(value, forms[index]!);
-    if (typeof read === 'object' && 'label' in read) faults.push(read);
-    else {
-      const taken = typeof read === 'string' ? read : accept(read);
-      if (typeof taken !== 'string') operations.push(taken);
-      else problems.push({ line, message: isList ? `operation ${index}: ${taken}` : taken });
-    }
+  for (const [index, { value, line }] of withNumericTimes.entries()) {
+    const record = isFault(value)
+      ? faultIn(value)
+      : acceptedOperation(value, forms[index]!, accept);
+    if (typeof record === 'string')
+      problems.push({ line, message: isList ? `operation ${index}: ${record}` : record });
+    else if ('label' in record) faults.push(record);
+    else operations.push(record);
   }
   if (problems.length === 0)
     return { ok: true, value: { history: located(source, operations), faults } };
   return locatedProblems(source, problems.sort((a, b) => a.line - b.line).slice(0, problemsMax));
 }
 
+/** The forms that could be parsed are returned too, so that one run reports all errors. */
+function formsAndSyntaxErrors(source: Source): {
+  forms: readonly Form[];
+  problems: FormatProblem[];
+} {
+  const forms: Form[] = [];
+  const problems: FormatProblem[] = [];
+  try {
+    for (const form of formsOf(source, true)) forms.push(form);
+  } catch (error) {
+    if (!(error instanceof HistoryFormatError)) throw error;
+    problems.push(...error.problems);
+  }
+  return { forms: fromPorcupine(forms), problems };
+}
+
+function acceptedOperation(value: unknown, written: Form, accept: Accept): Operation | string {
+  const operation = parseOperation(value, written);
+  return typeof operation === 'string' ? operation : accept(operation);
+}
+
 const isFault = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && 'fault' in value;
 
 function faultIn({ fault, from, to = null, ...rest }: Record<string, unknown>): Fault | string {
-  const [other] = Object.keys(rest);
-  if (other !== undefined) return `a fault has no field ${JSON.stringify(other)}`;
+  const [unknownField] = Object.keys(rest);
+  if (unknownField !== undefined) return `a fault has no field ${JSON.stringify(unknownField)}`;
   if (typeof fault !== 'string' || typeof from !== 'number')
     return 'fault must be a string, and from must be a number';
   if (to !== null && typeof to !== 'number') return 'to must be a number';
@@ -124,7 +137,7 @@ export function formatNdjson(
     from,
     to: to ?? undefined,
   }));
-  const lines = [...history.map(formatLine), ...records.map((one) => JSON.stringify(one))];
+  const lines = [...history.map(formatLine), ...records.map((record) => JSON.stringify(record))];
   return lines.map((line) => `${line}\n`).join('');
 }
 
@@ -138,10 +151,10 @@ const shown = (value: unknown) =>
 function parseOperation(value: unknown, written: Form): Operation | string {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     return 'not a JSON object';
-  const line = value as Record<string, unknown>;
-  for (const name in line)
+  const record = value as Record<string, unknown>;
+  for (const name in record)
     if (!fields.has(name)) return `there is no field ${JSON.stringify(name)}`;
-  const { process, input, invoke, outcome, output } = line;
+  const { process, input, invoke, outcome, output } = record;
   if (typeof process !== 'string') return `process must be a string, not ${shown(process)}`;
   if (input === undefined) return 'input is missing';
   if (typeof invoke !== 'number') return `invoke must be a number, not ${shown(invoke)}`;
@@ -149,15 +162,15 @@ function parseOperation(value: unknown, written: Form): Operation | string {
     return `outcome must be "ok", "fail" or "info", not ${shown(outcome)}`;
   const unread = unreadIn(input) ?? unreadIn(output);
   if (unread !== undefined) return unread.reason;
-  const { return: returned } = line;
+  const { return: returned } = record;
   if (outcome === 'info' && returned !== undefined)
     return 'an operation of unknown outcome must not have a return';
   if (outcome !== 'info' && typeof returned !== 'number')
     return `return must be a number, not ${shown(returned)}`;
   if (outcome !== 'ok' && output !== undefined)
     return `an operation with outcome ${outcome} must not have an output`;
-  if (line.final !== undefined && typeof line.final !== 'boolean')
-    return `final must be true or false, not ${shown(line.final)}`;
+  if (record.final !== undefined && typeof record.final !== 'boolean')
+    return `final must be true or false, not ${shown(record.final)}`;
   // The fields are listed, not spread: repeated copying would dominate the time for a million
   // operations.
   const end = outcome === 'info' ? Number.POSITIVE_INFINITY : (returned as number);
@@ -166,7 +179,7 @@ function parseOperation(value: unknown, written: Form): Operation | string {
     outcome === 'ok'
       ? { process, input, invoke, outcome, return: end, output, line: written.line, time }
       : { process, input, invoke, outcome, return: end, line: written.line, time };
-  return line.final === true ? { ...operation, isFinal: true } : operation;
+  return record.final === true ? { ...operation, isFinal: true } : operation;
 }
 
 // Rejects values that JSON would change silently (NaN becomes null), so that another checker gets

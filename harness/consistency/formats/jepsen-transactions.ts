@@ -28,11 +28,15 @@ import { vocabularies } from './vocabulary.ts';
 
 type Model = TransactionalHistory['model'];
 
+/** The function of a transaction, in EDN, in history.txt or in JSON. */
+const txnFunction = /:f\s+:txn\b|:txn\t|"(f|type)"\s*:\s*":?txn"/;
+/** The start of a list of micro-operations, such as `[[:append 3`. */
+const microOperations = /[[(]\s*[[(]\s*(:|":?)(append|r|w|read|write)\b[^\]]/;
+
 /** Whether a text looks like events of transactions. */
 export function isTransactional(text: string): boolean {
-  return /:f\s+:txn\b|:txn\t|"(f|type)"\s*:\s*":?txn"|[[(]\s*[[(]\s*(:|":?)(append|r|w|read|write)\b[^\]]/.test(
-    text.slice(0, 1 << 16),
-  );
+  const start = text.slice(0, 1 << 16);
+  return txnFunction.test(start) || microOperations.test(start);
 }
 
 /** The contents of a file of transactions: the history and the injected faults. */
@@ -75,17 +79,22 @@ function fromNdjson(source: Source): Parsed<TransactionRecording> {
   const { history: ordered, loose } = untied(read.value.history);
   const operations = loose === undefined ? ordered : read.value.history;
   const hasLists = operations.some(
-    ({ input, output }) => isOfLists({ value: accessesOf(input) }) || isOfLists({ value: output }),
+    ({ input, output }) => usesLists({ value: accessesOf(input) }) || usesLists({ value: output }),
   );
   const model: Model = hasLists ? 'list-append' : 'rw-register';
   const transactions: Transaction[] = [];
   const problems: FormatProblem[] = [];
   for (const { input, output, ...rest } of operations) {
+    // The operation is turned into a pair of events, so that both formats are checked alike.
     const event = { line: rest.line!, process: rest.process, f: '' };
     const invocation = { ...event, type: 'invoke', value: accessesOf(input) } as const;
-    const taken = toTransaction(invocation, { ...event, type: rest.outcome, value: output }, model);
-    if (typeof taken !== 'string') transactions.push({ ...rest, ...taken });
-    else problems.push({ ...rest, line: event.line, message: taken });
+    const transaction = toTransaction(
+      invocation,
+      { ...event, type: rest.outcome, value: output },
+      model,
+    );
+    if (typeof transaction !== 'string') transactions.push({ ...rest, ...transaction });
+    else problems.push({ ...rest, line: event.line, message: transaction });
   }
   if (problems.length > 0) return { ok: false, problems: inLines(problems) };
   transactions.sort((a, b) => a.invoke - b.invoke);
@@ -95,8 +104,8 @@ function fromNdjson(source: Source): Parsed<TransactionRecording> {
 const accessesOf = (input: unknown): unknown => (input as { accesses?: unknown } | null)?.accesses;
 
 function fromEvents(events: readonly HistoryEvent[]): Parsed<TransactionalHistory> {
-  const model: Model = events.some(isOfLists) ? 'list-append' : 'rw-register';
-  const isTimed = events.some(({ type }) => type === 'invoke') && !events.some(isNobodys);
+  const model: Model = events.some(usesLists) ? 'list-append' : 'rw-register';
+  const isTimed = events.some(({ type }) => type === 'invoke') && !events.some(lacksProcess);
   const { spans, problems } = isTimed ? matchEvents(events) : matchByContent(events);
   const transactions: Transaction[] = [];
   for (const { from, to } of spans) {
@@ -107,8 +116,7 @@ function fromEvents(events: readonly HistoryEvent[]): Parsed<TransactionalHistor
       problems.push({ line: (completion ?? invocation).line, message: transaction });
       continue;
     }
-    const isOpen = transaction.outcome === 'info' || to === undefined;
-    const returned = isOpen ? Number.POSITIVE_INFINITY : to === from ? to + 0.5 : to;
+    const returned = transaction.outcome === 'info' ? Infinity : returnOf({ from, to });
     const process = transaction.process || `T${from}`;
     const { line, time } = completion ?? invocation;
     transactions.push({ ...transaction, process, invoke: from, return: returned, line, time });
@@ -117,7 +125,13 @@ function fromEvents(events: readonly HistoryEvent[]): Parsed<TransactionalHistor
   return { ok: true, value: { model, transactions, ...(!isTimed && { isUntimed: true }) } };
 }
 
-const isNobodys = ({ process }: HistoryEvent) => process === '';
+/** A transaction that consists of a single event must still return after it was invoked. */
+function returnOf({ from, to }: Span): number {
+  if (to === undefined) return Infinity;
+  return to === from ? to + 0.5 : to;
+}
+
+const lacksProcess = ({ process }: HistoryEvent) => process === '';
 
 /**
  * Matches events by content. Without invocations, each event is a transaction. Without processes, a
@@ -144,36 +158,42 @@ function matchByContent(events: readonly HistoryEvent[]) {
 }
 
 /** A micro-operation without its result. */
-function withoutResult(one: unknown): string {
-  if (!Array.isArray(one)) return '';
-  return JSON.stringify(isRead(one[0]) ? one.slice(0, 2) : one);
+function withoutResult(micro: unknown): string {
+  if (!Array.isArray(micro)) return '';
+  return JSON.stringify(isRead(micro[0]) ? micro.slice(0, 2) : micro);
 }
 
-function isOfLists({ value }: Pick<HistoryEvent, 'value'>): boolean {
+/** Whether the event appends to a list or reads one. */
+function usesLists({ value }: Pick<HistoryEvent, 'value'>): boolean {
   if (!Array.isArray(value)) return false;
   return value.some(
-    (one) => Array.isArray(one) && (nameOf(one[0]) === 'append' || Array.isArray(one[2])),
+    (micro) => Array.isArray(micro) && (nameOf(micro[0]) === 'append' || Array.isArray(micro[2])),
   );
 }
 
 const nameOf = (word: unknown) => (typeof word === 'string' ? word.replace(/^:/, '') : '');
 const isRead = (word: unknown) => ['r', 'read'].includes(nameOf(word));
 
-/** A value of nil means something in the operations of objects, such as :read. */
-const ofObjects = new Set(
+/**
+ * The functions of the built-in objects, such as :read. Their value may be nil too, but they are
+ * refused, because they show that the file is no history of transactions.
+ */
+const functionsOfObjects = new Set(
   Object.values(vocabularies).flatMap(({ words }) => Object.values(words).flatMap(({ f }) => f)),
 );
 
+/** Returns the transaction without its times, or what is wrong with the events. */
 function toTransaction(
   invocation: HistoryEvent,
   completion: HistoryEvent | undefined,
   model: Model,
 ): Omit<Transaction, 'invoke' | 'return'> | string {
   const { process, f, value: invoked } = invocation;
-  const outcome = completion?.type === 'invoke' ? 'info' : (completion?.type ?? 'info');
+  const outcome =
+    completion === undefined || completion.type === 'invoke' ? 'info' : completion.type;
   const answered = outcome === 'ok' ? completion!.value : invoked;
   // As in Elle, an operation without a value, such as :init, is a transaction that does nothing.
-  const isEmpty = (invoked ?? answered ?? null) === null && f !== '' && !ofObjects.has(f);
+  const isEmpty = (invoked ?? answered ?? null) === null && f !== '' && !functionsOfObjects.has(f);
   if (isEmpty) return { process, outcome, accesses: [] };
   if (!Array.isArray(invoked) || !Array.isArray(answered)) {
     const value = JSON.stringify(Array.isArray(invoked) ? answered : invoked) ?? 'missing';
@@ -182,23 +202,23 @@ function toTransaction(
   if (answered.length !== invoked.length)
     return `the transaction was invoked with ${invoked.length} micro-operations and completed with ${answered.length}`;
   const accesses: Access[] = [];
-  for (const [index, one] of answered.entries()) {
-    const access = toAccess(one, outcome === 'ok', model);
+  for (const [index, micro] of answered.entries()) {
+    const access = toAccess(micro, outcome === 'ok', model);
     if (typeof access === 'string') return access;
-    if (withoutResult(invoked[index]) !== withoutResult(one))
+    if (withoutResult(invoked[index]) !== withoutResult(micro))
       return `micro-operation ${index + 1} differs from the invocation`;
     accesses.push(access);
   }
   return { process, outcome, accesses };
 }
 
-function toAccess(one: unknown, isKnown: boolean, model: Model): Access | string {
-  if (!Array.isArray(one) || one.length < 2 || one.length > 3)
-    return `a micro-operation has three elements, such as [:r 1 nil], not ${JSON.stringify(one)}`;
-  const [word, key, value = null] = one as [unknown, unknown, unknown];
+function toAccess(micro: unknown, isResultKnown: boolean, model: Model): Access | string {
+  if (!Array.isArray(micro) || micro.length < 2 || micro.length > 3)
+    return `a micro-operation has three elements, such as [:r 1 nil], not ${JSON.stringify(micro)}`;
+  const [word, key, value = null] = micro as [unknown, unknown, unknown];
   if (typeof key !== 'string' && typeof key !== 'number')
     return `a key must be a number or a string, not ${JSON.stringify(key)}`;
-  if (isRead(word)) return toRead(key, isKnown ? value : undefined, model);
+  if (isRead(word)) return toRead(key, isResultKnown ? value : undefined, model);
   const name = nameOf(word);
   if (name !== 'append' && name !== 'w' && name !== 'write')
     return `there is no micro-operation ${JSON.stringify(word)}; there are :append, :w and :r`;

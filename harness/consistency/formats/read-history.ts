@@ -27,29 +27,38 @@ export const formatNames: readonly FormatName[] = [
   'etcd-log',
 ];
 
-const beginning = 1 << 16;
-/**
- * Matches as strictly as Porcupine does: these fields in this order, with string keys. A get never
- * returns nil.
- */
-const porcupine = /^\{:process \d+, :type :\w+, :f :(get|put|append), :key "/;
+/** The format is detected from this many characters. */
+const sampleLength = 1 << 16;
+
+const etcdLogLine = /^INFO\s+jepsen\.util - /m;
+/** Porcupine accepts only these fields in this order, with string keys. */
+const porcupineEvent = /^\{:process \d+, :type :\w+, :f :(get|put|append), :key "/;
+/** In Porcupine's histories a get returns the empty string for an absent key, and never nil. */
 const nilRead = /:type :ok, :f :get, :key "[^"]*", :value nil/;
-const printed = /^(.*\s)?(\d+|:nemesis)\s+:(invoke|ok|fail|info)\s+:\S/m;
+/** An EDN map, possibly with a tag, and possibly as the first element of a vector or list. */
+const ednMap = /^[[(]?\s*(#[\w./]+\s*)?\{\s*:/;
+/** An event as history.txt has it: a process, a type and a function. */
+const printedEvent = /^(.*\s)?(\d+|:nemesis)\s+:(invoke|ok|fail|info)\s+:\S/m;
 
 /** Detects the format from the start of the text. Returns `undefined` if it is not recognised. */
 export function detectFormat(text: string): FormatName | undefined {
-  const start = text.slice(0, beginning);
-  if (/^INFO\s+jepsen\.util - /m.test(start)) return 'etcd-log';
+  const start = text.slice(0, sampleLength);
+  if (etcdLogLine.test(start)) return 'etcd-log';
   const content = withoutComments(start);
-  if (porcupine.test(content) && !nilRead.test(content)) return 'porcupine-kv';
-  if (/^[[(]?\s*(#[\w./]+\s*)?\{\s*:/.test(content)) return 'jepsen-edn';
-  const isOurs =
-    /"([iI]nput|outcome|fault)"\s*:/.test(content) && !/"type"\s*:\s*":?invoke"/.test(content);
-  if (/^\[\s*(\{|\])/.test(content))
-    return isOurs || /^\[\s*\]/.test(content) ? 'json' : 'jepsen-json';
-  if (/^\{\s*"/.test(content)) return isOurs ? 'ndjson' : 'jepsen-json';
-  if (printed.test(content)) return 'jepsen-txt';
-  return content === '' && /^\s*#/.test(start) ? 'ndjson' : undefined;
+  if (porcupineEvent.test(content) && !nilRead.test(content)) return 'porcupine-kv';
+  if (ednMap.test(content)) return 'jepsen-edn';
+  const isEmptyList = /^\[\s*\]/.test(content);
+  if (isEmptyList) return 'json';
+  if (/^\[\s*\{/.test(content)) return hasWholeOperations(content) ? 'json' : 'jepsen-json';
+  if (/^\{\s*"/.test(content)) return hasWholeOperations(content) ? 'ndjson' : 'jepsen-json';
+  if (printedEvent.test(content)) return 'jepsen-txt';
+  const hasOnlyHashComments = content === '' && /^\s*#/.test(start);
+  return hasOnlyHashComments ? 'ndjson' : undefined;
+}
+
+/** Whether JSON has one object for each operation, where Jepsen has one for each event. */
+function hasWholeOperations(json: string): boolean {
+  return /"([iI]nput|outcome|fault)"\s*:/.test(json) && !/"type"\s*:\s*":?invoke"/.test(json);
 }
 
 /**
@@ -99,12 +108,13 @@ export function readRecording(
     const message = `the ${format} format has no mapping to this object's operations; use ndjson`;
     return locatedProblems(source, [{ line: 1, message }]);
   }
-  const keyed = readOperations(source, meaning, false);
-  if (keyed.ok || !meaning.vocabulary.words.write?.isCompound) return keyed;
-  // Only the reads show whether a pair is [key value] or one value.
-  const paired = readOperations(source, meaning, true);
+  const withKeys = readOperations(source, meaning, false);
+  if (withKeys.ok || !meaning.vocabulary.words.write?.isCompound) return withKeys;
+  // A register can hold a pair, so a :value that was taken for [key value] may have been one value.
+  // Only reads can show that, so the second reading counts only if the history has a read.
+  const withPairs = readOperations(source, meaning, true);
   const isRead = ({ input }: Operation): boolean => (input as { type: string }).type === 'read';
-  return paired.ok && paired.value.history.some(isRead) ? paired : keyed;
+  return withPairs.ok && withPairs.value.history.some(isRead) ? withPairs : withKeys;
 }
 
 function readOperations(
@@ -112,13 +122,14 @@ function readOperations(
   { vocabulary, format }: Meaning,
   hasPairs: boolean,
 ): Parsed<Recording> {
-  const [only, second] = filesOf(source);
-  const mayBeOld = second === undefined && /^\{(:process |"process":)"/.test(startOf(source));
+  const [file, secondFile] = filesOf(source);
+  const mayBeOfFirstRelease =
+    secondFile === undefined && /^\{(:process |"process":)"/.test(startOf(source));
   const read = readEvents(source, format, (events) => {
     const notes = new Notes();
     const interpret = interpreter(vocabulary, { format, notes, hasPairs });
-    const paired = mayBeOld
-      ? pairAsWritten(only!.text(), [...events], interpret)
+    const paired = mayBeOfFirstRelease
+      ? pairAsWritten(file!.text(), [...events], interpret)
       : pairEvents(events, interpret);
     return { paired, notes };
   });
@@ -142,14 +153,14 @@ function pairAsWritten(
   events: readonly HistoryEvent[],
   interpret: Interpret,
 ): Parsed<History> {
-  const refusal = events.find(({ type, f }) => type === 'fail' && f === 'cas');
-  if (refusal === undefined || refusal.isAnswer || !isOfFirstRelease(text, events))
+  const failedCas = events.find(({ type, f }) => type === 'fail' && f === 'cas');
+  if (failedCas === undefined || failedCas.isAnswer || !isOfFirstRelease(text, events))
     return pairEvents(events, interpret);
   const parsed = pairEvents(
     events.map((event) => (event.type === 'fail' ? { ...event, isAnswer: true } : event)),
     interpret,
   );
-  const note = `line ${refusal.line}: a cas that ends in :fail is read as having returned false, as Lockstep's first release wrote it. If it means that the cas did not happen, as in Jepsen's own files, give the events an :index`;
+  const note = `line ${failedCas.line}: a cas that ends in :fail is read as having returned false, as Lockstep's first release wrote it. If it means that the cas did not happen, as in Jepsen's own files, give the events an :index`;
   return parsed.ok ? { ...parsed, notes: [note] } : parsed;
 }
 
@@ -160,8 +171,8 @@ export function readEvents<T>(
   consume: Consume<T>,
 ): Parsed<Consumed<T>> {
   if (format !== 'etcd-log' && format !== 'jepsen-txt') return readJepsenEvents(source, consume);
-  const [only, second] = filesOf(source);
-  if (second === undefined) return consumed(readLogLines(only!.text()), consume);
+  const [file, secondFile] = filesOf(source);
+  if (secondFile === undefined) return consumed(readLogLines(file!.text()), consume);
   const message = `${format} has no times, so several files cannot be merged: concatenate them in order`;
   return { ok: false, problems: [{ line: 1, message }] };
 }

@@ -16,54 +16,55 @@ import type { FormatProblem, Parsed } from './format-problem.ts';
 import { noType, recorded } from './jepsen.ts';
 import { unreadIn } from './unread.ts';
 
-const event = /(?:^|\s)(\d+|:[A-Za-z][\w.-]*)\s+:([a-z]+)\s+:?([\w./?!*-]+)(?:\s+(.*))?$/;
-/**
- * Remains of an event: a type and a function, a numbered process and a tab, or the beginning of one
- * at the line's end.
- */
-const remains =
-  /(?:^\s*|(?:^|\s)[^\s:{[]\S*\s+):(invoke|ok|fail|info)\s+:[a-z]|(?:^|\s)\d+(\t:|\s+:(invoke|ok|fail|info)(\s+:)?$)|^\d+\s+:\w*$/;
-const another = /\d\s+:(invoke|ok|fail|info)\s+:[a-z]/;
-const etcd = /^INFO\s+jepsen\.util - /;
+/** The groups are the process, the type, the function, and the rest of the line. */
+const eventLine = /(?:^|\s)(\d+|:[A-Za-z][\w.-]*)\s+:([a-z]+)\s+:?([\w./?!*-]+)(?:\s+(.*))?$/;
+/** A line that is no event, but matches one of these, is what remains of a damaged event. */
+const remainsOfEvent = [
+  // A type and a function, without a valid process.
+  /(?:^\s*|(?:^|\s)[^\s:{[]\S*\s+):(invoke|ok|fail|info)\s+:[a-z]/,
+  // A numbered process, followed by a tab and a keyword, or by a type at the end of the line.
+  /(?:^|\s)\d+(\t:|\s+:(invoke|ok|fail|info)(\s+:)?$)/,
+  // A numbered process, and a line that ends within the type.
+  /^\d+\s+:\w*$/,
+];
+const secondEvent = /\d\s+:(invoke|ok|fail|info)\s+:[a-z]/;
+const etcdPrefix = /^INFO\s+jepsen\.util - /;
 
 export function readLogLines(text: string): Parsed<Recorded> {
-  const all: (HistoryEvent | FormatProblem)[] = [];
+  const eventsAndProblems: (HistoryEvent | FormatProblem)[] = [];
   let from = 0;
   let line = 1;
   for (; from < text.length; line++) {
     const end = text.indexOf('\n', from);
     const to = end < 0 ? text.length : end;
-    const found = eventIn(text.slice(from, to).trimEnd(), line);
-    if (found !== undefined) all.push(found);
+    const event = eventIn(text.slice(from, to).trimEnd(), line);
+    if (event !== undefined) eventsAndProblems.push(event);
     from = to + 1;
   }
-  if (all.length > 0) return recorded(all);
+  if (eventsAndProblems.length > 0) return recorded(eventsAndProblems);
   const message = 'it contains no event, such as 0 :invoke :read nil';
   return { ok: false, problems: [{ line: 1, message }] };
 }
 
 function eventIn(content: string, line: number): HistoryEvent | FormatProblem | undefined {
-  const found = event.exec(content);
-  if (found === null) return remains.test(content) ? { line, message: damaged } : undefined;
-  const [, process, type, f, rest = 'nil'] = found as unknown as [
-    string,
-    string,
-    string,
-    string,
-    string?,
-  ];
-  if (type !== 'invoke' && type !== 'ok' && type !== 'fail' && type !== 'info')
-    return found.index === 0 || remains.test(content) ? { line, message: noType(type) } : undefined;
+  const match = eventLine.exec(content);
+  if (match === null) return isDamagedEvent(content) ? { line, message: damaged } : undefined;
+  const [, process = '', type, f = '', rest = 'nil'] = match;
+  if (type !== 'invoke' && type !== 'ok' && type !== 'fail' && type !== 'info') {
+    // In the middle of a line, an ordinary log message may have the shape of an event by chance.
+    const isMeantAsEvent = match.index === 0 || isDamagedEvent(content);
+    return isMeantAsEvent ? { line, message: noType(type) } : undefined;
+  }
   // The value of a nemesis event can be any text.
   if (process.startsWith(':') && type === 'info')
-    return { line, process, type, f, value: plain(rest) };
+    return { line, process, type, f, value: rest === 'nil' ? null : rest };
   try {
-    const { value, isAll } = rest === 'nil' ? nothing : firstEdn(rest);
+    const { value, isAll } = rest === 'nil' ? onlyNil : firstEdn(rest);
     const unread = unreadIn(value);
     if (unread !== undefined) return { line, message: unread.reason };
-    if (!isAll && another.test(rest)) return { line, message: 'two events are on one line' };
-    // If an error follows the value, the operation did not happen.
-    const isAnswer = type === 'fail' && isAll && Array.isArray(value) && etcd.test(content);
+    if (!isAll && secondEvent.test(rest)) return { line, message: 'two events are on one line' };
+    // In the etcd log, a failed compare-and-set returned false, unless an error follows its value.
+    const isAnswer = type === 'fail' && isAll && Array.isArray(value) && etcdPrefix.test(content);
     return { line, process, type, f, value, ...(isAnswer && { isAnswer }) };
   } catch (error) {
     if (!(error instanceof EdnError)) throw error;
@@ -71,7 +72,10 @@ function eventIn(content: string, line: number): HistoryEvent | FormatProblem | 
   }
 }
 
+function isDamagedEvent(content: string): boolean {
+  return remainsOfEvent.some((pattern) => pattern.test(content));
+}
+
 const damaged =
   'this looks like an event, but is not of the form 0 :invoke :read nil; is it cut off or garbled?';
-const nothing = { value: null, isAll: true };
-const plain = (text: string) => (text === 'nil' ? null : text);
+const onlyNil = { value: null, isAll: true };

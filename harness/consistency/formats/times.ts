@@ -5,36 +5,46 @@
 import type { Form } from './json-forms.ts';
 import { Unread } from './unread.ts';
 
-const names = ['invoke', 'return', 'from', 'to'] as const;
-const isLong = (time: unknown): time is Unread =>
-  time instanceof Unread && /^-?\d+(\.\d+)?$/.test(time.text);
+const timeFields = ['invoke', 'return', 'from', 'to'] as const;
+const decimal = /^-?\d+(\.\d+)?$/;
+
+/** A long time has too many digits for a double, so the parser has kept it as text. */
+const isLong = (time: unknown): time is Unread => time instanceof Unread && decimal.test(time.text);
+
+/**
+ * A double holds the distance of two times exactly, with room to spare, if it is less than this.
+ */
+const spanMax = 2n ** 50n;
 
 /** The same forms with numeric times, or an error message. */
 export function inNumbers(forms: readonly Form[]): readonly Form[] | string {
-  const long = forms.filter(hasLong).flatMap(({ value }) => timesOf(value).filter(isLong));
-  if (long.length === 0) return forms;
-  const digits = Math.max(0, ...new Set(long.map(({ text }) => fractionOf(text).length)));
-  const exact = (time: unknown): bigint | undefined => {
-    if (digits === 0 && isLong(time)) return BigInt(time.text);
-    const text = isLong(time) ? time.text : typeof time === 'number' ? String(time) : '';
-    if (!/^-?\d+(\.\d+)?$/.test(text) || fractionOf(text).length > digits) return undefined;
-    return BigInt(`${text.split('.')[0]}${fractionOf(text).padEnd(digits, '0')}`);
-  };
-  let first = exact(long[0])!;
-  let last = exact(long[0])!;
+  const longTimes = forms.filter(hasLong).flatMap(({ value }) => timesOf(value).filter(isLong));
+  if (longTimes.length === 0) return forms;
+  const decimals = Math.max(0, ...new Set(longTimes.map(({ text }) => fractionOf(text).length)));
+  let first = scaled(longTimes[0], decimals)!;
+  let last = first;
   for (const { value } of forms)
     for (const time of timesOf(value)) {
-      const at = exact(time);
-      if (at !== undefined && at < first) first = at;
-      if (at !== undefined && at > last) last = at;
+      const exact = scaled(time, decimals);
+      if (exact !== undefined && exact < first) first = exact;
+      if (exact !== undefined && exact > last) last = exact;
     }
-  if (last - first >= 2n ** 50n)
+  if (last - first >= spanMax)
     return `its times lie between ${first} and ${last}: are all of them in one unit?`;
-  const counted = (time: unknown) => {
-    const at = exact(time);
-    return at === undefined ? time : Number(at - first) / 10 ** digits;
+  const sinceFirst = (time: unknown) => {
+    const exact = scaled(time, decimals);
+    return exact === undefined ? time : Number(exact - first) / 10 ** decimals;
   };
-  return forms.map(({ value, line }) => ({ line, value: withTimes(value, counted) }));
+  return forms.map(({ value, line }) => ({ line, value: withTimes(value, sinceFirst) }));
+}
+
+/** The time multiplied by 10 ** decimals, or `undefined` if that is not an integer. */
+function scaled(time: unknown, decimals: number): bigint | undefined {
+  if (decimals === 0 && isLong(time)) return BigInt(time.text);
+  if (!isLong(time) && typeof time !== 'number') return undefined;
+  const text = typeof time === 'number' ? String(time) : time.text;
+  if (!decimal.test(text) || fractionOf(text).length > decimals) return undefined;
+  return BigInt(`${text.split('.')[0]}${fractionOf(text).padEnd(decimals, '0')}`);
 }
 
 /**
@@ -56,12 +66,12 @@ const fractionOf = (text: string) => text.split('.')[1] ?? '';
 
 function timesOf(value: unknown): unknown[] {
   if (typeof value !== 'object' || value === null) return [];
-  return names.map((name) => (value as Record<string, unknown>)[name]);
+  return timeFields.map((name) => (value as Record<string, unknown>)[name]);
 }
 
-function withTimes(value: unknown, counted: (time: unknown) => unknown): unknown {
+function withTimes(value: unknown, convert: (time: unknown) => unknown): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
   const changed: Record<string, unknown> = { ...value };
-  for (const name of names) if (name in changed) changed[name] = counted(changed[name]);
+  for (const name of timeFields) if (name in changed) changed[name] = convert(changed[name]);
   return changed;
 }

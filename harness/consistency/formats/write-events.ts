@@ -4,7 +4,7 @@
  * cannot express is rejected, so that other checkers get the same history. Only the etcd log can
  * express a compare-and-set that returned false.
  */
-import type { History } from '../history.ts';
+import type { History, Operation } from '../history.ts';
 import { type Vocabulary, wordFor } from './vocabulary.ts';
 
 export type EventFormat = 'jepsen-edn' | 'jepsen-json' | 'jepsen-txt' | 'porcupine-kv' | 'etcd-log';
@@ -24,106 +24,113 @@ export function formatEvents(
   format: EventFormat,
 ): string {
   const write = writers[format];
-  const saysNo = format === 'etcd-log';
-  return eventsOf(history, (index) => pairOf(history, index, { vocabulary, saysNo }))
+  const dialect = { vocabulary, failMeansFalse: format === 'etcd-log' };
+  return eventsOf(history, dialect)
     .map((event, index) => `${write(event, index)}\n`)
     .join('');
 }
 
-// At equal positions invocations come first, because operations that share a position are
-// concurrent.
-function eventsOf(history: History, pair: (index: number) => [Event, Event]): Event[] {
-  const moments = history.flatMap((operation, index) => [
-    { at: operation.invoke, index, rank: 0 },
-    ...(operation.outcome === 'info' ? [] : [{ at: operation.return, index, rank: 1 }]),
-  ]);
-  moments.sort((a, b) => a.at - b.at || a.rank - b.rank);
-  const events: Event[] = [];
-  const open = new Map<string, Event>();
-  for (const { index, rank } of moments) {
-    const [asked, answered] = pair(index);
-    if (rank === 1) events.push(answered);
-    else {
-      // If the process's previous operation was indeterminate, its :info event must be written
-      // before this invocation.
-      const before = open.get(asked.process);
-      if (before !== undefined) events.push(before);
-      open.delete(asked.process);
-      events.push(asked);
-      if (answered.type === 'info') open.set(asked.process, answered);
-    }
-  }
-  return [...events, ...open.values()];
-}
-
-interface Setting {
+interface Dialect {
   readonly vocabulary: Vocabulary;
-  /**
-   * Whether a compare-and-set that ends in :fail returned false. Only one format has this meaning.
-   */
-  readonly saysNo: boolean;
+  /** Whether a compare-and-set that ends in :fail returned false. Only the etcd log means that. */
+  readonly failMeansFalse: boolean;
 }
 
-function pairOf(history: History, index: number, { vocabulary, saysNo }: Setting): [Event, Event] {
-  const operation = history[index]!;
+function eventsOf(history: History, dialect: Dialect): Event[] {
+  const moments = history.flatMap((operation, index) => [
+    { at: operation.invoke, index, isReturn: false },
+    ...(operation.outcome === 'info' ? [] : [{ at: operation.return, index, isReturn: true }]),
+  ]);
+  // At equal positions invocations come first, because operations that share a position are
+  // concurrent.
+  moments.sort((a, b) => a.at - b.at || Number(a.isReturn) - Number(b.isReturn));
+  const events: Event[] = [];
+  // An indeterminate operation has no time of return. Its :info event is written just before the
+  // next invocation of its process, or else at the end.
+  const pendingInfos = new Map<string, Event>();
+  for (const { index, isReturn } of moments) {
+    const invocation = invocationOf(history[index]!, index, dialect);
+    const completion = { ...invocation, ...endingOf(history[index]!, index, dialect) };
+    if (isReturn) {
+      events.push(completion);
+      continue;
+    }
+    const { process } = invocation;
+    const pendingInfo = pendingInfos.get(process);
+    if (pendingInfo !== undefined) events.push(pendingInfo);
+    pendingInfos.delete(process);
+    events.push(invocation);
+    if (completion.type === 'info') pendingInfos.set(process, completion);
+  }
+  return [...events, ...pendingInfos.values()];
+}
+
+const refusal = (index: number, why: string) => new TypeError(`operation ${index}: ${why}`);
+
+function invocationOf(operation: Operation, index: number, { vocabulary }: Dialect): Event {
   const word = wordFor(vocabulary, operation);
-  const { process, outcome, output } = operation;
+  const { process } = operation;
   const input = operation.input as Record<string, unknown>;
-  if (word.owned && input.owner !== process)
-    throw new TypeError(`operation ${index}: its owner is not its process`);
-  const given = word.fields.map((name) => input[name]);
-  const value = given.length < 2 ? (given[0] ?? null) : given;
+  if (word.owned && input.owner !== process) throw refusal(index, 'its owner is not its process');
+  const values = word.fields.map((name) => input[name]);
+  const value = values.length < 2 ? (values[0] ?? null) : values;
   const key = input.key === undefined ? {} : { key: input.key };
-  const asked = { process, type: 'invoke' as const, f: word.f[0]!, ...key, value };
-  const isAmbiguous = word.answer === 'took place or failed';
-  if (outcome === 'fail' && isAmbiguous && saysNo)
-    throw new TypeError(
-      `operation ${index}: in this format, :fail on a ${word.f[0]} means that it returned false`,
-    );
-  if (outcome !== 'ok') return [asked, { ...asked, type: outcome }];
-  if (word.answer === 'value' || word.answer === 'members')
-    return [asked, { ...asked, type: 'ok', value: output }];
-  if (word.answer === 'nothing') {
-    if ((output ?? null) !== null)
-      throw new TypeError(
-        `operation ${index}: the format cannot store the result of a ${word.f[0]}`,
-      );
-    return [asked, { ...asked, type: 'ok' }];
+  return { process, type: 'invoke', f: word.f[0]!, ...key, value };
+}
+
+/** The fields in which the completion of an operation differs from its invocation. */
+function endingOf(
+  operation: Operation,
+  index: number,
+  { vocabulary, failMeansFalse }: Dialect,
+): { readonly type: Event['type']; readonly value?: unknown } {
+  const {
+    answer,
+    f: [f],
+  } = wordFor(vocabulary, operation);
+  const { outcome, output } = operation;
+  const isCompareAndSet = answer === 'took place or failed';
+  if (outcome === 'fail' && isCompareAndSet && failMeansFalse)
+    throw refusal(index, `in this format, :fail on a ${f} means that it returned false`);
+  if (outcome !== 'ok') return { type: outcome };
+  if (answer === 'value' || answer === 'members') return { type: 'ok', value: output };
+  if (answer === 'nothing') {
+    if ((output ?? null) === null) return { type: 'ok' };
+    throw refusal(index, `the format cannot store the result of a ${f}`);
   }
   if (typeof output !== 'boolean')
-    throw new TypeError(`operation ${index}: the result of a ${word.f[0]} must be true or false`);
-  if (output) return [asked, { ...asked, type: 'ok' }];
-  if (!isAmbiguous) return [asked, { ...asked, type: 'ok', value: false }];
-  if (saysNo) return [asked, { ...asked, type: 'fail' }];
-  throw new TypeError(
-    `operation ${index}: the ${word.f[0]} returned false, and :fail would mean that it did not happen`,
-  );
+    throw refusal(index, `the result of a ${f} must be true or false`);
+  if (output) return { type: 'ok' };
+  if (!isCompareAndSet) return { type: 'ok', value: false };
+  if (failMeansFalse) return { type: 'fail' };
+  throw refusal(index, `the ${f} returned false, and :fail would mean that it did not happen`);
 }
 
 // Jepsen's formats get an :index. Without it, :fail would be read with the first release's meaning
 // (first-release.ts).
 const writers: Readonly<Record<EventFormat, (event: Event, index: number) => string>> = {
-  'jepsen-edn': (event, index) => edn(event, `:index ${index}, `),
+  'jepsen-edn': (event, index) => ednLine(event, `:index ${index}, `),
   'jepsen-json': ({ process, ...rest }, index) =>
-    JSON.stringify({ index, process: named(process), ...rest }),
-  'jepsen-txt': printed,
-  'porcupine-kv': (event) => edn(inTexts(event)),
-  'etcd-log': (event) => `INFO  jepsen.util - ${printed(event)}`,
+    JSON.stringify({ index, process: asNumberIfPossible(process), ...rest }),
+  'jepsen-txt': textLine,
+  'porcupine-kv': (event) => ednLine(forPorcupine(event)),
+  'etcd-log': (event) => `INFO  jepsen.util - ${textLine(event)}`,
 };
 
-function printed({ process, type, f, key, value }: Event): string {
+function textLine({ process, type, f, key, value }: Event): string {
   const whole = key === undefined ? value : [key, value];
-  return `${numbered(process)}\t:${type}\t:${f}\t${printEdn(whole)}`;
+  return `${requireNumber(process)}\t:${type}\t:${f}\t${printEdn(whole)}`;
 }
 
-function edn({ process, type, f, key, value }: Event, index = ''): string {
+function ednLine({ process, type, f, key, value }: Event, index = ''): string {
   const keyed = key === undefined ? '' : `:key ${printEdn(key)}, `;
-  return `{${index}:process ${printEdn(named(process))}, :type :${type}, :f :${f}, ${keyed}:value ${printEdn(value)}}`;
+  return `{${index}:process ${printEdn(asNumberIfPossible(process))}, :type :${type}, :f :${f}, ${keyed}:value ${printEdn(value)}}`;
 }
 
-function inTexts(event: Event): Event {
+/** Porcupine takes only numbered processes, successful operations and string values. */
+function forPorcupine(event: Event): Event {
   const { process, type, f, value } = event;
-  numbered(process);
+  requireNumber(process);
   if (type !== 'invoke' && type !== 'ok') throw new TypeError(`the format has no :${type}`);
   if (!['get', 'put', 'append'].includes(f)) throw new TypeError(`the format has no ${f}`);
   if (f === 'get' && type === 'invoke') return event;
@@ -132,11 +139,11 @@ function inTexts(event: Event): Event {
   return { ...event, value: value ?? '' };
 }
 
-const named = (process: string) =>
+const asNumberIfPossible = (process: string) =>
   /^(0|[1-9]\d{0,14})$/.test(process) ? Number(process) : process;
 
-function numbered(process: string): number {
-  const number = named(process);
+function requireNumber(process: string): number {
+  const number = asNumberIfPossible(process);
   if (typeof number === 'string') throw new TypeError(`process ${process} is not a number`);
   return number;
 }

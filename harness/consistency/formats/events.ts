@@ -44,12 +44,14 @@ export type Interpret = (
 ) => Interpreted | readonly Interpreted[] | string;
 
 export function pairEvents(events: Iterable<HistoryEvent>, interpret: Interpret): Parsed<History> {
+  // Pairs arrive in the order of their completions, and are stored in the order of their
+  // invocations. An entry is a list if its pair stands for no operation, or for several.
   const operations: (Operation | Operation[])[] = [];
   const errors: FormatProblem[] = [];
   const unmatched = forEachPair(events, (pair) => {
     const { invocation, completion, ordinal } = pair;
     const meaning = interpret(invocation, completion);
-    while (operations.length <= ordinal) operations.push(none);
+    while (operations.length <= ordinal) operations.push(noOperations);
     if (typeof meaning !== 'string') operations[ordinal] = operationsOf(pair, meaning);
     else errors.push({ line: invocation.line, message: meaning });
   });
@@ -59,7 +61,7 @@ export function pairEvents(events: Iterable<HistoryEvent>, interpret: Interpret)
   return { ok: true, value: isFlat ? (operations as Operation[]) : operations.flat() };
 }
 
-const none: Operation[] = [];
+const noOperations: Operation[] = [];
 
 function operationsOf(
   { invocation, completion, from, to }: Pair,
@@ -68,7 +70,11 @@ function operationsOf(
   const { process } = invocation;
   const { line, time } = completion ?? invocation;
   if (Array.isArray(meaning))
-    return inTurn(meaning, process, [from, to!]).map((one) => ({ ...one, line, time }));
+    return spreadBetween(meaning, process, [from, to!]).map((operation) => ({
+      ...operation,
+      line,
+      time,
+    }));
   const { input, outcome, output } = meaning as Interpreted;
   const end = to === undefined || outcome === 'info' ? Number.POSITIVE_INFINITY : to;
   const operation =
@@ -83,20 +89,21 @@ function operationsOf(
  * two, they are sequential. Otherwise each may have happened anywhere in the interval, and so gets
  * a process of its own.
  */
-function inTurn(
+function spreadBetween(
   operations: readonly Interpreted[],
   process: string,
   [from, to]: readonly [number, number],
 ): Operation[] {
   const step = (to - from) / (2 * operations.length);
-  const isAlone = to === from + 1;
-  return operations.map((one, at) =>
-    isAlone
-      ? { process, invoke: from + 2 * at * step, return: from + (2 * at + 1) * step, ...one }
-      : { process: `${process} (${at + 1})`, invoke: from, return: to, ...one },
+  const isUninterrupted = to === from + 1;
+  return operations.map((operation, at) =>
+    isUninterrupted
+      ? { process, invoke: from + 2 * at * step, return: from + (2 * at + 1) * step, ...operation }
+      : { process: `${process} (${at + 1})`, invoke: from, return: to, ...operation },
   );
 }
 
+/** The first problems, in the order of their lines. */
 export function inLines(problems: FormatProblem[]): FormatProblem[] {
   return problems.sort((a, b) => a.line - b.line).slice(0, problemsMax);
 }
@@ -130,25 +137,26 @@ export function matchEvents(events: readonly HistoryEvent[]): {
  */
 function forEachPair(events: Iterable<HistoryEvent>, take: (pair: Pair) => void): FormatProblem[] {
   const problems: FormatProblem[] = [];
+  // Each process keeps one slot for its open operation, so an event needs a single look-up.
   const processes = new Map<string, { open: Pair | undefined }>();
   let position = -1;
   let ordinal = 0;
   for (const event of events) {
     position++;
     const { process, type, f, line } = event;
-    let own = processes.get(process);
-    if (own === undefined) {
-      own = { open: undefined };
-      processes.set(process, own);
+    let slot = processes.get(process);
+    if (slot === undefined) {
+      slot = { open: undefined };
+      processes.set(process, slot);
     }
-    const current = own.open;
+    const current = slot.open;
     if (process === '') problems.push({ line, message: 'an event has no process' });
     else if (type === 'invoke') {
       if (current !== undefined) {
         problems.push({ line, message: `process ${process} already has an open operation` });
         take(current);
       }
-      own.open = {
+      slot.open = {
         from: position,
         to: undefined,
         ordinal: ordinal++,
@@ -167,7 +175,7 @@ function forEachPair(events: Iterable<HistoryEvent>, take: (pair: Pair) => void)
       current.to = position;
       current.completion = event;
       take(current);
-      own.open = undefined;
+      slot.open = undefined;
     }
   }
   for (const { open } of processes.values()) if (open !== undefined) take(open);

@@ -4,20 +4,27 @@
  */
 
 export class Keys {
-  readonly #met = new Map<string, unknown>();
-  /** Jepsen counts keys from 0. Those that were met in order need no look-up. */
-  readonly #numbers: boolean[] = [];
+  /** Each key as it was first written, by its text. */
+  readonly #firstForms = new Map<string, unknown>();
+  /**
+   * Jepsen numbers its keys 0, 1, 2 and so on. Keys that appeared in that order are marked here, so
+   * that checking them again needs no conversion to a string.
+   */
+  readonly #isValidNumber: boolean[] = [];
 
   /** Returns what is wrong with a key, or `undefined` if it is valid. */
   problem(key: unknown): string | undefined {
     if (typeof key !== 'string' && typeof key !== 'number')
       return `a key must be a string or a number, not ${JSON.stringify(key) ?? 'nothing'}`;
-    if (typeof key === 'number' && this.#numbers[key] === true) return undefined;
-    const name = String(key);
-    const before = this.#met.get(name);
-    if (before === undefined) this.#met.set(name, key);
-    if (before === undefined && key === this.#numbers.length) this.#numbers.push(true);
-    if (before === undefined || before === key) return undefined;
-    return `its key is ${JSON.stringify(key)}, and ${JSON.stringify(before)} elsewhere: if they are the same key, write them the same way`;
+    if (typeof key === 'number' && this.#isValidNumber[key] === true) return undefined;
+    const text = String(key);
+    const firstForm = this.#firstForms.get(text);
+    if (firstForm === undefined) {
+      this.#firstForms.set(text, key);
+      if (key === this.#isValidNumber.length) this.#isValidNumber.push(true);
+      return undefined;
+    }
+    if (firstForm === key) return undefined;
+    return `its key is ${JSON.stringify(key)}, and ${JSON.stringify(firstForm)} elsewhere: if they are the same key, write them the same way`;
   }
 }

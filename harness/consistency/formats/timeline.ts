@@ -31,20 +31,22 @@ export function readTimeline(source: Source, format: FormatName): Timeline {
   if (!read.ok) return { unit: 'events', operations: [], faults: [] };
   const { result: events, nemesis } = read.value;
   const isTimed = events.every(({ time }) => Number.isFinite(Number(time)));
-  const at = (position: number): number =>
+  const timeAt = (position: number): number =>
     isTimed ? Number(events[Math.max(position, 0)]?.time) : position;
   const operations = spansOf(events).map(({ from, to }): TimedOperation => {
     const type = to === undefined ? 'info' : events[to]!.type;
     const outcome = type === 'invoke' ? 'info' : type;
-    const end = to === undefined ? undefined : at(to);
-    return { type: events[from]!.f || 'transaction', outcome, from: at(from), to: end };
+    const end = to === undefined ? undefined : timeAt(to);
+    return { type: events[from]!.f || 'transaction', outcome, from: timeAt(from), to: end };
   });
-  // `faultsOf` puts a fault half a position after the event before it.
-  const timed = nemesis.map((one) => {
-    const own = Number(one.time);
-    return isTimed ? { ...one, after: Number.isFinite(own) ? own : at(one.after) } : one;
+  // `faultsOf` places a nemesis event by `after`, the position of the client event before it. In a
+  // timed history that field gets the event's own time, or else the time of that client event.
+  const placed = nemesis.map((event) => {
+    if (!isTimed) return event;
+    const time = Number(event.time);
+    return { ...event, after: Number.isFinite(time) ? time : timeAt(event.after) };
   });
-  return { unit: isTimed ? 'nanoseconds' : 'events', operations, faults: faultsOf(timed) };
+  return { unit: isTimed ? 'nanoseconds' : 'events', operations, faults: faultsOf(placed) };
 }
 
 /** A history of transactions may have completions only. */

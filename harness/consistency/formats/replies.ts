@@ -24,17 +24,18 @@ export function withPlainReplies(history: History, vocabulary: Vocabulary): Pars
     const { type } = input as { readonly type: string };
     const reply = plainReply(word, output);
     if (reply === output) return operation;
-    const said = () => `${type} returned ${shortened(contentKey(output))}`;
+    const description = () => `${type} returned ${shortened(contentKey(output))}`;
     if (reply === undefined && problems.length < problemsMax)
       problems.push({
         line,
         ...(file !== undefined && { file }),
-        message: `${said()}${expectations[word.reply ?? 'none']}`,
+        message: `${description()}${expectations[word.reply ?? 'none']}`,
       });
-    if (reply === null && word.answer === 'nothing' && !notes.has(type))
+    const isIgnored = reply === null && word.answer === 'nothing';
+    if (isIgnored && !notes.has(type))
       notes.set(
         type,
-        `${lineText({ line, ...operation })}: ${said()}; the replies to ${type} are not checked`,
+        `${lineText({ line, ...operation })}: ${description()}; the replies to ${type} are not checked`,
       );
     return { ...operation, output: reply };
   });
@@ -43,6 +44,7 @@ export function withPlainReplies(history: History, vocabulary: Vocabulary): Pars
     : { ok: true, value, notes: [...notes.values()] };
 }
 
+/** The end of the message for an invalid reply, by the kind of reply that was expected. */
 const expectations = {
   none: '; an operation that was refused has the outcome "fail"',
   ignored: '',

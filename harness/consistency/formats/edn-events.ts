@@ -33,7 +33,12 @@ const inKeyword = Uint8Array.from({ length: 128 }, (_, code) =>
   Number(/[\w?!*./-]/.test(String.fromCharCode(code))),
 );
 
-// Character codes are literals here, because the bundle turns named constants into variables.
+/**
+ * Character codes are literals in this class, because the bundle turns named constants into
+ * variables, which are slower. These are the codes:
+ *
+ *     0x20 space    0x2c ,    0x30 to 0x39 digits    0x3a :    0x5b [    0x5d ]    0x7d }
+ */
 export class EventScanner {
   /** The position after what was read last. */
   end = 0;
@@ -45,8 +50,8 @@ export class EventScanner {
   learn(form: unknown): void {
     if (typeof form !== 'object' || form === null || this.layouts.length === layoutsMax) return;
     const names = Object.keys(form) as Name[];
-    const usual = new PlainEvent();
-    if (!names.includes('type') || !names.every((name) => Object.hasOwn(usual, name))) return;
+    const blank = new PlainEvent();
+    if (!names.includes('type') || !names.every((name) => Object.hasOwn(blank, name))) return;
     if (this.layouts.some((layout) => layout.names.join() === names.join())) return;
     const parts = names.map(
       (name) => `:${name} ${name === 'type' ? ':(?:invoke|ok|fail|info)' : '[^,}\\n]+'}`,
@@ -63,20 +68,24 @@ export class EventScanner {
     return undefined;
   }
 
+  /** Reads the values of an event whose layout has matched, so its keys need only be skipped. */
   event(text: string, start: number, names: readonly Name[]): PlainEvent | undefined {
     const event = new PlainEvent();
     let at = start + 1;
     for (const name of names) {
+      // Skip the colon, the key and a space.
       at += name.length + 2;
       if (name === 'type') {
         const type = typeAt(text, at + 1);
         event.type = type;
+        // Skip the colon, the type, a comma and a space.
         at += type.length + 3;
         continue;
       }
       const value = this.value(text, at, 0);
       const next = text.charCodeAt(this.end);
       if (value === undefined || (next !== 0x2c && next !== 0x7d)) return undefined;
+      // An assignment by name is much faster than `event[name] = value`.
       if (name === 'index') event.index = value;
       else if (name === 'time') event.time = value;
       else if (name === 'process') event.process = value;
@@ -90,7 +99,10 @@ export class EventScanner {
     return event;
   }
 
-  /** The caller checks that a delimiter follows. */
+  /**
+   * Reads a keyword, a vector, nil or a natural number, and returns `undefined` for anything else.
+   * The caller checks that a delimiter follows.
+   */
   value(text: string, start: number, depth: number): unknown {
     let code = text.charCodeAt(start);
     if (code === 0x3a) return this.keyword(text, start + 1);
@@ -119,14 +131,15 @@ export class EventScanner {
       hash = (hash * 31 + code) & 0xff;
     this.end = at;
     if (at === start) return undefined;
-    const known = this.keywords[hash]!;
-    if (known.length === at - start && isAt(text, start, known)) return known;
+    const cached = this.keywords[hash]!;
+    if (cached.length === at - start && isAt(text, start, cached)) return cached;
     // As the name of a property, the string is interned.
     const [keyword] = Object.keys({ [text.slice(start, at)]: 0 });
     this.keywords[hash] = keyword!;
     return keyword;
   }
 
+  /** Most vectors have one or two elements, and an array literal allocates just that much. */
   vector(text: string, start: number, depth: number): unknown[] | undefined {
     const first = this.value(text, start, depth);
     if (first === undefined) return undefined;
@@ -141,14 +154,15 @@ export class EventScanner {
       elements.push(element);
     }
     if (text.charCodeAt(this.end++) !== 0x5d) return undefined;
-    // `push` reserves room for 17 more elements.
+    // `push` reserves room for 17 more elements, and the copy releases that room.
     return elements.length > 2 ? elements.slice() : elements;
   }
 }
 
-/** The pattern has shown that it is one of the four. */
+/** The layout has matched one of the four types, so one or two letters tell which it is. */
 function typeAt(text: string, at: number): string {
   const first = text.charCodeAt(at);
+  // 0x69 is i, 0x76 is v, and 0x6f is o.
   if (first === 0x69) return text.charCodeAt(at + 2) === 0x76 ? 'invoke' : 'info';
   return first === 0x6f ? 'ok' : 'fail';
 }

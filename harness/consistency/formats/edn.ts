@@ -6,6 +6,7 @@
  */
 import { characterNamed, meaningOf, unescaped } from './edn-atoms.ts';
 import { EventScanner } from './edn-events.ts';
+import { KeywordCache, packedLengthMax } from './edn-keywords.ts';
 import { Unread } from './unread.ts';
 
 /** An EDN syntax error. `line` counts from 1. */
@@ -40,18 +41,22 @@ export function* ednRecords(pieces: Iterable<string>): Generator<readonly EdnFor
   const rest = pieces[Symbol.iterator]();
   const reader = new Reader('', rest);
   try {
+    // Without an enclosing list, `closer` is undefined, which `peek` returns at the end of the
+    // text.
     const opener = reader.peek();
     const closer = opener === '[' || opener === '(' ? closers[opener] : undefined;
     const { line } = reader;
     if (closer !== undefined) reader.skipBracket();
     for (let next = reader.peek(); next !== closer; next = reader.peek()) {
       if (next === undefined) throw new EdnError(`${opener} is never closed`, line);
-      if (batch.push({ line: reader.line, value: reader.wholeForm() }) < batchLength) continue;
+      batch.push({ line: reader.line, value: reader.wholeForm() });
+      if (batch.length < batchLength) continue;
       yield batch;
       batch = [];
     }
     yield batch;
     if (closer === undefined) return;
+    // If more forms follow the list, then the list was not the history, but its first record.
     reader.skipBracket();
     if (reader.peek() !== undefined) throw new EdnError('an event must be a map', line);
   } finally {
@@ -102,20 +107,12 @@ function classOfAny(at: number): number {
   return /[\s,]/.test(character) ? space : /[;"()[\]{}]/.test(character) ? delimiter : 0;
 }
 
-/**
- * The cache of keywords has a slot for each 8-bit hash, and a collision takes one of the next. A
- * history has a few keywords, and repeats them on every line.
- */
-const probesMax = 4;
-const keywordsMax = 256 + probesMax;
-
 class Reader {
   #text: string;
   readonly #pieces: Iterator<string> | undefined;
   #at = 0;
   #depth = 0;
-  readonly #keywords: string[] = Array(keywordsMax).fill('');
-  readonly #codes = new Int32Array(2 * keywordsMax);
+  readonly #keywords = new KeywordCache();
   #scanner: EventScanner | undefined;
   line = 1;
 
@@ -221,7 +218,7 @@ class Reader {
     return this.#digits() ?? this.#atom();
   }
 
-  /** Returns the line of the opening bracket. */
+  /** Enters a collection. Returns the line of its opening bracket. */
   #open(opener: string): number {
     if (++this.#depth > depthMax) throw new EdnError('nested too deeply', this.line);
     this.#at += opener.length;
@@ -230,15 +227,17 @@ class Reader {
 
   /** Whether the collection has another element. If not, its closing bracket is skipped. */
   #hasMore(opener: string, closer: number, line: number): boolean {
-    // The fast path: a comma and a space, as Clojure prints them, and then no space, comment or
-    // discarded form.
+    // The fast path skips a comma (0x2c) and a space (0x20), as Clojure prints them.
     const text = this.#text;
     let at = this.#at;
     let next = text.charCodeAt(at);
     if (next === 0x2c) next = text.charCodeAt(++at);
     if (next === 0x20) next = text.charCodeAt(++at);
     this.#at = at;
-    if (!(next > 0x2c && next < 0x7f && next !== 0x3b)) {
+    // White space and the # of a discarded form come before the comma in ASCII, and 0x3b is the
+    // semicolon of a comment.
+    const hasNothingToSkip = next > 0x2c && next < 0x7f && next !== 0x3b;
+    if (!hasNothingToSkip) {
       if (!this.skipSpace()) throw new EdnError(`${opener} is never closed`, line);
       next = text.charCodeAt(this.#at);
     }
@@ -253,7 +252,8 @@ class Reader {
     const closer = code(closers[opener]!);
     const elements: unknown[] = [];
     while (this.#hasMore(opener, closer, line)) elements.push(this.form());
-    // `push` reserves room for 17 elements, and most vectors have two or three.
+    // `push` reserves room for 17 elements, and most vectors have two or three. The copy has no
+    // spare room.
     return elements.slice();
   }
 
@@ -274,11 +274,7 @@ class Reader {
     return isPlain ? record : new Unread('a map', 'map keys must be names or numbers');
   }
 
-  /**
-   * Returns the same string for a keyword that recurs, which makes property access and comparison
-   * cheap. Up to eight ASCII characters fit into two integers, which identify the keyword in the
-   * cache.
-   */
+  /** Packs a short keyword into two integers while it scans, with seven bits per character. */
   #keyword(): string {
     const text = this.#text;
     const table = classes;
@@ -288,7 +284,7 @@ class Reader {
     let high = 0;
     for (; end < text.length; end++) {
       const character = text.charCodeAt(end);
-      if (character === 0 || character > 127 || end - start > 8) {
+      if (character === 0 || character > 127 || end - start > packedLengthMax) {
         this.#at = start;
         return this.#token();
       }
@@ -297,18 +293,8 @@ class Reader {
       low = ((low & 0x1fffff) << 7) | character;
     }
     this.#at = end;
-    if (end - start > 8) return text.slice(start, end);
-    const codes = this.#codes;
-    const first = Math.imul(low ^ high, 0x9e3779b1) >>> 24;
-    for (let slot = first; slot < first + probesMax; slot++) {
-      if (codes[2 * slot] === low && codes[2 * slot + 1] === high) return this.#keywords[slot]!;
-      if (codes[2 * slot] !== 0) continue;
-      codes.set([low, high], 2 * slot);
-      // As the name of a property, the string is interned.
-      this.#keywords[slot] = Object.keys({ [text.slice(start, end)]: 0 })[0]!;
-      break;
-    }
-    return text.slice(start, end);
+    if (end - start > packedLengthMax) return text.slice(start, end);
+    return this.#keywords.find(low, high) ?? this.#keywords.add(low, high, text.slice(start, end));
   }
 
   /** Reads a string literal. */

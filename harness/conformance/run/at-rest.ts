@@ -22,6 +22,7 @@ import { MappingError, ModelError, showAction } from '../mapping/dictionary.ts';
 import type { Finding } from '../mapping/finding.ts';
 import type { Session } from '../mapping/session.ts';
 import type { Model } from '../model/model.ts';
+import { orThrown } from './step-checker.ts';
 
 /** Throws ModelError if the model waives an action that the specification does not have. */
 export function checkWaivers({ fairness }: Model, spec: Spec): void {
@@ -37,8 +38,33 @@ export function checkWaivers({ fairness }: Model, spec: Spec): void {
     );
 }
 
+export interface FairnessOutcome {
+  readonly found?: Finding | undefined;
+  /** Whether the run came to rest and was checked for enabled fair actions. */
+  readonly wasAtRest?: boolean;
+  /** For a model without `fairness`: makes that check, which cannot fail the run. */
+  readonly checkAtRest?: () => Finding | undefined;
+}
+
+/**
+ * Makes the check at once if the model has `fairness`. Otherwise its finding is only a warning, and
+ * the check is deferred, because it is slow and only a few runs get it.
+ */
+export function checkFairness(session: Session, model: Model, settled: Settled): FairnessOutcome {
+  let wasAtRest = false;
+  const check = (): Finding | undefined =>
+    orThrown(() => {
+      const result = checkAtRest(session, model, settled);
+      wasAtRest = result !== 'unchecked';
+      return result === 'unchecked' ? undefined : result;
+    });
+  if (model.fairness === undefined) return { checkAtRest: check };
+  const found = check();
+  return { found, wasAtRest };
+}
+
 /** Returns `'unchecked'` if the check does not apply to this run. */
-export function checkAtRest(
+function checkAtRest(
   session: Session,
   { fairness = {} }: Model,
   rest: Settled,
@@ -56,6 +82,9 @@ export function checkAtRest(
   return { kind: 'settled', name: `fair ${name}`, class: `settled|fair ${name}`, message };
 }
 
+/**
+ * Whether nothing happens any more, or only a cycle of events that leaves the abstract state alone.
+ */
 function isAtRest(session: Session, { end, cycle, steps, world }: Settled): boolean {
   if (end === 'unfinished' || [...world.nodes.values()].some(({ up }) => !up)) return false;
   const state = session.stateOf(world);

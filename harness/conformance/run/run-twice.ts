@@ -20,7 +20,8 @@ import { type Session, uncachedSession } from '../mapping/session.ts';
 import { abstractionDifference } from '../mapping/uncached.ts';
 import type { Scope } from '../model/model.ts';
 import type { Failure } from '../result/result.ts';
-import { byFairness, type Run } from './run.ts';
+import { checkFairness } from './at-rest.ts';
+import type { Run } from './run.ts';
 import type { Stage } from './stage.ts';
 import { StepChecker } from './step-checker.ts';
 
@@ -37,26 +38,33 @@ export interface Unstable {
 /** Repeats a run that has passed, and checks each of its steps again without the caches. */
 export function runAgain({ session, checks }: Stage, run: Run): Failure | undefined {
   const { steps, further = [] } = run;
-  const sessions = checks.steps ? [session, ...further.map((each) => each.session)] : [];
+  const sessions = checks.steps ? [session, ...further.map((checker) => checker.session)] : [];
   const scope = { ...session.scope, options: alwaysEncoding(session.scope.options) };
-  let failure = hiddenNondeterminism(scope, session.initial, steps, (index, again) => {
-    for (const each of sessions) {
-      const found = abstractionDifference(each, (steps[index] as Applied).after, again);
-      if (found !== undefined) return inconsistency(steps.slice(0, index + 1), found);
+  // Equal worlds must also be mapped to equal states, by every mapping.
+  const compareMappings = (index: number, secondWorld: World): Failure | undefined => {
+    const firstWorld = (steps[index] as Applied).after;
+    for (const mapped of sessions) {
+      const mismatch = abstractionDifference(mapped, firstWorld, secondWorld);
+      if (mismatch !== undefined) return inconsistency(steps.slice(0, index + 1), mismatch);
     }
     return undefined;
-  });
-  for (const each of sessions) {
-    const rest = each === session && run.wasAtRest ? run.rest : undefined;
+  };
+  let failure = hiddenNondeterminism(scope, session.initial, steps, compareMappings);
+  for (const mapped of sessions) {
+    // Only the main mapping is checked for fair actions at rest.
+    const rest = mapped === session && run.wasAtRest ? run.rest : undefined;
     failure ??=
-      changedAtStart(each) ??
-      withUncachedCopy(each.spec, (spec) =>
-        checkAgain({ session: uncachedSession(each, spec), checks }, steps, rest),
+      changedAtStart(mapped) ??
+      withUncachedCopy(mapped.spec, (spec) =>
+        checkAgain({ session: uncachedSession(mapped, spec), checks }, steps, rest),
       );
   }
   return failure;
 }
 
+/**
+ * The first check of these steps has passed, so a finding here shows that the check is unstable.
+ */
 function checkAgain(
   { session, checks }: Stage,
   steps: readonly Applied[],
@@ -67,7 +75,7 @@ function checkAgain(
   let taken = 0;
   while (found === undefined && taken < steps.length)
     found = checker.take(steps[taken++] as Applied);
-  found ??= rest && byFairness(session, checks.model, rest).found;
+  found ??= rest && checkFairness(session, checks.model, rest).found;
   return (
     found && inconsistency(steps.slice(0, taken), `only in the second check, ${summaryOf(found)}`)
   );
@@ -81,8 +89,8 @@ export function checkCycles({ settlings = [] }: Run): void {
 }
 
 /**
- * This takes precedence over a finding of the run, which previews may have caused through the
- * hidden state.
+ * The failure for a handler or a workload that gave two results. It takes precedence over a finding
+ * of the run: previews run handlers too, so they may have changed the hidden state and caused it.
  */
 export function unstableFailure(run: Run, { steps: count, event: next }: Unstable): Failure {
   const steps = run.steps.slice(0, count);
@@ -111,7 +119,7 @@ function changedAtStart(session: Session): Failure | undefined {
   return what === undefined ? undefined : inconsistency([], what);
 }
 
-/** The first difference, as a failure; undefined if there is none. */
+/** Applies the same events to a new world, and returns the first difference as a failure. */
 export function hiddenNondeterminism(
   { protocol, options }: Scope,
   initial: World,
@@ -125,10 +133,11 @@ export function hiddenNondeterminism(
     for (const [index, step] of steps.entries()) {
       const { event } = step;
       const again = applyDetailed(world, event);
-      const found = again === undefined ? 'the event is not enabled' : stepDifference(step, again);
-      if (again === undefined || found !== undefined) {
+      const mismatch = again && stepDifference(step, again);
+      if (again === undefined || mismatch !== undefined) {
         const events = steps.slice(0, index + 1).map((step) => step.event);
-        return failureOf(events, `event ${index}, ${describeEvent(event)}`, found ?? '');
+        const when = `event ${index}, ${describeEvent(event)}`;
+        return failureOf(events, when, mismatch ?? 'the event is not enabled');
       }
       const failure = afterStep?.(index, again.after);
       if (failure !== undefined) return failure;
@@ -143,8 +152,8 @@ export function hiddenNondeterminism(
 }
 
 /**
- * The worlds before the steps are equal. If so are the node and its effects, the whole worlds need
- * no comparison.
+ * The worlds before the two steps are equal. If the steps also give the same node and the same
+ * effects, the worlds after them are equal too, and the slow comparison of whole worlds is skipped.
  */
 function stepDifference(first: Applied, second: Applied): string | undefined {
   const nodeKey = ({ after, node }: Applied): string => keyOf(after.nodes.get(node));
@@ -185,6 +194,7 @@ export function codeFailure(summary: string, report: string, events: readonly Ev
 const mappingMistakes =
   'a mapping that keeps state, modifies data that it has returned or compares messages by identity, and for random values in the specification';
 
+/** The model, and not the code, has given two results for the same events. */
 function inconsistency(
   steps: readonly Applied[],
   what: string,

@@ -33,106 +33,129 @@ export type Measures = Pick<
   | 'timed'
 >;
 
-export interface Meter {
-  /**
-   * `refused` has the workload events that the programs refused. A run in a variation has its own
-   * session and model.
-   */
-  add(run: Run, refused?: readonly Event[], played?: Session, varied?: Model): void;
-  total(): Measures;
-  /** The names of the timed properties of the model and of its variations. */
-  timedNames(): readonly string[];
-  /** The most informative run that is short enough for a diagram, if there is one. */
-  sample(): Run | undefined;
-}
-
 /**
  * Accumulates statistics over runs. Operations count only if the model has an object or a condition
  * that checks them.
  */
-export function createMeter(model: Model, session: Session): Meter {
-  let histories = 0;
-  let events = 0;
-  let timed = noTimedFigures;
-  const timedNames = new Set(model.timed?.map(({ name }) => name));
-  const allowed = new Set(model.replay.faults);
-  const eventsByType: Record<string, number> = {};
-  const actions: Record<string, number> = {};
-  const offers: Offers = {};
-  for (const name of session.spec.steps) actions[name] = 0;
-  const edges = new Set<string>();
-  /** State IDs are local to a specification, and each setting may have its own. */
-  const specs = new WeakMap<Spec, number>();
-  let specCount = 0;
-  const injected = new Map<Fault, number>();
-  const effective = new Map<Fault, number>();
-  const outcomes = { ok: 0, fail: 0, info: 0 };
-  let sample: { readonly run: Run; readonly score: number } | undefined;
-  return {
-    add(run, refused = [], played = session, varied = model) {
-      for (const { name } of varied.timed ?? []) timedNames.add(name);
-      for (const fault of varied.replay.faults) allowed.add(fault);
-      activate(played.spec);
-      if (!specs.has(played.spec)) specs.set(played.spec, specCount++);
-      countOffers(offers, run, refused);
-      histories += 1;
-      // The exception may be that of a timed property, which would throw again.
-      if (run.found?.kind !== 'exception') timed = addTimedRun(timed, varied, run.steps);
-      events += run.steps.length;
-      for (const { event } of run.steps)
-        eventsByType[event.type] = (eventsByType[event.type] ?? 0) + 1;
-      for (const answer of run.explained) {
-        for (const { name } of checkedActions(answer)) actions[name] = (actions[name] ?? 0) + 1;
-        if (answer.kind !== 'actions') continue;
-        for (const { source, key } of edgesTaken(played, answer)) {
-          edges.add(`${specs.get(played.spec)}:${played.states.idOf(source)}:${key}`);
-        }
-      }
-      const faults = faultCountsOf(run.steps);
-      addFaultCounts(faults, injected, effective);
-      const score = sampleScore(run, faults);
-      if (played === session && score > (sample?.score ?? 0)) sample = { run, score };
-      const isJudged = varied.object !== undefined || varied.condition !== undefined;
-      if (!isJudged || run.unjudged !== undefined) return;
-      const counts = outcomeCounts(toHistory(run.world.history));
-      for (const outcome of ['ok', 'fail', 'info'] as const) outcomes[outcome] += counts[outcome];
-    },
-    total() {
-      const operations = outcomes.ok + outcomes.fail + outcomes.info;
-      const faults = faultsOf(allowed, injected, effective);
-      return {
-        histories,
-        events,
-        eventsByType,
-        offers,
-        faults,
-        operations,
-        outcomes,
-        actions,
-        edges: edges.size,
-        ...(model.replay.clock === undefined && timed.histories === 0 ? {} : { timed }),
-      };
-    },
-    timedNames: () => [...timedNames],
-    sample: () => sample?.run,
-  };
+export class Meter {
+  readonly #model: Model;
+  readonly #session: Session;
+  #histories = 0;
+  #events = 0;
+  #timed = noTimedFigures;
+  readonly #timedNames: Set<string>;
+  readonly #eventsByType: Record<string, number> = {};
+  readonly #offers: Offers = {};
+  readonly #outcomes = { ok: 0, fail: 0, info: 0 };
+  readonly #actions: Record<string, number> = {};
+  readonly #edges = new Set<string>();
+  /**
+   * State IDs are local to a specification, and each setting may have a specification of its own.
+   */
+  readonly #specNumbers = new WeakMap<Spec, number>();
+  #specCount = 0;
+  readonly #allowedFaults: Set<Fault>;
+  readonly #injectedFaults = new Map<Fault, number>();
+  /** For each kind of fault, the number of histories in which it was effective. */
+  readonly #effectiveFaults = new Map<Fault, number>();
+  #sample: { readonly run: Run; readonly score: number } | undefined;
+
+  constructor(model: Model, session: Session) {
+    this.#model = model;
+    this.#session = session;
+    this.#timedNames = new Set(model.timed?.map(({ name }) => name));
+    this.#allowedFaults = new Set(model.replay.faults);
+    for (const name of session.spec.steps) this.#actions[name] = 0;
+  }
+
+  /**
+   * `refused` has the workload events that the programs refused. A run in a variation has its own
+   * session and model.
+   */
+  add(
+    run: Run,
+    refused: readonly Event[] = [],
+    session: Session = this.#session,
+    model: Model = this.#model,
+  ): void {
+    for (const { name } of model.timed ?? []) this.#timedNames.add(name);
+    for (const fault of model.replay.faults) this.#allowedFaults.add(fault);
+    activate(session.spec);
+    countOffers(this.#offers, run, refused);
+    this.#histories += 1;
+    // The exception may come from a timed property, which would throw again.
+    if (run.found?.kind !== 'exception') this.#timed = addTimedRun(this.#timed, model, run.steps);
+    this.#events += run.steps.length;
+    for (const { event } of run.steps)
+      this.#eventsByType[event.type] = (this.#eventsByType[event.type] ?? 0) + 1;
+    this.#addActions(run, session);
+    const faults = faultCountsOf(run.steps);
+    addFaultCounts(faults, this.#injectedFaults, this.#effectiveFaults);
+    const score = sampleScore(run, faults);
+    if (session === this.#session && score > (this.#sample?.score ?? 0))
+      this.#sample = { run, score };
+    this.#addOutcomes(run, model);
+  }
+
+  total(): Measures {
+    const outcomes = this.#outcomes;
+    const hasClock = this.#model.replay.clock !== undefined || this.#timed.histories > 0;
+    return {
+      histories: this.#histories,
+      events: this.#events,
+      eventsByType: this.#eventsByType,
+      offers: this.#offers,
+      faults: this.#faultCounts(),
+      operations: outcomes.ok + outcomes.fail + outcomes.info,
+      outcomes,
+      actions: this.#actions,
+      edges: this.#edges.size,
+      ...(hasClock && { timed: this.#timed }),
+    };
+  }
+
+  /** The names of the timed properties of the model and of its variations. */
+  timedNames(): readonly string[] {
+    return [...this.#timedNames];
+  }
+
+  /** The most informative run that is short enough for a diagram, if there is one. */
+  sample(): Run | undefined {
+    return this.#sample?.run;
+  }
+
+  /** Counts the actions of the run, and the distinct edges of the state graph that it has taken. */
+  #addActions({ explained }: Run, session: Session): void {
+    if (!this.#specNumbers.has(session.spec))
+      this.#specNumbers.set(session.spec, this.#specCount++);
+    const specNumber = this.#specNumbers.get(session.spec);
+    for (const answer of explained) {
+      for (const { name } of checkedActions(answer))
+        this.#actions[name] = (this.#actions[name] ?? 0) + 1;
+      if (answer.kind !== 'actions') continue;
+      for (const { source, key } of edgesTaken(session, answer))
+        this.#edges.add(`${specNumber}:${session.states.idOf(source)}:${key}`);
+    }
+  }
+
+  #addOutcomes({ world, unjudged }: Run, { object, condition }: Model): void {
+    const checksHistory = object !== undefined || condition !== undefined;
+    if (!checksHistory || unjudged !== undefined) return;
+    const counts = outcomeCounts(toHistory(world.history));
+    for (const type of ['ok', 'fail', 'info'] as const) this.#outcomes[type] += counts[type];
+  }
+
+  #faultCounts(): Measures['faults'] {
+    const countOf = (fault: Fault): FaultCount => ({
+      injected: this.#injectedFaults.get(fault) ?? 0,
+      bitten: this.#effectiveFaults.get(fault) ?? 0,
+    });
+    const kinds = faultKinds.filter((fault) => this.#allowedFaults.has(fault));
+    return Object.fromEntries(kinds.map((fault) => [fault, countOf(fault)]));
+  }
 }
 
-type ByFault = ReadonlyMap<Fault, number>;
-
-function faultsOf(
-  allowed: ReadonlySet<Fault>,
-  injected: ByFault,
-  effective: ByFault,
-): Measures['faults'] {
-  const countOf = (fault: Fault): FaultCount => ({
-    injected: injected.get(fault) ?? 0,
-    bitten: effective.get(fault) ?? 0,
-  });
-  const kinds = faultKinds.filter((fault) => allowed.has(fault));
-  return Object.fromEntries(kinds.map((fault) => [fault, countOf(fault)]));
-}
-
+/** For each kind of workload event: how often it was accepted, was refused, and returned `ok`. */
 export type Offers = Record<string, { taken: number; refused: number; ok: number }>;
 
 export function countOffers(
@@ -140,24 +163,24 @@ export function countOffers(
   { steps, world }: Run,
   refused: readonly Event[],
 ): void {
-  const entry = (event: Event) => {
+  const countsOf = (event: Event) => {
     const kind = offerOf(event);
     if (kind === undefined) return undefined;
     offers[kind] ??= { taken: 0, refused: 0, ok: 0 };
     return offers[kind];
   };
   for (const { event } of steps) {
-    const known = entry(event);
-    if (known !== undefined) known.taken += 1;
+    const counts = countsOf(event);
+    if (counts !== undefined) counts.taken += 1;
   }
   for (const event of refused) {
-    const known = entry(event);
-    if (known !== undefined) known.refused += 1;
+    const counts = countsOf(event);
+    if (counts !== undefined) counts.refused += 1;
   }
   for (const { process: node, operation, outcome } of world.history) {
     if (outcome?.type !== 'ok') continue;
-    const known = entry({ type: 'call', node, operation });
-    if (known !== undefined) known.ok += 1;
+    const counts = countsOf({ type: 'call', node, operation });
+    if (counts !== undefined) counts.ok += 1;
   }
 }
 
@@ -181,6 +204,7 @@ export function neverAccepted(offers: Measures['offers']): readonly string[] {
     return neverSucceeds ? [`${kind} was accepted ${taken} times and never returned ok`] : [];
   });
 }
+/** Fewer attempts could all have failed by chance. */
 const attemptsMin = 10;
 
 /** Lists the actions that the model requires and no history covered. */

@@ -130,7 +130,7 @@ export class Outcomes {
     );
   }
 
-  /** Whether the error is an injected cause, or has cause as its cause or in its message. */
+  /** Whether the error was injected, or has an injected error as its cause or in its message. */
   #isInjected(error: unknown): boolean {
     const { injected } = this.#requests;
     return (

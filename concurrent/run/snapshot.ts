@@ -9,7 +9,7 @@ import { isThenable, show } from '../data.ts';
 export type Snapshot = Readonly<Record<string, unknown>>;
 
 const depthMax = 200;
-/** A variable has depth 1, and its entry for entry host has depth 2. */
+/** A variable has depth 1, and its entry for one host has depth 2. */
 const entryDepth = 2;
 
 type Entries = ReadonlyMap<unknown, unknown>;

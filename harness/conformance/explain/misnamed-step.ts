@@ -31,32 +31,33 @@ export function isAlwaysMisnamed(
   isOver: IsOver,
 ): boolean {
   const kind = kindOf(session, step);
-  const taken = new Set<string>();
-  let wrong = 0;
+  const takenActions = new Set<string>();
+  let misnamedSteps = 0;
   try {
-    const drawn = fc.sample(plans(session.scope, eventsMax), { seed: 1, numRuns: historiesMax });
-    for (const plan of drawn) {
-      for (const each of until(isOver, chosenSteps(session.scope, plan, session.initial))) {
-        const answer = session.explains(each);
-        const isAlike =
-          !each.ignored && each.skipped.length === 0 && kindOf(session, each) === kind;
-        if (answer.kind !== 'forbidden') {
-          if (isAlike && !('crashAfter' in each.event)) return false;
-          if (answer.kind === 'actions') for (const { name } of answer.actions) taken.add(name);
-          continue;
-        }
-        const action = sameStep(session.spec, answer)?.action;
-        if (isAlike && !('crashAfter' in each.event) && action !== instead) return false;
-        if (action !== undefined) taken.add(action);
-        if (isAlike) wrong += 1;
-      }
+    for (const sampled of randomSteps(session, isOver)) {
+      const answer = session.explains(sampled);
+      const isAlike =
+        !sampled.ignored && sampled.skipped.length === 0 && kindOf(session, sampled) === kind;
+      const isForbidden = answer.kind === 'forbidden';
+      const actualAction = isForbidden ? sameStep(session.spec, answer)?.action : undefined;
+      // One whole step of this kind that is allowed, or is another action, clears the mapping.
+      if (isAlike && !('crashAfter' in sampled.event) && actualAction !== instead) return false;
+      if (answer.kind === 'actions') for (const { name } of answer.actions) takenActions.add(name);
+      if (actualAction !== undefined) takenActions.add(actualAction);
+      if (isAlike && isForbidden) misnamedSteps += 1;
     }
   } catch (error) {
     if ([ProgramError, MappingError, EvaluationError].some((type) => error instanceof type))
       return false;
     throw error;
   }
-  return !isOver() && wrong >= stepsMin && forbidden.actions.every(({ name }) => taken.has(name));
+  if (isOver() || misnamedSteps < stepsMin) return false;
+  return forbidden.actions.every(({ name }) => takenActions.has(name));
+}
+
+function* randomSteps({ scope, initial }: Session, isOver: IsOver): Generator<Applied> {
+  for (const plan of fc.sample(plans(scope, eventsMax), { seed: 1, numRuns: historiesMax }))
+    yield* until(isOver, chosenSteps(scope, plan, initial));
 }
 
 /** The type of an event and of its message, with the names that the mapping gives to the step. */

@@ -29,21 +29,27 @@ export function searchViolation(
 ): { readonly broken: string; readonly depth: number } | undefined {
   const key = (state: State) => state.map(codeOf).join();
   const seen = new Set([key(from)]);
+  /** Returns the name of a violated property, or else appends the new successors to `next`. */
+  const expand = (state: State, next: State[]): string | undefined => {
+    for (const { state: successor } of ifDefined(() => spec.successors(state, limit)) ?? []) {
+      const actionProperty = ifDefined(() => spec.violatedStep(state, successor));
+      if (actionProperty !== undefined) return actionProperty;
+      const successorKey = key(successor);
+      if (seen.has(successorKey)) continue;
+      seen.add(successorKey);
+      const invariant = ifDefined(() => spec.violatedInvariant(successor));
+      if (invariant !== undefined) return invariant;
+      if (spec.withinConstraints(successor)) next.push(successor);
+    }
+    return undefined;
+  };
   let frontier: State[] = [from];
   for (let depth = 1; frontier.length > 0 && seen.size < limit; depth++) {
     const next: State[] = [];
     for (const state of frontier) {
       if (seen.size >= limit || isOver()) break;
-      for (const successor of ifDefined(() => spec.successors(state, limit)) ?? []) {
-        const stepwise = ifDefined(() => spec.violatedStep(state, successor.state));
-        if (stepwise !== undefined) return { broken: stepwise, depth };
-        const text = key(successor.state);
-        if (seen.has(text)) continue;
-        seen.add(text);
-        const invariant = ifDefined(() => spec.violatedInvariant(successor.state));
-        if (invariant !== undefined) return { broken: invariant, depth };
-        if (spec.withinConstraints(successor.state)) next.push(successor.state);
-      }
+      const broken = expand(state, next);
+      if (broken !== undefined) return { broken, depth };
     }
     frontier = next;
   }

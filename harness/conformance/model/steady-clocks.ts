@@ -67,30 +67,43 @@ interface Running {
 
 function boundsOf(steps: readonly Applied[], { tells, slowness }: Clocks): readonly Bound[] {
   const bounds: Bound[] = [];
-  // Of a timer that was set before the first step, nobody knows how much is over.
-  let running = runningBefore(steps).filter((one) => tells(one.node, one.timer) === 'most');
-  for (const [to, { event, node, effects, after }] of steps.entries()) {
+  const hasDeadline = ({ node, timer }: Running): boolean => tells(node, timer) === 'most';
+  // A timer that was set before the first step may be almost over, so it gives no lower bound.
+  let running: readonly Running[] = runningBefore(steps).filter(hasDeadline);
+  for (const [to, step] of steps.entries()) {
+    const { event, node } = step;
     if (to > 0) bounds.push({ from: to - 1, to, ticks: 0, least: true });
-    for (const { from, ticks, ...one } of running)
-      if (tells(one.node, one.timer) === 'most')
-        bounds.push({ from, to, ticks: ticks * slowness, least: false });
-    const end = (timer: string) => {
-      running = running.filter((one) => one.node !== node || one.timer !== timer);
-    };
+    for (const set of running)
+      if (hasDeadline(set))
+        bounds.push({ from: set.from, to, ticks: set.ticks * slowness, least: false });
     if (event.type === 'timer') {
-      const fired = running.find((one) => one.node === node && one.timer === event.timer);
+      const fired = running.find((set) => set.node === node && set.timer === event.timer);
       if (fired && tells(node, event.timer) === 'least') bounds.push({ ...fired, to, least: true });
-      end(event.timer);
     }
-    for (const effect of effects) {
-      if (effect.kind !== 'setTimer' && effect.kind !== 'cancelTimer') continue;
-      if (tells(node, effect.timer) === 'nothing') continue;
-      end(effect.timer);
-      if (effect.kind === 'setTimer') running = [...running, { ...effect, node, from: to }];
-    }
-    running = running.filter((one) => after.nodes.get(one.node)?.up === true);
+    running = runningAfter(running, step, to, tells);
   }
   return bounds;
+}
+
+/** The timers that run after the step with this index, as far as a guarantee depends on them. */
+function runningAfter(
+  before: readonly Running[],
+  { event, node, effects, after }: Applied,
+  index: number,
+  tells: Clocks['tells'],
+): readonly Running[] {
+  let running = before;
+  const stop = (timer: string) => {
+    running = running.filter((set) => set.node !== node || set.timer !== timer);
+  };
+  if (event.type === 'timer') stop(event.timer);
+  for (const effect of effects) {
+    if (effect.kind !== 'setTimer' && effect.kind !== 'cancelTimer') continue;
+    if (tells(node, effect.timer) === 'nothing') continue;
+    stop(effect.timer);
+    if (effect.kind === 'setTimer') running = [...running, { ...effect, node, from: index }];
+  }
+  return running.filter((set) => after.nodes.get(set.node)?.up === true);
 }
 
 function runningBefore([first]: readonly Applied[]): readonly Running[] {

@@ -11,13 +11,17 @@ import type { Model } from '../../model/model.ts';
 import { lacksClock, startClock } from '../../model/timed/clock-scope.ts';
 import type { Failure } from '../../result/result.ts';
 import { failingScenario } from '../../run/play-scenario.ts';
-import { checksOf, type Run } from '../../run/run.ts';
+import { checksOf } from '../../run/run.ts';
 import { strict } from '../../run/stage.ts';
 import { inVariation, varies } from '../../run/variation.ts';
 import { killerOf } from '../check-mutant.ts';
 import { type Baseline, type Protocols, withProtocols } from './baseline.ts';
 import { explore } from './explore.ts';
-import { createNewHistories, type NewHistoriesOptions } from './new-histories.ts';
+import {
+  createNewHistories,
+  type NewHistories,
+  type NewHistoriesOptions,
+} from './new-histories.ts';
 import { type Infection, infectionOf, type RecordedCalls } from './recorded-calls.ts';
 import { unmutatedFailure } from './unmutated-failure.ts';
 
@@ -65,194 +69,224 @@ export function createCodeMutantChecker(
   calls: RecordedCalls,
   options: CodeMutantOptions,
 ): CodeMutantChecker {
-  const { model, specs, caches } = baseline;
-  const inRefine = { ...noReport, cache: caches.refine };
-  const inReplay = { ...noReport, cache: caches.replay };
-  const kill = (failure: Failure, scope: 'refine' | 'replay', how = ''): MutantOutcome => {
-    baseline.install(options.control);
-    const unmutated =
-      scope === 'refine'
-        ? refineEvents(model, specs.refine, failure.events, inRefine)
-        : replayEvents(inVariation(model, failure), specs.replay, failure.events, inReplay);
-    if (unmutated !== undefined) {
-      // The refine scope has an exhaustive check of its own, but this history may be new.
-      baseline.install();
-      const own =
-        scope === 'replay' ? unmutatedFailure(model, specs.replay, failure, inReplay) : undefined;
-      if (own !== undefined) options.onFailure?.(own);
-      return { status: 'faulty', why: `the unmutated code fails too: ${unmutated.summary}` };
+  return new Checker(baseline, calls, options);
+}
+
+/**
+ * The control is the unmutated code, loaded in the same way as a mutant. Confirming a kill installs
+ * the control in place of the mutant.
+ */
+class Checker implements CodeMutantChecker {
+  readonly #baseline: Baseline;
+  readonly #calls: RecordedCalls;
+  readonly #options: CodeMutantOptions;
+  readonly #histories: NewHistories;
+  readonly #inRefine;
+  readonly #inReplay;
+  // These checks of the control are the same for every mutant, so each is made at most once.
+  #controlPassesDifference: boolean | undefined;
+  #controlPassesRefinement: boolean | undefined;
+  #controlPassesScenarios: boolean | undefined;
+  #controlWorks = false;
+
+  constructor(baseline: Baseline, calls: RecordedCalls, options: CodeMutantOptions) {
+    this.#baseline = baseline;
+    this.#calls = calls;
+    this.#options = options;
+    this.#inRefine = { ...noReport, cache: baseline.caches.refine };
+    this.#inReplay = { ...noReport, cache: baseline.caches.replay };
+    this.#histories = createNewHistories(baseline, options);
+  }
+
+  check<T>(protocols: MutantProtocols, other?: () => T | undefined): MutantOutcome | T {
+    const { model, specs, caches } = this.#baseline;
+    bind(specs.replay, model.mapping, model.replay, caches.replay);
+    try {
+      return this.#tryAllMethods(protocols, other);
+    } catch (error) {
+      // Some mutants fail at startup, or produce a state that makes the mapping or the workload
+      // throw.
+      if (!(error instanceof Error)) throw error;
+      this.#requireWorkingControl();
+      return { status: 'killed', killedBy: `exception ${error.name}` };
+    } finally {
+      this.#baseline.install();
     }
+  }
+
+  #tryAllMethods<T>(protocols: MutantProtocols, other?: () => T | undefined): MutantOutcome | T {
+    const baseline = this.#baseline;
+    const { model } = baseline;
+    const infection = infectionOf(this.#calls, baseline, protocols);
+    const mutated = infection.kind === 'nodes' ? withProtocols(model, protocols) : model;
+    baseline.install(protocols);
+    const isInfected = infection.kind !== 'none' && infection.kind !== 'durations';
+    const recorded = isInfected ? this.#byInfection(mutated, infection) : undefined;
+    if (recorded?.status === 'killed') return recorded;
+    const final = other?.();
+    if (final !== undefined) return final;
+    // Confirming a failure may have switched back to the unmutated code.
+    baseline.install(protocols);
+    // A scenario may check more than its recorded calls, such as recovery from a corrupt disk.
+    const scripted = this.#byScenarios(mutated);
+    if (scripted?.status === 'killed') return scripted;
+    if (infection.kind === 'durations') return this.#byDurations(protocols);
+    if (infection.kind === 'none') {
+      const why = 'it behaves like the unmutated code on every recorded input';
+      // It may still differ in a variation, at another time, or in its compaction.
+      return this.#byHistories(model, protocols) ?? scripted ?? { status: 'alike', why };
+    }
+    // If the unmutated code failed as well, another run may still tell the two apart.
+    const why = 'it behaves differently, but no check fails';
+    return (
+      this.#byHistories(mutated, protocols) ?? recorded ?? scripted ?? { status: 'survived', why }
+    );
+  }
+
+  /** Throws if the check of the unmutated code throws too. */
+  #requireWorkingControl(): void {
+    if (this.#controlWorks) return;
+    const { control } = this.#options;
+    this.#baseline.install();
+    if (control === undefined) this.#histories.unmutated();
+    else this.#tryAllMethods(control);
+    this.#controlWorks = true;
+  }
+
+  /** A failure of the mutant is a kill only if the control passes the same events. */
+  #confirmKill(failure: Failure, scope: 'refine' | 'replay'): MutantOutcome {
+    const baseline = this.#baseline;
+    const { model, specs } = baseline;
     const { events } = failure;
-    const killedBy = `${how}${killerOf(failure)}`;
-    return { status: 'killed', killedBy, events: events.length, token: { scope, events } };
-  };
-
-  const difference = (mutated: Model, infected: ReadonlySet<number>) => {
-    const session = bind(specs.refine, refineMapping(model), mutated.refine, caches.refine);
-    const { newWorlds: newWorldsMax } = options;
-    // A stall shows in the histories, as a fair action that is enabled at rest.
-    const waived =
-      model.requiredSteps === 'fair' ? specs.refine.steps : Object.keys(model.refine.waived ?? {});
-    return explore(calls.graph, session, { infected, newWorldsMax, waived });
-  };
-
-  const refineFailure = (mutated: Model): Failure | undefined =>
-    refine(mutated, specs.refine, { ...inRefine, failFast: true, worldsMax: options.newWorlds })
-      .failure;
-
-  /** An uncovered edge has no failing run to repeat, so the control gets the whole search, once. */
-  const confirmedBy = (passes: () => boolean): ((killedBy: string) => MutantOutcome) => {
-    let passed: boolean | undefined;
-    return (killedBy) => {
-      passed ??= passes();
-      return passed
-        ? { status: 'killed', killedBy: `refine: ${killedBy}` }
-        : { status: 'faulty', why: 'the unmutated code fails the refinement check too' };
-    };
-  };
-  const uncoveredInDifference = confirmedBy(() => {
-    const { control } = options;
-    // The baseline graph has the steps of the model's own programs.
-    if (control === undefined) return true;
-    baseline.install();
-    const infected = infectionOf(calls, baseline, control).refine;
-    baseline.install(control);
-    return difference(model, infected).kind === 'nothing';
-  });
-  const uncoveredInWorlds = confirmedBy(() => {
-    baseline.install(options.control);
-    return refineFailure(model) === undefined;
-  });
-
-  const byDifference = (
-    mutated: Model,
-    infected: ReadonlySet<number>,
-  ): MutantOutcome | undefined => {
-    const found = difference(mutated, infected);
-    switch (found.kind) {
-      case 'nothing':
-        return undefined;
-      case 'unrealised':
-        return uncoveredInDifference(`unrealised ${found.action}`);
-      case 'wrong': {
-        const failure = refineEvents(mutated, specs.refine, found.events, inRefine);
-        if (failure !== undefined) return kill(failure, 'refine', 'refine: ');
-        return {
-          status: 'faulty',
-          why: 'a step was rejected once and allowed when it was repeated',
-        };
-      }
+    baseline.install(this.#options.control);
+    const controlFailure =
+      scope === 'refine'
+        ? refineEvents(model, specs.refine, events, this.#inRefine)
+        : replayEvents(inVariation(model, failure), specs.replay, events, this.#inReplay);
+    if (controlFailure === undefined) {
+      const killedBy = `${scope === 'refine' ? 'refine: ' : ''}${killerOf(failure)}`;
+      return { status: 'killed', killedBy, events: events.length, token: { scope, events } };
     }
-  };
+    baseline.install();
+    // The refine scope has an exhaustive check of its own, but a history of replay may be new.
+    if (scope === 'replay') {
+      const protocolFailure = unmutatedFailure(model, specs.replay, failure, this.#inReplay);
+      if (protocolFailure !== undefined) this.#options.onFailure?.(protocolFailure);
+    }
+    return { status: 'faulty', why: `the unmutated code fails too: ${controlFailure.summary}` };
+  }
 
   /**
-   * A full refinement check, for a mutant whose initial world differs and so shares nothing with
-   * the baseline graph.
+   * Checks the worlds and the histories in which the mutant answers a recorded call differently.
    */
-  const byWorlds = (mutated: Model): MutantOutcome | undefined => {
-    const failure = refineFailure(mutated);
-    if (failure === undefined) return undefined;
-    return failure.kind === 'unrealised'
-      ? uncoveredInWorlds(killerOf(failure))
-      : kill(failure, 'refine', 'refine: ');
-  };
-
-  const byInfection = (mutated: Model, infection: Infection): MutantOutcome | undefined => {
+  #byInfection(mutated: Model, infection: Infection): MutantOutcome | undefined {
+    const { model, specs } = this.#baseline;
     const refined =
-      infection.kind === 'answers' ? byDifference(mutated, infection.refine) : byWorlds(mutated);
+      infection.kind === 'answers'
+        ? this.#byDifference(mutated, infection.refine)
+        : this.#byFullRefinement(mutated);
     if (refined !== undefined) return refined;
     const { clock } = model.replay;
     for (const list of infection.replay) {
       const events = lacksClock(clock, list) ? [startClock(clock), ...list] : list;
-      const failure = replayEvents(mutated, specs.replay, events, inReplay);
-      if (failure !== undefined) return kill(failure, 'replay');
+      const failure = replayEvents(mutated, specs.replay, events, this.#inReplay);
+      if (failure !== undefined) return this.#confirmKill(failure, 'replay');
     }
     return undefined;
-  };
+  }
+
+  #byDifference(mutated: Model, infected: ReadonlySet<number>): MutantOutcome | undefined {
+    const explored = this.#exploreDifference(mutated, infected);
+    if (explored.kind === 'nothing') return undefined;
+    if (explored.kind === 'unrealised') {
+      this.#controlPassesDifference ??= this.#exploreControl();
+      return unrealisedOutcome(`unrealised ${explored.action}`, this.#controlPassesDifference);
+    }
+    const { specs } = this.#baseline;
+    const failure = refineEvents(mutated, specs.refine, explored.events, this.#inRefine);
+    if (failure !== undefined) return this.#confirmKill(failure, 'refine');
+    return { status: 'faulty', why: 'a step was rejected once and allowed when it was repeated' };
+  }
+
+  #exploreDifference(mutated: Model, infected: ReadonlySet<number>): ReturnType<typeof explore> {
+    const { model, specs, caches } = this.#baseline;
+    const session = bind(specs.refine, refineMapping(model), mutated.refine, caches.refine);
+    const newWorldsMax = this.#options.newWorlds;
+    // A stall shows in the histories, as a fair action that is enabled at rest.
+    const waived =
+      model.requiredSteps === 'fair' ? specs.refine.steps : Object.keys(model.refine.waived ?? {});
+    return explore(this.#calls.graph, session, { infected, newWorldsMax, waived });
+  }
+
+  /** Returns whether the control passes the search that `#byDifference` makes for a mutant. */
+  #exploreControl(): boolean {
+    const baseline = this.#baseline;
+    const { control } = this.#options;
+    // The baseline graph has the steps of the model's own programs.
+    if (control === undefined) return true;
+    baseline.install();
+    const infected = infectionOf(this.#calls, baseline, control).refine;
+    baseline.install(control);
+    return this.#exploreDifference(baseline.model, infected).kind === 'nothing';
+  }
+
+  /** For a mutant whose initial world differs, and so shares nothing with the baseline graph. */
+  #byFullRefinement(mutated: Model): MutantOutcome | undefined {
+    const failure = this.#refinementFailure(mutated);
+    if (failure === undefined) return undefined;
+    if (failure.kind !== 'unrealised') return this.#confirmKill(failure, 'refine');
+    if (this.#controlPassesRefinement === undefined) {
+      this.#baseline.install(this.#options.control);
+      this.#controlPassesRefinement = this.#refinementFailure(this.#baseline.model) === undefined;
+    }
+    return unrealisedOutcome(killerOf(failure), this.#controlPassesRefinement);
+  }
+
+  #refinementFailure(model: Model): Failure | undefined {
+    const options = { ...this.#inRefine, failFast: true, worldsMax: this.#options.newWorlds };
+    return refine(model, this.#baseline.specs.refine, options).failure;
+  }
 
   /** Scenarios are short, so they run before the histories. */
-  const byScenarios = (mutated: Model): MutantOutcome | undefined => {
-    if (options.skipsScenarios === true) return undefined;
+  #byScenarios(mutated: Model): MutantOutcome | undefined {
+    if (this.#options.skipsScenarios === true) return undefined;
+    const baseline = this.#baseline;
+    const { model, specs, caches } = baseline;
     const session = bind(specs.replay, model.mapping, strict(mutated.replay), caches.replay);
     const failing = failingScenario(session, checksOf(mutated), model.scenarios);
     if (failing === undefined) return undefined;
-    baseline.install(options.control);
-    baselineScenario ??=
-      failingScenario(baseline.replay, checksOf(model), model.scenarios) ?? 'none';
-    if (baselineScenario !== 'none')
-      return { status: 'faulty', why: 'the unmutated code fails a scenario' };
-    return { status: 'killed', killedBy: `${failing.found.kind} ${failing.found.name}` };
-  };
-  let baselineScenario: Run | 'none' | undefined;
+    baseline.install(this.#options.control);
+    this.#controlPassesScenarios ??=
+      failingScenario(baseline.replay, checksOf(model), model.scenarios) === undefined;
+    return this.#controlPassesScenarios
+      ? { status: 'killed', killedBy: `${failing.found.kind} ${failing.found.name}` }
+      : { status: 'faulty', why: 'the unmutated code fails a scenario' };
+  }
 
-  const histories = createNewHistories(baseline, options);
-  const byHistories = (...args: Parameters<typeof histories.check>): MutantOutcome | undefined => {
-    const found = histories.check(...args);
-    if (typeof found === 'string') return { status: 'killed', killedBy: `vacuous: ${found}` };
-    return found && kill(found, 'replay');
-  };
+  #byHistories(...args: Parameters<NewHistories['check']>): MutantOutcome | undefined {
+    const failureOrShortfall = this.#histories.check(...args);
+    if (typeof failureOrShortfall === 'string')
+      return { status: 'killed', killedBy: `vacuous: ${failureOrShortfall}` };
+    return failureOrShortfall && this.#confirmKill(failureOrShortfall, 'replay');
+  }
 
-  const byDurations = (protocols: MutantProtocols): MutantOutcome => {
+  #byDurations(protocols: MutantProtocols): MutantOutcome {
+    const { model } = this.#baseline;
     const why =
       'it changes only the duration of a timer or its position in a step, and any timer may fire at any time';
     // Only timed properties observe the duration of a timer, but the mutant may differ more in a
     // variation.
     const mayShow = varies(model) || (model.timed ?? []).length > 0;
-    const found = mayShow
-      ? byHistories(model, protocols, { ignoresTimerPositions: true })
+    const outcome = mayShow
+      ? this.#byHistories(model, protocols, { ignoresTimerPositions: true })
       : undefined;
-    return found ?? { status: 'durations', why };
-  };
+    return outcome ?? { status: 'durations', why };
+  }
+}
 
-  const check = <T>(protocols: MutantProtocols, other?: () => T | undefined): MutantOutcome | T => {
-    const infection = infectionOf(calls, baseline, protocols);
-    const mutated = infection.kind === 'nodes' ? withProtocols(model, protocols) : model;
-    const install = () => baseline.install(protocols);
-    install();
-    // Confirming a failure switches back to the unmutated code, so the mutant is installed again
-    // after each attempt.
-    const isInfected = infection.kind !== 'none' && infection.kind !== 'durations';
-    const found = isInfected ? byInfection(mutated, infection) : undefined;
-    if (found?.status === 'killed') return found;
-    const final = other?.();
-    if (final !== undefined) return final;
-    install();
-    // A scenario may check more than its recorded calls, such as recovery from a corrupt disk.
-    const scripted = byScenarios(mutated);
-    if (scripted?.status === 'killed') return scripted;
-    if (infection.kind === 'durations') return byDurations(protocols);
-    if (infection.kind === 'none') {
-      const why = 'it behaves like the unmutated code on every recorded input';
-      // It may still differ in a variation, at another time, or in its compaction.
-      return byHistories(model, protocols) ?? scripted ?? { status: 'alike', why };
-    }
-    // If the unmutated code failed as well, another run may still tell the two apart.
-    const why = 'it behaves differently, but no check fails';
-    return byHistories(mutated, protocols) ?? found ?? scripted ?? { status: 'survived', why };
-  };
-  let controlWorks = false;
-  /** Throws if the check of the unmutated code throws too. */
-  const requireWorkingControl = (): void => {
-    if (controlWorks) return;
-    baseline.install();
-    if (options.control === undefined) histories.unmutated();
-    else check(options.control);
-    controlWorks = true;
-  };
-  return {
-    check<T>(protocols: MutantProtocols, other?: () => T | undefined) {
-      bind(specs.replay, model.mapping, model.replay, caches.replay);
-      try {
-        return check(protocols, other);
-      } catch (error) {
-        // Some mutants fail at startup, or produce a state that makes the mapping or the workload
-        // throw.
-        if (!(error instanceof Error)) throw error;
-        requireWorkingControl();
-        return { status: 'killed', killedBy: `exception ${error.name}` };
-      } finally {
-        baseline.install();
-      }
-    },
-  };
+/** An unrealised action has no failing run to repeat, so the control must pass the whole search. */
+function unrealisedOutcome(killedBy: string, controlPasses: boolean): MutantOutcome {
+  return controlPasses
+    ? { status: 'killed', killedBy: `refine: ${killedBy}` }
+    : { status: 'faulty', why: 'the unmutated code fails the refinement check too' };
 }

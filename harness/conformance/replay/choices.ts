@@ -92,6 +92,7 @@ export function* chosenSteps(
   }
 }
 
+/** An event that may be chosen next. */
 interface Candidate {
   /** The whole step, even if `crashAfter` interrupts it. */
   readonly event: Event;
@@ -115,12 +116,11 @@ class Chooser {
   readonly #delays: MessageDelays;
   readonly #schedule: ClockSchedule;
   readonly #lookahead: Lookahead;
-  /**
-   * How often each feature has occurred in this history, and the number of events since the last
-   * new one.
-   */
+  /** How often each feature has occurred in this history. */
   readonly #featureCounts = new Map<Feature, number>();
+  /** The number of events since the last one that had a new feature. */
   #repeats = 0;
+  /** The number of choices so far at which only faults could happen. */
   #standstills = 0;
 
   constructor(scope: Scope, plan: Plan, coverage: Coverage, lookahead: Lookahead) {
@@ -148,7 +148,9 @@ class Chooser {
     index: number,
   ): Generator<Event> {
     this.#schedule.prepare(run.world, this.#plan.choices[index] as number);
-    for (let world: World | undefined; world !== run.world && run.found === undefined; ) {
+    // The caller applies each wait to `run`. The loop ends when that leaves the world unchanged.
+    let world: World | undefined;
+    while (world !== run.world && run.found === undefined) {
       world = run.world;
       const wait = this.#schedule.wait(world, (event) => this.#isIdle(run.world, event));
       if (wait !== undefined) yield wait;
@@ -167,50 +169,43 @@ class Chooser {
         ({ event, preview }) => preview.outcome === 'fault' && event.type !== 'heal',
       );
     if (isStandstill && ++this.#standstills > standstillsMax) return undefined;
-    let rest = (choice / choiceLimit) * candidates.reduce((sum, { weight }) => sum + weight, 0);
+    // The choice is a position on a line on which each candidate takes up its weight.
+    const totalWeight = candidates.reduce((sum, { weight }) => sum + weight, 0);
+    let position = (choice / choiceLimit) * totalWeight;
     for (const candidate of candidates) {
-      if (rest < candidate.weight) return candidate;
-      rest -= candidate.weight;
+      if (position < candidate.weight) return candidate;
+      position -= candidate.weight;
     }
     return candidates.at(-1);
   }
 
+  /** Called after the chosen event was applied. If the program refused it, `after` is `before`. */
   note({ event, preview, features, context }: Candidate, before: World, after: World): void {
     this.#coverage.add(features);
     this.#coverage.add(context);
     if (after.clock !== undefined) this.#schedule.note(event, after);
     if (after === before) return;
     this.#delays.note(event, before, after);
-    const known = this.#featureCounts.size;
+    const featuresBefore = this.#featureCounts.size;
     for (const feature of features)
       this.#featureCounts.set(feature, (this.#featureCounts.get(feature) ?? 0) + 1);
-    const isNew = preview.outcome !== 'fault' && this.#featureCounts.size > known;
+    const isNew = preview.outcome !== 'fault' && this.#featureCounts.size > featuresBefore;
     this.#repeats = isNew ? 0 : this.#repeats + 1;
   }
 
+  /** Each enabled event, followed by the ways in which a crash may interrupt its step. */
   #candidates(world: World, index: number): readonly Candidate[] {
-    const { choices } = this.#plan;
-    // The crash budget is small. If early steps used it up, none would be left for states that take
-    // long to reach.
-    const isDue =
-      (index + 1) / choices.length >= (crashCount(world) + 1) / (this.#scope.crashesMax + 1);
-    const weights = isDue ? this.#weights.due : this.#weights.early;
-    const weighted = this.#weighted(world, weights);
-    const open = Math.min(3, openOperations(world).length);
+    const weights = this.#isCrashDue(world, index) ? this.#weights.due : this.#weights.early;
+    const weighted = this.#weightedEvents(world, weights);
+    const openCalls = Math.min(3, openOperations(world).length);
     const candidates: Candidate[] = [];
-    const interruptible = new Map<NodeId, boolean>();
+    const isInterruptible = new Map<NodeId, boolean>();
     for (const { event, weight } of weighted) {
       const preview = this.#lookahead.previewOf(world, event);
       const { shape, features, effects, outcome } = preview;
-      // On a clock, the schedule decides how often timers and inputs occur.
-      const decay =
-        decaying.has(event.type) && (world.clock === undefined || outcome === 'fault')
-          ? Math.sqrt(1 + (this.#featureCounts.get(shape) ?? 0))
-          : 1;
-      const base =
-        (weight * (outcome === 'idle' && world.clock === undefined ? idleWeight : 1)) / decay;
+      const baseWeight = this.#discounted(weight, world, event, preview);
       const node = outcome === 'fault' ? undefined : nodeOfStep(event);
-      const context = this.#contextFeatures(world, event, { node, shape, open });
+      const context = this.#contextFeatures(world, event, { node, shape, openCalls });
       const rarity = this.#coverage.rarity(features) + this.#coverage.rarity(context);
       candidates.push({
         event,
@@ -218,27 +213,58 @@ class Chooser {
         preview,
         features,
         context,
-        weight: base * novelty(rarity),
+        weight: baseWeight * novelty(rarity),
       });
       if (node === undefined || effects.length === 0) continue;
-      if (!interruptible.has(node))
-        interruptible.set(node, mayBeInterrupted(world, this.#scope, node));
-      const cuts = interruptible.get(node) ? crashPlacesOf(world, event, effects) : [];
-      for (let place = 0; place < cuts.length; place++) {
-        const cut = cuts[place] as number;
-        const features = [mix(shape, -1 - Math.min(place, 4))];
-        const rarity = this.#coverage.rarity(features);
-        const byChance = (weights.cut / cuts.length) * novelty(rarity);
-        const weight =
-          base *
-          (byChance + (rarity > rarityMin && isBetweenEffects(effects, cut) ? 2 * rarity : 0));
-        candidates.push({ event, crashAfter: cut, preview, features, context: [], weight });
-      }
+      if (!isInterruptible.has(node))
+        isInterruptible.set(node, mayBeInterrupted(world, this.#scope, node));
+      if (isInterruptible.get(node))
+        this.#addInterruptions(candidates, world, baseWeight, weights.cut);
     }
     return candidates;
   }
 
-  #weighted(world: World, weights: Weights): readonly WeightedEvent[] {
+  /**
+   * The crash budget is small. If early steps used it up, none would be left for states that take
+   * long to reach. So the next crash is due only once its share of the history has passed.
+   */
+  #isCrashDue(world: World, index: number): boolean {
+    const progress = (index + 1) / this.#plan.choices.length;
+    return progress >= (crashCount(world) + 1) / (this.#scope.crashesMax + 1);
+  }
+
+  /** Lowers the weight of a step that does nothing, and of a `decaying` event that has occurred. */
+  #discounted(weight: number, { clock }: World, event: Event, { outcome, shape }: Preview): number {
+    // On a clock, the schedule decides how often timers and inputs occur, so only faults decay.
+    const decays = decaying.has(event.type) && (clock === undefined || outcome === 'fault');
+    const decay = decays ? Math.sqrt(1 + (this.#featureCounts.get(shape) ?? 0)) : 1;
+    return (weight * (outcome === 'idle' && clock === undefined ? idleWeight : 1)) / decay;
+  }
+
+  /**
+   * Appends a candidate for each point at which a crash may interrupt the last candidate's step.
+   */
+  #addInterruptions(
+    candidates: Candidate[],
+    world: World,
+    baseWeight: number,
+    cutWeight: number,
+  ): void {
+    const { event, preview } = candidates.at(-1)!;
+    const crashPoints = crashPlacesOf(world, event, preview.effects);
+    for (let index = 0; index < crashPoints.length; index++) {
+      const crashAfter = crashPoints[index] as number;
+      const features = [mix(preview.shape, -1 - Math.min(index, 4))];
+      const rarity = this.#coverage.rarity(features);
+      const usualShare = (cutWeight / crashPoints.length) * novelty(rarity);
+      // A new crash point that could expose a wrong order of effects is tried almost at once.
+      const isPromising = rarity > rarityMin && isBetweenEffects(preview.effects, crashAfter);
+      const weight = baseWeight * (usualShare + (isPromising ? 2 * rarity : 0));
+      candidates.push({ event, crashAfter, preview, features, context: [], weight });
+    }
+  }
+
+  #weightedEvents(world: World, weights: Weights): readonly WeightedEvent[] {
     const isIdle = (event: Event): boolean => this.#isIdle(world, event);
     if (world.clock === undefined) {
       const isLate = (message: Envelope): boolean => this.#delays.isLate(message);
@@ -264,15 +290,15 @@ class Chooser {
 
   /**
    * Context features: the number of open operations, whether the node has crashed before, and the
-   * message's past.
+   * message's past. The offsets 10, 20 and 30 keep these three kinds apart.
    */
   #contextFeatures(
     world: World,
     event: Event,
-    { node, shape, open }: { node: NodeId | undefined; shape: Feature; open: number },
+    { node, shape, openCalls }: { node: NodeId | undefined; shape: Feature; openCalls: number },
   ): readonly Feature[] {
     const crashes = node === undefined ? 0 : (world.nodes.get(node)?.crashes ?? 0);
-    const features = [mix(shape, 10 + open), mix(shape, 20 + Math.min(1, crashes))];
+    const features = [mix(shape, 10 + openCalls), mix(shape, 20 + Math.min(1, crashes))];
     if (event.type === 'deliver')
       features.push(mix(shape, 30 + this.#delays.flagsOf(event.message)));
     return features;

@@ -32,11 +32,14 @@ export class ClockSchedule {
   readonly #pace: Pace;
   /** The shortest duration seen for each kind of timer. */
   readonly #timeouts = new Map<string, number>();
+  // The times for which things are scheduled.
   #arrivals: CopyTimes = new Map();
   readonly #restarts = new Map<NodeId, number>();
   #healsAt: number | undefined;
+  /** The time of the next call or input. */
   #loadAt = 0;
-  #random = 0;
+  /** The state of `#roll`. Each choice of the plan seeds it anew. */
+  #randomState = 0;
 
   /** `scope` has the faults of the plan. */
   constructor(scope: Scope, plan: Plan) {
@@ -50,8 +53,9 @@ export class ClockSchedule {
     const drift = this.#scope.clock?.drift;
     const events = [startClock(this.#scope.clock)];
     if (drift === undefined || !this.#scope.faults.includes('clock drift')) return events;
-    this.#random = this.#plan.choices[0] ?? 0;
+    this.#randomState = this.#plan.choices[0] ?? 0;
     for (const node of world.nodes.keys()) {
+      // Each of the two extreme rates has a probability of 0.4. The remaining nodes do not drift.
       const rate = extremeRates(drift)[Math.floor(this.#roll() * 2.5)];
       if (rate !== undefined) events.push({ type: 'drift', node, rate });
     }
@@ -61,21 +65,22 @@ export class ClockSchedule {
   /** Called before each choice. Draws the times of everything that is new in this world. */
   prepare(world: World, choice: number): void {
     const now = trueTime(world);
-    this.#random = choice;
+    this.#randomState = choice;
     for (const [node, { up, timers }] of world.nodes) {
       for (const [timer, ticks] of timers) this.#noteTimeout(timer, ticks);
       if (up) this.#restarts.delete(node);
-      else if (!this.#restarts.has(node)) this.#restarts.set(node, now + this.#outage());
+      else if (!this.#restarts.has(node)) this.#restarts.set(node, now + this.#drawOutage());
     }
     const { inFlight, blocked } = world.network;
-    this.#healsAt = blocked.size === 0 ? undefined : (this.#healsAt ?? now + this.#outage());
-    this.#arrivals = copyTimes(this.#arrivals, inFlight, () => now + this.#delay(world));
+    this.#healsAt = blocked.size === 0 ? undefined : (this.#healsAt ?? now + this.#drawOutage());
+    this.#arrivals = copyTimes(this.#arrivals, inFlight, () => now + this.#drawDelay(world));
   }
 
   /** Called after each chosen event. */
   note(event: Event, world: World): void {
     if (event.type !== 'call' && event.type !== 'input') return;
-    const gap = (this.#timeout() / this.#pace.load) * (0.5 + this.#roll());
+    // The gap varies around its mean, and is rounded up or down at random to a whole tick.
+    const gap = (this.#timeScale() / this.#pace.load) * (0.5 + this.#roll());
     this.#loadAt = trueTime(world) + Math.floor(gap + this.#roll());
   }
 
@@ -84,6 +89,7 @@ export class ClockSchedule {
     const now = trueTime(world);
     let next = timeLimit(world);
     if (next === now) return undefined;
+    // Reordering decides which messages can be delivered. No other fault has a scheduled time.
     const faults = this.#scope.faults.filter((fault) => fault === 'reordering');
     for (const event of enabledEvents(world, { faults, crashesMax: 0 }))
       next = Math.min(next, this.#scheduledTime(event) ?? next);
@@ -125,26 +131,27 @@ export class ClockSchedule {
     if (ticks > 0) this.#timeouts.set(kind, Math.min(ticks, this.#timeouts.get(kind) ?? ticks));
   }
 
-  #timeout(): number {
+  /** The timeout of the protocol that the plan's pace selects. */
+  #timeScale(): number {
     const sorted = [...this.#timeouts.values()].sort((a, b) => a - b);
     return sorted[Math.floor(this.#pace.timeout * sorted.length)] ?? defaultTimeout;
   }
 
-  #outage(): number {
-    return Math.floor(this.#roll() ** 2 * outageMax * this.#timeout());
+  #drawOutage(): number {
+    return Math.floor(this.#roll() ** 2 * outageMax * this.#timeScale());
   }
 
-  #delay({ clock }: World): number {
+  #drawDelay({ clock }: World): number {
     const usual = Math.floor(
       this.#roll() * (Math.ceil((clock?.delay ?? 0) * this.#pace.latency) + 1),
     );
     if (this.#roll() >= this.#plan.late) return usual;
-    return usual + Math.ceil(this.#roll() * outageMax * this.#timeout());
+    return usual + Math.ceil(this.#roll() * outageMax * this.#timeScale());
   }
 
   /** The next number from 0 to 1 that the current choice determines. */
   #roll(): number {
-    this.#random = mix(this.#random, 1);
-    return (this.#random % 4096) / 4096;
+    this.#randomState = mix(this.#randomState, 1);
+    return (this.#randomState % 4096) / 4096;
   }
 }

@@ -11,6 +11,7 @@ import { checkDuplicate, checkRetries } from '../run/message-checks.ts';
 import { changedOptions } from '../run/other-options.ts';
 import type { Run } from '../run/run.ts';
 
+/** The most values that are listed for one field of the settings. */
 const valuesMax = 20;
 /**
  * The number of runs that are checked for warnings. The check enumerates successors, which can be
@@ -20,17 +21,21 @@ const warnedRunsMax = 40;
 
 export class DepthMeter {
   readonly #model: Model;
+  /** How often each invariant and step property has applied. */
   readonly #properties = new Map<string, number>();
+  /** For a model with further mappings: the steps that each module has explained by actions. */
   readonly #modules = new Map<string, number>();
   readonly #settings: unknown[] = [];
-  readonly #changed = new Set<string>();
-  #restarts = 0;
-  #keptDown = false;
-  #varied = 0;
-  #survived = 0;
-  #atRest = 0;
+  /** The options that some restart has changed. */
+  readonly #changedOptions = new Set<string>();
+  #restartHistories = 0;
+  #hasKeptNodesDown = false;
+  #variedHistories = 0;
+  #historiesWithNodesDown = 0;
+  #historiesAtRest = 0;
   #runsToWarn: number;
-  readonly #warnings = new Map<string, string>();
+  /** The first warning of each class, about fairness and about messages. */
+  readonly #fairnessWarnings = new Map<string, string>();
   readonly #messageWarnings = new Map<string, string>();
 
   constructor(model: Model, { warns }: { readonly warns: boolean }) {
@@ -47,28 +52,32 @@ export class DepthMeter {
     const { invariants = [], stepProperties = [] } = model;
     for (const property of [...invariants, ...stepProperties])
       addTo(this.#properties, property.name, run.applied?.get(property) ?? 0);
-    const explained = [run.explained, ...(run.further ?? []).map((each) => each.explained)];
+    const explained = [run.explained, ...(run.further ?? []).map((checker) => checker.explained)];
     for (const [index, name] of [...this.#modules.keys()].entries())
       addTo(this.#modules, name, explained[index]?.filter(({ kind }) => kind === 'actions').length);
-    if (run.wasAtRest === true) this.#atRest += 1;
-    this.#warn(run, model);
-    const { variation } = model.replay;
-    if (variation === undefined) return;
-    this.#varied += 1;
-    if (variation.setting !== undefined) this.#settings.push(variation.setting);
-    if (variation.down?.some((node) => run.world.nodes.get(node)?.up === false))
-      this.#survived += 1;
-    if (variation.down !== undefined) this.#keptDown = true;
-    const { protocol, options } = model.replay;
-    if (options.restarted === undefined) return;
-    this.#restarts += 1;
-    for (const name of changedOptions(protocol, options.restarted)) this.#changed.add(name);
+    if (run.wasAtRest === true) this.#historiesAtRest += 1;
+    this.#addWarnings(run, model);
+    this.#addVariation(run, model);
   }
 
-  #warn({ found, checkAtRest, steps, rest }: Run, model: Model): void {
+  #addVariation(run: Run, { replay }: Model): void {
+    const { variation, protocol, options } = replay;
+    if (variation === undefined) return;
+    this.#variedHistories += 1;
+    if (variation.setting !== undefined) this.#settings.push(variation.setting);
+    if (variation.down?.some((node) => run.world.nodes.get(node)?.up === false))
+      this.#historiesWithNodesDown += 1;
+    if (variation.down !== undefined) this.#hasKeptNodesDown = true;
+    if (options.restarted === undefined) return;
+    this.#restartHistories += 1;
+    for (const name of changedOptions(protocol, options.restarted)) this.#changedOptions.add(name);
+  }
+
+  /** Makes the checks that the model has not opted into. Their findings are only warnings. */
+  #addWarnings({ found, checkAtRest, steps, rest }: Run, model: Model): void {
     if (found !== undefined || this.#runsToWarn-- <= 0) return;
     const atRest = checkAtRest?.();
-    if (atRest?.kind === 'settled') keepFirst(this.#warnings, atRest);
+    if (atRest?.kind === 'settled') keepFirst(this.#fairnessWarnings, atRest);
     if (model.messageChecks !== undefined) return;
     for (const step of steps) keepFirst(this.#messageWarnings, checkDuplicate(model, step));
     keepFirst(this.#messageWarnings, rest && checkRetries(model, steps, rest));
@@ -76,18 +85,25 @@ export class DepthMeter {
 
   total(): Depth {
     const { replay, fairness } = this.#model;
-    const survives = this.#keptDown || (replay.survives ?? []).length > 0;
+    const survives = this.#hasKeptNodesDown || (replay.survives ?? []).length > 0;
     return {
       ...(this.#properties.size > 0 ? { properties: Object.fromEntries(this.#properties) } : {}),
       ...(this.#modules.size > 0 ? { modules: Object.fromEntries(this.#modules) } : {}),
-      ...(this.#varied > 0 ? { varied: this.#varied } : {}),
+      ...(this.#variedHistories > 0 ? { varied: this.#variedHistories } : {}),
       ...(replay.settings === undefined ? {} : { settings: settingsOf(this.#settings) }),
-      ...(this.#restarts > 0
-        ? { restarts: { histories: this.#restarts, options: [...this.#changed].sort() } }
+      ...(this.#restartHistories > 0
+        ? {
+            restarts: {
+              histories: this.#restartHistories,
+              options: [...this.#changedOptions].sort(),
+            },
+          }
         : {}),
-      ...(survives ? { survived: this.#survived } : {}),
-      ...(fairness !== undefined ? { atRest: this.#atRest } : {}),
-      ...(this.#warnings.size > 0 ? { warnings: [...this.#warnings.values()] } : {}),
+      ...(survives ? { survived: this.#historiesWithNodesDown } : {}),
+      ...(fairness !== undefined ? { atRest: this.#historiesAtRest } : {}),
+      ...(this.#fairnessWarnings.size > 0
+        ? { warnings: [...this.#fairnessWarnings.values()] }
+        : {}),
       ...(this.#messageWarnings.size > 0
         ? { messageWarnings: [...this.#messageWarnings.values()] }
         : {}),
@@ -130,8 +146,8 @@ function settingsOf(settings: readonly unknown[]): NonNullable<Depth['settings']
  */
 export function depthLines(depth: Depth = {}, details = false): readonly string[] {
   const { properties, modules, settings, restarts, survived, atRest, warnings = [] } = depth;
-  const counts = (of: Readonly<Record<string, number>>) =>
-    Object.entries(of).map(([name, count]) => `${name}: ${count.toLocaleString('en')}`);
+  const counts = (countsByName: Readonly<Record<string, number>>) =>
+    Object.entries(countsByName).map(([name, count]) => `${name}: ${count.toLocaleString('en')}`);
   const detail = (lines: readonly string[]) => (details ? lines.map((line) => `  ${line}`) : []);
   const lines: string[] = [];
   if (modules !== undefined) lines.push(`steps by module: ${counts(modules).join(', ')}`);

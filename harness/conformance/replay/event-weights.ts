@@ -45,26 +45,27 @@ export function weightedEvents(
     if (events === undefined) groups.set(group, [event]);
     else events.push(event);
   }
-  const of = (group: Group): readonly Event[] => groups.get(group) ?? [];
+  const eventsIn = (group: Group): readonly Event[] => groups.get(group) ?? [];
   const weighted: WeightedEvent[] = [];
+  // A group has one weight, which its events share equally.
   const distribute = (events: readonly Event[], weight: number): void => {
     for (const event of events) weighted.push({ event, weight: weight / events.length });
   };
-  const deliveries = of('deliver') as readonly Delivery[];
+  const deliveries = eventsIn('deliver') as readonly Delivery[];
   const overtakers = overtaking(deliveries);
   for (const event of deliveries) {
-    const more = overtakers.has(event) ? weights.overtaking / overtakers.size : 0;
-    weighted.push({ event, weight: isLate(event.message) ? lateWeight : 1 + more });
+    const bonus = overtakers.has(event) ? weights.overtaking / overtakers.size : 0;
+    weighted.push({ event, weight: isLate(event.message) ? lateWeight : 1 + bonus });
   }
   const isBusy =
     groups.has('sync') || deliveries.some((event) => !isLate(event.message) && !isIdle(event));
   distribute(workloadOf(scope, world), weights.workload);
-  // The order determines seeded runs.
-  const ofGroups: Record<Exclude<Group, WeightedElsewhere>, number> = {
+  // Keep the order of these groups. Another order would change the history that each seed gives.
+  const groupWeights: Record<Exclude<Group, WeightedElsewhere>, number> = {
     timer: weights.timer * (isBusy ? weights.earlyTimer : 1),
     'rare timer': rareWeight,
     restart: 1,
-    sync: of('sync').length,
+    sync: eventsIn('sync').length,
     'failed sync': weights.crash,
     rot: weights.loss,
     rollBack: 1,
@@ -73,13 +74,15 @@ export function weightedEvents(
     crash: weights.crash,
     loseDisk: weights.crash,
   };
-  let group: keyof typeof ofGroups;
-  for (group in ofGroups) distribute(of(group), ofGroups[group]);
+  let group: keyof typeof groupWeights;
+  for (group in groupWeights) distribute(eventsIn(group), groupWeights[group]);
   // Prefer partitions that block a message in flight.
-  const busy = of('partition').filter((event) => blocksDelivery(event, deliveries));
-  distribute(busy, weights.partition);
-  distribute(of('partition'), weights.partition / 10);
-  distribute(of('heal'), weights.heal);
+  const effectivePartitions = eventsIn('partition').filter((event) =>
+    blocksDelivery(event, deliveries),
+  );
+  distribute(effectivePartitions, weights.partition);
+  distribute(eventsIn('partition'), weights.partition / 10);
+  distribute(eventsIn('heal'), weights.heal);
   return weighted;
 }
 
@@ -120,8 +123,8 @@ function overtaking(deliveries: readonly Delivery[]): ReadonlySet<Delivery> {
 }
 
 /**
- * The workload without events for a node that is down or paused, and calls of a busy client. A
- * program may refuse more.
+ * The workload without events for a node that is down or paused, and calls of a busy
+ * client. A program may refuse more.
  */
 export function workloadOf(scope: Scope, world: World): readonly Event[] {
   return offeredIn(scope, world).filter((event) => isOpenTo(world, event) && isAwake(world, event));

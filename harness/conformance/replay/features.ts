@@ -13,12 +13,14 @@ import { timerKind } from '../model/common-properties.ts';
 export type Feature = number;
 type Nodes = ReadonlyMap<NodeId, unknown>;
 
+/** Combines two hashes, with the constants of MurmurHash3. The result fits V8's small integers. */
 export function mix(a: Feature, b: number): Feature {
   const first = (Math.imul(a ^ (a >>> 15), 0x85ebca6b) + b) | 0;
   const second = Math.imul(first ^ (first >>> 13), 0xc2b2ae35);
   return (second ^ (second >>> 16)) & 0x3fffffff;
 }
 
+/** The hash of a text without its digits, so that `r1` and `r2` have the same feature. */
 export function word(text: string): Feature {
   let hash = 7;
   for (let index = 0; index < text.length; index++) {
@@ -74,8 +76,11 @@ function kindOfEffect(effect: Effect): Feature {
   return effect.kind === 'complete' ? typeOf(effect.outcome) : word(effect.kind);
 }
 
+/** A number in a state or a message. */
 export interface NumberField {
+  /** The hash of the nearest field name, such as `term`. */
   readonly name: Feature;
+  /** The hash of all field names that lead to the number. */
   readonly path: Feature;
   readonly value: number;
 }
@@ -83,6 +88,9 @@ export interface NumberField {
 /** Features look this many levels into a state. */
 const depthMax = 3;
 const entriesMax = 3;
+/**
+ * In a path, this stands for any index, any key of a map, and any field that is named as a node.
+ */
 const anyItem = 1;
 
 /**
@@ -90,29 +98,40 @@ const anyItem = 1;
  * map are used.
  */
 export function numbersOf(whole: unknown, nodes: Nodes): readonly NumberField[] {
-  const numbers: NumberField[] = [];
-  const visit = (value: unknown, path: Feature, name: Feature, depth: number): void => {
-    if (typeof value === 'number') numbers.push({ name, path, value });
+  const collector = new NumberCollector(nodes);
+  collector.visit(whole, 0, 0, 0);
+  return collector.numbers;
+}
+
+class NumberCollector {
+  readonly numbers: NumberField[] = [];
+  readonly #nodes: Nodes;
+
+  constructor(nodes: Nodes) {
+    this.#nodes = nodes;
+  }
+
+  visit(value: unknown, path: Feature, name: Feature, depth: number): void {
+    if (typeof value === 'number') this.numbers.push({ name, path, value });
     if (!isObject(value) || value instanceof Set || depth === depthMax) return;
-    const inner = mix(path, anyItem);
-    if (Array.isArray(value)) visit(value.at(-1), inner, name, depth + 1);
+    if (Array.isArray(value)) this.visit(value.at(-1), mix(path, anyItem), name, depth + 1);
     else if (value instanceof Map) {
       let count = 0;
       for (const item of value.values()) {
         if (count++ === entriesMax) break;
-        visit(item, inner, name, depth + 1);
+        this.visit(item, mix(path, anyItem), name, depth + 1);
       }
-    } else {
-      for (const key in value) {
-        const item = (value as Fields)[key];
-        if (typeof item !== 'number' && !isObject(item)) continue;
-        if (nodes.has(key)) visit(item, inner, name, depth + 1);
-        else visit(item, mix(path, word(key)), word(key), depth + 1);
-      }
+    } else this.#visitFields(value as Fields, path, name, depth);
+  }
+
+  #visitFields(record: Fields, path: Feature, name: Feature, depth: number): void {
+    for (const key in record) {
+      const field = record[key];
+      if (typeof field !== 'number' && !isObject(field)) continue;
+      if (this.#nodes.has(key)) this.visit(field, mix(path, anyItem), name, depth + 1);
+      else this.visit(field, mix(path, word(key)), word(key), depth + 1);
     }
-  };
-  visit(whole, 0, 0, 0);
-  return numbers;
+  }
 }
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -126,10 +145,10 @@ export function comparisonsOf(
   state: readonly NumberField[],
 ): Feature[] {
   const features: Feature[] = [];
-  for (const theirs of input) {
-    for (const own of state) {
-      if (own.name === theirs.name)
-        features.push(mix(mix(theirs.path, own.path), Math.sign(theirs.value - own.value)));
+  for (const received of input) {
+    for (const stored of state) {
+      if (stored.name !== received.name) continue;
+      features.push(mix(mix(received.path, stored.path), Math.sign(received.value - stored.value)));
     }
   }
   return features;
@@ -140,53 +159,80 @@ export function comparisonsOf(
  * `Leader`.
  */
 export function changesOf(before: unknown, after: unknown, nodes: Nodes): Feature[] {
-  const features: Feature[] = [];
-  const visit = (was: unknown, is: unknown, path: Feature, depth: number): void => {
-    if (was === is) return;
-    const change = changeOf(was, is, nodes);
-    if (change !== undefined) features.push(mix(path, change));
-    if (!isObject(was) || !isObject(is) || depth > depthMax) return;
-    const inner = mix(path, anyItem);
-    if (is instanceof Map && was instanceof Map) {
-      for (const [key, item] of is) if (was.has(key)) visit(was.get(key), item, inner, depth + 1);
-    } else if (Array.isArray(is) && Array.isArray(was)) {
-      if (is.length !== was.length) return;
-      for (let at = 0; at < is.length; at++) visit(was[at], is[at], inner, depth + 1);
-    } else {
-      for (const key in is) {
-        const old = (was as Fields)[key];
-        const now = (is as Fields)[key];
-        if (old !== now) visit(old, now, nodes.has(key) ? inner : mix(path, word(key)), depth + 1);
-      }
-    }
-  };
-  visit(before, after, 0, 0);
-  return features;
+  const collector = new ChangeCollector(nodes);
+  collector.visit(before, after, 0, 0);
+  return collector.features;
 }
+
+class ChangeCollector {
+  readonly features: Feature[] = [];
+  readonly #nodes: Nodes;
+
+  constructor(nodes: Nodes) {
+    this.#nodes = nodes;
+  }
+
+  visit(before: unknown, after: unknown, path: Feature, depth: number): void {
+    if (before === after) return;
+    const change = changeOf(before, after, this.#nodes);
+    if (change !== undefined) this.features.push(mix(path, change));
+    if (!isObject(before) || !isObject(after) || depth > depthMax) return;
+    const itemPath = mix(path, anyItem);
+    if (before instanceof Map && after instanceof Map) {
+      for (const [key, item] of after)
+        if (before.has(key)) this.visit(before.get(key), item, itemPath, depth + 1);
+    } else if (Array.isArray(before) && Array.isArray(after)) {
+      // If the length has changed, the items at one index need not correspond.
+      if (before.length !== after.length) return;
+      for (let index = 0; index < after.length; index++)
+        this.visit(before[index], after[index], itemPath, depth + 1);
+    } else this.#visitFields(before as Fields, after as Fields, path, depth);
+  }
+
+  #visitFields(before: Fields, after: Fields, path: Feature, depth: number): void {
+    for (const key in after) {
+      if (before[key] === after[key]) continue;
+      const fieldPath = mix(path, this.#nodes.has(key) ? anyItem : word(key));
+      this.visit(before[key], after[key], fieldPath, depth + 1);
+    }
+  }
+}
+
+const numberChanges = { decreased: -1, incremented: -2, jumped: -3 } as const;
 
 /**
  * Classifies the change between two values that are not identical. Undefined if they differ only
  * inside, or not at all.
  */
-function changeOf(was: unknown, is: unknown, nodes: Nodes): Feature | undefined {
-  if (typeof was === 'number' && typeof is === 'number')
-    return is < was ? -1 : is === was + 1 ? -2 : -3;
-  if (!isObject(was) || !isObject(is)) return mix(sortOf(was, nodes), sortOf(is, nodes));
-  const [from = 0, to = 0] = [sizeOf(was), sizeOf(is)];
-  return from === to ? undefined : mix(Math.min(to, 4), Math.max(-2, Math.min(2, to - from)));
+function changeOf(before: unknown, after: unknown, nodes: Nodes): Feature | undefined {
+  if (typeof before === 'number' && typeof after === 'number') {
+    if (after < before) return numberChanges.decreased;
+    return after === before + 1 ? numberChanges.incremented : numberChanges.jumped;
+  }
+  if (!isObject(before) || !isObject(after))
+    return mix(classOf(before, nodes), classOf(after, nodes));
+  const newSize = sizeOf(after) ?? 0;
+  const growth = newSize - (sizeOf(before) ?? 0);
+  // Large sizes and large changes share one class, so that the number of features stays small.
+  return growth === 0 ? undefined : mix(Math.min(newSize, 4), Math.max(-2, Math.min(2, growth)));
 }
+
+/** A text that looks like the member of an enumeration, such as `Leader`, and not like data. */
+const wordPattern = /^[a-z][a-z -]{2,14}$/i;
 
 /**
  * Classifies a value: null, true, false, zero, another number, a word such as `Leader`, other text,
- * a record, or a collection by size.
+ * a record, or a collection by size. The numbers only have to differ.
  */
-function sortOf(value: unknown, nodes: Nodes): Feature {
+function classOf(value: unknown, nodes: Nodes): Feature {
   if (typeof value === 'boolean') return value ? 1 : 2;
   if (typeof value === 'number') return value === 0 ? 3 : 4;
-  if (typeof value === 'string') return isWord.test(value) && !nodes.has(value) ? word(value) : 5;
-  return isObject(value) ? 7 + Math.min(sizeOf(value) ?? -1, 3) : 0;
+  if (typeof value === 'string')
+    return wordPattern.test(value) && !nodes.has(value) ? word(value) : 5;
+  if (!isObject(value)) return 0;
+  const size = sizeOf(value);
+  return size === undefined ? 6 : 7 + Math.min(size, 3);
 }
-const isWord = /^[a-z][a-z -]{2,14}$/i;
 
 function sizeOf(value: object): number | undefined {
   if (Array.isArray(value)) return value.length;

@@ -34,37 +34,39 @@ export interface Preview {
   readonly outcome: 'acts' | 'idle' | 'fault';
 }
 
-interface Known {
+/** The previews of one node. They are valid for as long as `node` and `now` stay the same. */
+interface NodeCache {
   readonly node: NodeWorld;
   /** The true time, if the protocol reads the clock. */
   readonly now: number | undefined;
+  /** The numbers in the node's state, once a preview has needed them. */
   numbers?: readonly NumberField[];
   /** By message, timer or sync. */
   readonly previews: Map<unknown, Preview>;
   /** Calls and inputs, which a workload makes anew for each world, by the hash of their content. */
-  readonly offers: Map<number, readonly [Event, Preview]>;
+  readonly offers: Map<number, { readonly event: Event; readonly preview: Preview }>;
 }
 
 export class Lookahead {
-  readonly #known = new Map<NodeId, Known>();
+  readonly #caches = new Map<NodeId, NodeCache>();
 
   /** The event must be enabled in this world. */
   previewOf(world: World, event: Event): Preview {
     const name = nodeOfStep(event);
     const node = name === undefined ? undefined : world.nodes.get(name);
-    if (name === undefined || node === undefined) return bare(event, 'fault');
-    let known = this.#known.get(name);
+    if (name === undefined || node === undefined) return previewWithoutAnswer(event, 'fault');
+    let cache = this.#caches.get(name);
     const now = world.protocol.readsClock === true ? world.clock?.now : undefined;
-    if (known?.node !== node || known.now !== now) {
-      known = { node, now, previews: new Map(), offers: new Map() };
-      this.#known.set(name, known);
+    if (cache?.node !== node || cache.now !== now) {
+      cache = { node, now, previews: new Map(), offers: new Map() };
+      this.#caches.set(name, cache);
     }
-    if (event.type === 'call' || event.type === 'input') return previewOffer(world, event, known);
+    if (event.type === 'call' || event.type === 'input') return previewOffer(world, event, cache);
     const key = inputKey(event);
-    let preview = known.previews.get(key);
+    let preview = cache.previews.get(key);
     if (preview === undefined) {
-      preview = previewStep(world, event, known);
-      known.previews.set(key, preview);
+      preview = previewStep(world, event, cache);
+      cache.previews.set(key, preview);
     }
     return preview;
   }
@@ -77,14 +79,15 @@ function inputKey(event: Event): unknown {
   return event.type;
 }
 
-function previewOffer(world: World, event: Event, known: Known): Preview {
+function previewOffer(world: World, event: Event, cache: NodeCache): Preview {
   const content = contentOf(event);
   const hash = hashOf(content, 0);
-  const found = known.offers.get(hash);
-  if (found?.[0].type === event.type && sameInOrder(contentOf(found[0]), content)) return found[1];
+  const cached = cache.offers.get(hash);
+  if (cached?.event.type === event.type && sameInOrder(contentOf(cached.event), content))
+    return cached.preview;
   if (world.options.strict === true) freezeOffer(content);
-  const preview = previewStep(world, event, known);
-  known.offers.set(hash, [event, preview]);
+  const preview = previewStep(world, event, cache);
+  cache.offers.set(hash, { event, preview });
   return preview;
 }
 
@@ -121,7 +124,8 @@ function sameInOrder(a: unknown, b: unknown): boolean {
 }
 
 /**
- * A hash reads this many levels, and characters of a string. A collision only repeats a preview.
+ * A hash reads this many levels of a value, and this many characters of a string. A collision does
+ * no harm: the contents are compared too, and the preview is computed again if they differ.
  */
 const hashedDepth = 5;
 const hashedLength = 48;
@@ -136,28 +140,28 @@ function hashOf(value: unknown, depth: number): number {
   return hash;
 }
 
-function bare(event: Event, outcome: Preview['outcome']): Preview {
+function previewWithoutAnswer(event: Event, outcome: Preview['outcome']): Preview {
   const shape = kindOf(event);
   return { shape, features: [shape], state: undefined, effects: [], outcome };
 }
 
-function previewStep(world: World, event: Event, known: Known): Preview {
+function previewStep(world: World, event: Event, cache: NodeCache): Preview {
   let answer: Answer;
   try {
     answer = trial(lenient(world), event);
   } catch (error) {
     // The handler will throw again if the step is taken, and that is reported.
-    if (error instanceof ProgramError) return bare(event, 'acts');
+    if (error instanceof ProgramError) return previewWithoutAnswer(event, 'acts');
     throw error;
   }
   const { nodes } = world;
-  const before = known.node.state;
+  const before = cache.node.state;
   const { state = before, effects = [] } = answer ?? {};
   const details = changesOf(before, state, nodes);
   const numbers = numbersOf(contentOf(event), nodes);
   if (numbers.length > 0) {
-    known.numbers ??= numbersOf(before, nodes);
-    details.push(...comparisonsOf(numbers, known.numbers));
+    cache.numbers ??= numbersOf(before, nodes);
+    details.push(...comparisonsOf(numbers, cache.numbers));
   }
   const shape = shapeOf(event, answer);
   const features = [shape];

@@ -16,11 +16,9 @@ import { createWorld } from '../../simulation/start.ts';
 import type { World } from '../../simulation/world.ts';
 import type { Scope } from '../model/model.ts';
 
-/**
- * The limits on the events that are inserted before a step of the protocol, and before a call or an
- * input.
- */
+/** The most events that are inserted before a delivery, a timer, a sync or a fault. */
 const shortGap = 30;
+/** The most events that are inserted before a call, an input or the passing of time. */
 const longGap = 1_000;
 
 /**
@@ -50,11 +48,11 @@ class Migration {
       const mustWait = this.#postponed.some((call) => nodeOfStep(call) === event.node);
       if (mustWait || !this.#take(stepsTo(this.#world, event)))
         this.#postponed = [...this.#postponed, event];
-    } else if (!this.#take(stepsTo(this.#world, event))) this.#keepFault(event);
+    } else if (!this.#take(stepsTo(this.#world, event))) this.#addUnmatched(event);
     this.#resumeCalls();
   }
 
-  /** The faults end for the calls that are still postponed. */
+  /** Ends the faults, so that the clients of the postponed calls become free to make them. */
   finish(): readonly Event[] {
     for (const call of this.#postponed)
       if (!this.#take(afterSettling(this.#world, call, { eventsMax: longGap })))
@@ -62,23 +60,33 @@ class Migration {
     return this.#events;
   }
 
+  /** Makes the postponed calls that are possible now. The calls of one client keep their order. */
   #resumeCalls(): void {
-    const busy = new Set<string | undefined>();
-    this.#postponed = this.#postponed.filter((call) => {
+    const busyClients = new Set<string | undefined>();
+    const stillPostponed: Event[] = [];
+    for (const call of this.#postponed) {
       const client = nodeOfStep(call);
-      const step = busy.has(client) ? undefined : applyDetailed(this.#world, call);
-      if (!this.#take(step && [step])) busy.add(client);
-      return step === undefined;
-    });
+      const step = busyClients.has(client) ? undefined : applyDetailed(this.#world, call);
+      if (step !== undefined) this.#take([step]);
+      else {
+        busyClients.add(client);
+        stillPostponed.push(call);
+      }
+    }
+    this.#postponed = stillPostponed;
   }
 
-  /** A step without a counterpart is dropped, but not the crash that interrupted it. */
-  #keepFault(event: Event): void {
+  /**
+   * Handles an event without a counterpart. A choice of the scheduler is dropped, and any other
+   * event stays in the list. If a crash interrupted the event's step, the node still crashes.
+   */
+  #addUnmatched(event: Event): void {
     const node = 'crashAfter' in event ? nodeOfStep(event) : undefined;
     if (!isScheduled(event)) this.#events.push(event);
     if (node !== undefined) this.add({ type: 'crash', node });
   }
 
+  /** Appends the steps, if there are any. Returns whether there were. */
   #take(steps: readonly Applied[] | undefined): boolean {
     for (const { event, after } of steps ?? []) {
       this.#events.push(event);
@@ -94,7 +102,14 @@ function isScheduled(event: Event): boolean {
   return event.type === 'deliver' || event.type === 'timer';
 }
 
-/** The steps that lead to the event's counterpart, and end with it; undefined if there are none. */
+/**
+ * The steps that lead to the event's counterpart, and end with it. The shortest way is preferred:
+ *
+ * 1. the counterpart alone, if its node reacts to it;
+ * 2. the counterpart after pending syncs, if its node then reacts to it;
+ * 3. the counterpart alone, although its node ignores it;
+ * 4. the counterpart after a fair schedule, during which the current faults stay.
+ */
 function stepsTo(world: World, event: Event): readonly Applied[] | undefined {
   const step = counterpart(world, event);
   if (step?.ignored === false) return [step];
@@ -138,7 +153,7 @@ function afterSettling(
   event: Event,
   options: SettleOptions,
 ): readonly Applied[] | undefined {
-  const until = (each: World) => counterpart(each, event) !== undefined;
+  const until = (reached: World) => counterpart(reached, event) !== undefined;
   const settled = settle(world, { ...options, until });
   const step = counterpart(settled.world, event);
   return step && [...settled.steps, step];
@@ -160,11 +175,11 @@ function* variantsOf(world: World, event: Event): Generator<Event> {
   if ('message' in event) {
     const old = event.message;
     const onLink = candidates(world).filter((message) => linkOf(message) === linkOf(old));
-    const alike = onLink.filter(({ type }) => type === old.type);
-    alike.sort((one, other) => sharedFields(other, old) - sharedFields(one, old));
-    // A fault of the network may hit another message of its link.
-    const others = event.type === 'deliver' || alike.length > 0 ? alike : onLink;
-    for (const message of others) yield { ...event, message };
+    const ofSameType = onLink.filter(({ type }) => type === old.type);
+    ofSameType.sort((a, b) => sharedFields(b, old) - sharedFields(a, old));
+    // A fault of the network may hit a message of another type on its link. A delivery may not.
+    const substitutes = event.type === 'deliver' || ofSameType.length > 0 ? ofSameType : onLink;
+    for (const message of substitutes) yield { ...event, message };
   } else if (event.type === 'sync' && event.outcome !== undefined) {
     const disk = world.nodes.get(event.node)?.disk;
     for (const tag of disk === undefined ? [] : pendingSyncs(disk)) yield { ...event, tag };

@@ -35,9 +35,9 @@ export function addTimedRun(
 }
 
 /**
- * The reasons why the timed properties are `vacuous` in these histories. `stated` has the names of
- * those of the drawn settings too. Without a clock they are left to the soak, which is `vacuous`
- * unless it decides those of the model.
+ * The reasons why the timed properties are `vacuous` in these histories. `stated` names all timed
+ * properties, including the properties of drawn settings. If replay has no clock, the model's
+ * properties are left to the soak, which is itself `vacuous` unless it decides them.
  */
 export function timedShortfalls(
   { timed = [], replay, soak }: Pick<Model, 'timed' | 'replay' | 'soak'>,
@@ -49,7 +49,9 @@ export function timedShortfalls(
     if (replay.clock !== undefined) return ['no history ran on a clock'];
     if (soak === undefined) return ['the model has timed properties, but no clock and no soak'];
     return stated
-      .filter((name) => soak.timed === undefined && !timed.some((own) => own.name === name))
+      .filter(
+        (name) => soak.timed === undefined && !timed.some((property) => property.name === name),
+      )
       .map((name) => `timed property "${name}" of a setting needs histories on a clock`);
   }
   const undecided = Object.entries(properties)

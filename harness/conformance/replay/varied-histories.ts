@@ -34,14 +34,11 @@ export function variedCount(model: Model, fixed: number): number {
   return count + (hasChangeableOptions(model) ? Math.ceil(count / historiesPerRestart) : 0);
 }
 
-/**
- * After the histories with one setting, there is one that restarts with other options for this many
- * of them.
- */
+/** For each this many histories with one setting, one more history restarts with other options. */
 const historiesPerRestart = 8;
 /**
- * The settings that are tried for such a restart. If none changes an option, the history is left
- * out.
+ * How many second settings are drawn for such a restart. If none of them changes an option, the
+ * history is left out.
  */
 const otherSettingsMax = 5;
 
@@ -52,11 +49,9 @@ function hasChangeableOptions({ replay: { settings, protocol, faults } }: Model)
 
 function restartVariation(model: Model, draw: Draw): Variation | undefined {
   const setting = asJson(draw.setting);
-  for (const other of fc.sample(drawsOf(model), {
-    seed: draw.planSeed,
-    numRuns: otherSettingsMax,
-  })) {
-    const restartSetting = restartSettingOf(model, setting, asJson(other.setting));
+  const donors = fc.sample(drawsOf(model), { seed: draw.planSeed, numRuns: otherSettingsMax });
+  for (const donor of donors) {
+    const restartSetting = restartSettingOf(model, setting, asJson(donor.setting));
     if (restartSetting !== undefined) return { setting, restartSetting };
   }
   return undefined;
@@ -105,18 +100,19 @@ function variationFor(model: Model, draw: Draw): Variation {
 /** A stored list has only the JSON of its setting, so anything that JSON loses is refused. */
 function asJson(setting: unknown): unknown {
   const text = JSON.stringify(setting, (_, value: unknown) => {
-    const isPlain =
-      typeof value === 'object'
-        ? value === null ||
-          Array.isArray(value) ||
-          [Object, undefined].includes(value.constructor as never)
-        : ['string', 'boolean', 'undefined'].includes(typeof value) || Number.isFinite(value);
-    if (isPlain) return value;
+    if (isPlainJson(value)) return value;
     throw new ModelError(
       `settings.draw must give plain JSON, but a setting contains ${String(value)}`,
     );
   });
   return JSON.parse(text);
+}
+
+function isPlainJson(value: unknown): boolean {
+  if (typeof value !== 'object')
+    return ['string', 'boolean', 'undefined'].includes(typeof value) || Number.isFinite(value);
+  if (value === null || Array.isArray(value)) return true;
+  return value.constructor === Object || value.constructor === undefined;
 }
 
 function planOf({ replay }: Model, seed: number): Plan {
@@ -152,21 +148,24 @@ export function* variedHistories(
     judged,
     twice,
     cache = createSessionCache(),
-    beforeHistory = (own) => own,
+    beforeHistory = (coverage) => coverage,
   }: VariedOptions,
 ): Generator<Staged<Played>> {
   if (count === 0) return;
-  const covered = new Coverage();
+  const sharedCoverage = new Coverage();
   const draws = fc.sample(drawsOf(model), { seed: seed + 1, numRuns: count });
+  // The histories that restart with other options come last.
   const restarts = hasChangeableOptions(model) ? Math.ceil(count / (historiesPerRestart + 1)) : 0;
   for (const [index, draw] of draws.slice(0, only).entries()) {
-    const coverage = beforeHistory(covered);
+    const coverage = beforeHistory(sharedCoverage);
     if (coverage === undefined) continue;
     const variation = (index < count - restarts ? variationFor : restartVariation)(model, draw);
     if (variation === undefined || !accepts(variation)) continue;
     const varied = inVariation(model, variation);
+    // The histories before `only` must still be played, because they build up the coverage.
     const isSkipped = only !== undefined && index + 1 < only;
-    const stage = judged && !isSkipped ? stageOf(varied, spec, cache) : unbound(varied, fixed);
+    const stage =
+      judged && !isSkipped ? stageOf(varied, spec, cache) : uncheckedStage(varied, fixed);
     const plan = planOf(varied, draw.planSeed);
     const run = play(stage.session, stage.checks, { plan, coverage, twice }, !isSkipped);
     if (!isSkipped) yield { ...stage, run };
@@ -177,7 +176,7 @@ export function* variedHistories(
  * A stage for runs that are only executed. It saves loading the specification with the setting's
  * constants.
  */
-function unbound(varied: Model, fixed: Session): Stage {
+function uncheckedStage(varied: Model, fixed: Session): Stage {
   const scope = strict(varied.replay);
   const initial = createWorld(scope.protocol, scope.options);
   return { session: { ...fixed, scope, initial }, checks: unchecked(checksOf(varied)) };
@@ -200,44 +199,51 @@ export function shrinkVariation(
   const { cache, isOver } = options;
   let best = failing;
   const current = (): Variation => best.checks.model.replay.variation ?? {};
-  const failsIn = (variation: () => Variation): boolean => {
-    const found = sameFailure(model, spec, { known: best.run, variation, cache, isOver });
-    best = found ?? best;
-    return found !== undefined;
+  const adoptIfFailing = (variation: () => Variation): boolean => {
+    const simpler = sameFailure(model, spec, { known: best.run, variation, cache, isOver });
+    best = simpler ?? best;
+    return simpler !== undefined;
   };
-  if (current().down !== undefined) failsIn(() => ({ setting: current().setting }));
+  if (current().down !== undefined) adoptIfFailing(() => ({ setting: current().setting }));
   if (current().setting === undefined || current().restartSetting !== undefined) return best;
-  let tries = -1;
-  // The same seed draws the same settings, and fast-check shrinks the first one for which the
-  // property fails.
+
+  // fast-check shrinks only a value for which a property has failed. The same seed draws the same
+  // settings again, so this property holds until the failing setting comes up. After that, each
+  // call gets a candidate from the shrinker.
+  let isShrinking = false;
+  let candidatesTried = 0;
   const holds = (draw: Draw): boolean => {
-    if (tries < 0) {
-      if (!sameData(asJson(draw.setting), current().setting)) return true;
-      tries = 0;
-      return false;
+    if (!isShrinking) {
+      isShrinking = sameData(asJson(draw.setting), current().setting);
+      return !isShrinking;
     }
-    if (++tries > settingsMax || isOver()) return true;
-    return !failsIn(() => {
-      const setting = asJson(draw.setting);
-      const { down } = current();
-      if (down === undefined) return { setting };
-      const { survives = [] } = inVariation(model, { setting }).replay;
-      const allowed = survives.find((set) => set.includes(down[0] ?? '')) ?? survives[0];
-      return { setting, ...(allowed === undefined ? {} : { down: allowed }) };
-    });
+    if (++candidatesTried > settingsMax || isOver()) return true;
+    return !adoptIfFailing(() => withSetting(model, current(), asJson(draw.setting)));
   };
   fc.check(fc.property(drawsOf(model), holds), { seed: options.seed + 1, numRuns: options.count });
   return best;
 }
 
+/** The new setting may have other nodes, so the nodes that stay down are chosen again. */
+function withSetting(model: Model, { down }: Variation, setting: unknown): Variation {
+  if (down === undefined) return { setting };
+  const { survives = [] } = inVariation(model, { setting }).replay;
+  const similar = survives.find((nodes) => nodes.includes(down[0] ?? '')) ?? survives[0];
+  return { setting, ...(similar === undefined ? {} : { down: similar }) };
+}
+
 interface Attempt {
+  /** The failing run whose failure is sought. */
   readonly known: Run;
+  /** A function, because building the variation may throw the MappingError that is caught below. */
   readonly variation: () => Variation;
   readonly cache: SessionCache | undefined;
   readonly isOver: IsOver;
 }
 
-function sameFailure(model: Model, spec: Spec, { known, variation, cache, isOver }: Attempt) {
+/** Replays the known events in the variation, and then tries new histories. */
+function sameFailure(model: Model, spec: Spec, attempt: Attempt): Staged | undefined {
+  const { known, variation, cache, isOver } = attempt;
   try {
     const varied = inVariation(model, variation());
     const { session, checks } = stageOf(varied, spec, cache);

@@ -32,7 +32,8 @@ export function checkRestart(restart: Restart, fresh: Protocol): Failure | undef
   const life = lifeOf(restart);
   const differing = firstDifference(life, fresh);
   if (differing === undefined) return undefined;
-  // A program that compares an input with a constant by identity differs too, without any variable.
+  // Fresh modules have new constants, so a program that compares an input with a constant by
+  // identity differs too. Such a program keeps no state, and also differs if its inputs are copied.
   if (firstDifference(life, withCopiedInputs(differing.before.protocol))) return undefined;
   return failureOf(restart, life.slice(0, life.indexOf(differing) + 1));
 }
@@ -57,22 +58,23 @@ function failureOf({ steps, at }: Restart, life: readonly Applied[]): Failure {
   return codeFailure(summary, report.join('\n'), events);
 }
 
-const handled: readonly string[] = ['restart', 'deliver', 'timer', 'sync', 'call', 'input'];
+const handlerEvents: readonly string[] = ['restart', 'deliver', 'timer', 'sync', 'call', 'input'];
 
 /** The steps in which the node's program ran, from the restart to its next crash. */
 function lifeOf({ steps, at }: Restart): readonly Applied[] {
   const { node } = steps[at] as Applied;
   const life: Applied[] = [];
   for (const step of steps.slice(at)) {
-    if (step.node === node && handled.includes(step.event.type)) life.push(step);
+    if (step.node === node && handlerEvents.includes(step.event.type)) life.push(step);
     if (!nodeOf(step.after, node).up) break;
   }
   return life;
 }
 
 /**
- * Each step gets the state that this protocol returned, which may hold constants of its own
- * modules.
+ * Repeats the node's steps with this protocol, and returns the first whose state or effects differ.
+ * Each step starts from the state that this protocol has returned, and not from the recorded state,
+ * because a state may hold constants of the modules that made it.
  */
 function firstDifference(life: readonly Applied[], protocol: Protocol): Applied | undefined {
   let state: unknown;
@@ -93,17 +95,17 @@ function stateOf(world: World, node: NodeId): unknown {
   return nodeOf(world, node).state;
 }
 
-/** The second argument of each handler is its input, or the records. */
+/** The protocol whose handlers get a copy of their second argument: the input, or the records. */
 function withCopiedInputs(protocol: Protocol): Protocol {
   const program = (node: NodeId): ReturnType<Protocol['program']> => {
-    const own = protocol.program(node);
+    const original = protocol.program(node);
     const get = (_: object, name: string | symbol): unknown => {
-      const handler: unknown = Reflect.get(own, name);
+      const handler: unknown = Reflect.get(original, name);
       if (typeof handler !== 'function') return handler;
       return (first: unknown, input: unknown, ...rest: unknown[]) =>
-        handler.call(own, first, structuredClone(input), ...rest);
+        handler.call(original, first, structuredClone(input), ...rest);
     };
-    return new Proxy<typeof own>({} as typeof own, { get });
+    return new Proxy<typeof original>({} as typeof original, { get });
   };
   return Object.create(protocol, { program: { value: program } });
 }

@@ -19,6 +19,7 @@ import { toHistory } from './operations.ts';
 
 const levelRule = oneOf(Object.keys(transactionalLevels));
 
+/** The conditions that `isolationLevel` has made, by their `judge`, which survives a copy. */
 const levels = new WeakMap<
   Condition['judge'],
   { readonly level: LevelName; readonly historyIn: (world: World) => TransactionalHistory }
@@ -40,7 +41,9 @@ export function isolationLevel<Input, Output>(
 ): Condition {
   validated(levelRule, level, 'isolationLevel()');
   const transactionOf = ({ input, output, ...call }: Operation): Transaction => {
-    const given = accessesOf ? accessesOf(input as Input, output as Output) : echoed(input, output);
+    const given = accessesOf
+      ? accessesOf(input as Input, output as Output)
+      : accessesFromOutput(input, output);
     return { ...call, accesses: checkedAccesses(given, call.outcome === 'ok') };
   };
   const historyIn = (world: World): TransactionalHistory =>
@@ -74,8 +77,9 @@ export function checkIsolation(level: LevelName, history: TransactionalHistory):
   const { levels: verdicts, compiled } = judgeTransactions(history);
   const verdict = verdicts[level];
   if (verdict.verdict !== 'violation') return verdict;
-  const by = verdict.by === undefined ? verdict : verdicts[verdict.by];
-  const witness = 'witness' in by ? by.witness : undefined;
+  // A level may be violated because a weaker level is, whose verdict then has the witness.
+  const cause = verdict.by === undefined ? verdict : verdicts[verdict.by];
+  const witness = 'witness' in cause ? cause.witness : undefined;
   const why =
     witness === undefined || compiled === undefined
       ? 'no order of the transactions explains what they saw'
@@ -89,7 +93,7 @@ function refuse(problem: string, value: unknown): never {
 }
 
 /** Only the values of reads come from the output, so that a store cannot hide a write. */
-function echoed(operation: unknown, output: unknown): unknown {
+function accessesFromOutput(operation: unknown, output: unknown): unknown {
   if (!Array.isArray(operation) || output === undefined) return operation;
   return operation.map((access, at) => {
     if (access?.type !== 'read') return access;
@@ -125,7 +129,7 @@ function historyOf(transactions: readonly Transaction[]): TransactionalHistory {
   if (write && append) refuse('needs either writes or appends', [write, append]);
   const hasLists = append || (!write && all.some(({ value }) => Array.isArray(value)));
   if (!hasLists) return { model: 'rw-register', transactions };
-  const ofList = (access: Access): Access => {
+  const withListValue = (access: Access): Access => {
     if (access.type !== 'read' || access.value === undefined || Array.isArray(access.value))
       return access;
     return access.value === null
@@ -134,6 +138,9 @@ function historyOf(transactions: readonly Transaction[]): TransactionalHistory {
   };
   return {
     model: 'list-append',
-    transactions: transactions.map((each) => ({ ...each, accesses: each.accesses.map(ofList) })),
+    transactions: transactions.map((transaction) => ({
+      ...transaction,
+      accesses: transaction.accesses.map(withListValue),
+    })),
   };
 }

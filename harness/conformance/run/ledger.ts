@@ -1,6 +1,7 @@
 /**
- * Keeps the accounts of one check. Everything that the model declares starts at zero, so what no
- * run reports stays visible.
+ * Keeps the accounts of one check. An account counts how often one declared item, such as an
+ * invariant or a fault, was exercised. Every account starts at zero, so an item that no run has
+ * exercised stays visible. If that account is required, the verdict is `vacuous`.
  */
 
 import type { Applied } from '../../simulation/apply.ts';
@@ -39,19 +40,20 @@ export interface Auditor {
 }
 
 /**
- * The runs in which a default fault that has not occurred is tested for being possible. The test
- * runs handlers again.
+ * The number of runs that are searched for a point at which a default fault was possible. It is
+ * small, because that search runs handlers again.
  */
 const probedRunsMax = 3;
 
 export class Ledger {
   readonly #entries = new Map<string, Entry>();
+  /** The variations of the model whose items have been declared. */
   readonly #models = new WeakSet<Declaring>();
   /** The inferred actions that have explained a crash, and those of ordinary steps. */
   readonly #inferred = { crash: new Set<string>(), ordinary: new Set<string>() };
   readonly #isSearch: boolean;
   #probedRuns = 0;
-  /** Sees every run that is added, also a failing one, and has accounts of its own. */
+  /** The auditor sees every run, including a failing one, and has accounts of its own. */
   auditor: Auditor | undefined;
 
   /**
@@ -85,17 +87,18 @@ export class Ledger {
 
   /** Counts the actions that are named for one step. A further mapping has the prefix `Module!`. */
   addActions(answer: Explained, prefix = ''): void {
-    const add = (name: string, count: number, excused: number): void => {
+    const entryOfNamed = (name: string): Entry => {
       const entry =
         this.#entry('actions', prefix + name) ?? this.#open('actions', prefix + name, false);
-      entry.count += count;
       entry.named = (entry.named ?? 0) + 1;
-      entry.excused = (entry.excused ?? 0) + excused;
+      entry.excused ??= 0;
+      return entry;
     };
-    for (const { name } of checkedActions(answer)) add(name, 1, 0);
+    for (const { name } of checkedActions(answer)) entryOfNamed(name).count += 1;
     if (answer.kind !== 'stutter') return;
-    for (const name of answer.optional ?? []) add(name, 0, 0);
-    for (const name of answer.excused ?? []) add(name, 0, 1);
+    // In a stuttering step, an action is named but not evaluated, so its count does not grow.
+    for (const name of answer.optional ?? []) entryOfNamed(name);
+    for (const name of answer.excused ?? []) entryOfNamed(name).excused! += 1;
   }
 
   hasEvaluated(action: string): boolean {
@@ -114,21 +117,23 @@ export class Ledger {
       if (crash.has(name) && ordinary.has(name))
         this.declareFormulas([`${name} (it explains both crashes and other steps)`]);
     }
-    for (const alike of isCrash || !actsOn(step.event, 'step') ? [] : answer.equivalents)
-      if (alike.every(({ name }) => isFailureName(name)))
-        this.#open('uncompared', `failure ${prefix}${alike[0]?.name}`, false);
+    if (isCrash || !actsOn(step.event, 'step')) return;
+    // If only actions that are named like failures explain an ordinary step, the report says so.
+    for (const equivalents of answer.equivalents)
+      if (equivalents.every(({ name }) => isFailureName(name)))
+        this.#open('uncompared', `failure ${prefix}${equivalents[0]?.name}`, false);
   }
 
   /**
-   * The model with node properties that count their evaluations here, for searches that make no
-   * checked runs.
+   * Returns a copy of the model whose invariants and step properties count their evaluations in
+   * this ledger. It serves the searches that make no checked runs, and so never call `addRun`.
    */
   counting(model: Model): Model {
     this.declare(model);
     const entries = (kind: AccountKind) =>
       declared[kind](model).map((name) => this.#entry(kind, name));
-    const ofStates = entries('invariants');
-    const ofSteps = entries('stepProperties');
+    const invariantEntries = entries('invariants');
+    const stepPropertyEntries = entries('stepProperties');
     const counted =
       <A extends unknown[], R>(entry: Entry | undefined, check: (...args: A) => R) =>
       (...args: A): R => {
@@ -137,13 +142,13 @@ export class Ledger {
       };
     return {
       ...model,
-      invariants: (model.invariants ?? []).map((each, index) => ({
-        ...each,
-        violation: counted(ofStates[index], each.violation),
+      invariants: (model.invariants ?? []).map((invariant, index) => ({
+        ...invariant,
+        violation: counted(invariantEntries[index], invariant.violation),
       })),
-      stepProperties: (model.stepProperties ?? []).map((each, index) => ({
-        ...each,
-        holds: counted(ofSteps[index], each.holds),
+      stepProperties: (model.stepProperties ?? []).map((property, index) => ({
+        ...property,
+        holds: counted(stepPropertyEntries[index], property.holds),
       })),
     };
   }
@@ -175,7 +180,8 @@ export class Ledger {
       this.add('survives', survivorName(model.replay, down));
     for (const [fault, { injected }] of Object.entries(faultCountsOf(run.steps)))
       this.add('faults', fault, injected);
-    if (this.#isSearch && this.#probedRuns++ < probedRunsMax) this.#probe(run, model.replay);
+    if (this.#isSearch && this.#probedRuns++ < probedRunsMax)
+      this.#requirePossibleFaults(run, model.replay);
   }
 
   hasShortfalls(except?: AccountKind): boolean {
@@ -184,13 +190,34 @@ export class Ledger {
   }
 
   total(): readonly Account[] {
-    const own = [...this.#entries.values()].map((entry) => ({ ...entry }));
-    return [...own, ...(this.auditor?.accounts() ?? [])];
+    const accounts = [...this.#entries.values()].map((entry) => ({ ...entry }));
+    return [...accounts, ...(this.auditor?.accounts() ?? [])];
   }
 
+  /** Adds the checks that look at single steps, or that need the specification. */
   #addSteps(run: Run, model: Model): void {
-    const { world, steps, further = [] } = run;
+    const { world, steps } = run;
     this.declare(model);
+    this.#addMappings(run, model);
+    for (const kind of ['invariants', 'stepProperties'] as const)
+      for (const [index, name] of declared[kind](model).entries())
+        this.add(kind, name, run.applied?.get(model[kind]?.[index] ?? {}) ?? 0);
+    for (const [name, counts] of timedCountsOf(steps, model))
+      this.add('timed', name, counts?.decided);
+    this.#addTimers(run, model);
+    this.add('fairness', '', run.wasAtRest === true);
+    this.add('messageChecks', 'retries', run.rest !== undefined);
+    if (model.replay.faults.includes('duplication')) {
+      const hasDelivery = steps.some(({ event }) => event.type === 'deliver');
+      this.add('messageChecks', 'duplicates', hasDelivery);
+    }
+    for (const [node, { records }] of world.nodes)
+      if (records.length > 0 && world.protocol.program(node).compacted) this.add('compaction');
+  }
+
+  /** Adds what the main mapping and each further mapping have compared, and have left out. */
+  #addMappings(run: Run, model: Model): void {
+    const { steps, further = [] } = run;
     for (const gap of run.gaps ?? []) {
       const entry = this.#open('uncompared', gap, false);
       entry.named = (entry.named ?? 0) + 1;
@@ -204,27 +231,11 @@ export class Ledger {
         this.addInferred(steps[at] as Applied, answer, prefix);
       }
     }
-    for (const kind of ['invariants', 'stepProperties'] as const)
-      for (const [index, name] of declared[kind](model).entries())
-        this.add(kind, name, run.applied?.get(model[kind]?.[index] ?? {}) ?? 0);
     for (const { session } of further) {
       this.declareFormulas(session.spec.undecided);
       if (model.fairness && hasFairness(session.spec))
         this.declareFormulas([`the fairness of ${session.mapping.module}`]);
     }
-    for (const [name, counts] of timedCountsOf(steps, model))
-      this.add('timed', name, counts?.decided);
-    this.#addTimers(run, model);
-    this.add('fairness', '', run.wasAtRest === true);
-    this.add('messageChecks', 'retries', run.rest !== undefined);
-    if (model.replay.faults.includes('duplication'))
-      this.add(
-        'messageChecks',
-        'duplicates',
-        steps.some(({ event }) => event.type === 'deliver'),
-      );
-    for (const [node, { records }] of world.nodes)
-      if (records.length > 0 && world.protocol.program(node).compacted) this.add('compaction');
   }
 
   /** One property bounds several timers, and a misspelt one must not hide behind the others. */
@@ -237,11 +248,15 @@ export class Ledger {
         if (effect.kind === 'setTimer') this.add('timerBounds', timerKind(effect.timer));
   }
 
-  /** An assumption on crashes may exclude those of all servers, or by design those of one. */
+  /**
+   * `downMax` or `mayCrash` may rule out all crashes of servers by mistake, so some server must
+   * crash. `mayCrash` may spare one server by design, so the accounts of single servers are
+   * optional.
+   */
   #addServerCrashes({ world }: Run, scope: Scope): void {
     const { downMax, mayCrash, faults, crashesMax, protocol, crashable = protocol.nodes } = scope;
     if (!(downMax || mayCrash) || !faults.includes('crash') || crashesMax === 0) return;
-    for (const node of crashable.filter((each) => !protocol.clients.includes(each))) {
+    for (const node of crashable.filter((name) => !protocol.clients.includes(name))) {
       const crashes = world.nodes.get(node)?.crashes ?? 0;
       this.#open('faults', 'crash of a server', true).count += crashes;
       if (mayCrash && world.nodes.has(node))
@@ -249,8 +264,8 @@ export class Ledger {
     }
   }
 
-  /** A default fault is required once it was possible. */
-  #probe({ steps, chosen }: Run, scope: Scope): void {
+  /** The model did not choose the default faults, so each is required only once it was possible. */
+  #requirePossibleFaults({ steps, chosen }: Run, scope: Scope): void {
     for (const fault of defaultFaults(scope.faults)) {
       const entry = this.#entry('faults', fault);
       if (entry?.count === 0)
@@ -258,6 +273,7 @@ export class Ledger {
     }
   }
 
+  /** Returns the entry of an account, and creates it at zero if it is new. */
   #open(kind: AccountKind, name: string, isRequired: boolean): Entry {
     const entry = this.#entry(kind, name) ?? { kind, name, count: 0, required: false };
     entry.required ||= this.#isSearch && isRequired;
@@ -276,6 +292,7 @@ function hadWorkload({ world, steps }: Run): boolean {
   return world.protocol.clients.length === 0 || steps.some(isWork);
 }
 
+/** A fault was possible if allowing it enables more events than allowing no fault does. */
 function wasPossible(fault: Fault, { before }: Applied, scope: Scope): boolean {
   const count = (...faults: Fault[]): number => enabledEvents(before, { ...scope, faults }).length;
   return unlessThrown(() => count(fault) > count()) === true;

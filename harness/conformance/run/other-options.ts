@@ -19,9 +19,9 @@ export function changedOptions(before: Protocol, after: Protocol): readonly stri
   return isAccepted ? differing(before.options?.changeable, after.options?.changeable) : [];
 }
 
-function differing(one: NamedValues<unknown> = {}, other: NamedValues<unknown> = {}): string[] {
-  return Object.keys({ ...one, ...other }).filter(
-    (name) => textOf(one[name]) !== textOf(other[name]),
+function differing(before: NamedValues<unknown> = {}, after: NamedValues<unknown> = {}): string[] {
+  return Object.keys({ ...before, ...after }).filter(
+    (name) => textOf(before[name]) !== textOf(after[name]),
   );
 }
 
@@ -34,28 +34,32 @@ function textOf(option: unknown): string | undefined {
 }
 
 /**
- * `setting` with each field of `other` that changes only changeable options, and none that the
- * model keeps. Undefined if there is no such field.
+ * Builds the setting for a restart. It starts from `setting`, and tries each field of `donor`, a
+ * second drawn setting, in turn. A field is adopted if it changes only changeable options, and none
+ * of the model's `keptOptions`. Returns undefined if no field is adopted.
  */
-export function restartSettingOf(model: Model, setting: unknown, other: unknown): unknown {
-  const protocolIn = (each: unknown): Protocol =>
-    inVariation(model, { setting: each }).replay.protocol;
-  const kept = model.replay.settings?.keptOptions ?? [];
-  const isRecord = typeof other === 'object' && other !== null && !Array.isArray(other);
-  let current = setting;
-  let protocol = protocolIn(setting);
-  for (const [name, value] of isRecord ? Object.entries(other) : [['', other] as const]) {
-    const next = isRecord ? { ...(current as object), [name]: value } : value;
-    if (textOf(next) === textOf(current)) continue;
+export function restartSettingOf(model: Model, setting: unknown, donor: unknown): unknown {
+  const protocolIn = (candidate: unknown): Protocol =>
+    inVariation(model, { setting: candidate }).replay.protocol;
+  const keptOptions = model.replay.settings?.keptOptions ?? [];
+  // A setting that is not a record, such as a number, is tried as a whole.
+  const isRecord = typeof donor === 'object' && donor !== null && !Array.isArray(donor);
+  const fields = isRecord ? Object.entries(donor) : [['', donor] as const];
+  let adopted = setting;
+  let adoptedProtocol = protocolIn(setting);
+  for (const [name, value] of fields) {
+    const candidate = isRecord ? { ...(adopted as object), [name]: value } : value;
+    if (textOf(candidate) === textOf(adopted)) continue;
     try {
-      const changed = protocolIn(next);
-      const names = changedOptions(protocol, changed);
-      if (names.length > 0 && !names.some((each) => kept.includes(each)))
-        [current, protocol] = [next, changed];
+      const candidateProtocol = protocolIn(candidate);
+      const changed = changedOptions(adoptedProtocol, candidateProtocol);
+      if (changed.length === 0 || changed.some((option) => keptOptions.includes(option))) continue;
+      adopted = candidate;
+      adoptedProtocol = candidateProtocol;
     } catch (error) {
       // The fields of two settings may contradict each other.
       if (!(error instanceof MappingError)) throw error;
     }
   }
-  return current === setting ? undefined : current;
+  return adopted === setting ? undefined : adopted;
 }

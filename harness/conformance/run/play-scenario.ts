@@ -1,6 +1,6 @@
 /**
- * Runs the scenarios of a model. Each gets the usual checks, those of settling if it ends with
- * that, and then its own assertion.
+ * Runs the scenarios of a model. A scenario gets the checks of every run, and then its own
+ * assertion. If it ends with `'settle'`, it also gets the checks of a settled run.
  */
 
 import { describeEvent } from '../../simulation/describe.ts';
@@ -28,17 +28,17 @@ export function failingScenario(
     const run = startRun(session, checks);
     const settles = scenario.events.at(-1) === 'settle';
     const settlings: Settled[] = [];
-    const impossible = problemIn(scenario, () =>
+    const playProblem = problemIn(scenario, () =>
       play(run, scenario.events.slice(0, settles ? -1 : undefined), settlings),
     );
     const eventsMax = Math.max(settlingMax, checks.model.replay.settleEventsMax ?? 0);
-    const endsWithSettling = settles && impossible === undefined;
+    const endsWithSettling = settles && playProblem === undefined;
     const finished = run.finish(endsWithSettling, { eventsMax });
     onRun?.({ ...finished, settlings: settlings.concat(finished.settlings ?? []) }, scenario);
     if (finished.found !== undefined)
       return { ...finished, found: finished.found, endsWithSettling };
     const problem =
-      impossible ??
+      playProblem ??
       problemIn(scenario, () =>
         callModel('its assertion', () => problemOf(scenario.wrong(finished), scenario.name)),
       );
@@ -78,31 +78,35 @@ function problemIn({ name }: Scenario, part: () => string | undefined): Finding 
 
 const settlingMax = 1_000;
 
-/** Adds each period of settling to `settlings`. */
+/**
+ * Takes the scenario's events until the run has a finding. Returns a message if an event is not
+ * enabled. Each period of settling is appended to `settlings`.
+ */
 function play(
   run: OpenRun,
-  events: Scenario['events'],
+  moves: Scenario['events'],
   settlings: Settled[] = [],
 ): string | undefined {
-  for (const event of events) {
-    const isSettling = event === 'settle';
-    for (const one of happening(run, event, settlings)) {
+  for (const move of moves) {
+    for (const event of eventsOfMove(run, move, settlings)) {
       if (run.found !== undefined) return undefined;
-      if (!run.take(one, 'scripted') && !isSettling) return `${describeEvent(one)} is not enabled`;
+      const wasTaken = run.take(event, 'scripted');
+      if (!wasTaken && move !== 'settle') return `${describeEvent(event)} is not enabled`;
     }
   }
   return undefined;
 }
 
-function happening(
+/** An entry of a scenario is an event, a function from the world to events, or `'settle'`. */
+function eventsOfMove(
   { world }: OpenRun,
-  event: Scenario['events'][number],
+  move: Scenario['events'][number],
   settlings: Settled[],
 ): readonly Event[] {
-  if (event === 'settle') {
+  if (move === 'settle') {
     const settled = settle(world, { eventsMax: settlingMax });
     settlings.push(settled);
     return settled.events;
   }
-  return typeof event === 'function' ? callModel('a move', () => event(world)) : [event];
+  return typeof move === 'function' ? callModel('a move', () => move(world)) : [move];
 }

@@ -45,30 +45,31 @@ export function variationProblem(
   }
 }
 
+/** Why `value` cannot be one of the values that the model has `drawn` for this path, if so. */
 function mismatch(value: unknown, drawn: readonly unknown[], path: string): string | undefined {
-  const alike = drawn.filter((other) => typeOf(other) === typeOf(value));
-  if (alike.length === 0) {
+  const ofSameType = drawn.filter((sample) => typeOf(sample) === typeOf(value));
+  if (ofSameType.length === 0) {
     if (value === undefined) return `${path} is missing`;
-    if (drawn.every((other) => other === undefined)) return `${path} is unknown to the model`;
+    if (drawn.every((sample) => sample === undefined)) return `${path} is unknown to the model`;
     return `${path} must be of type ${[...new Set(drawn.map(typeOf))].join(' or ')}`;
   }
-  if (typeof value !== 'object' || value === null) return outOfRange(value, alike, path);
+  if (typeof value !== 'object' || value === null) return outOfRange(value, ofSameType, path);
   const parts = Array.isArray(value)
-    ? value.map((item, index) => mismatch(item, alike.flat(), `${path}[${index}]`))
-    : fieldMismatches(value as Fields, alike as readonly Fields[], path);
+    ? value.map((item, index) => mismatch(item, ofSameType.flat(), `${path}[${index}]`))
+    : fieldMismatches(value as Fields, ofSameType as readonly Fields[], path);
   return parts.find((problem) => problem !== undefined);
 }
 
 type Fields = Readonly<Record<string, unknown>>;
 
 function fieldMismatches(value: Fields, drawn: readonly Fields[], path: string) {
-  const names = drawn.flatMap((other) => Object.keys(other));
+  const names = drawn.flatMap((sample) => Object.keys(sample));
   // A dictionary with drawn keys has no fixed fields.
   if (!isExhaustive(names)) return [];
   return [...new Set([...names, ...Object.keys(value)])].map((name) =>
     mismatch(
       value[name],
-      drawn.map((other) => other[name]),
+      drawn.map((sample) => sample[name]),
       `${path}.${name}`,
     ),
   );
@@ -76,10 +77,11 @@ function fieldMismatches(value: Fields, drawn: readonly Fields[], path: string) 
 
 function outOfRange(value: unknown, drawn: readonly unknown[], path: string): string | undefined {
   if (drawn.includes(value) || !isExhaustive(drawn)) return undefined;
-  const known = [...new Set(drawn)].map((other) => JSON.stringify(other)).sort();
+  const known = [...new Set(drawn)].map((sample) => JSON.stringify(sample)).sort();
   return `${path} is ${JSON.stringify(value)}, but the model draws only ${known.join(', ')}`;
 }
 
+/** Whether the sample has every possible value. A rare value suggests that others were missed. */
 function isExhaustive(values: readonly unknown[]): boolean {
   const counts = new Map<unknown, number>();
   for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);

@@ -29,7 +29,8 @@ export class ObservedRun {
   /** In the order of the properties. Empty until the clock has started. */
   observers: readonly TimedObserver[] = [];
   readonly #properties: readonly TimedProperty[];
-  #sent: CopyTimes = new Map();
+  /** The time at which each message in flight was sent. */
+  #sendTimes: CopyTimes = new Map();
 
   constructor(properties: readonly TimedProperty[]) {
     this.#properties = properties;
@@ -41,16 +42,16 @@ export class ObservedRun {
     const { now } = after.clock;
     if (before.clock === undefined) this.#start(after);
     if (before.clock === undefined || before.network.inFlight !== after.network.inFlight)
-      this.#sent = copyTimes(this.#sent, after.network.inFlight, () => now);
+      this.#sendTimes = copyTimes(this.#sendTimes, after.network.inFlight, () => now);
     const disturbances = this.#disturbances(step, now - after.clock.delay);
-    const isStep = step.node !== '' && !actsOn(event, 'message', 'durable data');
+    const isNodeStep = step.node !== '' && !actsOn(event, 'message', 'durable data');
     let found: Finding | undefined;
     for (const [index, observer] of this.observers.entries()) {
       for (const nodes of disturbances) observer.disturbed?.(now, nodes);
       const { name } = this.#properties[index] as TimedProperty;
       let problem: string | undefined;
       if (event.type === 'elapse') problem = problemOf(observer.advance(now), name);
-      else if (isStep) problem = problemOf(observer.step(nodeStep(step, now)), name);
+      else if (isNodeStep) problem = problemOf(observer.step(nodeStep(step, now)), name);
       if (problem === undefined) continue;
       found ??= violatedProperty(name, `timed property "${name}" is violated: ${problem}`);
     }
@@ -66,25 +67,28 @@ export class ObservedRun {
   }
 
   /**
-   * The nodes of each disturbance during the step. A message that was sent before `lateBefore` is
-   * late.
+   * The disturbances during the step, each as the nodes that it affects. A disturbance is one of:
+   *
+   * - a message that is lost, or is still in flight although it was sent before `lateBefore`;
+   * - a node that is down or paused;
+   * - a link that is blocked.
    */
   #disturbances(
     { event, before, after, lost }: Applied,
     lateBefore: number,
   ): readonly (readonly NodeId[])[] {
     const missed = event.type === 'drop' ? [event.message] : [...lost];
-    for (const [message, [sent = lateBefore]] of this.#sent)
-      if (sent < lateBefore) missed.push(message);
-    const all = missed.map(({ source, dest }) => [source, dest]);
+    for (const [message, [oldestSendTime = lateBefore]] of this.#sendTimes)
+      if (oldestSendTime < lateBefore) missed.push(message);
+    const disturbances = missed.map(({ source, dest }) => [source, dest]);
     const { blocked } = before.network;
     for (const [node, { up }] of after.nodes) {
-      if (!up || isPaused(before, node)) all.push([node]);
+      if (!up || isPaused(before, node)) disturbances.push([node]);
       if (blocked.size === 0) continue;
       for (const dest of after.nodes.keys())
-        if (blocked.has(linkBetween(node, dest))) all.push([node, dest]);
+        if (blocked.has(linkBetween(node, dest))) disturbances.push([node, dest]);
     }
-    return all;
+    return disturbances;
   }
 }
 

@@ -8,8 +8,8 @@ import { EvaluationError, orError } from './diagnostic.ts';
 import type { LoadedSpec } from './engine.ts';
 import { restrictedToVariant, stepDefinitions } from './explore/action-restriction.ts';
 import { constantValue } from './explore/constant-value.ts';
-import { withoutGuards } from './explore/near-misses.ts';
-import { branchDefinitions, RelationRewriter } from './explore/relation-variant.ts';
+import { withAllArguments, withoutGuards } from './explore/near-misses.ts';
+import { branchDefinitions, isLiteral, RelationRewriter } from './explore/relation-variant.ts';
 import { nothing } from './outline.ts';
 import type { Expr } from './semantics/ir.ts';
 import { sourceText } from './source-text.ts';
@@ -23,6 +23,8 @@ export interface ModelBound {
   readonly text: string;
   /** For a range of integers that an action draws from: its elements. A guard has none. */
   readonly range?: readonly number[];
+  /** Whether the range is fixed in the text of the specification, as `0..1` is. */
+  readonly isLiteral?: boolean;
 }
 
 export interface RelationVariant {
@@ -72,7 +74,7 @@ export class OpenRelation {
       if (kind === 'guard') return [{ text }];
       const set = constantValue(expr, this.#spec.specification.variables);
       const range = set === undefined ? undefined : integersOf(set);
-      return range === undefined ? [] : [{ text, range }];
+      return range === undefined ? [] : [{ text, range, isLiteral: isLiteral(expr) }];
     });
     return this.#bounds;
   }
@@ -119,7 +121,8 @@ export class OpenRelation {
 }
 
 function branchesOf(next: Expr, { only, isUnguarded }: RelationVariant): readonly Expr[] {
-  if (isUnguarded) return stepDefinitions(next).flatMap((action) => withoutGuards(next, action));
+  if (isUnguarded)
+    return stepDefinitions(next).flatMap((action) => withoutGuards(next, action, withAllArguments));
   if (only === undefined) return [next];
   return branchDefinitions(next)
     .filter(({ name }) => only.includes(name))

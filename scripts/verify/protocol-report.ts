@@ -206,12 +206,21 @@ function replayLines(result: ReplayResult): readonly string[] {
     ...inLines(faults, margin),
     ...inLines(actionCounts(result), margin),
     ...originLines(result.variables).map(printable),
+    ...eventKindLines(result).map(printable),
     ...reachedLines(result),
     ...depthLines(result.depth, true).map(printable),
     ...timedLines(result.timed).map(printable),
     ...coverageLines(result),
     ...endLines(result),
   ];
+}
+
+function eventKindLines({ eventKinds = {} }: ReplayResult): readonly string[] {
+  const width = Math.max(...Object.keys(eventKinds).map(({ length }) => length));
+  const lines = Object.entries(eventKinds).map(
+    ([action, kinds]) => `  ${action.padEnd(width)}  ${kinds.join(', ')}`,
+  );
+  return lines.length === 0 ? [] : ['The events that each action has explained:', ...lines];
 }
 
 function limitLines({ limits }: ReplayResult): readonly string[] {

@@ -138,8 +138,9 @@ export function notCheckedRemark({ accounts = [] }: Accounted): string {
 }
 
 /**
- * What a mapping by name has left out. The first word of an account is its subject: `hidden`, an
- * `addressee`, a `failure` action that explained an ordinary step, or an `outgrown` bound.
+ * What a mapping by name has left out. The first word of an account is its subject: `hidden`, a
+ * `field` of a node that the configuration lacks, an `addressee`, a `failure` action that explained
+ * an ordinary step, or an `outgrown` bound.
  */
 function uncomparedRemarks(accounts: readonly Account[]): readonly string[] {
   const about = (subject: string): readonly Account[] =>
@@ -149,6 +150,7 @@ function uncomparedRemarks(accounts: readonly Account[]): readonly string[] {
   const types = about('addressee').map(({ name }) => name);
   return [
     ...about('hidden').map(({ name }) => `hidden ${name}`),
+    ...about('field').map(({ name }) => name),
     ...(types.length > 0 ? [`addressees (${types.sort().join(', ')})`] : []),
     ...about('failure').map(({ name }) => `${name} (it explains steps without a fault)`),
     ...about('outgrown').map(

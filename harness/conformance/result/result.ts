@@ -230,6 +230,8 @@ export interface ReplayResult extends Accounted {
   readonly specification?: boolean;
   /** For a mapping by name: where each variable of the specification comes from. */
   readonly variables?: Readonly<Record<string, string>>;
+  /** For a mapping by name: the kinds of event that each action has explained. */
+  readonly eventKinds?: Readonly<Record<string, readonly string[]>>;
   /** The limits of each history, for a model without a specification, where they have defaults. */
   readonly limits?: { readonly eventsMax: number; readonly crashesMax: number };
   readonly histories: number;

@@ -144,6 +144,17 @@ function namesMaximum(expr: Expr): boolean {
   return parts(expr).some(namesMaximum);
 }
 
+/** Whether a constant expression depends neither on the configuration nor on a named maximum. */
+export function isLiteral(expr: Expr): boolean {
+  if (expr.kind === 'constant' || namesMaximum(expr)) return false;
+  if (expr.kind === 'call') {
+    if (expr.definition.override !== undefined) return false;
+    const definition = plainDefinition(expr);
+    if (definition !== undefined && !isLiteral(definition.body())) return false;
+  }
+  return parts(expr).every(isLiteral);
+}
+
 /** A subset of the set, with the given integers for Nat and Int. Undefined if it has neither. */
 function withoutInfinity(set: Expr, part: (position: number) => Expr): Expr | undefined {
   const inner = (each: Expr): Expr | undefined => withoutInfinity(each, part);

@@ -7,7 +7,7 @@ import type { Envelope, NodeId } from '../../../../impl/protocol.ts';
 import type { World } from '../../../simulation/world.ts';
 import { EvaluationError, orError } from '../../../tla/diagnostic.ts';
 import { influentialNames, variablesOfProperties } from '../../../tla/influence.ts';
-import { type OpenRelation, openRelation } from '../../../tla/open-relation.ts';
+import { type ModelBound, type OpenRelation, openRelation } from '../../../tla/open-relation.ts';
 import type { Spec, State } from '../../../tla/spec.ts';
 import { codeOf } from '../../../tla/values/intern.ts';
 import type { Value } from '../../../tla/values/value.ts';
@@ -16,7 +16,7 @@ import type { Scope } from '../../model/model.ts';
 import { abstractionOf, MappingError, nameOf } from '../dictionary.ts';
 import { withRecoveredStates } from '../named-variables.ts';
 import { networkShapeOf } from '../network-shape.ts';
-import { Aligner, Conventions } from './alignment.ts';
+import { Aligner, Conventions, nameOfValue } from './alignment.ts';
 import { isFailureName } from './failure-actions.ts';
 import { messageProblems } from './message-problems.ts';
 import { type Entry, Network, type NetworkVariable } from './network.ts';
@@ -45,6 +45,7 @@ export class Correspondence {
   /** The initial states that agree with the initial world. */
   readonly fitting: readonly State[];
   readonly #nodes: readonly NodeId[];
+  readonly #uncomparedFields: readonly string[];
   readonly #aligners: readonly Aligner[];
   readonly #observations = new WeakMap<World, Observation>();
   /** The variables whose values tell two states with different futures apart. */
@@ -64,6 +65,7 @@ export class Correspondence {
     const found = findOrigins(spec, byName, initial, this.initialStates[0] as State);
     const { origins } = found;
     this.origins = origins;
+    this.#uncomparedFields = found.uncompared;
     this.conventions = new Conventions(spec, found.nodes);
     this.#aligners = origins.map(
       ({ variable }) => new Aligner(this.conventions, hiddenFieldsOf(byName, variable)),
@@ -151,6 +153,7 @@ export class Correspondence {
     const unaddressed = [...this.#addressed].filter(([, isCompared]) => !isCompared);
     return [
       ...(names.length > 0 ? [`hidden (${names.join(', ')}${inferred})`] : []),
+      ...this.#uncomparedFields.map((text) => `field ${text}`),
       ...unaddressed.map(([type]) => `addressee ${type}`),
     ];
   }
@@ -159,14 +162,14 @@ export class Correspondence {
     const { branches } = this.relation;
     const { failures = [], bounds = [] } = this.byName;
     const isGuarded = (name: string): boolean =>
-      this.relation.bounds().some(({ text }) => text.split(/\W+/).includes(name));
+      this.relation.bounds().some((bound) => isNamedBy(bound, name));
     return [
       ...failures
         .filter((name) => !branches.includes(name))
         .map((name) => `\`failures\` has ${name}, which is not one of ${branches.join(', ')}`),
       ...bounds
         .filter((name) => !isGuarded(name))
-        .map((name) => `\`bounds\` has ${name}, which is no maximum in a guard of Next`),
+        .map((name) => `\`bounds\` has ${name}, which is in no range or maximum of Next`),
       ...(Object.keys(actions).length > 0
         ? ['`actions` cannot be combined with hidden variables or another network']
         : []),
@@ -207,8 +210,14 @@ export class Correspondence {
       const values = new Set(this.initialStates.map((state) => state[index] as Value));
       const [first = [], ...others] = [...values].map((v) => this.conventions.nullsIn(code, v));
       for (const [at, value] of first.entries())
-        if (others.every((other) => other[at] === value)) this.conventions.nulls.add(value);
+        if (others.every((other) => other[at] === value) && this.#mayBeNull(value))
+          this.conventions.nulls.add(value);
     }
+  }
+
+  /** `TRUE` and the name of a node never mean "nothing", so `null` in their place is a mistake. */
+  #mayBeNull(value: Value): boolean {
+    return value !== true && !this.#nodes.includes(nameOfValue(value) ?? '');
   }
 
   #keyedVariables(): readonly number[] {
@@ -254,6 +263,11 @@ export class Correspondence {
     const compared = this.origins.filter(({ kind }) => kind !== 'hidden' && kind !== 'network');
     return Object.fromEntries(compared.map((origin) => [origin.variable, read(origin)]));
   }
+}
+
+/** Whether this entry of `bounds` names the bound, by a constant or by its whole text. */
+export function isNamedBy({ text }: ModelBound, name: string): boolean {
+  return text === name || text.split(/\W+/).includes(name);
 }
 
 const initialStates = new WeakMap<Spec, readonly State[]>();

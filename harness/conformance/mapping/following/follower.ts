@@ -14,8 +14,9 @@ import type { Allowed, Explained } from '../explained.ts';
 import { type Finding, forbiddenStep, violatedInitially, violatedInvariant } from '../finding.ts';
 import { brokenProperty } from '../named-steps.ts';
 import type { Session } from '../session.ts';
+import { outgrownBound } from './bounds.ts';
 import type { Correspondence } from './correspondence.ts';
-import { outgrownBound, refusedStep } from './refused-step.ts';
+import { refusedStep } from './refused-step.ts';
 import { goalOf, goalOfStart, type StepGoal } from './step-goal.ts';
 import { type SearchOptions, type Step, StepSearch, stepsTo } from './step-search.ts';
 
@@ -185,9 +186,8 @@ export class Follower {
     const where = goal.step === undefined ? 'the start' : `event ${goal.step.before.time}`;
     const starts = [...this.#byNetwork(this.#all)];
     const bound = violation ? undefined : outgrownBound(this.#correspondence, starts, goal);
-    if (bound?.isStated) this.outgrown = bound.text;
-    else if (bound !== undefined)
-      this.lost = `only the guard ${bound.text} forbids ${where}. If it just keeps model checking finite, add \`bounds: ['${bound.constant}']\` to \`mapByName\`; otherwise the code lacks it, and \`bounds: []\` says so`;
+    if (bound?.question !== undefined) this.lost = `at ${where}, ${bound.question}`;
+    else if (bound !== undefined) this.outgrown = bound.text;
     else if (violation === undefined) {
       const found = refusedStep(this.#correspondence, starts, advance.searches);
       if (!this.#isPartial) {

@@ -4,6 +4,7 @@
  */
 import type { Envelope } from '../../../../impl/protocol.ts';
 import { showValue } from '../../../simulation/describe.ts';
+import { sameData } from '../../../simulation/same.ts';
 import { EvaluationError, orError } from '../../../tla/diagnostic.ts';
 import type { State } from '../../../tla/spec.ts';
 import { show } from '../../../tla/values/print.ts';
@@ -54,11 +55,26 @@ export function nearestPath(
   const cost = ({ steps, isDisabled, disagreements }: NearestPath): number => {
     const kind = isDisabled ? 0.5 : steps.length === 0 ? 0.25 : 0;
     const hasRun = steps.at(-1)?.action === running && running !== undefined;
-    return disagreements.length + kind + steps.length / 50 - (hasRun ? 0.75 : 0);
+    // A broadcast with a wrong field is one mistake, however many messages it has.
+    const mistakes = new Set(disagreements.map(({ brief }) => brief)).size;
+    return mistakes + kind + steps.length / 50 - (hasRun ? 0.75 : 0);
   };
   // An action that changes nothing at all, or that would explain the step, shows no cause.
   const telling = paths.filter(({ isDisabled, disagreements }) => isDisabled || disagreements[0]);
-  return (telling.length > 0 ? telling : paths).reduce((a, b) => (cost(b) < cost(a) ? b : a));
+  const cheapest = (among: readonly NearestPath[]): NearestPath =>
+    among.reduce((a, b) => (cost(b) < cost(a) ? b : a));
+  const nearest = cheapest(telling.length > 0 ? telling : paths);
+  // If the same action is enabled with another choice, then its effect is wrong, and not its guard.
+  const enabled = telling.filter((path) => !path.isDisabled && endAlike(path, nearest));
+  return nearest.isDisabled && enabled.length > 0 ? cheapest(enabled) : nearest;
+}
+
+/** Whether both paths end with the same action in the same state. */
+function endAlike(enabled: NearestPath, disabled: NearestPath): boolean {
+  const [taken, refused] = [enabled.steps.at(-1), disabled.steps.at(-1)];
+  if (taken === undefined || taken.action !== refused?.action) return false;
+  // The label of an enabled step omits computed arguments.
+  return enabled.from === disabled.from && taken.args.every((arg) => refused.args.includes(arg));
 }
 
 /** Any delivery could be called a loss, which says nothing about what the node did. */
@@ -122,7 +138,7 @@ function messageDisagreements(
   { change }: StepSearch,
   state: State,
 ): readonly Disagreement[] {
-  const unsent = [...change.unsent(state)];
+  let unsent = change.unsent(state);
   const added = change.unexpected(state).map((entry): Disagreement => {
     const bySpec = `the specification sends ${entryText(entry)}`;
     const [near] = unsent
@@ -138,7 +154,11 @@ function messageDisagreements(
         brief: `the code does not send ${entry.type ?? 'its message'}`,
         lines: [bySpec],
       };
-    unsent.splice(unsent.indexOf(near.message), 1);
+    // An entry without an addressee stands for all messages of a broadcast.
+    const isCopy = (message: Envelope): boolean =>
+      sameData({ ...message, dest: '' }, { ...near.message, dest: '' }) &&
+      sameData(network.mismatches(message, entry), near.mismatches);
+    unsent = unsent.filter((message) => !isCopy(message));
     const fields = near.mismatches.map(({ field }) => field || 'the channel').join(' and ');
     const brief = `${near.message.type} differs in ${fields}`;
     return { subject, brief, lines: [bySpec, `the code sends ${messageText(near.message)}`] };

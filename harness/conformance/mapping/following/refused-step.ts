@@ -4,9 +4,7 @@
  */
 import { assumptionOf } from '../../../simulation/link.ts';
 import { EvaluationError, orError } from '../../../tla/diagnostic.ts';
-import type { ModelBound } from '../../../tla/open-relation.ts';
-import type { Falsehood, State } from '../../../tla/spec.ts';
-import type { Reached } from '../action-search.ts';
+import type { Falsehood } from '../../../tla/spec.ts';
 import { actionKey, showAction } from '../dictionary.ts';
 import type { Forbidden } from '../explained.ts';
 import { type Finding, inShort } from '../finding.ts';
@@ -15,61 +13,9 @@ import { messageProblems } from './message-problems.ts';
 import { containerText, entryText, type NearestPath, nearestPath } from './nearest-path.ts';
 import { linkText } from './proposal.ts';
 import type { StepGoal } from './step-goal.ts';
-import { type SearchOptions, type Step, StepSearch, stepsTo } from './step-search.ts';
+import { explanationWith, type Starts, type StepSearch, stepsTo } from './step-search.ts';
 
-type Starts = readonly (readonly State[])[];
 type StepFinding = Extract<Finding, { kind: 'step' }>;
-
-/** The groups of candidate states from which a search with other rules is tried. */
-const groupsMax = 8;
-
-function explanationWith(
-  correspondence: Correspondence,
-  starts: Starts,
-  goal: StepGoal,
-  options: Omit<SearchOptions, 'patience'>,
-): Reached<Step> | undefined {
-  for (const group of starts.slice(0, groupsMax)) {
-    const greedy = { ...options, patience: 16, isGreedy: true };
-    const outcome = orError(() => new StepSearch(correspondence, group, goal, greedy).run());
-    if (!(outcome instanceof EvaluationError) && outcome.explanations.length > 0)
-      return outcome.explanations[0];
-  }
-  return undefined;
-}
-
-export interface Outgrown {
-  readonly text: string;
-  /** A guard may also be a rule of the protocol, so only the model can say that it is a bound. */
-  readonly isStated: boolean;
-  readonly constant?: string | undefined;
-}
-
-/** The bound of Next without which the step would be allowed, if any. */
-export function outgrownBound(
-  correspondence: Correspondence,
-  starts: Starts,
-  goal: StepGoal,
-): Outgrown | undefined {
-  const { relation, byName } = correspondence;
-  const highest = goal.integers().at(-1) ?? 0;
-  const wordsOf = ({ text }: ModelBound): readonly string[] => text.split(/\W+/);
-  const isStated = (bound: ModelBound): boolean =>
-    bound.range !== undefined || wordsOf(bound).some((word) => byName.bounds?.includes(word));
-  const bounds = relation
-    .bounds()
-    .filter(({ range }) => range === undefined || highest > (range.at(-1) as number))
-    .filter((bound) => isStated(bound) || byName.bounds === undefined)
-    .sort((a, b) => Number(isStated(b)) - Number(isStated(a)));
-  const guards = bounds.filter(({ range }) => range === undefined);
-  const lifted = [...bounds.map((bound) => [bound]), ...(guards.length > 1 ? [guards] : [])].find(
-    (each) => explanationWith(correspondence, starts, goal, { lifted: each }) !== undefined,
-  );
-  if (lifted === undefined) return undefined;
-  const open = lifted.find((bound) => !isStated(bound));
-  const constant = open && wordsOf(open).findLast((word) => /max|limit|bound/i.test(word));
-  return { text: (open ?? lifted[0])?.text ?? '', isStated: open === undefined, constant };
-}
 
 export function refusedStep(
   correspondence: Correspondence,

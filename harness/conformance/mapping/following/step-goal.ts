@@ -63,6 +63,15 @@ export function mayHaveKept({ step }: StepGoal): boolean {
   return !sameData(before.nodes.get(node)?.state, after.nodes.get(node)?.state);
 }
 
+/** Whether the node has put the whole delivered message into its state, to handle it later. */
+export function hasStoredMessage({ step }: StepGoal): boolean {
+  if (step === undefined || step.event.type !== 'deliver') return false;
+  const { before, after, node, event } = step;
+  const copiesIn = ({ nodes }: World): number =>
+    [...partsOf(nodes.get(node)?.state)].filter((part) => sameData(part, event.message)).length;
+  return copiesIn(after) > copiesIn(before);
+}
+
 function trafficOf({ network }: Correspondence, step: Applied): Traffic {
   const { event, node, before, after, effects, skipped, lost } = step;
   const compared = (messages: readonly Envelope[]): readonly Envelope[] =>
@@ -97,15 +106,19 @@ function sentIn(effects: readonly Effect[]): readonly Envelope[] {
 function integersIn(data: unknown): () => readonly number[] {
   let integers: readonly number[] | undefined;
   return () => {
-    const found = new Set<number>();
-    const visit = (part: unknown): void => {
-      if (Number.isInteger(part) && Math.abs(part as number) < 2 ** 31) found.add(part as number);
-      if (typeof part !== 'object' || part === null || ArrayBuffer.isView(part)) return;
-      const isCollection = part instanceof Map || part instanceof Set;
-      for (const inner of isCollection ? part : Object.values(part)) visit(inner);
-    };
-    if (integers === undefined) visit(data);
-    integers ??= [...found].sort((a, b) => a - b);
+    integers ??= [...new Set([...partsOf(data)].filter(isInteger))].sort((a, b) => a - b);
     return integers;
   };
+}
+
+function isInteger(part: unknown): part is number {
+  return Number.isInteger(part) && Math.abs(part as number) < 2 ** 31;
+}
+
+/** The data itself, and everything that it contains. */
+function* partsOf(data: unknown): Generator<unknown> {
+  yield data;
+  if (typeof data !== 'object' || data === null || ArrayBuffer.isView(data)) return;
+  const isCollection = data instanceof Map || data instanceof Set;
+  for (const inner of isCollection ? data : Object.values(data)) yield* partsOf(inner);
 }

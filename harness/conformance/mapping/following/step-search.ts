@@ -3,6 +3,7 @@
  * have the same network. A path explains the step if it ends with the code's values in all compared
  * variables, changes no variable of another node, and fits the step's messages.
  */
+import { EvaluationError, orError } from '../../../tla/diagnostic.ts';
 import type { ModelBound, Stepper } from '../../../tla/open-relation.ts';
 import type { State, Successor } from '../../../tla/spec.ts';
 import { argumentAt, type FunctionValue, imagesOf, type Value } from '../../../tla/values/value.ts';
@@ -10,7 +11,7 @@ import { ActionSearch, pathTo, type Reached } from '../action-search.ts';
 import { addOvershoot, distanceBetween, haveSameDomain, type Overshoot } from '../distance.ts';
 import type { Correspondence } from './correspondence.ts';
 import { NetworkChange } from './network-change.ts';
-import { mayHaveKept, type StepGoal } from './step-goal.ts';
+import { hasStoredMessage, mayHaveKept, type StepGoal } from './step-goal.ts';
 
 export interface Step extends Successor {
   /** A failure action on the path has discarded messages that are still in flight in the code. */
@@ -84,9 +85,10 @@ export class StepSearch {
       else open.expand(reached);
     }
     const hasOtherCopy = this.change.hasOtherCopy();
-    const mustTake = this.goal.isDelivery && this.reaction !== undefined && !hasOtherCopy;
     const keepsLeaving =
-      exact.length === 0 ? mayLeave || !mustTake : hasOtherCopy || mayHaveKept(this.goal);
+      exact.length === 0
+        ? mayLeave || this.reaction === undefined || hasOtherCopy || hasStoredMessage(this.goal)
+        : hasOtherCopy || mayHaveKept(this.goal);
     return {
       explanations: [...exact, ...(keepsLeaving ? leaving : [])],
       isCut: isCut || open.isCut,
@@ -152,7 +154,10 @@ export class StepSearch {
     return by?.hasPurged === true || this.change.misordered(state) === undefined;
   }
 
-  #successors({ state: from, by }: Reached<Step>): readonly Step[] {
+  #successors(reached: Reached<Step>): readonly Step[] {
+    const { state: from, by } = reached;
+    // A reaction counts only in a state that the code has had, before its step or after it.
+    const mayReact = reached.depth === 0 || this.#isGoal(reached);
     const { network } = this.#correspondence;
     const { change } = this;
     const found: Step[] = [];
@@ -161,7 +166,7 @@ export class StepSearch {
         const { state } = step;
         if (!this.isOwn(from, state) || (isFailure && !this.#mayFail(from, state))) continue;
         const purges = network.isChanged(from, state) && this.#purges(from, state);
-        this.#noteReaction(from, step, purges);
+        if (mayReact && !purges) this.#noteReaction(from, step);
         if (purges && !isFailure) continue;
         if (network.isChanged(from, state) && change.unexpected(state).length > 0) continue;
         found.push(purges || by?.hasPurged ? { ...step, hasPurged: true } : step);
@@ -175,8 +180,8 @@ export class StepSearch {
     return removed > 0 && removed > this.change.removedEarly(from).length;
   }
 
-  #noteReaction(from: State, step: Successor, purges: boolean): void {
-    if (purges || !this.goal.isDelivery || this.reaction !== undefined) return;
+  #noteReaction(from: State, step: Successor): void {
+    if (!this.goal.isDelivery || this.reaction !== undefined) return;
     if (!this.#correspondence.network.isChanged(from, step.state)) return;
     if (this.change.takesOnlyOwn(from, step.state) && !this.onlyDiscards(from, step.state))
       this.reaction = step;
@@ -210,4 +215,26 @@ export class StepSearch {
 /** The actions of the path to this state. */
 export function stepsTo(end: Reached<Step>): readonly Step[] {
   return pathTo(end).flatMap(({ by }) => by ?? []);
+}
+
+/** The candidate states before a step, in groups that have the same network. */
+export type Starts = readonly (readonly State[])[];
+
+/** The groups of candidate states from which a search with other rules is tried. */
+const groupsMax = 8;
+
+/** Explains a refused step under looser rules, which shows the rule that has refused it. */
+export function explanationWith(
+  correspondence: Correspondence,
+  starts: Starts,
+  goal: StepGoal,
+  options: Omit<SearchOptions, 'patience'>,
+): Reached<Step> | undefined {
+  for (const group of starts.slice(0, groupsMax)) {
+    const greedy = { ...options, patience: 16, isGreedy: true };
+    const outcome = orError(() => new StepSearch(correspondence, group, goal, greedy).run());
+    if (!(outcome instanceof EvaluationError) && outcome.explanations.length > 0)
+      return outcome.explanations[0];
+  }
+  return undefined;
 }

@@ -27,6 +27,8 @@ export interface Origins {
   readonly problems: readonly Problem[];
   /** The fields that no variable matches, with their nodes. */
   readonly unused: readonly string[];
+  /** The fields of nodes for which their variable has no value, such as `seat of b3`. */
+  readonly uncompared: readonly string[];
 }
 
 /** The fields that `hidden` lists as `owner.field`. */
@@ -75,7 +77,17 @@ class OriginFinder {
     const unused = [...this.#owners]
       .filter(([field]) => !used.includes(field))
       .map(([field, nodes]) => `${field} (${nodes.join(', ')})`);
-    return { origins, nodes: this.#nodes, problems: this.#problems, unused };
+    const uncompared = origins.flatMap((origin) => this.#uncompared(origin));
+    return { origins, nodes: this.#nodes, problems: this.#problems, unused, uncompared };
+  }
+
+  /** The code may have more nodes than the configuration, or another role with the same field. */
+  #uncompared({ variable, kind, nodes, fields = [variable] }: Origin): readonly string[] {
+    if (kind !== 'fields' && kind !== 'records') return [];
+    const hasAll = (node: NodeId): boolean =>
+      fields.length > 0 && fields.every((field) => this.#owners.get(field)?.includes(node));
+    const others = this.#names.filter((node) => hasAll(node) && !nodes.includes(node));
+    return others.length === 0 ? [] : [`${variable} of ${others.join(' and ')}`];
   }
 
   #checkNames(): void {

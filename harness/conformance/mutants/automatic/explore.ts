@@ -65,6 +65,8 @@ class Explorer {
   readonly #coverage;
   readonly #newStates = new Set<State>();
   #wrong: readonly Event[] | undefined;
+  /** Whether the search for the actions of some step was cut, which proves nothing. */
+  #isCut = false;
 
   constructor(graph: BaselineGraph, session: Session, options: ExploreOptions) {
     this.#graph = graph;
@@ -89,6 +91,7 @@ class Explorer {
       } else complete = false;
       if (this.#wrong !== undefined) return { kind: 'wrong', events: this.#wrong };
     }
+    complete &&= !this.#isCut;
     const action = complete ? this.#missing() : undefined;
     return action === undefined ? { kind: 'nothing', complete } : { kind: 'unrealised', action };
   }
@@ -134,10 +137,13 @@ class Explorer {
       const source = this.#session.stateOf(world);
       const target = this.#session.stateOf(step.after);
       const answer = this.#session.explainsBetween(step, source, target);
-      if (answer.kind === 'forbidden' || this.#session.violatedInvariant(target) !== undefined) {
+      const isCut = answer.kind === 'forbidden' && answer.isCut === true;
+      const isRefused = answer.kind === 'forbidden' && !isCut;
+      if (isRefused || this.#session.violatedInvariant(target) !== undefined) {
         this.#fail(at, event);
         return;
       }
+      this.#isCut ||= isCut;
       if (answer.kind === 'actions') {
         for (const edge of coveredBy(answer, this.#graph.edges.find)) this.#covered.add(edge);
         const { actions, path } = answer;

@@ -73,6 +73,19 @@ describe('exploring the difference', () => {
     expect(explore(book.graph, baseline.refine, none)).toEqual({ kind: 'nothing', complete: true });
   });
 
+  it('proves nothing if the search for the actions of a step is cut', () => {
+    const infected = new Set(
+      book.graph.steps.flatMap((steps) => steps?.map(({ call }) => call) ?? []),
+    );
+    const exploreWith = (isCut: boolean) => {
+      const explainsBetween = () => ({ kind: 'forbidden', actions: [], isCut }) as never;
+      const options = { infected, newWorldsMax: 0, waived: [] };
+      return explore(book.graph, { ...baseline.refine, explainsBetween }, options);
+    };
+    expect(exploreWith(false).kind).toBe('wrong');
+    expect(exploreWith(true)).toEqual({ kind: 'nothing', complete: false });
+  });
+
   it.runIf(isWhole)(
     'finds something wrong exactly where refinement of all worlds does',
     async () => {

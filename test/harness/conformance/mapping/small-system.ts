@@ -1,0 +1,65 @@
+/** A model of a few lines against a specification of a few lines, for tests of the mapping by name. */
+import { replay } from '../../../../harness/conformance/checks/replay.ts';
+import { mapByName } from '../../../../harness/conformance/model/by-name.ts';
+import { defineModel } from '../../../../harness/conformance/model/define-model.ts';
+import type { ByName } from '../../../../harness/conformance/model/mapping.ts';
+import type { Fault } from '../../../../harness/simulation/fault.ts';
+import type { World } from '../../../../harness/simulation/world.ts';
+import { loadSpec } from '../../../../harness/tla/engine.ts';
+import { memoryResolver } from '../../../../harness/tla/resolver.ts';
+
+// biome-ignore lint/suspicious/noExplicitAny: each test has its own states and messages.
+type Data = any;
+
+interface SmallProgram {
+  readonly state: Data;
+  /** The handlers return the new state, followed by the messages to send. */
+  readonly input?: (state: Data, input: Data) => readonly Data[] | undefined;
+  readonly receive?: (state: Data, message: Data) => readonly Data[] | undefined;
+}
+
+export interface SmallSystem {
+  /** The module without its first two lines and its last line. */
+  readonly text: string;
+  /** The configuration without INIT and NEXT. */
+  readonly config?: string;
+  readonly programs: Readonly<Record<string, SmallProgram>>;
+  /** The pairs of a node and an input that are offered during the first events. */
+  readonly inputs: readonly (readonly [string, Data])[];
+  readonly byName: ByName;
+  readonly faults?: readonly Fault[];
+  readonly options?: Data;
+}
+
+function programOf(source: string, { state, input, receive }: SmallProgram) {
+  const handler = (handle: SmallProgram['input']) => (old: Data, given: Data) => {
+    const result = handle?.(old, given);
+    const effects = result?.slice(1).map((m) => ({ kind: 'send', message: { source, ...m } }));
+    return result && { state: result[0], effects };
+  };
+  return {
+    start: () => ({ state, effects: [] }),
+    input: handler(input),
+    receive: handler(receive),
+  };
+}
+
+export function loadSystem({ text, config = '', programs, inputs, byName, ...rest }: SmallSystem) {
+  const module = `---- MODULE Small ----\nEXTENDS Integers, Sequences, FiniteSets, TLC\n${text}\n====`;
+  const spec = loadSpec({
+    resolver: memoryResolver({ 'Small.tla': module }),
+    specPath: 'Small.tla',
+    config: { text: `INIT Init NEXT Next ${config}`, file: 'Small.cfg' },
+  });
+  const program = (node: string) => programOf(node, programs[node] as SmallProgram) as never;
+  const protocol = { name: 'small', nodes: Object.keys(programs), clients: [], program };
+  const workload = ({ time }: World) =>
+    time < 10 ? inputs.map(([node, input]) => ({ type: 'input' as const, node, input })) : [];
+  const scope = { config: 'Small.cfg', protocol, workload, faults: [], histories: 10, ...rest };
+  return { spec, model: defineModel({ name: 'small', replay: scope, mapping: mapByName(byName) }) };
+}
+
+export function replaySystem(system: SmallSystem) {
+  const { model, spec } = loadSystem(system);
+  return replay(model, spec);
+}

@@ -3,7 +3,7 @@
  */
 import { markup } from '../../harness/conformance/report/markup.ts';
 import type { LabStage } from '../../scripts/new/lab-stage.ts';
-import { codeView } from '../page/step-view.ts';
+import { codeView } from '../page/passage-view.ts';
 import type { CheckResult } from '../player/check-edits.ts';
 import { subjects } from '../player/check-lab.ts';
 import { withoutPrefixes } from '../player/check-module.ts';

@@ -4,7 +4,7 @@
  */
 import { markup } from '../../harness/conformance/report/markup.ts';
 import { chartView, slidersView } from '../page/chart-view.ts';
-import { openedView } from '../page/step-view.ts';
+import { openedView } from '../page/passage-view.ts';
 import { toys } from '../page/toys.ts';
 import { definitionOf, withNames } from '../player/definitions.ts';
 import { figureOf } from '../player/figure.ts';

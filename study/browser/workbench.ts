@@ -3,7 +3,7 @@
  * from a link are shown at once, but run only after the reader has agreed, and only in a worker.
  */
 import { markup } from '../../harness/conformance/report/markup.ts';
-import { diffView } from '../page/step-view.ts';
+import { diffView } from '../page/passage-view.ts';
 import type { CodeChange, Patch, ProtocolData } from '../player/data.ts';
 import {
   affectedConfigs,

@@ -6,7 +6,7 @@ import { harmsIn, type Located } from '../player/observe.ts';
 import type { Play } from '../player/player.ts';
 import { verdictOf } from '../player/verdicts.ts';
 import { sentence } from '../player/words.ts';
-import { diffView } from './step-view.ts';
+import { diffView } from './passage-view.ts';
 import { wordsMarkup } from './text.ts';
 
 function findingView(finding: Located, play: Play): Markup {

@@ -7,8 +7,7 @@ import type { Bug, ScenarioData } from '../player/data.ts';
 import type { Refusal } from '../player/enabled-actions.ts';
 import type { Option } from '../player/options.ts';
 import { sentence, showAsked } from '../player/words.ts';
-import { spaced } from './step-view.ts';
-import { wordsMarkup } from './text.ts';
+import { spaced, wordsMarkup } from './text.ts';
 
 /** The lesson's runs come first. */
 export function runsView(scenarios: readonly ScenarioData[], taught: readonly string[]): Markup {

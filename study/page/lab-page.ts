@@ -9,7 +9,7 @@ import { readmeParts } from '../collect/readme-parts.ts';
 import { documentOf, neighboursView } from './document.ts';
 import { documentsOf, type Guide } from './guides.ts';
 import { renderMarkdown, type Surroundings } from './markdown.ts';
-import { codeView } from './step-view.ts';
+import { codeView } from './passage-view.ts';
 
 export interface Lab extends LabFolder {
   readonly title: string;

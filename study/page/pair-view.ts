@@ -6,7 +6,7 @@ import { type Markup, markup } from '../../harness/conformance/report/markup.ts'
 import type { ConfigData, Passage, Patch } from '../player/data.ts';
 import { definitionOf, functionOf, taggedFunctionOf, withNames } from '../player/definitions.ts';
 import { fileOfModule, type Texts } from '../player/edits.ts';
-import { markedView } from './step-view.ts';
+import { markedView } from './passage-view.ts';
 import { type Difference, editOf, variantOf, variantView } from './variant-view.ts';
 
 interface Side {

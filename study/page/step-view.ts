@@ -1,182 +1,118 @@
-/** The sources of one step: each action beside its function, and what they changed. */
+/**
+ * The sources of one step of a run. Each action of the specification stands beside the function
+ * that implements it, and a table below them lists what the step has changed on both sides.
+ */
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
 import type { ChangeRow } from '../player/changes.ts';
-import type { Category, ChangedFunction, Line, Passage } from '../player/data.ts';
-import { isSpecification } from '../player/edits.ts';
-import { commonEnds } from '../player/patches.ts';
+import type { Category, ChangedFunction, Passage } from '../player/data.ts';
 import type { Frame, Pair, Verdict } from '../player/playback.ts';
-import { codeMarkup, type Language, proseMarkup, wordsMarkup } from './text.ts';
+import type { Words } from '../player/words.ts';
+import { diffLines, diffView, lineView, sectionView } from './passage-view.ts';
+import { type Language, wordsMarkup } from './text.ts';
 
 export function sourcesView(frame: Frame): Markup {
   const { pairs } = frame;
-  return markup`<div class="twice">${
-    pairs.length === 0 ? stutterView(frame) : pairs.map((pair) => pairView(pair, frame))
-  }</div>${changesView(frame)}`;
+  const sides =
+    pairs.length === 0 ? stutterView(frame) : pairs.map((pair) => actionView(pair, frame));
+  return markup`<div class="twice">${sides}</div>${changesView(frame)}`;
 }
 
-/** A stuttering step: many steps of the code change nothing that the specification models. */
-function stutterView(frame: Frame): Markup | undefined {
-  const { alone, isSpecificationOnly } = frame;
-  if (isSpecificationOnly) return undefined;
-  return markup`<section class="passage"><header><small>Specification</small></header><p class="none">A stuttering step: no variable of the specification changes.</p></section>${
-    plantedView(frame, alone) ?? (alone && passageView(`${alone.name}()`, alone, 'ts', frame))
-  }`;
-}
-
-/** A refused step shows the changed lines, also if they are not in the function of its action. */
-function plantedView(frame: Frame, code: Passage | undefined): Markup | undefined {
-  const isOwn = frame.planted.some(({ file, name }) => file === code?.file && name === code.name);
-  return isOwn || !isRefused(frame) ? undefined : markup`<div>${frame.planted.map(diffView)}</div>`;
-}
-
-/** Whether the specification refuses this step of changed code. */
+/** Whether the run has a planted bug, and the specification refuses this step of the run. */
 export function isRefused({ planted, verdicts }: Frame): boolean {
   return planted.length > 0 && verdicts.some(({ kind }) => kind === 'specification');
 }
 
-/** Long names may break where a word begins. */
-export function spaced(name: string): Markup {
-  const words = name.split(/(?<=[a-z])(?=[A-Z])/);
-  return markup`${words.map((word, index) => (index === 0 ? word : markup`<wbr>${word}`))}`;
+/** An action on the left, and its function on the right. */
+function actionView({ action, spec, code }: Pair, frame: Frame): Markup {
+  const left = spec ? passageView(action, spec, 'tla', frame) : noteView('Specification', action);
+  const right =
+    codeSideView(code, frame) ?? noteView('Code', 'No single function implements this action.');
+  return markup`${left}${right}`;
 }
 
-function pairView({ action, spec, code }: Pair, frame: Frame): Markup {
-  const missing = (side: string, why: string) =>
-    markup`<section class="passage"><header><small>${side}</small></header><p class="none">${why}</p></section>`;
-  return markup`${spec ? passageView(action, spec, 'tla', frame) : missing('Specification', action)}${
-    plantedView(frame, code) ??
-    (code
-      ? passageView(`${code.name}()`, code, 'ts', frame)
-      : missing('Code', 'No single function implements this action.'))
-  }`;
+/** A stuttering step: many steps of the code change nothing that the specification models. */
+function stutterView(frame: Frame): Markup | undefined {
+  if (frame.isSpecificationOnly) return undefined;
+  const note = 'A stuttering step: no variable of the specification changes.';
+  return markup`${noteView('Specification', note)}${codeSideView(frame.alone, frame)}`;
 }
 
-/** More changes than this are folded. */
-const changesMax = 5;
-
-export function changeList(all: ChangeRow['spec']): Markup {
-  const lines = all.map((each) => markup`<div>${wordsMarkup(each)}</div>`);
-  if (all.length <= changesMax + 1) return markup`${lines}`;
-  return markup`${lines.slice(0, changesMax)}<details><summary>${all.length - changesMax} more</summary>${lines.slice(changesMax)}</details>`;
-}
-
-function changesView({ changes, isSpecificationOnly }: Frame): Markup | undefined {
-  if (changes.length === 0) return undefined;
-  const cell = (category: Category, words: ChangeRow['spec'], otherwise: string) =>
-    markup`<td data-category="${category}">${
-      words.length === 0 ? markup`<i class="nothing">${otherwise}</i>` : changeList(words)
-    }</td>`;
-  return markup`<table class="changes${isSpecificationOnly && ' single'}"><thead><tr><th scope="col">Changes<th scope="col">in the specification${!isSpecificationOnly && markup`<th scope="col">in the code`}</tr></thead><tbody>${changes.map(
-    ({ category, spec, code }) =>
-      markup`<tr class="${category}"><th scope="row">${category}</th>${cell(category, spec, 'not modelled')}${!isSpecificationOnly && cell(category, code, 'nothing')}</tr>`,
-  )}</tbody></table>`;
-}
-
-function passageView(title: string, passage: Passage, language: Language, frame: Frame): Markup {
-  const { file, name } = passage;
-  const changed = frame.planted.find((each) => each.file === file && each.name === name);
-  const isBad = (index: number) => frame.verdicts.some((each) => isFalse(passage, index, each));
-  const lines =
-    changed === undefined
-      ? passage.lines.map((each, i) =>
-          lineView(each, language, isBad(i) ? 'false' : '', passage.names),
-        )
-      : changedLines(changed, passage.lines);
-  return sectionView(title, passage, lines);
-}
-
-const languageOf = (file: string): Language => (isSpecification(file) ? 'tla' : 'ts');
-
-/** A longer passage is cut down to the lines around its marked one. */
-const linesMax = 12;
-
-/** `marked` is the index of a line, or -1. */
-export function markedView(passage: Passage, marked: number): Markup {
-  const { name, file, lines, names } = passage;
-  const isKept = (i: number): boolean =>
-    marked < 0 ||
-    lines.length <= linesMax ||
-    i === 0 ||
-    Math.abs(i - marked) <= (isSpecification(file) ? 5 : 2);
-  const views = lines.flatMap((line, i) => {
-    if (isKept(i)) return lineView(line, languageOf(file), i === marked ? 'marked' : '', names);
-    return isKept(i - 1) ? lineView({ text: '  …' }, languageOf(file)) : [];
-  });
-  return sectionView(name, passage, views);
-}
-
-/** A definition that has been opened below a line. */
-export function openedView({ file, lines, names }: Passage): Markup {
-  return markup`<span class="opened" data-file="${file}">${lines.map((line) => lineView(line, 'tla', '', names))}</span>`;
-}
-
-function sectionView(title: string, passage: Passage, lines: readonly Markup[]): Markup {
-  const { file, prose, name } = passage;
-  const language = languageOf(file);
-  return markup`<section class="passage" data-file="${file}"><header><small>${language === 'tla' ? 'Specification' : 'Code'}</small>${whereView(passage)}<code>${spaced(title)}</code></header><pre class="${language}" tabindex="0" aria-label="${name}"><span>${lines}</span></pre>${
-    prose !== '' && markup`<p class="prose">${proseMarkup(prose)}</p>`
-  }</section>`;
-}
-
-export function whereView({ file, line }: Pick<Passage, 'file' | 'line'>): Markup {
-  return markup`<a class="where" href="#file=${encodeURIComponent(file)}&amp;line=${line}">${file.replace(/^.*\//, '')}:${line}</a>`;
-}
-
-/** Whether the line is the false conjunct, or names the definition that contains it. */
-function isFalse(passage: Passage, index: number, verdict: Verdict): boolean {
-  if (verdict.at === undefined) return false;
-  const { file, line, endLine, within } = verdict.at;
-  const first = passage.line;
-  if (passage.file === file && line >= first && line < first + passage.lines.length) {
-    return first + index >= line && first + index <= endLine;
-  }
-  const text = passage.lines[index]?.text ?? '';
-  return index > 0 && within !== undefined && new RegExp(`\\b${within}\\b`).test(text);
+/** A sentence in place of a passage, for a side that has no source text to show. */
+function noteView(side: 'Specification' | 'Code', note: string): Markup {
+  return markup`<section class="passage"><header><small>${side}</small></header><p class="none">${note}</p></section>`;
 }
 
 /**
- * A line of TypeScript wraps, indented past its own start. A line of TLA+ wraps only on a phone,
- * and past its bullets, because their alignment has a meaning.
+ * The function that ran in the step. If the step is refused because of a bug in another function,
+ * such as a helper, the reader needs to see the bug, so its diff is shown instead.
  */
-export function lineView(
-  { text, inks = [] }: Line,
-  language: Language,
-  kind = '',
-  names?: readonly string[],
-): Markup {
-  const depth = language === 'tla' ? 0 : text.search(/\S|$/);
-  const hanging = language === 'tla' && `;--hanging:${/^(?:\s|\/\\|\\\/)*/.exec(text)?.[0].length}`;
-  const [category = 'none', other = category] = inks;
-  return markup`<span class="line ${kind}" style="--in:${depth}${hanging};--a:var(--${category});--b:var(--${other})" data-category="${inks.join(' ')}">${codeMarkup(text.slice(depth), language, names)}\n</span>`;
+function codeSideView(code: Passage | undefined, frame: Frame): Markup | undefined {
+  const containsBug = code !== undefined && plantedChangeIn(code, frame) !== undefined;
+  if (isRefused(frame) && !containsBug) return markup`<div>${frame.planted.map(diffView)}</div>`;
+  return code && passageView(`${code.name}()`, code, 'ts', frame);
 }
 
-export function codeView(text: string, language: Language): Markup {
-  const lines = text.split('\n').map((each) => lineView({ text: each }, language));
-  return markup`<pre class="${language}" tabindex="0"><span>${lines}</span></pre>`;
+function plantedChangeIn(passage: Passage, { planted }: Frame): ChangedFunction | undefined {
+  return planted.find(({ file, name }) => file === passage.file && name === passage.name);
 }
 
-/** A diff of a function, with at most `context` unchanged lines on each side. */
-function changedLines(
-  { file, before, after }: ChangedFunction,
-  original: readonly Line[] = [],
-  context = Number.POSITIVE_INFINITY,
-): readonly Markup[] {
-  const language = languageOf(file);
-  const [head, tail] = commonEnds(before, after);
-  const end = before.length - tail;
-  const kept = before.map((text, i) => lineView(original[i] ?? { text }, language));
-  const added = after.slice(head, after.length - tail).filter((text) => text.trim() !== '');
-  return [
-    ...kept.slice(Math.max(0, head - context), head),
-    ...before.slice(head, end).map((text) => lineView({ text }, language, 'removed')),
-    ...added.map((text) => lineView({ text }, language, 'added')),
-    ...kept.slice(end, end + context),
-  ];
+/** A passage with a planted bug is shown as a diff. In any other, the false lines are marked. */
+function passageView(title: string, passage: Passage, language: Language, frame: Frame): Markup {
+  const change = plantedChangeIn(passage, frame);
+  if (change !== undefined) return sectionView(title, passage, diffLines(change, passage.lines));
+  const lines = passage.lines.map((line, index) => {
+    const isFalse = frame.verdicts.some((verdict) => blamesLine(verdict, passage, index));
+    return lineView(line, language, isFalse ? 'false' : '', passage.names);
+  });
+  return sectionView(title, passage, lines);
 }
 
-/** A change to the code or the specification. */
-export function diffView(changed: ChangedFunction): Markup {
-  const { name, file, line, before, after } = changed;
-  const [head] = commonEnds(before, after);
-  return markup`<section class="passage"><header><small>Changed</small>${whereView({ file, line: line + head })}<code>${name && `${name}()`}</code></header><pre class="${languageOf(file)}" tabindex="0" aria-label="${name}"><span>${changedLines(changed, [], 1)}</span></pre></section>`;
+/**
+ * Whether the line at `index` belongs to the verdict's false conjunct. If that conjunct is outside
+ * the passage, the lines that call its definition are blamed instead.
+ */
+function blamesLine({ at: conjunct }: Verdict, passage: Passage, index: number): boolean {
+  if (conjunct === undefined) return false;
+  const isInPassage =
+    conjunct.file === passage.file &&
+    conjunct.line >= passage.line &&
+    conjunct.line < passage.line + passage.lines.length;
+  if (isInPassage) {
+    const lineNumber = passage.line + index;
+    return lineNumber >= conjunct.line && lineNumber <= conjunct.endLine;
+  }
+  // The first line has the passage's own name and parameters, which are no call.
+  if (index === 0 || conjunct.within === undefined) return false;
+  return new RegExp(`\\b${conjunct.within}\\b`).test(passage.lines[index]?.text ?? '');
+}
+
+/** The table of changes. A counterexample runs no code, so its table has no column for the code. */
+function changesView({ changes, isSpecificationOnly }: Frame): Markup | undefined {
+  if (changes.length === 0) return undefined;
+  const hasCode = !isSpecificationOnly;
+  const rowView = ({ category, spec, code }: ChangeRow): Markup => {
+    const specCell = changesCell(category, spec, 'not modelled');
+    const codeCell = hasCode && changesCell(category, code, 'nothing');
+    return markup`<tr class="${category}"><th scope="row">${category}</th>${specCell}${codeCell}</tr>`;
+  };
+  const codeHead = hasCode && markup`<th scope="col">in the code`;
+  const head = markup`<tr><th scope="col">Changes<th scope="col">in the specification${codeHead}</tr>`;
+  return markup`<table class="changes${!hasCode && ' single'}"><thead>${head}</thead><tbody>${changes.map(rowView)}</tbody></table>`;
+}
+
+function changesCell(category: Category, changes: readonly Words[], ifEmpty: string): Markup {
+  const content =
+    changes.length === 0 ? markup`<i class="nothing">${ifEmpty}</i>` : changeList(changes);
+  return markup`<td data-category="${category}">${content}</td>`;
+}
+
+/** The changes after this many are folded. */
+const changesMax = 5;
+
+export function changeList(changes: readonly Words[]): Markup {
+  const lines = changes.map((change) => markup`<div>${wordsMarkup(change)}</div>`);
+  const folded = lines.slice(changesMax);
+  // The summary of a fold takes a line itself, so folding a single line would save no room.
+  if (folded.length <= 1) return markup`${lines}`;
+  return markup`${lines.slice(0, changesMax)}<details><summary>${folded.length} more</summary>${folded}</details>`;
 }

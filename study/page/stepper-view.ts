@@ -9,8 +9,8 @@ import { clusterView } from './cluster-view.ts';
 import { historyView } from './history-view.ts';
 import { pictureView } from './picture-view.ts';
 import { captionMarkup } from './sequence-view.ts';
-import { changeList, sourcesView, spaced } from './step-view.ts';
-import { valueMarkup, wordsMarkup } from './text.ts';
+import { changeList, sourcesView } from './step-view.ts';
+import { spaced, valueMarkup, wordsMarkup } from './text.ts';
 
 /**
  * A lesson's figure has its `timeline` from the start, folded below the frame. `more` is added

@@ -28,6 +28,12 @@ export function valueMarkup(text: string): Markup {
     : markup`<code class="value long" tabindex="0">${parts}</code>`;
 }
 
+/** Lets the browser break a long name, such as `HandleVoteRequest`, where a word begins. */
+export function spaced(name: string): Markup {
+  const words = name.split(/(?<=[a-z])(?=[A-Z])/);
+  return markup`${words.map((word, index) => (index === 0 ? word : markup`<wbr>${word}`))}`;
+}
+
 /** `**strong**` and backquotes, as the READMEs have them. */
 export function proseMarkup(text: string): Markup {
   const parts = text.split(/(\*\*[^*]+\*\*|`[^`]+`)/).map((part) => {

@@ -6,7 +6,7 @@ import { type Markup, markup } from '../../harness/conformance/report/markup.ts'
 import type { ConfigData, Passage } from '../player/data.ts';
 import { definitionOf } from '../player/definitions.ts';
 import type { Texts } from '../player/edits.ts';
-import { lineView, whereView } from './step-view.ts';
+import { lineView, whereView } from './passage-view.ts';
 
 export interface Difference extends Pick<Passage, 'file' | 'line'> {
   readonly title: string;

@@ -3,9 +3,9 @@ import { type Markup, markup } from '../../harness/conformance/report/markup.ts'
 import { messageChartView } from '../../harness/conformance/report/message-chart-view.ts';
 import type { Choice, Position } from '../player/walk.ts';
 import { plainText } from '../player/words.ts';
-import { changeList, spaced } from './step-view.ts';
+import { changeList } from './step-view.ts';
 import { lampsView, tableView, verdictView } from './stepper-view.ts';
-import { wordsMarkup } from './text.ts';
+import { spaced, wordsMarkup } from './text.ts';
 
 /** browser/walker.ts fills the last element with `positionView`. */
 export const walkerView = markup`<section class="walker" aria-label="Step through" aria-busy="true"><div class="bar"><button type="button" data-walk="undo" aria-disabled="true">← Undo</button><button type="button" data-walk="restart" aria-disabled="true">Restart</button><b role="status" tabindex="-1">Evaluating …</b><button type="button" data-walk="stop">Stop</button></div><div class="position"></div></section>`;

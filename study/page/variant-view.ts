@@ -1,6 +1,7 @@
 /**
- * What a switch really checks when it runs a prepared configuration: how that differs from the most
- * similar one that holds, and the definitions that it puts in place of others.
+ * A lesson has switches that turn a rule of the protocol off. Most switches run a prepared
+ * configuration, which may differ from the correct system in more than that rule. This file shows
+ * the reader what is really checked: the replaced definitions, and the changed settings.
  */
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
 import type { ConfigData, Passage } from '../player/data.ts';
@@ -8,51 +9,63 @@ import { definitionOf } from '../player/definitions.ts';
 import type { Texts } from '../player/edits.ts';
 import { lineView, whereView } from './passage-view.ts';
 
+interface DiffLine {
+  readonly text: string;
+  readonly kind: '' | 'removed' | 'added';
+}
+
+/** The diff of one definition, or of the configuration. */
 export interface Difference extends Pick<Passage, 'file' | 'line'> {
   readonly title: string;
-  readonly lines: readonly { readonly text: string; readonly kind: '' | 'removed' | 'added' }[];
+  readonly lines: readonly DiffLine[];
 }
 
 /**
- * The replaced definitions, and then the configuration itself. Empty if there is none of this name.
+ * How the configuration `name` differs from the most similar configuration that holds: first the
+ * definitions that it replaces, and then its settings. Empty if no configuration has this name.
  */
 export function variantOf(
   name: string,
   texts: Texts,
   configs: readonly ConfigData[],
 ): readonly Difference[] {
-  const config = configs.find((each) => each.name === name);
+  const config = configs.find((candidate) => candidate.name === name);
   if (config === undefined || !texts.has(config.path)) return [];
-  const own = settingsOf(config, texts);
-  const distance = (other: ConfigData): number =>
-    compared(settingsOf(other, texts), own).filter(({ kind }) => kind !== '').length;
-  const [base] = configs
-    .filter((other) => other !== config && other.root === config.root && other.states !== undefined)
-    .sort((one, other) => distance(one) - distance(other));
-  const before = base === undefined ? [] : settingsOf(base, texts);
-  const added = own.filter((text) => !before.includes(text));
-  const replaced = added.flatMap((text) =>
-    [...text.matchAll(/(\w+) *<- *(?:\[\w+\] *)?(\w+)/g)].flatMap(([, old = '', other = '']) => {
-      const [original, variant] = [old, other].map((each) => definitionIn(each, config, texts));
-      if (variant === undefined) return [];
-      const lines = compared(textsOf(original), textsOf(variant));
-      return [
-        { title: `${other} in place of ${old}`, file: variant.file, line: variant.line, lines },
-      ];
-    }),
-  );
-  const lines = [
-    ...before
-      .filter((text) => !own.includes(text))
-      .map((text) => ({ text, kind: 'removed' }) as const),
-    ...added.map((text) => ({ text, kind: 'added' }) as const),
-  ];
+  const base = baseOf(config, texts, configs);
+  const settings = settingsOf(config, texts);
+  const baseSettings = base === undefined ? [] : settingsOf(base, texts);
+  const added = settings.filter((setting) => !baseSettings.includes(setting));
+  const removed = baseSettings.filter((setting) => !settings.includes(setting));
   const title = base === undefined ? 'The configuration' : `The changes to ${base.name}`;
-  return [...replaced, { title, file: config.path, line: 1, lines }];
+  const lines = [...linesOfKind('removed', removed), ...linesOfKind('added', added)];
+  return [
+    ...added.flatMap((setting) => replacementsIn(setting, config, texts)),
+    { title, file: config.path, line: 1, lines },
+  ];
 }
 
 /**
- * The lines that choose the system. Those that only list properties do not change its behaviour.
+ * The configuration of the same module that holds and has the fewest different settings. Only a
+ * configuration that holds has a recorded number of states.
+ */
+function baseOf(
+  config: ConfigData,
+  texts: Texts,
+  configs: readonly ConfigData[],
+): ConfigData | undefined {
+  const settings = settingsOf(config, texts);
+  const distance = (candidate: ConfigData): number =>
+    diffOf(settingsOf(candidate, texts), settings).filter(isChanged).length;
+  const candidates = configs.filter(
+    (candidate) =>
+      candidate !== config && candidate.root === config.root && candidate.states !== undefined,
+  );
+  return candidates.sort((a, b) => distance(a) - distance(b))[0];
+}
+
+/**
+ * The lines of a configuration that choose the system. Lines that only list properties are left
+ * out, because they do not change its behaviour.
  */
 function settingsOf({ path }: ConfigData, texts: Texts): readonly string[] {
   return (texts.get(path) ?? '')
@@ -61,54 +74,83 @@ function settingsOf({ path }: ConfigData, texts: Texts): readonly string[] {
     .filter((line) => /=|<-|^(SPECIFICATION|INIT|NEXT)\b/.test(line));
 }
 
-/** A configuration can also replace a definition of a module that is only instantiated. */
+/** Matches `Old <- New` and `Old <- [Module] New`. */
+const replacementPattern = /(\w+) *<- *(?:\[\w+\] *)?(\w+)/g;
+
+/** A diff for each definition that this setting replaces. */
+function replacementsIn(setting: string, config: ConfigData, texts: Texts): readonly Difference[] {
+  return [...setting.matchAll(replacementPattern)].flatMap(([, oldName = '', newName = '']) => {
+    const replacement = definitionIn(newName, config, texts);
+    if (replacement === undefined) return [];
+    const lines = diffOf(textsOf(definitionIn(oldName, config, texts)), textsOf(replacement));
+    const { file, line } = replacement;
+    return [{ title: `${newName} in place of ${oldName}`, file, line, lines }];
+  });
+}
+
+/**
+ * A configuration can also replace a definition of a module that is only instantiated, and that
+ * the root module does not see by this name. Such a definition is used if no other file has one.
+ */
 function definitionIn(name: string, { root }: ConfigData, texts: Texts): Passage | undefined {
-  const modules = [root, ...[...texts.keys()].filter((file) => file.endsWith('.tla'))];
-  const found = modules.flatMap((file) => definitionOf(name, file, texts) ?? []);
-  const isCertain =
-    definitionOf(name, root, texts) || new Set(found.map(({ file }) => file)).size === 1;
-  return isCertain ? found[0] : undefined;
+  const visible = definitionOf(name, root, texts);
+  if (visible !== undefined) return visible;
+  const modules = [...texts.keys()].filter((file) => file.endsWith('.tla'));
+  const definitions = modules.flatMap((file) => definitionOf(name, file, texts) ?? []);
+  const isUnique = new Set(definitions.map(({ file }) => file)).size === 1;
+  return isUnique ? definitions[0] : undefined;
 }
 
 function textsOf(passage: Passage | undefined): readonly string[] {
   return passage?.lines.map(({ text }) => text) ?? [];
 }
 
+const isChanged = ({ kind }: DiffLine): boolean => kind !== '';
+
+const linesOfKind = (kind: DiffLine['kind'], texts: readonly string[]): readonly DiffLine[] =>
+  texts.map((text) => ({ text, kind }));
+
 /**
- * All lines of both texts in their order. A line of `after` that `before` has later on is common.
+ * A greedy diff, with all lines of both texts in their order. A line of `after` counts as unchanged
+ * if `before` has that line somewhere after the previous unchanged line.
  */
-function compared(before: readonly string[], after: readonly string[]): Difference['lines'] {
-  const lines: Difference['lines'][number][] = [];
-  const add = (kind: 'removed' | 'added', all: readonly string[]): void => {
-    lines.push(...all.map((text) => ({ text, kind })));
-  };
+function diffOf(before: readonly string[], after: readonly string[]): readonly DiffLine[] {
+  const lines: DiffLine[] = [];
   let nextBefore = 0;
   let nextAfter = 0;
-  for (const [index, text] of after.entries()) {
-    const common = before.indexOf(text, nextBefore);
-    if (common < 0) continue;
-    add('removed', before.slice(nextBefore, common));
-    add('added', after.slice(nextAfter, index));
-    lines.push({ text, kind: '' });
-    [nextBefore, nextAfter] = [common + 1, index + 1];
+  for (const [indexAfter, text] of after.entries()) {
+    const indexBefore = before.indexOf(text, nextBefore);
+    if (indexBefore < 0) continue;
+    lines.push(
+      ...linesOfKind('removed', before.slice(nextBefore, indexBefore)),
+      ...linesOfKind('added', after.slice(nextAfter, indexAfter)),
+      { text, kind: '' },
+    );
+    nextBefore = indexBefore + 1;
+    nextAfter = indexAfter + 1;
   }
-  add('removed', before.slice(nextBefore));
-  add('added', after.slice(nextAfter));
-  return lines;
+  return [
+    ...lines,
+    ...linesOfKind('removed', before.slice(nextBefore)),
+    ...linesOfKind('added', after.slice(nextAfter)),
+  ];
 }
 
-/** The page shows it while the switch is off. */
+/** The page shows these differences while the switch is off. */
 export function variantView(differences: readonly Difference[]): Markup {
-  return markup`<div class="variant">${differences.map(
-    (each) =>
-      markup`<section class="passage"><header><small>Checked instead</small>${whereView(each)}${each.title}</header><pre class="tla" tabindex="0" aria-label="${each.title}"><span>${each.lines.map(
-        ({ text, kind }) => lineView({ text }, 'tla', kind),
-      )}</span></pre></section>`,
-  )}</div>`;
+  return markup`<div class="variant">${differences.map(differenceView)}</div>`;
+}
+
+function differenceView(difference: Difference): Markup {
+  const { title, lines } = difference;
+  const header = markup`<header><small>Checked instead</small>${whereView(difference)}${title}</header>`;
+  const views = lines.map(({ text, kind }) => lineView({ text }, 'tla', kind));
+  return markup`<section class="passage">${header}<pre class="tla" tabindex="0" aria-label="${title}"><span>${views}</span></pre></section>`;
 }
 
 /**
- * The same for a switch that edits the specification. `passage` is the definition that it changes.
+ * The difference for a switch that edits the specification: in the definition `passage`, the text
+ * `instead` takes the place of `guard`.
  */
 export function editOf(passage: Passage, guard: string, instead: string): Difference {
   const before = textsOf(passage);
@@ -117,6 +159,6 @@ export function editOf(passage: Passage, guard: string, instead: string): Differ
     .replace(guard, () => instead)
     .split('\n');
   const { name: title, file, line } = passage;
-  const lines = compared(before, after).filter(({ kind }) => kind !== '');
+  const lines = diffOf(before, after).filter(isChanged);
   return { title, file, line, lines };
 }

@@ -7,6 +7,7 @@ import type { ConfigData, Passage } from '../player/data.ts';
 import { definitionOf, taggedFunctionOf } from '../player/definitions.ts';
 import type { Texts } from '../player/edits.ts';
 import { lineView, whereView } from './passage-view.ts';
+import type { Language } from './text.ts';
 
 interface SourceLine {
   readonly file: string;
@@ -25,29 +26,38 @@ export interface TextbookRow {
 
 export const textbookComment = /^<!-- textbook(?::[^>]*| )-->/m;
 
-/** Undefined if a file is missing. The comment may name them: the module first, then the code. */
+/** Undefined if a file is missing. */
 export function readTextbook(
   comment: string,
   texts: Texts,
   configs: readonly ConfigData[],
 ): readonly TextbookRow[] | undefined {
-  const named = /^<!-- textbook:([^>]*)-->/.exec(comment)?.[1]?.match(/\S+/g);
-  const paths = [...texts.keys()];
-  const [module, ...sources] = named?.map((name) =>
-    paths.find((path) => `/${path}`.endsWith(`/${name}`)),
-  ) ?? [
-    paths.find((path) => /(^|\/)Textbook\w*\.tla$/.test(path)),
-    paths.find((path) => /^(?!models\/)(.*\/)?textbook\.ts$/.test(path)),
-  ];
-  const files = sources.filter((file) => file !== undefined);
-  if (module === undefined || files.length === 0 || files.length < sources.length) return undefined;
+  const [module, ...sources] = filesOf(comment, [...texts.keys()]);
+  const codeFiles = sources.filter((file) => file !== undefined);
+  const hasAllCode = codeFiles.length > 0 && codeFiles.length === sources.length;
+  if (module === undefined || !hasAllCode) return undefined;
   const spec = linesOf(module, texts, checkedProperties(module, texts, configs));
-  const code = files.flatMap((file) => linesOf(file, texts, []));
+  const code = codeFiles.flatMap((file) => linesOf(file, texts, []));
   const ends = [...cutsOf(module, texts, { spec, code }), [spec.length, code.length] as const];
   return ends.map(([specEnd, codeEnd], index) => {
     const [specStart, codeStart] = ends[index - 1] ?? [0, 0];
     return { spec: spec.slice(specStart, specEnd), code: code.slice(codeStart, codeEnd) };
   });
+}
+
+/**
+ * The path of the module, and then the paths of the code, with `undefined` for a missing file. The
+ * comment may name the files, as in `<!-- textbook: Lock.tla lock.ts -->`. Otherwise they are found
+ * by their usual names.
+ */
+function filesOf(comment: string, paths: readonly string[]): readonly (string | undefined)[] {
+  const names = /^<!-- textbook:([^>]*)-->/.exec(comment)?.[1]?.match(/\S+/g);
+  if (names) return names.map((name) => paths.find((path) => `/${path}`.endsWith(`/${name}`)));
+  return [
+    paths.find((path) => /(^|\/)Textbook\w*\.tla$/.test(path)),
+    // A file of this name in models/ is the model of the textbook version, and not its code.
+    paths.find((path) => /^(?!models\/)(.*\/)?textbook\.ts$/.test(path)),
+  ];
 }
 
 /** The module's definitions that some configuration checks, except the type invariant. */
@@ -70,49 +80,68 @@ function linesOf(file: string, texts: Texts, marked: readonly Passage[]): readon
     .map((text, index) => {
       const line = index + 1;
       const isMarked = marked.some(
-        (each) => line >= each.line && line < each.line + each.lines.length,
+        (passage) => line >= passage.line && line < passage.line + passage.lines.length,
       );
-      return { file, line, text, kind: isMarked ? 'marked' : comment.test(text) ? 'comment' : '' };
+      if (isMarked) return { file, line, text, kind: 'marked' };
+      return { file, line, text, kind: comment.test(text) ? 'comment' : '' };
     });
 }
 
+/** A place at which a row begins: the index of a line on each side. */
 type Cut = readonly [spec: number, code: number];
 
-/**
- * Where the rows begin: at the most actions that both sides have in the same order, and after the
- * last.
- */
-function cutsOf(module: string, texts: Texts, { spec, code }: TextbookRow): readonly Cut[] {
-  const name = module.replace(/^.*\/|\.tla$/g, '');
-  const pairs = spec.flatMap(({ text }) => {
+/** Indexes of lines. `to` is excluded. */
+interface Span {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** The lines of an action, and the lines of its function. */
+interface Match {
+  readonly spec: Span;
+  readonly code: Span;
+}
+
+/** A row begins at each action that can stand beside its function, and after the last of them. */
+function cutsOf(module: string, texts: Texts, whole: TextbookRow): readonly Cut[] {
+  const matches = longestInOrder(matchesOf(module, texts, whole));
+  const starts = matches.map(({ spec, code }): Cut => [spec.from, code.from]);
+  const last = matches.at(-1);
+  return last === undefined ? [] : [...starts, [last.spec.to, last.code.to]];
+}
+
+/** The actions that have a tagged function, in the order of the module. */
+function matchesOf(module: string, texts: Texts, whole: TextbookRow): readonly Match[] {
+  const moduleName = module.replace(/^.*\/|\.tla$/g, '');
+  return whole.spec.flatMap(({ text }) => {
     const action = /^(\w+)(?:\([^=]*\))? *==/.exec(text)?.[1];
     if (action === undefined) return [];
-    const left = spanOf(spec, definitionOf(action, module, texts));
-    const right = spanOf(code, taggedFunctionOf(name, action, texts));
-    return left && right ? [{ left, right }] : [];
+    const spec = spanOf(whole.spec, definitionOf(action, module, texts));
+    const code = spanOf(whole.code, taggedFunctionOf(moduleName, action, texts));
+    return spec && code ? [{ spec, code }] : [];
   });
-  const chains: (typeof pairs)[] = [];
-  for (const pair of pairs) {
-    const earlier = chains.filter((chain) => (chain.at(-1)?.right.to ?? 0) <= pair.right.from);
-    chains.push([...longest(earlier), pair]);
+}
+
+/**
+ * Both sides keep their own order, so two matches that cross cannot both be level. This finds the
+ * longest subsequence of matches whose functions are in the same order as their actions.
+ */
+function longestInOrder(matches: readonly Match[]): readonly Match[] {
+  // For each match so far, this has the longest such subsequence that ends in that match.
+  const chains: (readonly Match[])[] = [];
+  for (const match of matches) {
+    const extensible = chains.filter((chain) => (chain.at(-1)?.code.to ?? 0) <= match.code.from);
+    chains.push([...longest(extensible), match]);
   }
-  const chain = longest(chains);
-  const last = chain.at(-1);
-  return [
-    ...chain.map(({ left, right }): Cut => [left.from, right.from]),
-    ...(last === undefined ? [] : [[last.left.to, last.right.to] as const]),
-  ];
+  return longest(chains);
 }
 
 function longest<T>(lists: readonly (readonly T[])[]): readonly T[] {
-  return lists.reduce((one, other) => (other.length > one.length ? other : one), []);
+  return lists.reduce((best, list) => (list.length > best.length ? list : best), []);
 }
 
 /** The indexes of a passage's lines, with the comment directly above it. */
-function spanOf(
-  lines: readonly SourceLine[],
-  passage: Passage | undefined,
-): { readonly from: number; readonly to: number } | undefined {
+function spanOf(lines: readonly SourceLine[], passage: Passage | undefined): Span | undefined {
   const first = lines.findIndex(
     ({ file, line }) => file === passage?.file && line === passage.line,
   );
@@ -131,32 +160,52 @@ export function textbookView(rows: readonly TextbookRow[] | undefined, comment: 
   )}</figure>`;
 }
 
-function sideView(all: readonly SourceLine[], language: 'tla' | 'ts'): Markup {
+/** One side of a row. The code of a row may come from several files, and each gets a listing. */
+function sideView(lines: readonly SourceLine[], language: Language): Markup {
+  const files = [...new Set(lines.map(({ file }) => file))];
+  const listings = files.map((file) => {
+    const linesOfFile = lines.filter((line) => line.file === file);
+    return listingView(withoutBlankEnds(linesOfFile), language);
+  });
+  return markup`<div class="passage">${listings}</div>`;
+}
+
+function withoutBlankEnds(lines: readonly SourceLine[]): readonly SourceLine[] {
+  const isFilled = ({ text }: SourceLine): boolean => text !== '';
+  return lines.slice(lines.findIndex(isFilled), lines.findLastIndex(isFilled) + 1);
+}
+
+/** Only the listing that begins a file has a header. */
+function listingView(lines: readonly SourceLine[], language: Language): Markup | undefined {
+  const [first] = lines;
+  if (first === undefined) return undefined;
   const title = language === 'tla' ? 'Specification' : 'Code';
-  return markup`<div class="passage">${[...new Set(all.map(({ file }) => file))].map((file) => {
-    const own = all.filter((each) => each.file === file);
-    const isFilled = ({ text }: SourceLine): boolean => text !== '';
-    const lines = own.slice(own.findIndex(isFilled), own.findLastIndex(isFilled) + 1);
-    const [first] = lines;
-    if (first === undefined) return undefined;
-    const view = ({ text, kind }: SourceLine): Markup =>
-      kind === 'comment' ? commentView(text, language) : lineView({ text }, language, kind);
-    // On a wide screen a module keeps its lines, which all fit.
-    const views = paragraphsOf(lines).map(({ joined, parts }) =>
-      language === 'ts' || joined.text === parts[0]?.text
-        ? view(joined)
-        : markup`<span class="on-wide">${parts.map(view)}</span><span class="on-phone">${view(joined)}</span>`,
-    );
-    return markup`${first.line === 1 && markup`<header><small>${title}</small>${whereView(first)}</header>`}<pre class="${language}" tabindex="0" aria-label="${title}, line ${first.line}"><span>${views}</span></pre>`;
-  })}</div>`;
+  const header =
+    first.line === 1 && markup`<header><small>${title}</small>${whereView(first)}</header>`;
+  const paragraphs = paragraphsOf(lines).map((paragraph) => paragraphView(paragraph, language));
+  return markup`${header}<pre class="${language}" tabindex="0" aria-label="${title}, line ${first.line}"><span>${paragraphs}</span></pre>`;
+}
+
+/** The lines of a module all fit on a wide screen, so only a phone shows its comments joined. */
+function paragraphView({ joined, parts }: Paragraph, language: Language): Markup {
+  const view = ({ text, kind }: SourceLine): Markup =>
+    kind === 'comment' ? commentView(text, language) : lineView({ text }, language, kind);
+  const isUnchanged = joined.text === parts[0]?.text;
+  if (language === 'ts' || isUnchanged) return view(joined);
+  return markup`<span class="on-wide">${parts.map(view)}</span><span class="on-phone">${view(joined)}</span>`;
 }
 
 interface Paragraph {
+  /** The whole paragraph as one line. */
   readonly joined: SourceLine;
+  /** Its lines, as the file has them. */
   readonly parts: readonly SourceLine[];
 }
 
-/** A line of prose in a comment: its indented mark, and its words. A tag or an item begins anew. */
+/**
+ * Matches a line of prose in a comment. The groups are its indented comment mark, and its words.
+ * A tag (`@spec`), a list item and an indented example do not match, so they keep their own lines.
+ */
 const commentLine = /^(\s*(?:\(\*|\\\*|\/\/|\*) )(?![@-]| |\*\))(.+?)(?: *\*\))?$/;
 
 /**
@@ -166,25 +215,31 @@ const commentLine = /^(\s*(?:\(\*|\\\*|\/\/|\*) )(?![@-]| |\*\))(.+?)(?: *\*\))?
 function paragraphsOf(lines: readonly SourceLine[]): readonly Paragraph[] {
   const paragraphs: Paragraph[] = [];
   for (const line of lines) {
-    const [, mark, words] = commentLine.exec(line.text) ?? [];
     const last = paragraphs.at(-1);
-    const [, lastMark, lastWords] = commentLine.exec(last?.joined.text ?? '') ?? [];
-    const isContinued = last !== undefined && mark !== undefined && mark === lastMark;
-    if (isContinued) paragraphs.pop();
-    const end = line.text.endsWith('*)') ? ' *)' : '';
-    const text = isContinued
-      ? `${mark}${lastWords} ${words}${end}`
-      : line.text.replace(/ +\*\)$/, end);
-    paragraphs.push({
-      joined: { ...line, text },
-      parts: [...(isContinued ? last.parts : []), line],
-    });
+    const extended = last && continuedBy(last, line);
+    if (extended !== undefined) paragraphs[paragraphs.length - 1] = extended;
+    else paragraphs.push({ joined: withoutPadding(line), parts: [line] });
   }
   return paragraphs;
 }
 
+/** Undefined unless the paragraph and the line are both prose, behind the same comment mark. */
+function continuedBy({ joined, parts }: Paragraph, line: SourceLine): Paragraph | undefined {
+  const [, mark, words] = commentLine.exec(line.text) ?? [];
+  const [, earlierMark, earlierWords] = commentLine.exec(joined.text) ?? [];
+  if (mark === undefined || mark !== earlierMark) return undefined;
+  const closingMark = line.text.endsWith('*)') ? ' *)' : '';
+  const text = `${mark}${earlierWords} ${words}${closingMark}`;
+  return { joined: { ...line, text }, parts: [...parts, line] };
+}
+
+/** A box comment of TLA+ pads each line with spaces, which would wrap in a narrow column. */
+function withoutPadding(line: SourceLine): SourceLine {
+  return { ...line, text: line.text.replace(/ +\*\)$/, ' *)') };
+}
+
 /** The style sheet indents a line of code, so that its continuation is indented too. */
-function commentView(text: string, language: 'tla' | 'ts'): Markup {
+function commentView(text: string, language: Language): Markup {
   const shown = language === 'ts' ? text.trimStart() : text;
   return markup`<span class="line" style="--in:${text.length - shown.length}"><i class="comment">${shown}</i>\n</span>`;
 }

@@ -12,21 +12,35 @@ import { captionMarkup } from './sequence-view.ts';
 import { changeList, sourcesView } from './step-view.ts';
 import { spaced, valueMarkup, wordsMarkup } from './text.ts';
 
+const controlsView = markup`<fieldset class="bar" disabled><button type="button" class="primary" data-do="play">Play</button><button type="button" data-do="back" aria-label="Previous step">←</button><button type="button" data-do="forth" aria-label="Next step">→</button><input type="range" min="1" max="2" value="1" aria-label="Step"><span class="count"></span><select aria-label="Speed"><option value="0.5">½×</option><option value="1" selected>1×</option><option value="3">3×</option><option value="10">10×</option></select></fieldset>`;
+
 /**
- * A lesson's figure has its `timeline` from the start, folded below the frame. `more` is added
- * there, and opens the details.
+ * The empty stepper.
+ *
+ * A lesson's figure passes its sequence diagram as `timeline`. The diagram and the properties are
+ * then folded away below the frame. Otherwise the timeline stands first, and the browser fills it.
+ *
+ * The Explore view passes further sections as `more`. All sections below the frame then begin open.
  */
 export function stepperView(timeline?: Markup, more?: Markup): Markup {
+  const isFigure = timeline !== undefined;
   const open = more && markup` open`;
   const lamps = markup`<div data-part="lamps"></div>`;
   const steps = markup`<div class="timeline">${timeline}</div>`;
-  const folded =
-    timeline &&
-    markup`<details class="steps"><summary>Sequence diagram</summary>${steps}</details><details><summary>Properties</summary>${lamps}</details>`;
-  return markup`<div class="stepper${more && ' full'}${timeline && ' told'}"><fieldset class="bar" disabled><button type="button" class="primary" data-do="play">Play</button><button type="button" data-do="back" aria-label="Previous step">←</button><button type="button" data-do="forth" aria-label="Next step">→</button><input type="range" min="1" max="2" value="1" aria-label="Step"><span class="count"></span><select aria-label="Speed"><option value="0.5">½×</option><option value="1" selected>1×</option><option value="3">3×</option><option value="10">10×</option></select></fieldset>
-${!timeline && steps}
-<div class="scene"><div data-part="sentence" aria-live="polite"><p class="waiting">Loading the run …</p></div><div class="pictures"><div data-part="cluster"></div><div><div data-part="verdicts"></div><div data-part="picture"></div></div></div>${!timeline && lamps}</div>
-<div class="depth">${folded}<details class="sources"${open}><summary>Specification and code<span data-part="actions"></span></summary><div data-part="sources"></div></details>${more}<details class="variables"${open}><summary>Variables of the specification</summary><div data-part="state"></div></details></div></div>`;
+  const sentence = markup`<div data-part="sentence" aria-live="polite"><p class="waiting">Loading the run …</p></div>`;
+  const pictures = markup`<div class="pictures"><div data-part="cluster"></div><div><div data-part="verdicts"></div><div data-part="picture"></div></div></div>`;
+  const sections = [
+    isFigure &&
+      markup`<details class="steps"><summary>Sequence diagram</summary>${steps}</details>`,
+    isFigure && markup`<details><summary>Properties</summary>${lamps}</details>`,
+    markup`<details class="sources"${open}><summary>Specification and code<span data-part="actions"></span></summary><div data-part="sources"></div></details>`,
+    more,
+    markup`<details class="variables"${open}><summary>Variables of the specification</summary><div data-part="state"></div></details>`,
+  ];
+  return markup`<div class="stepper${more && ' full'}${isFigure && ' told'}">${controlsView}
+${!isFigure && steps}
+<div class="scene">${sentence}${pictures}${!isFigure && lamps}</div>
+<div class="depth">${sections}</div></div>`;
 }
 
 /** The markup of each part of the stepper. */
@@ -67,33 +81,51 @@ export function lampsView(lamps: readonly Lamp[]): Markup {
   )}</ul>`;
 }
 
+/** The picture and the client history. A run with a bug is compared with the correct code's run. */
 function worldView(frame: Frame): Markup {
   const { correct, previous } = frame;
-  const side = ({ picture, clients }: View, before: View['picture'], other?: View) =>
-    markup`<div class="widgets">${pictureView(picture, before)}${historyView(clients, other?.clients)}</div>`;
-  if (correct === undefined) return side(frame, previous);
-  const { differences } = correct;
-  const lookOf = ({ picture, clients }: View): string =>
-    JSON.stringify([picture, clients.map(({ outcome, to }) => [outcome, to])]);
-  // What is the same on both sides is drawn once.
-  const isSame = (_: unknown, index: number): boolean =>
-    JSON.stringify(frame.picture[index]) === JSON.stringify(correct.picture[index]);
-  const own = (view: View): View => ({
-    ...view,
-    picture: view.picture.filter((each, index) => !isSame(each, index)),
-  });
-  const faulty = side(own(frame), [], correct);
-  const right = side(own(correct), [], frame);
-  const shared = side({ picture: frame.picture.filter(isSame), clients: [] }, []);
+  if (correct === undefined) return widgetsView(frame, previous);
+  // If the pictures do not show what the bug has done, the variables of the specification may.
+  const hidesBug = frame.picture.length === 0 || appearanceOf(frame) === appearanceOf(correct);
+  const differences =
+    hidesBug &&
+    correct.differences.length > 0 &&
+    markup`<section class="widget"><header>The state without the bug → with it</header><div class="differences">${changeList(correct.differences)}</div></section>`;
+  return markup`${comparisonView(frame, correct)}${differences}`;
+}
+
+/** Cells that differ from `previous` are lit, and so are outcomes that differ from `compared`. */
+function widgetsView(
+  { picture, clients }: View,
+  previous: View['picture'],
+  compared?: View,
+): Markup {
+  return markup`<div class="widgets">${pictureView(picture, previous)}${historyView(clients, compared?.clients)}</div>`;
+}
+
+/** A text that is equal for two views if a reader would see no difference between them. */
+function appearanceOf({ picture, clients }: View): string {
+  return JSON.stringify([picture, clients.map(({ outcome, to }) => [outcome, to])]);
+}
+
+/** The two runs side by side. A widget that is the same in both runs is drawn once, above them. */
+function comparisonView(faulty: View, correct: NonNullable<Frame['correct']>): Markup {
+  const isShared = (index: number): boolean =>
+    JSON.stringify(faulty.picture[index]) === JSON.stringify(correct.picture[index]);
+  const sideView = (view: View, compared: View): Markup => {
+    const picture = view.picture.filter((_, index) => !isShared(index));
+    return widgetsView({ picture, clients: view.clients }, [], compared);
+  };
+  const sharedPicture = faulty.picture.filter((_, index) => isShared(index));
+  const shared = widgetsView({ picture: sharedPicture, clients: [] }, []);
+  const withBug = sideView(faulty, correct);
+  const withoutBug = sideView(correct, faulty);
+  const events = correct.hasRunOn ? 'continued without faults' : 'same events';
   const sides =
-    faulty.text === right.text
-      ? faulty
-      : markup`<section><header class="with">With the bug</header>${faulty}</section><section><header class="without">Correct code, ${correct.hasRunOn ? 'continued without faults' : 'same events'}</header>${right}</section>`;
-  return markup`${shared}<div class="beside">${sides}</div>${
-    (frame.picture.length === 0 || lookOf(frame) === lookOf(correct)) &&
-    differences.length > 0 &&
-    markup`<section class="widget"><header>The state without the bug → with it</header><div class="differences">${changeList(differences)}</div></section>`
-  }`;
+    withBug.text === withoutBug.text
+      ? withBug
+      : markup`<section><header class="with">With the bug</header>${withBug}</section><section><header class="without">Correct code, ${events}</header>${withoutBug}</section>`;
+  return markup`${shared}<div class="beside">${sides}</div>`;
 }
 
 export function tableView({ columns, rows }: StateTable): Markup {

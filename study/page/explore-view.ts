@@ -32,32 +32,40 @@ export function bugRunsView(bugs: readonly Bug[]): Markup {
   return markup`<optgroup id="bug-runs" label="With a planted bug"${options.length === 0 && markup` hidden`}>${options}</optgroup>`;
 }
 
-/** The options by node, and last those of the network. A group with many of them is folded. */
+/** The options of a node after this many are folded. */
+const optionsMax = 5;
+
+/** The options, grouped by node. The network's options, whose node is `''`, come last. */
 export function optionsView(options: readonly Option[]): Markup {
-  const buttons = options.map(({ node, kind, label, event }, index) => {
-    // Only their content tells two messages of one type apart.
-    const alike = options.filter((each) => each.node === node && each.label === label);
-    const route = { type: undefined, source: undefined, dest: undefined };
-    const content =
-      alike.length > 1 && 'message' in event && showAsked({ ...event.message, ...route });
-    const view = markup`<button type="button" class="${kind}" data-option="${index}" title="${label}">${label}${content && markup` <small>${content}</small>`}</button>`;
-    return { node, view };
-  });
   const nodes = [...new Set(options.map(({ node }) => node))].sort();
-  const groups = nodes
-    .sort((a, b) => Number(a === '') - Number(b === ''))
-    .map((node) => {
-      const own = buttons.filter((each) => each.node === node).map(({ view }) => view);
-      return markup`<div><dt>${node || 'network'}</dt><dd><p class="chips">${own.slice(0, optionsMax)}</p>${
-        own.length > optionsMax &&
-        markup`<details><summary>${own.length - optionsMax} more</summary><p class="chips">${own.slice(optionsMax)}</p></details>`
-      }</dd></div>`;
-    });
+  const networkLast = nodes.sort((a, b) => Number(a === '') - Number(b === ''));
+  const groups = networkLast.map((node) => {
+    const buttons = options.flatMap((option, index) =>
+      option.node === node ? optionView(option, index, options) : [],
+    );
+    const folded = buttons.slice(optionsMax);
+    const fold =
+      folded.length > 0 &&
+      markup`<details><summary>${folded.length} more</summary><p class="chips">${folded}</p></details>`;
+    return markup`<div><dt>${node || 'network'}</dt><dd><p class="chips">${buttons.slice(0, optionsMax)}</p>${fold}</dd></div>`;
+  });
   return markup`<dl>${groups}</dl>`;
 }
 
-const optionsMax = 5;
+/** Two messages of one type have the same label, so their buttons also show their content. */
+function optionView(
+  { node, kind, label, event }: Option,
+  index: number,
+  options: readonly Option[],
+): Markup {
+  const alike = options.filter((option) => option.node === node && option.label === label);
+  const withoutEnvelope = { type: undefined, source: undefined, dest: undefined };
+  const content =
+    alike.length > 1 && 'message' in event && showAsked({ ...event.message, ...withoutEnvelope });
+  return markup`<button type="button" class="${kind}" data-option="${index}" title="${label}">${label}${content && markup` <small>${content}</small>`}</button>`;
+}
 
+/** Lists each action of a node with the arguments that enable it, or with why it is disabled. */
 export function refusalsView(node: string, refusals: readonly Refusal[]): Markup {
   if (refusals.length === 0)
     return markup`<p class="none">No action belongs to this step's node.</p>`;

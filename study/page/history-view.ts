@@ -7,32 +7,61 @@ import type { ClientOperation } from '../player/history.ts';
 import { valueMarkup } from './text.ts';
 
 const operationsMax = 5;
+
+/** The axis has room for at least this many events, so that a first bar does not fill it. */
 const positionsMin = 5;
 
-/**
- * Shows the operations that conflict, then those whose outcome is not the same in `others`, then
- * the latest.
- */
+interface ShownOperation extends ClientOperation {
+  /** Its outcome is not the same in the compared history. */
+  readonly differs: boolean;
+}
+
+/** `compared` is the history of the same events with or without a bug, if there is one. */
 export function historyView(
-  all: readonly ClientOperation[],
-  others?: readonly ClientOperation[],
+  history: readonly ClientOperation[],
+  compared?: readonly ClientOperation[],
 ): Markup | undefined {
-  const rows = all
-    .map((each, i) => ({ ...each, differs: !!others && others[i]?.outcome !== each.outcome }))
-    .sort((a, b) => +a.isConflicting - +b.isConflicting || +a.differs - +b.differs)
+  const shown = mostImportant(history, compared);
+  if (shown.length === 0) return undefined;
+  const times = [...new Set(shown.flatMap(({ from, to = Infinity }) => [from, to]))];
+  times.sort((a, b) => a - b);
+  const percentOf = (time: number): number =>
+    Math.round((100 * times.indexOf(time)) / Math.max(positionsMin, times.length - 1));
+  const bars = shown.map((operation) => barView(operation, percentOf));
+  const count =
+    history.length > shown.length && ` (${shown.length} of ${history.length} operations)`;
+  return markup`<section class="widget calls"><header>What clients see${count}</header><ul class="clients">${bars}</ul></section>`;
+}
+
+/**
+ * The operations that get a bar, in the order of their calls. Operations that conflict are chosen
+ * first, then operations whose outcome differs, and then the latest operations.
+ */
+function mostImportant(
+  history: readonly ClientOperation[],
+  compared: readonly ClientOperation[] | undefined,
+): readonly ShownOperation[] {
+  const importance = ({ isConflicting, differs }: ShownOperation): number =>
+    (isConflicting ? 2 : 0) + (differs ? 1 : 0);
+  return history
+    .map((operation, index) => ({
+      ...operation,
+      differs: compared !== undefined && compared[index]?.outcome !== operation.outcome,
+    }))
+    .sort((a, b) => importance(a) - importance(b))
     .slice(-operationsMax)
     .sort((a, b) => a.from - b.from);
-  if (rows.length === 0) return undefined;
-  const times = [...new Set(rows.flatMap(({ from, to = Infinity }) => [from, to]))];
-  times.sort((a, b) => a - b);
-  const percent = (time: number): number =>
-    Math.round((100 * times.indexOf(time)) / Math.max(positionsMin, times.length - 1));
-  const bars = rows.map(({ client, operation, outcome, from, to, isConflicting, differs }) => {
-    const kind = isConflicting ? 'conflict' : differs && 'lit';
-    return markup`<li class="${kind}${to === undefined && ' open'}" style="--from:${percent(from)}%;--to:${percent(to ?? Infinity)}%"><b>${client}</b><div><span>${valueMarkup(operation)} → ${
-      outcome === '' ? markup`<i>waiting</i>` : markup`<strong>${valueMarkup(outcome)}</strong>`
-    }${isConflicting && markup`<span class="sr">, in conflict</span>`}</span></div></li>`;
-  });
-  const omitted = all.length > rows.length && ` (${rows.length} of ${all.length} operations)`;
-  return markup`<section class="widget calls"><header>What clients see${omitted}</header><ul class="clients">${bars}</ul></section>`;
+}
+
+/** The bar of an operation that has not returned is open, and reaches past the last event. */
+function barView(
+  { client, operation, outcome, from, to, isConflicting, differs }: ShownOperation,
+  percentOf: (time: number) => number,
+): Markup {
+  const kind = isConflicting ? 'conflict' : differs && 'lit';
+  const style = `--from:${percentOf(from)}%;--to:${percentOf(to ?? Infinity)}%`;
+  const result =
+    outcome === '' ? markup`<i>waiting</i>` : markup`<strong>${valueMarkup(outcome)}</strong>`;
+  const spoken = isConflicting && markup`<span class="sr">, in conflict</span>`;
+  return markup`<li class="${kind}${to === undefined && ' open'}" style="${style}"><b>${client}</b><div><span>${valueMarkup(operation)} → ${result}${spoken}</span></div></li>`;
 }

@@ -26,7 +26,9 @@ interface Task extends LabStage {
   readonly hints: readonly string[];
 }
 
+/** The titles of the parts of a lab, by a stage's `part`. */
 const partTitles = ['Say what must hold', 'Specify', 'Implement'];
+const implementPart = 2;
 
 export function labOf(folder: LabFolder): Lab {
   const readme = folder.files.get('README.md') ?? '';
@@ -52,23 +54,27 @@ ${neighboursView(lab, all)}<footer class="wide"><p>For a terminal, <code>npx loc
   return { name, title, page, documents: documentsOf(name, `Lab: ${title}`, whole).slice(0, 1) };
 }
 
+/** Each stage has a section of the README. The block quotes at its end are the stage's hints. */
 function tasksOf({ files, stages }: Lab): readonly Task[] {
   return (files.get('README.md') ?? '').split(/^(?=## )/m).flatMap((section) => {
-    const [line = '', id = '', heading = ''] = [...section.matchAll(stageHeading)][0] ?? [];
-    const stage = stages.find((each) => each.id === id.toLowerCase());
-    const [text = '', ...hints] = section.slice(line.length).split(/^> /m);
+    const [headingLine = '', id = '', heading = ''] = [...section.matchAll(stageHeading)][0] ?? [];
+    const stage = stages.find((candidate) => candidate.id === id.toLowerCase());
+    const [text = '', ...hints] = section.slice(headingLine.length).split(/^> /m);
     return stage === undefined ? [] : { ...stage, heading, text, hints };
   });
 }
 
+/** The stages `module` and `invariant` have a name. All other stages have a number. */
+const isNumbered = (id: string): boolean => /\d/.test(id);
+
 function linkView({ id, heading }: Task): Markup {
-  const label = /\d/.test(id)
+  const label = isNumbered(id)
     ? markup`<b>${id}</b><span>${heading}</span>`
     : markup`<b class="named">${id === 'module' ? 'Module' : 'Invariant'}</b>`;
   return markup`<a href="#stage=${id}" data-stage="${id}" title="${heading}">${label}</a>`;
 }
 
-/** Each hint opens on the next one, and the last on the solution. */
+/** The hints are nested: opening a hint reveals the next hint, and finally the solution. */
 function taskView(
   { files }: Lab,
   task: Task,
@@ -78,40 +84,60 @@ function taskView(
   const solution = files.get(solutionOf(task)) ?? '';
   const remark = isCode
     ? 'It passes every stage, and follows the solution of the module. If you wrote another module, adapt one to the other.'
-    : /\d/.test(task.id) && 'It passes all four stages.';
-  const last = markup`<details class="solution"><summary>Solution</summary>${remark && markup`<p>${remark}</p>`}<div class="passage">${codeView(solution.trim(), isCode ? 'ts' : 'tla')}</div><p><button type="button" data-load="${solutionOf(task)}">Replace my draft with it</button></p></details>`;
+    : isNumbered(task.id) && 'It passes all four stages.';
+  const solutionView = markup`<details class="solution"><summary>Solution</summary>${remark && markup`<p>${remark}</p>`}<div class="passage">${codeView(solution.trim(), isCode ? 'ts' : 'tla')}</div><p><button type="button" data-load="${solutionOf(task)}">Replace my draft with it</button></p></details>`;
   const hints = task.hints.reduceRight(
     (rest, hint, index) =>
       markup`<details><summary>Hint ${index + 1} of ${task.hints.length}</summary>${proseOf(hint, around)}${rest}</details>`,
-    last,
+    solutionView,
   );
   return markup`<section class="task prose" data-stage="${task.id}"${!isShown && markup` hidden`}><h2>${task.heading}</h2>${proseOf(task.text, around)}${hints}</section>`;
 }
 
-/** `data-for` lists the files with which a section is shown. */
+/**
+ * The help below the editor. The attribute `data-for` of a section lists files, and the page shows
+ * the section only while the learner edits one of them.
+ */
 function helpView({ files, stages }: Lab, around: Surroundings): Markup {
   const filesOf = (isWanted: (stage: LabStage) => boolean): string =>
     [...new Set(stages.filter(isWanted).map(({ file }) => file))].join(' ');
-  const module = filesOf(({ id }) => id === 'module');
-  const code = filesOf(({ part }) => part === 2);
+  const moduleFiles = filesOf(({ id }) => id === 'module');
+  const codeFiles = filesOf(({ part }) => part === implementPart);
+  const tlaFiles = filesOf(({ part }) => part < implementPart);
   const guide = (file: string, shownFor: string) =>
     markup`<section class="help prose" data-for="${shownFor}">${renderMarkdown(files.get(file) ?? '', around).body}</section>`;
   const given = (file: string, summary: string, shownFor: string) =>
     files.has(file) &&
     markup`<details class="help passage" data-for="${shownFor}"><summary>${summary}</summary>${codeView(files.get(file)?.trim() ?? '', 'tla')}</details>`;
-  const checked = files.get('Check.cfg')?.split(/\s+/) ?? [];
-  const rules = readmeParts(files.get('README.md'), '')
-    .properties.filter(({ names }) => names.some((name) => checked.includes(name)))
-    .map(
-      ({ names, words }) => markup`<li>${/Goal$/.test(`${names}`) && 'Possible: '}${words}</li>`,
-    );
-  return markup`<details class="help passage" data-for="${code}" open><summary>Your module</summary><div id="module"></div></details>
-<details class="help prose" data-for="${module}"><summary>What the checker requires</summary><ul>${rules}</ul></details>
-${given('Network.tla', 'The given module Network', module)}${given('Calls.tla', 'The given module Calls', module)}${given('Stage.tla', 'The clients and the properties', 'Lock.tla')}
-${guide('node.md', code)}${guide('module.md', module)}${guide(
-  'tla.md',
-  filesOf(({ part }) => part < 2),
-)}`;
+  const givenModules = [
+    given('Network.tla', 'The given module Network', moduleFiles),
+    given('Calls.tla', 'The given module Calls', moduleFiles),
+    given('Stage.tla', 'The clients and the properties', 'Lock.tla'),
+  ];
+  const guides = [
+    guide('node.md', codeFiles),
+    guide('module.md', moduleFiles),
+    guide('tla.md', tlaFiles),
+  ];
+  return markup`<details class="help passage" data-for="${codeFiles}" open><summary>Your module</summary><div id="module"></div></details>
+<details class="help prose" data-for="${moduleFiles}"><summary>What the checker requires</summary>${requirementsView(files)}</details>
+${givenModules}
+${guides}`;
+}
+
+/**
+ * The README's sentence for each property that Check.cfg names. A goal only has to be reachable,
+ * so its sentence is marked as a possibility.
+ */
+function requirementsView(files: Lab['files']): Markup {
+  const wordsOfConfig = files.get('Check.cfg')?.split(/\s+/) ?? [];
+  const items = readmeParts(files.get('README.md'), '')
+    .properties.filter(({ names }) => names.some((name) => wordsOfConfig.includes(name)))
+    .map(({ names, words }) => {
+      const isGoal = names.at(-1)?.endsWith('Goal');
+      return markup`<li>${isGoal && 'Possible: '}${words}</li>`;
+    });
+  return markup`<ul>${items}</ul>`;
 }
 
 function proseOf(text: string, around: Surroundings): Markup {

@@ -80,11 +80,11 @@ export function sectionsIn({ book: sections }: Entry, { number }: Chapter): read
  * may choose among them.
  */
 export function placeInBook(entry: Entry): BookPlace | undefined {
-  const own = places.filter(({ chapter }) => sectionsIn(entry, chapter).length > 0);
+  const covered = places.filter(({ chapter }) => sectionsIn(entry, chapter).length > 0);
   const first = Number.parseInt(entry.book[0] ?? '', 10);
   return (
-    own.find(({ chapter }) => chapter.title === entry.topic) ??
-    own.find(({ chapter }) => chapter.number === first)
+    covered.find(({ chapter }) => chapter.title === entry.topic) ??
+    covered.find(({ chapter }) => chapter.number === first)
   );
 }
 

@@ -12,9 +12,9 @@ import type { Phase } from '../player/lanes.ts';
 const widthMin = 330;
 
 export function diagramView({ lanes, rows, arrows, phases }: Diagram): Markup {
-  const striped = lanes.map(({ node, phases: own }) => ({
+  const striped = lanes.map(({ node, phases: phasesOfNode }) => ({
     node,
-    stripes: own.map((phase) => ({ ...phase, tone: toneOf(phase, phases) })),
+    stripes: phasesOfNode.map((phase) => ({ ...phase, tone: toneOf(phase, phases) })),
   }));
   const steps = rows.map(
     ({ sentence, isBad }, row) =>
@@ -37,8 +37,8 @@ function toneOf(phase: Phase | undefined, phases: readonly string[]): string {
  */
 export function headsView({ lanes, phases }: Diagram, stop: number, hasFaults: boolean): Markup {
   const crowded = lanes.length > 5 ? ' crowded' : '';
-  return markup`${lanes.map(({ node, phases: all }, index) => {
-    const now = all.find(({ from, to }) => from <= stop && stop < to);
+  return markup`${lanes.map(({ node, phases: phasesOfNode }, index) => {
+    const now = phasesOfNode.find(({ from, to }) => from <= stop && stop < to);
     const inside = markup`<b>${node}</b><span>${now?.name ?? ''}</span>`;
     const classes = `head ${toneOf(now, phases)}${crowded}`;
     if (!hasFaults) return markup`<div class="${classes}" title="${node}">${inside}</div>`;

@@ -42,7 +42,7 @@ export function frontPage(
   const stages = pathThrough(entries);
   const first = stages[0] ?? entries[0];
   const [figure] = lessons.get(first?.name ?? '')?.figures.values() ?? [];
-  const own = entries.filter((entry) => placeInBook(entry) === undefined);
+  const outsideBook = entries.filter((entry) => placeInBook(entry) === undefined);
   const parts = book.flatMap(({ title, chapters }) => {
     const views = chapters.flatMap((chapter) => chapterView(chapter, entries) ?? []);
     return views.length === 0
@@ -59,7 +59,7 @@ export function frontPage(
 <main>${stages.length > 1 && markup`<section class="part wide" id="path"><h2>A first path</h2><ol class="tiles">${stages.map((entry) => tile(entry, path[entry.name]))}</ol></section>`}
 ${labs.length > 0 && markup`<section class="part wide" id="labs"><h2>Labs: write it yourself</h2><ol class="tiles">${labs.map((lab) => tile(lab, lab.goal))}</ol></section>`}
 <section class="part wide" id="ideas"><h2>Ideas</h2><ul class="tiles">${ideas.map((idea) => tile(idea, idea.question))}</ul></section>
-${parts}${own.length > 0 && markup`<section class="part wide"><h2>${parts.length === 0 ? 'Protocols' : 'Your own'}</h2><ul class="cards">${own.map((entry) => cardView(entry, [], 3))}</ul></section>`}</main>
+${parts}${outsideBook.length > 0 && markup`<section class="part wide"><h2>${parts.length === 0 ? 'Protocols' : 'Your own'}</h2><ul class="cards">${outsideBook.map((entry) => cardView(entry, [], 3))}</ul></section>`}</main>
 ${parts.length > 0 && markup`<footer class="wide"><p>The chapters and sections are those of <i>Understanding Distributed Systems</i> by Roberto Vitillo, second edition.</p></footer>`}`;
   return documentOf(
     { title: 'Lockstep: distributed systems, one step at a time', borrows: figure && first?.name },

@@ -48,6 +48,7 @@ import {
 } from './check-input.ts';
 import type { CheckOptions } from './check-options.ts';
 import { behaviourWriter, lineWriter, refuseOutputs, writeFiles } from './check-outputs.ts';
+import { writePage } from './check-page.ts';
 import { judgeTraceFile } from './check-trace.ts';
 import { pluscalRemarks } from './pluscal-remarks.ts';
 import type { ToolReport } from './tool-report.ts';
@@ -102,11 +103,11 @@ async function searchAndReport(
     folder: shortPath(resolve(folder)),
     command: continuation(spec, options, folder),
   };
+  const judged = resultOf(run, { remarks: all, isEmpty: isEmpty || skipsAlgorithm }, options);
+  const refusedPage =
+    options.html === undefined ? [] : writePage(options.html, { spec, run, result: judged });
   const result = {
-    ...withRefused(
-      resultOf(run, { remarks: all, isEmpty: isEmpty || skipsAlgorithm }, options),
-      refused,
-    ),
+    ...withRefused(judged, [...refused, ...refusedPage]),
     ...(checkpoint && { checkpoint }),
   };
   const resume = checkpoint

@@ -5,12 +5,10 @@
 
 import { appendFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { counterexampleChart, counterexamplePage } from '../../harness/conformance/api.ts';
 import {
   behaviourModule,
   counterexampleGraph,
   counterexampleModule,
-  describeOutcome,
   dotGraph,
   type Specification,
   stateList,
@@ -49,7 +47,6 @@ export function writeFiles(run: EngineRun, options: CheckOptions): Unwritten {
   const refused: string[] = [];
   const late = [
     () => dumpOurTrace(run, options),
-    () => writeHtml(run, options),
     () => dumpOurGraph(run, options),
     ...(options.tlc?.files ?? []).map((file) => () => writeTlcFile(run, file, options)),
   ].flatMap((write) => {
@@ -70,23 +67,6 @@ function dumpOurTrace(
 ): readonly string[] {
   if (dumpTrace !== undefined && outcome.trace.length > 0)
     writeOwned(dumpTrace, writeTrace(dumpTrace, specification, outcome), counterexample);
-  return [];
-}
-
-// The page is written for every verdict, so that no earlier counterexample stays in the file.
-function writeHtml(
-  { specification, outcome, isStopped }: Finished,
-  { html }: CheckOptions,
-): readonly string[] {
-  if (html === undefined) return [];
-  const { verdict, violation, limit } = outcome;
-  const page = counterexamplePage({
-    module: specification.module,
-    summary: `[${verdict}] ${violation?.message ?? limit ?? 'No violation was found.'}`,
-    report: describeOutcome(specification, outcome),
-    chart: isStopped ? undefined : counterexampleChart(specification, outcome),
-  });
-  writeOwned(html, page, checkPage);
   return [];
 }
 

@@ -16,6 +16,7 @@ import {
 } from '../../harness/tla/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
+import { refuseIgnored } from '../command/ignored-flags.ts';
 import { bracket, plain, print, printJson } from '../command/output.ts';
 import { type EngineInput, engineHost, filesOfInput } from '../engine/engine.ts';
 import { filesWith } from '../engine/spec-files.ts';
@@ -28,7 +29,8 @@ export async function judgeTraceFile(
   file: string,
   options: CheckOptions,
 ): Promise<number> {
-  const { json, library } = options;
+  const { json, library, html } = options;
+  refuseIgnored({ html }, ['config', 'const', 'library', 'json'], 'with --load-trace');
   setHost({ ...silentHost(), ...engineHost, ...filesWith(options) });
   let specification: Specification;
   let steps: ReturnType<typeof readTrace>;

@@ -32,6 +32,28 @@ test('draws the counterexample, and replaces the page once there is none', async
   expect(readFileSync(inFolder('run.html'), 'utf8')).toMatch(/^(?!.*<em>).*\[ok\]/s);
 });
 
+test.each([
+  ['a syntax error', 'Init == (', 'error', 'Broken.tla:'],
+  ['an evaluation error', "VARIABLE x Init == x = 0 Next == x' = <<1>>[5]", 'error', 'domain'],
+  ['no initial state', "VARIABLE x Init == x \\in {} Next == x' = x", 'vacuous', 'no state'],
+  ['nothing to check', 'One == 1', 'vacuous', 'nothing to test'],
+])('gives the verdict of the terminal for a module with %s', async (_, body, verdict, reason) => {
+  await own.run('check', 'Ping.tla', '--html', 'earlier.html');
+  writeFileSync(inFolder('Broken.tla'), `---- MODULE Broken ----\n${body}\n====\n`);
+  const { stdout } = await own.run('check', 'Broken.tla', '--html', 'earlier.html');
+  expect(stdout).toContain(`[${verdict}]`);
+  const page = readFileSync(inFolder('earlier.html'), 'utf8');
+  expect(page).toContain(`<h1>Broken</h1><p>[${verdict}] `);
+  expect(page).toContain(reason);
+});
+
+test('is refused with --load-trace, which writes no page', async () => {
+  await own.run('check', 'Ping.tla', '--inv', 'count < 2', '--dump-trace', 'run.json');
+  const words = ['--load-trace', 'run.json', '--html', 'trace.html'];
+  const { stderr } = await own.run('check', 'Ping.tla', ...words);
+  expect(stderr).toContain('--html would have no effect with --load-trace');
+});
+
 test('does not replace a file of the user', async () => {
   expect((await own.run('check', 'Ping.tla', '--html', 'Ping.cfg')).status).not.toBe(0);
   expect(readFileSync(inFolder('Ping.cfg'), 'utf8')).toBe('INIT Init NEXT Next');

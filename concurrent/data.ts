@@ -93,7 +93,7 @@ export function show(value: unknown): string {
 
 export function durationOf(millis: number): string {
   const units = { days: 86_400_000, hours: 3_600_000, minutes: 60_000, s: 1000 };
-  const [unit, size] = Object.entries(units).find(([, one]) => millis >= one) ?? ['ms', 1];
+  const [unit, size] = Object.entries(units).find(([, length]) => millis >= length) ?? ['ms', 1];
   const count = Math.round(millis / size);
   return `${count} ${count === 1 && unit.length > 2 ? unit.slice(0, -1) : unit}`;
 }
@@ -129,11 +129,12 @@ export function quoted(error: unknown): string {
 
 /** An error, its causes, and the errors that they aggregate. */
 export function causesOf(error: unknown): readonly unknown[] {
-  const found = new Set([error]);
-  for (const one of found) {
-    const { cause, errors } = Object(one) as Partial<AggregateError>;
+  const causes = new Set([error]);
+  // The loop also visits the errors that it adds, and the set ends any cycle.
+  for (const outer of causes) {
+    const { cause, errors } = Object(outer) as Partial<AggregateError>;
     for (const inner of [cause, ...(Array.isArray(errors) ? errors : [])])
-      if (inner !== undefined) found.add(inner);
+      if (inner !== undefined) causes.add(inner);
   }
-  return [...found];
+  return [...causes];
 }

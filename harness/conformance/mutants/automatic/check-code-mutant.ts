@@ -200,7 +200,7 @@ class Checker implements CodeMutantChecker {
     if (explored.kind === 'nothing') return undefined;
     if (explored.kind === 'unrealised') {
       this.#controlPassesDifference ??= this.#exploreControl();
-      return unrealisedOutcome(`unrealised ${explored.action}`, this.#controlPassesDifference);
+      return uncoveredOutcome(`unrealised ${explored.action}`, this.#controlPassesDifference);
     }
     const { specs } = this.#baseline;
     const failure = refineEvents(mutated, specs.refine, explored.events, this.#inRefine);
@@ -239,7 +239,7 @@ class Checker implements CodeMutantChecker {
       this.#baseline.install(this.#options.control);
       this.#controlPassesRefinement = this.#refinementFailure(this.#baseline.model) === undefined;
     }
-    return unrealisedOutcome(killerOf(failure), this.#controlPassesRefinement);
+    return uncoveredOutcome(killerOf(failure), this.#controlPassesRefinement);
   }
 
   #refinementFailure(model: Model): Failure | undefined {
@@ -284,8 +284,8 @@ class Checker implements CodeMutantChecker {
   }
 }
 
-/** An unrealised action has no failing run to repeat, so the control must pass the whole search. */
-function unrealisedOutcome(killedBy: string, controlPasses: boolean): MutantOutcome {
+/** An uncovered edge has no failing run to repeat, so the control must pass the whole search. */
+function uncoveredOutcome(killedBy: string, controlPasses: boolean): MutantOutcome {
   return controlPasses
     ? { status: 'killed', killedBy: `refine: ${killedBy}` }
     : { status: 'faulty', why: 'the unmutated code fails the refinement check too' };

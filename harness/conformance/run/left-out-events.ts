@@ -35,10 +35,11 @@ export function leftOut(
   events: readonly Event[],
   happenedMax = Number.POSITIVE_INFINITY,
 ): readonly LeftOut[] {
-  const found: LeftOut[] = [];
+  const skippedEvents: LeftOut[] = [];
   let world = createWorld(scope.protocol, scope.options);
   for (const [index, event] of events.entries()) {
-    if (index - found.length >= happenedMax) break;
+    const happened = index - skippedEvents.length;
+    if (happened >= happenedMax) break;
     const isOffered = mayHappen(scope, world, event);
     const next = isOffered ? apply(world, event) : undefined;
     if (next !== undefined) {
@@ -47,9 +48,9 @@ export function leftOut(
     }
     const possible = !isOffered && isEnabled(world, event);
     const why = possible ? whyNotOffered(event) : whyImpossible(world, event);
-    found.push({ event: index + 1, what: describeEvent(event), why, possible });
+    skippedEvents.push({ event: index + 1, what: describeEvent(event), why, possible });
   }
-  return found;
+  return skippedEvents;
 }
 
 /** The run has skipped the event, so an exception of its handler is no finding. */

@@ -36,7 +36,7 @@ export function checkNodes(
   return firstOf(subjects, (node) => checkState(model, world, node, onApplied));
 }
 
-const handled: readonly string[] = ['deliver', 'timer', 'sync', 'call', 'input'];
+const handlerEvents: readonly string[] = ['deliver', 'timer', 'sync', 'call', 'input'];
 
 /** Checks a step, and the state that it leads to. Throws ModelError if a property throws. */
 export function checkNodeStep(
@@ -45,26 +45,25 @@ export function checkNodeStep(
   onApplied?: OnApplied,
 ): Finding | undefined {
   return (
-    checkOwnStep(model, step, onApplied) ?? checkState(model, step.after, undefined, onApplied)
+    checkStepOfNode(model, step, onApplied) ?? checkState(model, step.after, undefined, onApplied)
   );
 }
 
-function checkOwnStep(
+function checkStepOfNode(
   model: Properties,
   { node, event, effects, before, after }: Applied,
   onApplied?: OnApplied,
 ): Finding | undefined {
-  const was = before.nodes.get(node);
-  const is = after.nodes.get(node);
-  if (is?.up !== true) return undefined;
+  const nodeAfter = after.nodes.get(node);
+  if (nodeAfter?.up !== true) return undefined;
   if (event.type === 'restart') return checkState(model, after, node, onApplied);
-  if (!handled.includes(event.type)) return undefined;
+  if (!handlerEvents.includes(event.type)) return undefined;
   const step: NodeStep = {
     node,
     event,
     effects,
-    before: was?.state,
-    after: is.state,
+    before: before.nodes.get(node)?.state,
+    after: nodeAfter.state,
     world: after,
   };
   for (const property of model.stepProperties ?? []) {
@@ -150,11 +149,11 @@ export function checkCompaction(
       callModel('compaction.normaliseEffect', () => compaction.normaliseEffect?.(effect)),
   };
   return firstOf(nodes, (node) => {
-    const own = world.nodes.get(node);
-    if (own === undefined || own.records.length === 0) return undefined;
+    const nodeWorld = world.nodes.get(node);
+    if (nodeWorld === undefined || nodeWorld.records.length === 0) return undefined;
     const program = world.protocol.program(node);
     if (program.compacted === undefined) return undefined;
-    const stored = { records: own.records, files: filesOf(own.disk) };
+    const stored = { records: nodeWorld.records, files: filesOf(nodeWorld.disk) };
     const [summary, ...details] = compactionProblem(program, node, stored, rule) ?? [];
     return summary === undefined ? undefined : violatedProperty('compaction', summary, details);
   });

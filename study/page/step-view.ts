@@ -83,7 +83,13 @@ function blamesLine({ at: conjunct }: Verdict, passage: Passage, index: number):
   }
   // The first line has the passage's own name and parameters, which are no call.
   if (index === 0 || conjunct.within === undefined) return false;
-  return new RegExp(`\\b${conjunct.within}\\b`).test(passage.lines[index]?.text ?? '');
+  return mentions(passage.lines[index]?.text ?? '', conjunct.within);
+}
+
+/** A definition may also be an operator such as `++`, which must not be read as a pattern. */
+function mentions(text: string, name: string): boolean {
+  const isIdentifier = /^\w+(?:!\w+)*$/.test(name);
+  return isIdentifier ? new RegExp(`\\b${name}\\b`).test(text) : text.includes(name);
 }
 
 /** The table of changes. A counterexample runs no code, so its table has no column for the code. */

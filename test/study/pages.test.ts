@@ -12,12 +12,14 @@ import { compileModules } from '../../study/collect/compiled-modules.ts';
 import { collectLab } from '../../study/collect/lab-data.ts';
 import { ideas } from '../../study/page/ideas.ts';
 import { renderMarkdown, renderReadme } from '../../study/page/markdown.ts';
+import { sourcesView } from '../../study/page/step-view.ts';
 import { codeMarkup } from '../../study/page/text.ts';
 import { lockData } from '../../study/page/tla-guide.ts';
 import { alignmentOf, type StepFacts } from '../../study/player/alignment.ts';
 import { changesIn } from '../../study/player/changes.ts';
 import { shownFailure } from '../../study/player/check-edits.ts';
 import { otherSideOf, readPatches } from '../../study/player/edits.ts';
+import type { Frame } from '../../study/player/playback.ts';
 import { createPlayer } from '../../study/player/player.ts';
 import { readSequence } from '../../study/player/sequence.ts';
 import { plainText } from '../../study/player/words.ts';
@@ -233,3 +235,20 @@ test('a step in which a handler throws is captioned so', async () => {
     /^server receives Add from \w+, and throws an exception$/,
   );
 });
+
+test.each(['Fits', '++', '||'])(
+  'a refused step marks the line that uses the false %s',
+  (within) => {
+    const lines = ['Put ==', '  /\\ FitsAll + 1', `  /\\ x ${within} y`].map((text) => ({ text }));
+    const spec = { name: 'Put', file: 'Queue.tla', line: 10, prose: '', lines };
+    const at = { file: 'Queue.tla', line: 3, endLine: 3, within };
+    const frame = {
+      pairs: [{ action: 'Put', spec }],
+      verdicts: [{ kind: 'specification', at }],
+      changes: [],
+      planted: [],
+    } as unknown as Frame;
+    const kinds = [...sourcesView(frame).text.matchAll(/class="line (\w*)"/g)];
+    expect(kinds.map(([, kind]) => kind)).toEqual(['', '', 'false']);
+  },
+);

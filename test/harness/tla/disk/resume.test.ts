@@ -156,7 +156,8 @@ test.each([undefined, 300])(
       /probability that a collision hid a state is \d\.\de-1\d$/,
     );
     expect({ ...result, remarks: [] }).toEqual(observe(files, {}).result);
-    expect(outcome.parallel?.delegated ?? 1).toBeGreaterThan(0.5);
+    // The share depends on how fast the workers are. It only has to show that they took part.
+    expect(outcome.parallel?.delegated ?? 1).toBeGreaterThan(0.2);
   },
 );
 

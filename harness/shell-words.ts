@@ -64,8 +64,19 @@ const bareOnWindows = /^(?:--?\w[\w-]*|[\w./][\w+=:./-]*)$/;
  */
 const unsafeInQuotes = /["\u201c-\u201e$`%\t]|\\$|^$/;
 
+/**
+ * PowerShell passes a word without spaces to a batch file, such as npx.cmd, without its quotes.
+ * cmd.exe would then read `x>3` as a redirection.
+ */
+const unsafeWithoutQuotes = /^(?!.* ).*[<>&|^]/s;
+
 function needsEscapeOnWindows(word: string): boolean {
-  return unsafeInQuotes.test(word) || printable(word) !== word || word.startsWith(escapedPrefix);
+  return (
+    unsafeInQuotes.test(word) ||
+    unsafeWithoutQuotes.test(word) ||
+    printable(word) !== word ||
+    word.startsWith(escapedPrefix)
+  );
 }
 
 function quotedForWindows(word: string): string {
@@ -78,5 +89,7 @@ function quotedForWindows(word: string): string {
  */
 function escaped(word: string): string {
   const code = (unit: string): string => `~${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
-  return escapedPrefix + word.replace(/[^ -}]|['$`%\\!#]/g, code).replaceAll('"', "'");
+  const quotable = word.replace(/[^ -}]|['$`%\\!#]/g, code).replaceAll('"', "'");
+  const isUnsafe = unsafeWithoutQuotes.test(word);
+  return escapedPrefix + (isUnsafe ? quotable.replace(/[<>&|^]/g, code) : quotable);
 }

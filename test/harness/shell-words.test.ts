@@ -22,6 +22,13 @@ property.prop(
   expect(unescapedWord(bare ?? quoted ?? 'not one word')).toBe(word);
 });
 
+test.each(['x>3', 'a&b', '{"a":"x|y"}'])(
+  'on Windows, %s is safe even without its quotes',
+  (word) => {
+    expect(commandLine([word], 'windows')).not.toMatch(/[<>&|^]/);
+  },
+);
+
 test('another program never gets an escaped word', () => {
   expect(foreignCommandLine(['curl', '-H', 'a: b'], 'windows')).toBe('curl -H "a: b"');
   expect(foreignCommandLine(['curl', '-d', '{"a":1}'], 'windows')).toMatch(

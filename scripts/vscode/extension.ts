@@ -62,7 +62,11 @@ async function checkOpenModule(lockstep: string, output: OutputChannel): Promise
   const unsaved = workspace.textDocuments.filter(
     ({ isDirty, fileName }) => isDirty && /\.(tla|cfg)$/.test(fileName),
   );
-  await Promise.all(unsaved.map((document) => document.save()));
+  const saved = await Promise.all(unsaved.map((document) => document.save()));
+  if (saved.includes(false)) {
+    void window.showErrorMessage('A file could not be saved, so the check would see its old text.');
+    return;
+  }
   output.clear();
   output.show(true);
   const title = `Checking ${basename(uri.fsPath)}`;

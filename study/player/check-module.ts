@@ -49,7 +49,7 @@ function searchWithinLimits(lab: Player, config: string, options: Options): Outc
   const bounds = whole.isUnfinished
     ? 'This module has too many states for the usual search, so it was searched within narrower bounds. '
     : '';
-  const sample = `No violation in ${plural(randomRunCount, 'random run')} beyond the bounds either, which are only a sample.`;
+  const sample = `No violation in up to ${plural(randomRunCount, 'random run')} beyond the bounds either, which are only a sample.`;
   return { ...searched, words: `${bounds}${searched.words} ${sample}` };
 }
 

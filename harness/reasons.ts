@@ -225,8 +225,7 @@ const unknownInCommands = {
   'undecided-race': {
     meaning:
       '[`race`](../race.md) could not decide a pair, ran out of time, or your command failed.',
-    advice:
-      'Make sure that your tests pass and give the same result each time, or raise --seconds.',
+    advice: 'The summary names the cause. Remove it, and run the command again.',
   },
   'undecided-drive': {
     meaning:
@@ -271,7 +270,7 @@ const vacuousInCommands = {
   },
   'nothing-raced': {
     meaning: '[`race`](../race.md) found no pair of requests to race.',
-    advice: 'Check that your tests ran, and that their requests write to the database.',
+    advice: 'The summary names the cause. Remove it, and run the command again.',
   },
 } as const satisfies Reasons;
 

@@ -1,11 +1,11 @@
 /** Turns a failed run into a finding: plain data, without a credential. */
 import { shortened } from '../services/databases/sql-text.ts';
+import { adviceFor } from './advice.ts';
 import { describeCrash } from './describe-crash.ts';
 import type { Failure } from './pair.ts';
 import type { Crash, Place } from './protocol.ts';
-import { type RaceRow, rowsOf } from './race-rows.ts';
-import type { Sent } from './run.ts';
-import { redact, redactRow } from './secrets.ts';
+import { type RaceRow, rowsOf, tablesOf } from './race-rows.ts';
+import { redact, redactRow, withoutRandomText } from './secrets.ts';
 import { type Member, mentions } from './write.ts';
 
 const rowsMax = 10;
@@ -43,12 +43,10 @@ export interface Race {
 }
 
 /** A request against itself has the name of its route. */
-export function nameOf([one, other]: readonly [Member, Member]): string {
-  return one === other ? one.write.route : [one.write.route, other.write.route].sort().join(' + ');
+export function nameOf([first, second]: readonly [Member, Member]): string {
+  if (first === second) return first.write.route;
+  return [first.write.route, second.write.route].sort().join(' + ');
 }
-
-const tablesOf = ({ rows }: Pick<Race, 'rows'>): readonly string[] =>
-  [...new Set(rows.map(({ table }) => table))].sort();
 
 function isOnlyAppendedTo(table: string, { sent }: Failure): boolean {
   const texts = sent
@@ -57,51 +55,9 @@ function isOnlyAppendedTo(table: string, { sent }: Failure): boolean {
   return texts.length > 0 && texts.every((text) => /^(\S+\.)?insert\b/i.test(text));
 }
 
-/** The keyword of a write that changed a row for one request, and none for the other. */
-function ignoredWrite({ sent }: Failure): string | undefined {
-  const keywordOf = ({ held }: Sent): string | undefined =>
-    /^(?:\S+\.)?(delete|update)\b/i.exec(held.statement.text!)?.[1]?.toLowerCase();
-  const hasWon = (winner: Sent, loser: Sent): boolean =>
-    winner.side !== loser.side &&
-    winner.held.statement.text === loser.held.statement.text &&
-    /^[1-9]/.test(winner.held.result ?? '');
-  const losers = sent.filter((step) => keywordOf(step) && step.held.result?.startsWith('0 '));
-  const loser = losers.find((step) => sent.some((other) => hasWon(other, step)));
-  return loser && keywordOf(loser);
-}
-
-function adviceFor(rows: readonly RaceRow[], failure: Failure, server: string): string {
-  const { errors, sent, crash, refusal } = failure;
-  const lock =
-    server === 'MongoDB'
-      ? 'let an atomic update of one document decide (findOneAndUpdate, findOneAndDelete)'
-      : 'lock the row that the decision rests on (SELECT ... FOR UPDATE, in a transaction)';
-  const isInsertedByBoth = (table: string): boolean => {
-    const inserts = sent.filter(({ held }) => {
-      const { text = '' } = held.statement;
-      return /\binsert\b/i.test(text) && mentions(text, table);
-    });
-    return new Set(inserts.map(({ side }) => side)).size > 1;
-  };
-  const isRead = (table: string): boolean =>
-    sent.some(({ held: { statement } }) => !statement.mayWrite && mentions(statement.text!, table));
-  const hasMoreRows = (name: string): boolean =>
-    rows.reduce((sum, { table, surplus }) => sum + (table === name ? surplus : 0), 0) > 0;
-  const doubled = tablesOf({ rows }).filter(isInsertedByBoth).filter(hasMoreRows);
-  const checked = doubled.filter(isRead);
-  if (crash !== undefined)
-    return `Catch the error, and answer the request.\nTo avoid the error, ${lock}.`;
-  if (errors.includes(true))
-    return 'A request failed, and left some of its writes.\nA transaction around them usually closes this.';
-  const ignored = ignoredWrite(failure);
-  if (ignored !== undefined)
-    return `The ${ignored} of one request changed nothing, and that request went on. Test the count that it\nreturns, and refuse the request if that is 0.\nOr ${lock}.`;
-  if (refusal !== undefined)
-    return `Both requests passed the check before either wrote. Put the check into the write, and test the\ncount that it returns.\nOr ${lock}.`;
-  if (checked.length > 0 && rows.every(({ table }) => doubled.includes(table)))
-    return `A unique index on ${checked.join(' or ')} usually closes this.\nIf no columns are unique, ${lock}.`;
-  return `A write rests on a read that was out of date. Put the check and the change in one statement,\nor ${lock}.`;
-}
+/** A statement has lost its values already. But on MongoDB, a key may be data, such as a token. */
+const shownStatement = (text: string, server: string): string =>
+  shortened(server === 'MongoDB' ? withoutRandomText(text) : text);
 
 export function describeRace(
   members: readonly [Member, Member],
@@ -109,11 +65,11 @@ export function describeRace(
   server: string,
 ): Race {
   const secrets = members.flatMap(({ write }) => write.secrets);
-  const rows = rowsOf(failure.surplus).map((found) => ({
-    ...found,
-    row: redactRow(found.row, secrets),
+  const rows = rowsOf(failure.surplus).map((wrong) => ({
+    ...wrong,
+    row: redactRow(wrong.row, secrets),
   }));
-  const [table, ...otherTables] = tablesOf({ rows });
+  const [table, ...otherTables] = tablesOf(rows);
   return {
     name: nameOf(members),
     requests: members.map(({ write }, at) => ({
@@ -122,7 +78,7 @@ export function describeRace(
     })),
     steps: failure.sent.map(({ side, held, places, hasWaited }) => ({
       request: side,
-      statement: shortened(held.statement.text!),
+      statement: shownStatement(held.statement.text!, server),
       result: redact(held.result ?? '', secrets),
       mayWrite: held.statement.mayWrite,
       hasWaited,
@@ -138,18 +94,20 @@ export function describeRace(
   };
 }
 
-/** Two races have one cause if the same tables are wrong or both crash, and they share a write. */
-export function haveOneCause(one: Race, other: Race): boolean {
-  const writesOf = (race: Race): readonly string[] =>
-    race.steps
-      .filter(({ mayWrite }) => mayWrite)
-      .map(({ statement, places }) => JSON.stringify([statement, places.slice(0, 2)]));
-  const writes = writesOf(one);
-  const sharesWrite = writesOf(other).some((write) => writes.includes(write));
-  return (
-    sharesWrite &&
-    !one.crash === !other.crash &&
-    !one.refusal === !other.refusal &&
-    String(tablesOf(one)) === String(tablesOf(other))
-  );
+/** The distinct writes of a race, each with the lines that make it. */
+function writesOf({ steps }: Race): readonly string[] {
+  const writes = steps
+    .filter(({ mayWrite }) => mayWrite)
+    .map(({ statement, places }) => JSON.stringify([statement, places.slice(0, 2)]));
+  return [...new Set(writes)].sort();
+}
+
+/**
+ * Two races have one cause if they make the same writes, with the same kind of effect on the same
+ * tables. Sharing some writes is not enough, because a further write may have a bug of its own.
+ */
+export function haveOneCause(first: Race, second: Race): boolean {
+  const signatureOf = (race: Race): string =>
+    JSON.stringify([writesOf(race), !race.crash, !race.refusal, tablesOf(race.rows)]);
+  return writesOf(first).length > 0 && signatureOf(first) === signatureOf(second);
 }

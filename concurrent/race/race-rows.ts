@@ -9,6 +9,9 @@ export interface RaceRow {
   readonly row: unknown;
 }
 
+export const tablesOf = (rows: readonly RaceRow[]): readonly string[] =>
+  [...new Set(rows.map(({ table }) => table))].sort();
+
 const isRecord = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 

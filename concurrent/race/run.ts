@@ -89,6 +89,10 @@ interface Request {
   isError?: boolean;
 }
 
+/** For the reason of a skipped pair: the outside services that a request calls, and the cure. */
+export const describeCalls = (targets: readonly string[]): string =>
+  `${targets.join(', ')}, which cannot be undone. Mock that call in the tests`;
+
 let count = 0;
 /** The requests that have been seen to need statements without their label. */
 const adopting = new WeakSet<Write>();
@@ -248,7 +252,7 @@ export class Run {
     if (request.member.write.isLate) await sleep(lateMillis);
     const { outside, crash } = await this.#stage.ask('settle', request.id);
     await this.#stage.proxy.awaitLogins(request.id);
-    if (outside.length > 0) throw new Refusal(`a repetition would call ${outside.join(', ')}`);
+    if (outside.length > 0) throw new Refusal(`a repetition would call ${describeCalls(outside)}`);
     if (crash !== undefined) {
       this.#crash = crash;
       // The end of the process would have released these locks.

@@ -19,6 +19,12 @@ export const isSecretName = (name: string): boolean => secretName.test(name);
 
 export const withoutUrlPassword = (text: string): string => text.replace(urlPassword, '$1***@');
 
+const looksRandom = (run: string): boolean =>
+  /\d/.test(run) || run.replace(/[^A-Z]/g, '').length >= 6;
+
+export const withoutRandomText = (text: string): string =>
+  text.replace(randomText, (run) => (looksRandom(run) ? '***' : run));
+
 function withoutNamedValues(text: string): string {
   let result = '';
   let end = 0;
@@ -36,24 +42,31 @@ function withoutNamedValues(text: string): string {
 export function redact(text: string, secrets: readonly string[]): string {
   const withoutKnown = secrets
     .filter(({ length }) => length >= secretLengthMin)
-    .sort((one, other) => other.length - one.length)
+    .sort((first, second) => second.length - first.length)
     .reduce((rest, secret) => rest.replaceAll(secret, '***'), withoutUrlPassword(text));
-  return withoutNamedValues(withoutKnown.replace(quotedByServer, '***')).replace(
-    randomText,
-    (run) => (/\d/.test(run) || run.replace(/[^A-Z]/g, '').length >= 6 ? '***' : run),
+  return withoutRandomText(withoutNamedValues(withoutKnown.replace(quotedByServer, '***')));
+}
+
+function redactValue(name: string, value: unknown, secrets: readonly string[]): unknown {
+  if (value === null || value === '*' || typeof value === 'boolean') return value;
+  if (isSecretName(name)) return '***';
+  if (Array.isArray(value)) return value.map((part) => redactValue('', part, secrets));
+  if (typeof value !== 'object') return typeof value === 'string' ? redact(value, secrets) : value;
+  // Unlike the name of a column, a key of a JSON value may be data, such as a token.
+  return Object.fromEntries(
+    Object.entries(value).map(([key, part]) => [
+      redact(key, secrets),
+      redactValue(key, part, secrets),
+    ]),
   );
 }
 
 /** A row, without the values of columns that are named like secrets, and without these secrets. */
-export function redactRow(value: unknown, secrets: readonly string[], name = ''): unknown {
-  if (value === null || value === '*' || typeof value === 'boolean') return value;
-  if (isSecretName(name)) return '***';
-  if (Array.isArray(value)) return value.map((part) => redactRow(part, secrets));
-  if (typeof value !== 'object') return typeof value === 'string' ? redact(value, secrets) : value;
+export function redactRow(row: unknown, secrets: readonly string[]): unknown {
   return Object.fromEntries(
-    Object.entries(value).map(([key, part]) => [
-      withoutUrlPassword(key),
-      redactRow(part, secrets, key),
+    Object.entries(row as object).map(([column, value]) => [
+      withoutUrlPassword(column),
+      redactValue(column, value, secrets),
     ]),
   );
 }

@@ -17,7 +17,7 @@ const targetsMax = 5;
 
 function blindSpots({ coverage }: Racer, ...kinds: readonly BlindSpot['hides'][]): string[] {
   const spots = coverage.blindSpots.filter(({ hides }) => kinds.includes(hides));
-  return [...new Set(spots.map(({ text }) => text))];
+  return spots.map(({ text }) => text);
 }
 
 function whyNoRequest(racer: Racer, { hasAgent }: Setting): readonly string[] {

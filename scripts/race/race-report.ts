@@ -13,6 +13,7 @@ import { isRaced, type RaceResult, type ReportedRace } from './race-result.ts';
 const stepsMax = 60;
 const rowLengthMax = 240;
 const idleRoutesMax = 10;
+const sameRouteNote = 'two different requests that your tests sent to this route';
 
 export const letterOf = (request: number): string => 'AB'[request]!;
 
@@ -38,7 +39,7 @@ function stepLines({ request, statement, result, hasWaited, places }: RaceStep):
 }
 
 /** The columns that tell it from the other rows come first, because a long row is cut. */
-function rowLine({ table, surplus, row }: RaceRow, all: readonly RaceRow[]): string {
+function rowText({ table, row }: RaceRow, all: readonly RaceRow[]): string {
   const others = all.filter((other) => other.table === table).map((other) => other.row as object);
   const rank = ([name, value]: [string, unknown]): number => {
     const text = JSON.stringify(value);
@@ -48,8 +49,25 @@ function rowLine({ table, surplus, row }: RaceRow, all: readonly RaceRow[]): str
   const columns = Object.entries(row as object)
     .sort((one, other) => rank(one) - rank(other))
     .map(([name, value]) => `${name}: ${excerpt(JSON.stringify(value), 60)}`);
-  const amount = `${surplus > 0 ? '+' : ''}${surplus}`;
-  return `  ${amount} ${table} {${excerpt(columns.join(', '), rowLengthMax)}}`;
+  return `${table} {${excerpt(columns.join(', '), rowLengthMax)}}`;
+}
+
+/** An added row and a missing row that look the same are shown as one row that has changed. */
+function rowLines(rows: readonly RaceRow[]): readonly string[] {
+  const counts = new Map<string, { added: number; missing: number }>();
+  for (const row of rows) {
+    const text = rowText(row, rows);
+    const count = counts.get(text) ?? { added: 0, missing: 0 };
+    count[row.surplus > 0 ? 'added' : 'missing'] += Math.abs(row.surplus);
+    counts.set(text, count);
+  }
+  const lines = [...counts].flatMap(([text, { added, missing }]) => {
+    const changed = Math.min(added, missing);
+    const amounts = Object.entries({ '+': added - changed, '-': missing - changed, '~': changed });
+    return amounts.flatMap(([sign, amount]) => (amount > 0 ? `  ${sign}${amount} ${text}` : []));
+  });
+  const hasChanged = lines.some((line) => line.startsWith('  ~'));
+  return hasChanged ? [...lines, 'A row with ~ differs in a value that is hidden or cut.'] : lines;
 }
 
 function effectLines({ rows, crash, refusal }: Race): readonly string[] {
@@ -65,8 +83,7 @@ function effectLines({ rows, crash, refusal }: Race): readonly string[] {
     ];
   if (rows.length === 0)
     return ['The rows differ from those of every serial order in their times.'];
-  const lines = rows.map((row) => rowLine(row, rows));
-  return ['Compared with the closest serial order, this run leaves:', ...lines];
+  return ['Compared with the closest serial order, this run leaves:', ...rowLines(rows)];
 }
 
 /** Without the first line, which has the verdict. */
@@ -110,6 +127,7 @@ export function raceLines(race: ReportedRace, earlier: readonly Race[]): readonl
 
 function pairLines({
   name,
+  routes,
   outcome,
   reason,
   runs,
@@ -119,7 +137,8 @@ function pairLines({
   const untried = untriedSchedules ? `, ${plural(untriedSchedules, 'schedule')} left out` : '';
   const cause = outcome === 'same cause' ? `as ${reason}` : reason;
   const first = `  ${outcome.padEnd(10)}  ${name}: ${cause ?? plural(runs, 'run') + untried}`;
-  return [first, ...remarks.map((remark) => `${' '.repeat(16)}${remark}`)];
+  const notes = routes[0] === routes[1] ? [sameRouteNote, ...remarks] : remarks;
+  return [first, ...notes.map((note) => `${' '.repeat(16)}${note}`)];
 }
 
 export function summaryLines(result: RaceResult): readonly string[] {
@@ -136,7 +155,7 @@ export function summaryLines(result: RaceResult): readonly string[] {
   ];
   const lines = [
     ...[...raced, ...skipped].flatMap(pairLines),
-    ...(idle.length > 0 ? [`No test changed a row through ${idle.join(', ')}.`] : []),
+    ...(idle.length > 0 ? [`No change of a row was seen for ${idle.join(', ')}.`] : []),
     ...remarks,
     ...problems,
   ];

@@ -1,5 +1,5 @@
 /** The result of `lockstep race`, as `--json` prints it. */
-import type { Coverage, PairAccount } from '../../concurrent/race/coverage.ts';
+import type { Coverage, Outcome, PairAccount } from '../../concurrent/race/coverage.ts';
 import type { Race } from '../../concurrent/race/describe-race.ts';
 import type { Racer } from '../../concurrent/race/racer.ts';
 import type { Verdict } from '../../harness/conformance/api.ts';
@@ -44,7 +44,18 @@ interface Circumstances extends Setting {
   commands(name: string): Commands;
 }
 
+const sameCauseRemark =
+  'A pair with the same cause may have a race of its own. Race it again after the fix.';
+const unknownRemark = 'Race an unknown pair again with --only, which gives it all of the time.';
+
 export const isRaced = ({ outcome }: PairAccount): boolean => outcome !== 'skipped';
+
+/** Pairs are left out before the time is over, unless the user has chosen them. See `Budget`. */
+function lackOfTime({ seconds, only = [] }: RaceOptions): string {
+  const reserve =
+    only.length > 0 ? '' : ', whose last third is kept for routes that have had no race';
+  return `Not all pairs fitted into --seconds ${seconds}${reserve}. Raise --seconds.`;
+}
 
 function problemsOf(racer: Racer, { ending, options }: Circumstances): readonly string[] {
   const { pairs } = racer.coverage;
@@ -62,11 +73,10 @@ function problemsOf(racer: Racer, { ending, options }: Circumstances): readonly 
     hasFailed &&
       `The command failed with ${ending.signal ?? `exit code ${ending.exitCode}`}.${
         pairs.size > 0
-          ? ' If it passes alone, its tests depend on state in memory, which is not put back.'
+          ? ' If it passes alone, its tests may depend on state in memory, which is not put back.'
           : ''
       }`,
-    racer.coverage.isOutOfTime &&
-      `${options.seconds} s were not enough for all pairs. Raise --seconds.`,
+    racer.coverage.isOutOfTime && lackOfTime(options),
     ...missed.map((name) => `${name} was not raced.`),
   ].filter((text) => typeof text === 'string');
 }
@@ -87,7 +97,11 @@ function remarksOf({ pairs, changedTables }: Coverage, options: RaceOptions): re
   const shallow = [...pairs.values()].filter(
     (pair) => pair.outcome === 'ok' && pair.untriedSchedules,
   );
+  const hasOutcome = (outcome: Outcome): boolean =>
+    [...pairs.values()].some((pair) => pair.outcome === outcome);
   return [
+    ...(hasOutcome('same cause') ? [sameCauseRemark] : []),
+    ...(hasOutcome('unknown') ? [unknownRemark] : []),
     ...unused.map((name) => `${name} is accepted, but no race of that name was found.`),
     ...acceptTable.map((table) =>
       changedTables.has(table)
@@ -100,6 +114,13 @@ function remarksOf({ pairs, changedTables }: Coverage, options: RaceOptions): re
         ]
       : []),
   ];
+}
+
+/** If no statement was seen, nothing is known about what the routes have changed. */
+function idleRoutesOf({ coverage, traffic }: Racer): readonly string[] {
+  const { unsafe, writing, pairs } = coverage;
+  if (traffic.statementCount === 0) return [];
+  return [...unsafe].filter((route) => !writing.has(route) && !pairs.has(route));
 }
 
 export function resultOf(racer: Racer, circumstances: Circumstances): RaceResult {
@@ -125,9 +146,7 @@ export function resultOf(racer: Racer, circumstances: Circumstances): RaceResult
     routes: {
       writing: [...coverage.writing],
       raced: [...new Set(raced.flatMap(({ routes }) => routes))],
-      idle: [...coverage.unsafe].filter(
-        (one) => !coverage.writing.has(one) && !coverage.pairs.has(one),
-      ),
+      idle: idleRoutesOf(racer),
     },
     pairs,
     races: races.map((race) => ({ ...race, ...commands(race.name) })),

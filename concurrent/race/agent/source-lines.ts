@@ -6,6 +6,7 @@ import { createHook } from 'node:async_hooks';
 import { isAbsolute } from 'node:path';
 import { locationOf } from '../../control/source-line.ts';
 import type { Place } from '../protocol.ts';
+import { isOfHelper, wrappingHelper } from './await-helpers.ts';
 import { exists, pathOf, sourceOf } from './source-maps.ts';
 import { current, type Work } from './work.ts';
 
@@ -22,27 +23,20 @@ function capture(limit: number): Error {
   return error;
 }
 
-/** For older targets, TypeScript puts a helper for `await` into the application's own files. */
-function isOfHelper(frames: readonly string[], at: number): boolean {
-  const isExecutor =
-    /new Promise/.test(frames[at + 1] ?? '') && /__awaiter/.test(frames[at + 2] ?? '');
-  return (
-    isExecutor || /at (Object\.)?(fulfilled|rejected|step|adopt|__awaiter) \(/.test(frames[at]!)
-  );
-}
-
 const fileOf = (frame: string): string => pathOf(locationOf(frame)!.file.replace(/\?.*/, ''));
 
-/** It reads the text of the stack, so the source maps of a test runner apply. */
-function framesOf({ stack }: Error): readonly string[] {
-  return String(stack)
-    .split('\n')
-    .filter((frame, at, frames) => {
-      const { path = '' } = locationOf(frame) ?? {};
-      if (!isAbsolute(path) || foreignFile.test(path) || isOfHelper(frames, at)) return false;
-      return exists(fileOf(frame));
-    });
+function isInApplicationFile(frame: string): boolean {
+  const { path = '' } = locationOf(frame) ?? {};
+  return isAbsolute(path) && !foreignFile.test(path) && exists(fileOf(frame));
 }
+
+/** It reads the text of the stack, so the source maps of a test runner apply. */
+const allFramesOf = ({ stack }: Error): readonly string[] => String(stack).split('\n');
+
+const framesOf = (error: Error): readonly string[] =>
+  allFramesOf(error).filter(
+    (frame, at, frames) => isInApplicationFile(frame) && !isOfHelper(frames, at),
+  );
 
 function placeOf(frame: string): Place {
   const { line } = locationOf(frame)!;
@@ -71,6 +65,25 @@ export function trace(work: Work): () => void {
   };
 }
 
+/** Babel can also take its helpers from a package. */
+const isOfBabel = (frame: string): boolean => /@babel.runtime/.test(frame);
+
+const isCompiledWithApplication = (frame: string): boolean =>
+  isOfBabel(frame) || isInApplicationFile(frame);
+
+/** Such a stack has only the callers of the async function, and not the line at which it waits. */
+function isMadeByHelper(frames: readonly string[]): boolean {
+  const innermost = frames.findIndex(isCompiledWithApplication);
+  return innermost >= 0 && (isOfBabel(frames[innermost]!) || isOfHelper(frames, innermost));
+}
+
 export function lastPlaces({ stacks = [] }: Work): readonly Place[] {
-  return placesOfError(stacks.findLast((stack) => placesOfError(stack).length > 0));
+  for (const stack of stacks.toReversed()) {
+    const frames = allFramesOf(stack);
+    // No stack has this statement's line. The older stacks belong to earlier statements.
+    if (isCompiledWithApplication(wrappingHelper(frames) ?? '')) return [];
+    const places = isMadeByHelper(frames) ? [] : placesOfError(stack);
+    if (places.length > 0) return places;
+  }
+  return [];
 }

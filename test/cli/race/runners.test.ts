@@ -1,5 +1,5 @@
 /** A suite must pass under `lockstep race` as it does alone, whichever runner it has. */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { isInstalled, startPostgres } from '../../../scripts/dev/bench/databases.ts';
@@ -25,5 +25,16 @@ describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
       'in the next file',
     ]);
     expect(resultOf(ran).verdict).toBe('ok');
+  });
+
+  test('names the true line of a compiled async function, or no line', async () => {
+    const file = fixture('compiled');
+    const lines = readFileSync(file, 'utf8').split('\n');
+    const line = lines.findIndex((text) => text.includes('select n')) + 1;
+    const { steps } = resultOf(await race(folder, await newDatabase(), file, '--json')).races[0]!;
+    const placesOf = (mayWrite: boolean) =>
+      steps.filter((step) => step.mayWrite === mayWrite).map(({ places }) => places[0]);
+    expect(placesOf(false)).toEqual(Array(2).fill({ file, line }));
+    expect(placesOf(true)).toEqual([undefined, undefined]);
   });
 });

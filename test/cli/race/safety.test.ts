@@ -44,7 +44,11 @@ describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
     expect(result.pairs).toMatchObject([
       { name: 'POST /fetch', outcome: 'ok' },
       { name: 'POST /http', outcome: 'ok' },
-      { name: 'POST /mail', outcome: 'skipped', reason: expect.stringMatching(/^it calls 127/) },
+      {
+        name: 'POST /mail',
+        outcome: 'skipped',
+        reason: expect.stringMatching(/^it calls 127.* Mock /),
+      },
       { name: 'POST /again', outcome: 'skipped', reason: expect.stringMatching(/would call 127/) },
     ]);
   });

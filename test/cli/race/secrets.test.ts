@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { Coverage } from '../../../concurrent/race/coverage.ts';
+import { describeRace } from '../../../concurrent/race/describe-race.ts';
 import { redact, redactRow } from '../../../concurrent/race/secrets.ts';
 import {
   mongoErrorText,
@@ -25,6 +26,24 @@ test.each([
   'error: invalid input syntax for type uuid: "hunter2"',
 ])('the uncaught error %j loses its value', (message) => {
   expect(redact(message, [])).not.toContain('hunter2');
+});
+
+test('a credential is hidden if it is a key in a row, or in a statement of MongoDB', () => {
+  const token = 'f3a9c1d27be84056a1b2c3d4';
+  const row = { shipping_address_line_1: 'a', devices: { [token]: true, hunter2: true } };
+  const statement = { text: `users.update {_id: ?} {$set: {devices.${token}: ?}}`, mayWrite: true };
+  const member = { write: { route: 'POST /devices', secrets: ['hunter2'], recorded: [] } };
+  const failure = {
+    statuses: [200, 200],
+    errors: [],
+    sent: [{ side: 0, held: { statement }, places: [] }],
+    surplus: new Map([[`users ${JSON.stringify(row)}`, 1]]),
+  };
+  const report = JSON.stringify(
+    describeRace([member, member] as never, failure as never, 'MongoDB'),
+  );
+  expect(report).not.toMatch(/f3a9c1|hunter2/);
+  expect(report).toContain('shipping_address_line_1');
 });
 
 test('the reason for a skipped pair has no password of a URL', () => {

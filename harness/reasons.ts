@@ -247,7 +247,8 @@ const vacuousInCommands = {
   'too-little-evidence': {
     meaning:
       'The runs missed a [minimum of the model](../model.md#evidence), or never put a fault, a bound or a property to the test.',
-    advice: 'Extend the workload or the search, until the runs reach what is missing.',
+    advice:
+      'Extend the workload or the search, until the runs reach what is missing. Remove a fault that cannot occur.',
   },
   'weak-checks': {
     meaning: 'A mutant survived, the mutation score is too low, or the model has no mutants.',

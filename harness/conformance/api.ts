@@ -22,7 +22,7 @@ export { placesIn } from './lib/stack-places.ts';
 export { clip, wrap, cut, oneLine } from './lib/text.ts';
 export { specInScope } from './mapping/constants.ts';
 export { MappingError, callModel } from './mapping/dictionary.ts';
-export { type ModelOutline, outlineModel, type Role } from './mapping/following/outline.ts';
+export { type ModelOutline, outlineModel, type Role } from './mapping/proposals/outline.ts';
 export { originLines } from './mapping/named-variables.ts';
 export { remarksOnRecords } from './mapping/record-or-function.ts';
 export { conditionVerdict } from './model/check-results.ts';

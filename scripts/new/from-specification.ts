@@ -93,7 +93,9 @@ export const protocol: Protocol = {
 `;
 }
 
-function modelText(name: string, config: string, { hidden, network, link }: ModelOutline): string {
+function modelText(name: string, config: string, outline: ModelOutline): string {
+  const { hidden, network, link, canReorder, doubts } = outline;
+  const comments = doubts.flatMap((doubt) => `To decide: ${doubt}`.match(/\S.{0,93}(?= |$)|\S+/g));
   return `import { defineModel, mapByName } from 'lockstep/model';
 import { protocol } from './${name}.ts';
 
@@ -103,9 +105,10 @@ export const model = defineModel({
     config: ${JSON.stringify(config)},
     protocol,
     workload: () => [],
-    faults: [${link === undefined ? "'reordering'" : ''}],${link === undefined ? '' : `\n    ${link},`}
+    // List the faults that the specification models, and that the workload lets occur.
+    faults: [${canReorder ? "'reordering'" : ''}],${link === undefined ? '' : `\n    ${link},`}
   },
-  // This is a proposal. Hide only what the code does not have, because nothing hidden is compared.
+${comments.map((line) => `  // ${line}\n`).join('')}  // This is a proposal. Hide only what the code does not have, because nothing hidden is compared.
   mapping: mapByName({${network === undefined ? '' : `\n    network: ${network},`}
     hidden: [${hidden.map((variable) => `'${variable}'`).join(', ')}],
   }),

@@ -44,6 +44,8 @@ export function networkShapeOf(values: readonly Value[]): NetworkShape | undefin
   );
   if (hasFixedDomain(values)) {
     if (areCounts) return { container: 'bag', depth: 0 };
+    // A flag for each of the nodes `1..N` is a tuple, but no queue.
+    if (images.every((image) => typeof image === 'boolean')) return undefined;
     const inner = networkShapeOf(images);
     if (inner !== undefined) return { ...inner, depth: inner.depth + 1 };
   }
@@ -137,9 +139,13 @@ export function envelopeOf(placed: PlacedMessage): { [Part in EnvelopePart]?: Va
 const networkNames =
   /msg|message|network|^net($|_|[A-Z])|chan(nel)?s?$|(in|out|mail)box|queue|wire|links?$|transit|^m_|^sent$/i;
 
+export function isNetworkName(name: string): boolean {
+  return networkNames.test(name) || /[a-z]Qs?$/.test(name);
+}
+
 /**
- * The variables that look like the network in these states, with their shapes. A variable qualifies
- * by its name, or because it holds records with a sender or an addressee.
+ * The variables that look like the network in the states of one run, with their shapes. A variable
+ * qualifies by its name, or because it holds records with a sender or an addressee.
  */
 export function proposeNetwork(
   variables: readonly string[],
@@ -150,14 +156,21 @@ export function proposeNetwork(
     const values = [...new Set(states.map((state) => state[index] as Value))];
     const shape = networkShapeOf(values);
     if (shape === undefined) continue;
-    const isNamed = networkNames.test(name) || /[a-z]Qs?$/.test(name);
-    if (isNamed || values.some((value) => messagesIn(shape, value).some(hasAddressField)))
+    if (
+      isNetworkName(name) ||
+      values.some((value) => messagesIn(shape, value).some(hasAddressField))
+    )
       proposed.set(name, shape);
   }
   return proposed;
 }
 
-function hasAddressField({ message }: PlacedMessage): boolean {
+/** A single queue of plain names or numbers is more often a waiting line than a network. */
+export function isComposite(value: Value): boolean {
+  return typeof value === 'object' && (value.tag === Tag.record || value.tag === Tag.tuple);
+}
+
+export function hasAddressField({ message }: PlacedMessage): boolean {
   const { source, dest } = envelopeOf({ channel: [], message });
   return source !== undefined || dest !== undefined;
 }

@@ -34,11 +34,16 @@ const zeroTexts = {
   'soak.checks': (name) => `the check "${name}" was never decided`,
   'soak.bounds': (name) => `the bound ${name} is stated, but no run measured it`,
   'soak.stress': (name) => `stress.${name} is stated, but its condition was never applied`,
-  faults: (name) => `the fault '${name}' was never injected`,
+  faults: (name) => `the fault '${name}' was never injected${faultHint(name)}`,
   settings: () => 'no history with a drawn setting had a workload',
   survives: (name) => `no history settled with ${name || 'a node'} of \`survives\` down`,
   clock: () => 'no history ran on a clock',
 } as const satisfies Record<string, (name: string) => string>;
+
+function faultHint(name: string): string {
+  if (name !== 'reordering') return '';
+  return ', because no message overtook another; if a link never holds two messages, remove it from `faults`';
+}
 
 export type AccountKind = keyof typeof zeroTexts;
 

@@ -5,7 +5,8 @@
 import type { Specification } from '../../../tla/specification.ts';
 import type { TraceState } from '../../../tla/trace/label.ts';
 import { argumentAt, imagesOf, isFunction, type Value } from '../../../tla/values/value.ts';
-import { isComposite, type Network, plainText } from './network.ts';
+import { isComposite } from '../../mapping/network-shape.ts';
+import { type Network, plainText } from './network.ts';
 import type { Traffic } from './traffic.ts';
 
 /** A variable other than the network that a step changes. */

@@ -1,4 +1,4 @@
-/** The messages in the states of a run. The network is found as for a mapping by name. */
+/** The messages in the states of a run. The network is found from those states alone. */
 import type { State } from '../../../tla/spec.ts';
 import { codeOf } from '../../../tla/values/intern.ts';
 import { show } from '../../../tla/values/print.ts';
@@ -7,6 +7,7 @@ import {
   envelopeOf,
   envelopePartOf,
   fieldsOf,
+  isComposite,
   messagesIn,
   type NetworkShape,
   type PlacedMessage,
@@ -79,11 +80,6 @@ function firstStates(
     for (const { message } of messagesIn(shape, state[variable] as Value))
       if (!first.has(message)) first.set(message, index);
   return first;
-}
-
-/** A single queue of plain names or numbers is more often a waiting line than a network. */
-export function isComposite(value: Value): boolean {
-  return typeof value === 'object' && (value.tag === Tag.record || value.tag === Tag.tuple);
 }
 
 function isAddressed(message: Value): boolean {

@@ -16,11 +16,11 @@ import type { Scope } from '../../model/model.ts';
 import { abstractionOf, MappingError, nameOf } from '../dictionary.ts';
 import { withRecoveredStates } from '../named-variables.ts';
 import { networkShapeOf } from '../network-shape.ts';
+import { refusal } from '../proposals/refusal.ts';
 import { Aligner, Conventions, nameOfValue } from './alignment.ts';
 import { isFailureName } from './failure-actions.ts';
 import { messageProblems } from './message-problems.ts';
 import { type Entry, Network, type NetworkVariable } from './network.ts';
-import { refusal } from './refusal.ts';
 import { sampleMessages, sampleStates } from './samples.ts';
 import { findOrigins, hiddenFieldsOf, type Origins, type Problem } from './variable-origins.ts';
 
@@ -197,7 +197,7 @@ export class Correspondence {
     const ofMessages = [...messages.values()]
       .flat()
       .filter((message) => network.isCompared(message))
-      .flatMap((message) => messageProblems(this, message, entries));
+      .flatMap((message) => messageProblems(this, message, entries, messages));
     const problems = [...found.problems, ...ofMessages];
     if (problems.length > 0)
       throw refusal({ spec, mapping, scope, messages }, { ...found, problems });

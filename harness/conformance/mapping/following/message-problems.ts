@@ -5,15 +5,16 @@ import type { Spec } from '../../../tla/spec.ts';
 import { show } from '../../../tla/values/print.ts';
 import { ModelValue } from '../../../tla/values/value.ts';
 import { meantBy } from '../../model/validation/rule.ts';
-import { fieldsOf } from '../network-shape.ts';
-import { choiceOf, type Entry, type Mismatch, type Network } from './network.ts';
+import { type Evidence, type FieldSource, fieldSources } from '../proposals/field-sources.ts';
+import { choiceOf, type Entry } from './network.ts';
 import type { Problem } from './variable-origins.ts';
 
 /** `entries` are some messages of the specification. A type that they lack is not examined. */
 export function messageProblems(
-  { spec, network }: { readonly spec: Spec; readonly network: Network },
+  { spec, network, conventions }: Omit<Evidence, 'messages'> & { readonly spec: Spec },
   message: Envelope,
   entries: readonly Entry[],
+  messages: Evidence['messages'] = new Map(),
 ): readonly Problem[] {
   const { type } = message;
   const variables = network.variablesOf(message);
@@ -24,41 +25,52 @@ export function messageProblems(
     const alike = own
       .map((entry) => ({ entry, mismatches: network.mismatches(message, entry) }))
       .filter(({ mismatches }) => !mismatches.some(({ kind }) => kind === 'type'))
-      .map(({ entry, mismatches }) => formProblems(message, entry, mismatches));
-    if (alike.length > 0) return alike.sort((a, b) => a.length - b.length)[0] ?? [];
+      .map(({ entry, mismatches }) => ({ entry, kinds: mismatches.map(({ kind }) => kind) }));
+    const [first] = alike;
+    if (first !== undefined) {
+      if (alike.every(({ kinds }) => kinds.includes('form')))
+        return [formProblem(message, first.entry)];
+      const records = alike.flatMap(({ entry, kinds }) => (kinds.includes('form') ? [] : entry));
+      return fieldSources({ network, conventions, messages }, message, records).map((source) =>
+        fieldProblem(message, first.entry, source),
+      );
+    }
     const isByName = typeof choiceOf(variable.form) !== 'function';
     if (own.length === 0 || !isByName || isMentioned(spec, type)) return [];
     const types = [...new Set(own.flatMap((entry) => entry.type ?? []))];
     const near = meantBy(type, types);
     const hint = near === undefined ? ` (it has ${types.join(', ')})` : `; did you mean ${near}?`;
-    return [
-      { text: `the code sends ${type}, which is no type in ${variable.name}${hint}`, hides: type },
-    ];
+    const text = `the code sends ${type}, which is no type in ${variable.name}${hint}`;
+    return [near === undefined ? { text, hides: type } : { text }];
   });
 }
 
-function formProblems(
-  message: Envelope,
-  { variable, type, message: value }: Entry,
-  mismatches: readonly Mismatch[],
-): readonly Problem[] {
-  const free = Object.keys(message).filter((name) => !fieldsOf(value)?.has(name));
-  return mismatches.flatMap(({ kind, field }): Problem[] => {
-    const translate = (result: string): string =>
-      `\`network: { ${variable.name}: (m) => ${result} }\``;
-    if (kind === 'form') {
-      const payload = free.filter((name) => !['type', 'source', 'dest'].includes(name));
-      const example = translate(`[${payload.map((name) => `m.${name}`).join(', ')}]`);
-      const text = `${variable.name} holds values such as ${show(value)}, so ${message.type} needs a translation such as ${example}`;
-      return [{ text }];
-    }
-    if (kind !== 'missing') return [];
-    const near = meantBy(field, free);
-    const example = translate(`({ ...m, ${field}: m.${near ?? 'source'} })`);
-    const hint = near === undefined ? '' : `; did you mean ${near}?`;
-    const text = `${message.type} has no field ${field}, which it has in ${variable.name}${hint} (a translation can add it, as in ${example})`;
-    return [{ text, hides: `${type ?? variable.name}.${field}` }];
-  });
+function formProblem(message: Envelope, { variable, message: value }: Entry): Problem {
+  const payload = Object.keys(message).filter((name) => !['type', 'source', 'dest'].includes(name));
+  const example = `\`network: { ${variable.name}: (m) => [${payload.map((name) => `m.${name}`).join(', ')}] }\``;
+  const text = `${variable.name} holds values such as ${show(value)}, so ${message.type} needs a translation such as ${example}`;
+  return { text };
+}
+
+/** Hiding is proposed only if no field of the message could hold the missing field. */
+function fieldProblem(
+  { type }: Envelope,
+  entry: Entry,
+  { field, candidates, source }: FieldSource,
+): Problem {
+  const variable = entry.variable.name;
+  const lack = `${type} has no field ${field}, which it has in ${variable}`;
+  if (source !== undefined) {
+    const text = `${lack}; its values are those of ${source}, so a translation can add \`${field}: m.${source}\``;
+    return { text, renames: { variable, type, field, source } };
+  }
+  if (candidates.length === 0)
+    return {
+      text: `${lack}, and none of its other fields has such values`,
+      hides: `${entry.type ?? variable}.${field}`,
+    };
+  const text = `${lack}; the values do not show whether it is ${candidates.map((name) => `m.${name}`).join(' or ')}, or a field that the code lacks. Add it in a translation, as in \`network: { ${variable}: (m) => ({ ...m, ${field}: ... }) }\``;
+  return { text };
 }
 
 function isMentioned(spec: Spec, type: string): boolean {

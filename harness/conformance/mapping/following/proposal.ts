@@ -8,6 +8,7 @@ import { openRelation } from '../../../tla/open-relation.ts';
 import type { Spec, State } from '../../../tla/spec.ts';
 import { Tag, type Value } from '../../../tla/values/value.ts';
 import { fieldsOf, messagesIn, type NetworkShape } from '../network-shape.ts';
+import { entriesOf } from './alignment.ts';
 import { sampleStates } from './samples.ts';
 
 /** A network variable with some of its messages. */
@@ -48,25 +49,49 @@ export function hasDefaultNetwork(spec: Spec, index: number): boolean {
   return states.flatMap(listOf).every(hasEnvelope) && states.slice(0, 20).every(keepsAll);
 }
 
-/** The value of `network` as source text. `messages` has examples of the code's types, if any. */
+/**
+ * The value of `network` as source text. `messages` has examples of the code's types, if there is
+ * code. Undefined if it is not evident which types belong in which variable.
+ */
 export function networkText(
   variables: readonly ProposedVariable[],
   messages: ReadonlyMap<string, readonly Envelope[]>,
-): string {
+): string | undefined {
   const [only, other] = variables;
   if (only !== undefined && other === undefined && !only.examples.some(isTuple))
     return `'${only.name}'`;
   const fields = variables.map((variable) => {
     const { name, examples } = variable;
-    const key = /^[a-z_]\w*$/i.test(name) ? name : `'${name}'`;
-    const type = nearestType(name, [...messages.keys()]) ?? name;
-    if (!examples.some(isTuple)) return `${key}: '${type}'`;
-    const [example] = messages.get(type) ?? [...messages.values()][0] ?? [];
-    const payload = Object.keys(example ?? {}).filter((field) => !envelope.includes(field));
-    const tuple = `[${(payload.length > 0 ? payload : ['type']).map((f) => `m.${f}`).join(', ')}]`;
-    return `${key}: (m) => ${other === undefined ? tuple : `(m.type === '${type}' ? ${tuple} : undefined)`}`;
+    const type = messages.size === 0 ? name : typeIn(variable, messages);
+    if (type === undefined) return undefined;
+    const tuple = examples.find(isTuple);
+    if (tuple === undefined) return `${keyText(name)}: '${type}'`;
+    const [example] = messages.get(type) ?? [];
+    const parts = example ? payloadOf(example) : entriesOf(tuple).map((_, at) => `part${at + 1}`);
+    if (parts.length !== entriesOf(tuple).length) return undefined;
+    const text = `[${parts.map((field) => `m.${field}`).join(', ')}]`;
+    return `${keyText(name)}: (m) => ${other === undefined ? text : `(m.type === '${type}' ? ${text} : undefined)`}`;
   });
-  return `{ ${fields.join(', ')} }`;
+  return fields.includes(undefined) ? undefined : `{ ${fields.join(', ')} }`;
+}
+
+export function keyText(name: string): string {
+  return /^[a-z_]\w*$/i.test(name) ? name : `'${name}'`;
+}
+
+/** The type that the variable's name contains, or else the only one with as many fields. */
+function typeIn(
+  { name, examples: [value] }: ProposedVariable,
+  messages: ReadonlyMap<string, readonly Envelope[]>,
+): string | undefined {
+  const size = value === undefined || fieldsOf(value) ? -1 : entriesOf(value).length || 1;
+  const fitting = [...messages].filter(([, [first]]) => first && payloadOf(first).length === size);
+  const sole = fitting.length === 1 ? fitting[0]?.[0] : undefined;
+  return nearestType(name, [...messages.keys()]) ?? sole;
+}
+
+function payloadOf(message: Envelope): readonly string[] {
+  return Object.keys(message).filter((field) => !envelope.includes(field));
 }
 
 const envelope = ['type', 'source', 'dest'];

@@ -25,7 +25,20 @@ function chooser(): <T>(items: readonly T[]) => T | undefined {
   return (items) => items[(mix(mix(++count)) >>> 1) % items.length];
 }
 
+/** A step of a walk, with the state in which that walk began. */
+export interface SampledStep extends Successor {
+  readonly initial: State;
+  readonly from: State;
+}
+
 const sampled = new WeakMap<Spec, readonly State[]>();
+const sampledSteps = new WeakMap<Spec, readonly SampledStep[]>();
+
+/** The steps between the states of `sampleStates`. */
+export function sampleSteps(spec: Spec): readonly SampledStep[] {
+  sampleStates(spec);
+  return sampledSteps.get(spec) ?? [];
+}
 
 /** Some reachable states, the first of which is an initial state. Empty if Init has no value. */
 export function sampleStates(spec: Spec): readonly State[] {
@@ -40,9 +53,12 @@ function walkSpecification(spec: Spec): readonly State[] {
   const stepper = openRelation(spec).stepper();
   const choose = chooser();
   const states: State[] = [];
+  const steps: SampledStep[] = [];
+  sampledSteps.set(spec, steps);
   const uses = new Map<string, number>();
   for (let walk = 0; walk < walksMax; walk++) {
     let state = walk === 0 ? initials[0] : choose(initials);
+    const initial = state as State;
     const seen = new Set<string>();
     while (state !== undefined && seen.size < stepsMax) {
       const from = state;
@@ -52,8 +68,10 @@ function walkSpecification(spec: Spec): readonly State[] {
       if (all instanceof EvaluationError) break;
       const fresh = all.filter((step) => !seen.has(step.state.map(codeOf).join()));
       const step = choose(rarest(fresh, uses));
-      if (step !== undefined) uses.set(step.action, (uses.get(step.action) ?? 0) + 1);
-      state = step?.state;
+      if (step === undefined) break;
+      uses.set(step.action, (uses.get(step.action) ?? 0) + 1);
+      steps.push({ ...step, initial, from });
+      state = step.state;
     }
   }
   return states;

@@ -18,6 +18,8 @@ import { entriesOf, nameOfValue } from './alignment.ts';
 export interface Problem {
   readonly text: string;
   readonly hides?: string;
+  /** The field of the code's message that a translation should give the specification's name. */
+  readonly renames?: Readonly<Record<'variable' | 'type' | 'field' | 'source', string>>;
 }
 
 export interface Origins {
@@ -207,7 +209,7 @@ class OriginFinder {
       );
       const hint = near === undefined ? '' : `; did you mean ${near}?`;
       const text = `the records of ${variable} have the field ${field}, which ${lacking.join(', ')} ${lacking.length > 1 ? 'lack' : 'lacks'}${hint}`;
-      this.#problems.push({ text, hides: `${variable}.${field}` });
+      this.#problems.push(near === undefined ? { text, hides: `${variable}.${field}` } : { text });
     }
     return { ...origin, fields };
   }

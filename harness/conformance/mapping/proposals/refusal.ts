@@ -1,0 +1,114 @@
+/** Refuses a mapping by name with all its problems, and with the line that would solve them. */
+import type { Envelope } from '../../../../impl/protocol.ts';
+import type { Spec } from '../../../tla/spec.ts';
+import type { Mapping } from '../../model/mapping.ts';
+import type { Scope } from '../../model/model.ts';
+import { meantBy } from '../../model/validation/rule.ts';
+import { MappingError } from '../dictionary.ts';
+import { describeVariables, linkText, networkText } from '../following/proposal.ts';
+import { sampleStates } from '../following/samples.ts';
+import type { Origins } from '../following/variable-origins.ts';
+import { translationText } from './translation.ts';
+import { doubtAbout, type Survey, surveyVariables } from './variable-kinds.ts';
+
+interface Refused {
+  readonly spec: Spec;
+  readonly mapping: Mapping;
+  readonly scope: Scope;
+  readonly messages: ReadonlyMap<string, readonly Envelope[]>;
+}
+
+export function refusal(refused: Refused, origins: Origins): MappingError {
+  const texts = [...new Set(origins.problems.map(({ text }) => text))];
+  return new MappingError(
+    [
+      `the variables of ${refused.mapping.module} cannot be mapped by name:`,
+      ...texts.map((text) => `- ${text}`),
+      ...adviceLines(refused, origins),
+    ].join('\n'),
+  );
+}
+
+function adviceLines(refused: Refused, { problems, unused }: Origins): readonly string[] {
+  const { spec, mapping, messages } = refused;
+  const { byName = {} } = mapping;
+  const hides = [...new Set(problems.flatMap((problem) => problem.hides ?? []))];
+  const unmatched = hides.filter((name) => spec.variables.includes(name));
+  const advice = unmatched.length === 0 ? undefined : variableAdvice(refused, unmatched, unused);
+  const added = hides.filter((name) => !unmatched.includes(name) || advice?.hidden.includes(name));
+  const renamed = problems.flatMap((problem) => problem.renames ?? []);
+  const network = advice?.network ?? translationText(byName, renamed, [...messages.keys()]);
+  const hidden = [...(byName.hidden ?? []), ...added].map((name) => `'${name}'`);
+  const fields = [
+    ...(network === undefined ? [] : [`network: ${network}`]),
+    ...(added.length > 0 ? [`hidden: [${hidden.join(', ')}]`] : []),
+  ].join(', ');
+  const hasOthers = Object.keys(byName).some((key) => key !== 'hidden');
+  const warning = 'Hide only what the code does not have, because nothing hidden is compared. ';
+  const proposal = [
+    `${added.length > 0 ? warning : ''}${hasOthers ? 'Write in `mapByName`' : 'Give the model'}:`,
+    hasOthers ? `  ${fields},` : `  mapping: mapByName({ ${fields} }),`,
+  ];
+  const link = advice?.link;
+  return [
+    ...(advice?.lines ?? []),
+    ...(fields === '' ? [] : proposal),
+    ...(link === undefined
+      ? []
+      : ['A queue needs ordered links, so add to `replay`:', `  ${link},`]),
+  ];
+}
+
+interface VariableAdvice {
+  readonly lines: readonly string[];
+  readonly hidden: readonly string[];
+  readonly network: string | undefined;
+  readonly link: string | undefined;
+}
+
+function variableAdvice(
+  { spec, mapping, scope, messages }: Refused,
+  unmatched: readonly string[],
+  unused: readonly string[],
+): VariableAdvice {
+  const survey = surveyVariables(spec);
+  const shapes = new Map([...survey.network].filter(([name]) => unmatched.includes(name)));
+  const variables = describeVariables(spec, shapes, sampleStates(spec));
+  const isOpen = variables.length > 0 && mapping.byName?.network === undefined;
+  const network = isOpen ? networkText(variables, messages) : undefined;
+  const fields = unused.map((text) => text.split(' ')[0] as string).filter((f) => f !== 'self');
+  const doubtOf = (name: string): string | undefined => {
+    if (!shapes.has(name)) return doubtOfHiding(spec, survey, name, fields);
+    if (network !== undefined) return undefined;
+    return `${name} holds messages. Say in \`network\` which types of the code it holds.`;
+  };
+  const isLossy = scope.faults.includes('loss');
+  return {
+    lines: [
+      `Fields without a variable: ${unused.join(', ') || 'none'}.`,
+      'Rename one side, or compute a variable with `mapByName({ variables: { name: (world) => value } })`.',
+      ...unmatched.flatMap((name) => doubtOf(name) ?? []),
+    ],
+    hidden: unmatched.filter((name) => !shapes.has(name) && doubtOf(name) === undefined),
+    network,
+    link: scope.options.link ? undefined : linkText(variables, isLossy),
+  };
+}
+
+/** Why the code may have this variable. `fields` are those of the code without a variable. */
+function doubtOfHiding(
+  spec: Spec,
+  { kinds, guarding }: Survey,
+  name: string,
+  fields: readonly string[],
+): string | undefined {
+  const kind = kinds[spec.variables.indexOf(name)];
+  if (kind === 'slots' || kind === 'shared') return doubtAbout(name, kind);
+  if (fields.length === 0) return undefined;
+  const words = name.split(/_|(?=[A-Z])/).map((word) => word.toLowerCase());
+  const near = meantBy(name, fields) ?? fields.find((field) => words.includes(field));
+  if (near !== undefined) return `${name} may be the field ${near}. Hide it only if it is not.`;
+  if (kind === 'history' || kind === 'output') return doubtAbout(name, kind);
+  const reason = guarding.has(name) ? `Guards depend on ${name}, so it` : name;
+  return `${reason} may be one of these fields. Hide it only if it is not.`;
+}

@@ -109,7 +109,8 @@ class Matcher {
   #score(assignment: Assignment): number {
     const fits = (example: Envelope, entry: Entry): boolean =>
       [...assignment].every(([field, name]) => {
-        const [code, value] = [this.#read(example, name), valueAt(entry, field) as Value];
+        const code = this.#read(example, name);
+        const value = valueAt(entry, field) as Value;
         return code !== undefined && this.#aligner.align(code, value) === value;
       }) && this.#evidence.network.mismatches(example, entry).every((m) => m.kind === 'missing');
     return this.#examples.filter((example) => this.#entries.some((e) => fits(example, e))).length;

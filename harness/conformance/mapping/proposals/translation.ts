@@ -6,8 +6,8 @@ import type { Problem } from '../following/variable-origins.ts';
 type Renaming = NonNullable<Problem['renames']>;
 
 /**
- * The value of `network` as source text. `types` are those that the code sends. Undefined if nothing
- * is renamed, or if the model has functions, whose text cannot be repeated.
+ * The value of `network` as source text. `types` are those that the code sends. Undefined if
+ * nothing is renamed, or if the model has functions, whose text cannot be repeated.
  */
 export function translationText(
   { network = 'messages' }: ByName,

@@ -111,7 +111,8 @@ function added(before: readonly PlacedMessage[], after: readonly PlacedMessage[]
 function hasSlots(name: string, index: number, uses: readonly Use[]): boolean {
   const cellsOf = (state: State): readonly Value[] => cellsIn(state[index] as Value);
   const empties = ({ initial, from, state, needs }: Use): boolean => {
-    const [empty, before] = [cellsOf(initial), cellsOf(from)];
+    const empty = cellsOf(initial);
+    const before = cellsOf(from);
     const isEmptied = (cell: Value, at: number): boolean =>
       cell === empty[at] && cell !== before[at];
     return needs.includes(index) && cellsOf(state).some(isEmptied);

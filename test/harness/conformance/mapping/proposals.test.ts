@@ -162,7 +162,8 @@ Next == \E n, o \in Node : Note(n, o)`);
   });
 
   test('does not propose to hide a variable that a field resembles', () => {
-    const [record, byName] = ['[type |-> "Note"]', { hidden: [] }];
+    const record = '[type |-> "Note"]';
+    const byName = { hidden: [] };
     expect(refusalOf(record, { byName, extra: { other: 0 } })).toContain("hidden: ['journal']");
     const text = refusalOf(record, { byName, extra: { journel: [] } });
     expect(text).toContain('journal may be the field journel');

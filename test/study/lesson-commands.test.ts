@@ -24,6 +24,6 @@ test('a lesson names its protocol and one of its configurations, and no path', (
 test("a lesson's command prints its counterexample in an empty folder", async () => {
   const folder = new OwnFolder();
   onTestFinished(() => folder.remove());
-  const { stdout } = await folder.run(...commandsOf('chain-replication')[0]!);
+  const { stdout } = await folder.run(...commandsOf('chain-replication').at(-1)!);
   expect(stdout).toMatch(/Commit\(a\).*Invariant AckedDurableInv is violated/s);
 });

@@ -10,6 +10,9 @@ export const recorded = {
     "MCSnapshotIsolationOptimisticThreeLarge.cfg": [16794, 49453, 19],
     "MCSnapshotIsolationOperationsLarge.cfg": [37670, 131561, 23],
     "MCIdleTimeout.cfg": [244, 812, 14],
+    "MCTextbookSnapshotIsolation.cfg": [5288, 16736, 17],
+    "MCTextbookSnapshotIsolationThree.cfg": [6208, 16705, 16],
+    "MCSnapshotIsolationRefinesTextbook.cfg": [1354, 2559, 14],
   },
   costs: {
     "messagesPerOperation": 17.3,

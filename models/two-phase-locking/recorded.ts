@@ -11,6 +11,10 @@ export const recorded = {
     "MCWoundWait.cfg": [2974, 27291, 13],
     "MCWoundWaitLiveness.cfg": [912, 7732, 12],
     "MCTwoPhaseLockingLivenessScan.cfg": [5089, 50710, 10],
+    "MCTextbookTwoPhaseLocking.cfg": [8712, 29881, 23],
+    "MCTextbookTwoPhaseLockingLiveness.cfg": [601, 1537, 13],
+    "MCTextbookTwoPhaseLockingThree.cfg": [2891, 8705, 19],
+    "MCTwoPhaseLockingRefinesTextbook.cfg": [2738, 3280, 37],
   },
   costs: {
     "messagesPerOperation": 13.4,

@@ -10,6 +10,8 @@ export const recorded = {
     "MCWriteAheadLogLiveness.cfg": [3482, 6035, 30],
     "MCWriteAheadLogStealLarge.cfg": [27988, 94624, 33],
     "MCIdleTimeout.cfg": [584, 1251, 27],
+    "MCTextbookWriteAheadLog.cfg": [2499, 13240, 15],
+    "MCTextbookWriteAheadLogLiveness.cfg": [291, 1159, 12],
   },
   costs: {
     "messagesPerOperation": 16.2,

@@ -9,6 +9,8 @@ export const recorded = {
     "MCVectorClock.cfg": [425, 2258, 7],
     "MCHybridClock.cfg": [947, 5871, 12],
     "MCHybridClockFaulty.cfg": [2349, 22154, 12],
+    "MCTextbookClocks.cfg": [450, 5103, 5],
+    "MCTextbookClocksIncrements.cfg": [1757, 20609, 5],
   },
   costs: {
     "messagesPerOperation": 7.61,

@@ -16,6 +16,8 @@ export const recorded = {
     "MCCheckQuorum.cfg": [2058, 20344, 21],
     "MCPlacementZones.cfg": [138, 876, 5],
     "MCPlacementZonesLiveness.cfg": [52, 121, 4],
+    "MCTextbookPrimaryBackup.cfg": [8035, 54571, 22],
+    "MCTextbookPrimaryBackupTwoWrites.cfg": [2072, 13017, 19],
   },
   costs: {
     "messagesPerOperation": 12.9,

@@ -46,10 +46,13 @@ export function outlineModel(spec: Spec): ModelOutline | undefined {
     doubts.push(
       `The specification does not show which node keeps ${guessed.join(', ')}. The node ${unnamed} is a placeholder.`,
     );
+  const text = network.length === 0 ? undefined : networkText(network, new Map());
+  if (text?.startsWith('{'))
+    doubts.push('The types and fields in `network` are placeholders for those of your messages.');
   return {
     roles: roles.length > 0 ? roles : [{ nodes: [unnamed], fields: new Map() }],
     hidden: spec.variables.filter((_, index) => survey.kinds[index] === 'history'),
-    network: network.length === 0 ? undefined : networkText(network, new Map()),
+    network: text,
     link: linkText(network, false),
     canReorder: states.some((state) => sharesLink(spec, survey, state)),
     doubts,
@@ -109,7 +112,7 @@ class Placer {
     if (nodes.length > 0) {
       // A leader's table of its followers is indexed by nodes, but only the leader writes it.
       if (writer === undefined || nodes.includes(writer))
-        return { role: roleOf(nodes, name, entriesOf(value)[0]?.[1] as Value) };
+        return { role: this.#roleOf(nodes, index) };
       const table = new Map([[name, mapSource(value)]]);
       return { role: { nodes: [writer], fields: table } };
     }
@@ -118,7 +121,32 @@ class Placer {
       return { doubt: `${name} changes with the state of several nodes. ${choice}` };
     if (writes.length === 0 && sampleStates(this.#spec).some((state) => state[index] !== value))
       return { doubt: `Init chooses ${name}, and no sampled step changes it. ${choice}` };
-    return { role: roleOf([writer ?? owner], name, value) };
+    return { role: this.#roleOf([writer ?? owner], index) };
+  }
+
+  /** A record is split into fields, unless its fields vary or their names are taken. */
+  #roleOf(nodes: readonly string[], index: number): Role {
+    const { variables } = this.#spec;
+    const states = sampleStates(this.#spec);
+    const initial = states[0] as State;
+    const isPerNode = variables.map((_, at) => nodesOf(this.#spec, at).length > 0);
+    const partOf = (state: State, at: number): Value =>
+      (isPerNode[at] ? entriesOf(state[at] as Value)[0]?.[1] : state[at]) ?? false;
+    const namesOf = (state: State, at: number): readonly string[] => [
+      ...(fieldsOf(partOf(state, at))?.keys() ?? []),
+    ];
+    const names = namesOf(initial, index);
+    const taken = variables.flatMap((name, at) =>
+      at === index ? [] : [name, ...namesOf(initial, at)],
+    );
+    const isSplit =
+      !names.some((name) => taken.includes(name)) &&
+      states.every((state) => String(namesOf(state, index)) === String(names));
+    const value = partOf(initial, index);
+    const parts = [
+      ...((isSplit && fieldsOf(value)) || [[variables[index] as string, value] as const]),
+    ];
+    return { nodes, fields: new Map(parts.map(([field, part]) => [field, sourceOf(part)])) };
   }
 
   /** Groups of variables that use the network are nodes if their names say so, as `clientSeq`. */
@@ -136,11 +164,6 @@ class Placer {
     });
     return new Map(new Set(named.map(([, name]) => name)).size > 1 ? named : []);
   }
-}
-
-function roleOf(nodes: readonly string[], variable: string, value: Value): Role {
-  const parts = [...(fieldsOf(value) ?? [[variable, value] as const])];
-  return { nodes, fields: new Map(parts.map(([field, part]) => [field, sourceOf(part)])) };
 }
 
 function sourceOf(value: Value): string {

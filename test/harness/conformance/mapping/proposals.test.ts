@@ -89,6 +89,14 @@ Next == \E n, o \in N : Tell(n, o) \/ Keep(n) \/ Use(n)`);
     expect(outline).toMatchObject({ network: "'tray'", fields: ['x,y: clock', 'x,y: msgBuffer'] });
   });
 
+  test('keeps a record whole if the name of one of its fields is taken', () => {
+    const outline = outlineOf(String.raw`
+VARIABLES term, vote
+Init == term = [n \in Node |-> 0] /\ vote = [n \in Node |-> [term |-> 0]]
+Next == \E n \in Node : term' = [term EXCEPT ![n] = @ + 1] /\ vote' = [vote EXCEPT ![n].term = term[n]]`);
+    expect(outline.fields).toEqual(['a,b: term', 'a,b: vote']);
+  });
+
   test('says that a set of plain values between nodes may be a shared variable', () => {
     const outline = outlineOf(String.raw`
 VARIABLES board, phase

@@ -268,7 +268,8 @@ class Reader {
       const value = this.form();
       if (typeof key !== 'string' && typeof key !== 'number') isPlain = false;
       // Assigning to `__proto__` would replace the prototype.
-      else if (key === '__proto__') Object.defineProperty(record, key, { value, enumerable: true });
+      else if (key === '__proto__')
+        Object.defineProperty(record, key, { value, enumerable: true, configurable: true });
       else record[key] = value;
     }
     return isPlain ? record : new Unread('a map', 'map keys must be names or numbers');
@@ -336,8 +337,7 @@ class Reader {
     if (next === '<') return this.#unreadable();
     const tag = this.#token();
     if (tag.startsWith('#')) return new Unread(`#${tag}`, `#${tag} is not a number`);
-    if (!this.skipSpace()) throw new EdnError('a tag has no value', line);
-    const value = this.form();
+    const value = this.#prefixed('a tag has no value', line);
     return tag === 'object'
       ? new Unread('#object', 'a Java object is not a valid history value')
       : value;
@@ -397,8 +397,16 @@ class Reader {
 
   #discard(): void {
     this.#at += 2;
-    if (!this.skipSpace()) throw new EdnError('#_ has nothing to discard', this.line);
-    this.form();
+    this.#prefixed('#_ has nothing to discard');
+  }
+
+  /** Reads the form after a tag or `#_`. It may have a prefix too, so it counts as nested. */
+  #prefixed(ifMissing: string, line?: number): unknown {
+    this.#open('');
+    if (!this.skipSpace()) throw new EdnError(ifMissing, line ?? this.line);
+    const value = this.form();
+    this.#depth--;
+    return value;
   }
 
   #skipLine(): void {

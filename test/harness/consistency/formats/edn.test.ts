@@ -45,6 +45,8 @@ describe('readEdn', () => {
     ['\n\n)', 3, ') is not expected here'],
     ['#_', 1, '#_ has nothing to discard'],
     ['['.repeat(600), 1, 'nested too deeply'],
+    [`${'#a '.repeat(600)}1`, 1, 'nested too deeply'],
+    [`${'#_ '.repeat(600)}1`, 1, 'nested too deeply'],
   ])('refuses %j', (text, line, message) => {
     expect(() => readEdn(text)).toThrow(expect.objectContaining({ line, message }));
   });

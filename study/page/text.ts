@@ -36,11 +36,12 @@ export function spaced(name: string): Markup {
 
 /** `**strong**` and backquotes, as the READMEs have them. */
 export function proseMarkup(text: string): Markup {
-  const parts = text.split(/(\*\*[^*]+\*\*|`[^`]+`)/).map((part) => {
-    if (part.startsWith('**')) return markup`<b>${part.slice(2, -2)}</b>`;
-    return part.startsWith('`') && part.length > 1
-      ? markup`<code>${part.slice(1, -1)}</code>`
-      : part;
+  const parts = text.split(/(\*\*[^*]+\*\*|`[^`]+`)/).map((part, index) => {
+    // `split` puts the text that the pattern matched at the odd positions.
+    if (index % 2 === 0) return part;
+    return part.startsWith('**')
+      ? markup`<b>${part.slice(2, -2)}</b>`
+      : markup`<code>${part.slice(1, -1)}</code>`;
   });
   return markup`${parts}`;
 }

@@ -4,7 +4,7 @@
  * The clients are in impl/lib/transactions/plain-client.ts.
  */
 import { persist, setTimer } from '../lib/effects.ts';
-import { andThen, forEachItem } from '../lib/steps.ts';
+import { forEachItem } from '../lib/steps.ts';
 import { type Request, reply, type Value, withClients } from '../lib/transactions/plain-client.ts';
 import type { NodeId, Protocol, Step } from '../protocol.ts';
 
@@ -132,8 +132,8 @@ function restart(names: readonly Page[], disk: readonly DiskWrite[]): Step<Store
   return { state: { log, pages, buffer: [], cache, current: null, acked: new Set() }, effects: [] };
 }
 
-// When each action is taken. `andThen(step, action)` continues a step with a further action, if
-// that is enabled, and `forEachItem` does so for each item of a list.
+// When each action is taken. `forEachItem(step, items, action)` continues a step with the action
+// for each item for which it is enabled.
 
 /** Undefined if another transaction is running, or if a crash has ended this one. */
 function serve(store: Store, request: Request): Next {
@@ -141,7 +141,7 @@ function serve(store: Store, request: Request): Next {
   if (request.type === 'Begin') return begin(store, tx);
   if (request.type === 'Read') return read(store, tx, request.key);
   if (request.type === 'Write') return update(store, tx, request.key);
-  return andThen(commit(store, tx), (state) => acknowledge(state, tx));
+  return commit(store, tx);
 }
 
 /** One sync serves all commits that wait. Each page has a timer of its name, for its flush. */

@@ -65,4 +65,10 @@ export const lessonScenarios: readonly Scenario[] = [
     .from(book)
     .play(firstWrite, due('sync'), due('p'), crashAndRead)
     .expect(outcomes, 't1 aborted', 't2 read – –'),
+  scenario('recovery undoes two updates of one page, the latest first')
+    .from(book)
+    .play(run('t1', 'write p, write p'), steps('t1', 'Begin', 'Write', 'Write'))
+    .play(due('sync'), reboot('store'), run('t2', 'read p'))
+    .settle()
+    .expect(outcomes, 't1 aborted', 't2 read –'),
 ];

@@ -39,7 +39,7 @@ const mutants: readonly Mutant[] = [
     name: 'a commit is acknowledged before the log is synced',
     source: `${book}: the redo rule`,
     harm: 'A crash loses an acknowledged transaction.',
-    code: [patch(file, 'acknowledge', 'store.log', '[...store.log, ...store.buffer]')],
+    code: [patch(file, 'commit', 'effects: [', `effects: [reply('Committed', tx), `)],
     spec: brokenSpec('MCTextbookWriteAheadLogBrokenAcknowledge.cfg', 'DurableInv'),
   },
   {

@@ -7,7 +7,7 @@
  */
 import type { Envelope } from '../../impl/protocol.ts';
 import type { Disk } from './disk.ts';
-import { linkOf } from './link.ts';
+import { assumptionOf, queueOf } from './link.ts';
 import type { Network, NodeWorld, RecordedOperation, World } from './world.ts';
 
 const texts = new WeakMap<object, string>();
@@ -254,7 +254,7 @@ function flightKey(world: World): string {
   if (text === undefined) {
     const links = new Map<string, string>();
     for (const message of inFlight) {
-      const link = linkOf(message);
+      const link = queueOf(message, assumptionOf(world, message));
       const before = links.get(link);
       links.set(link, before === undefined ? keyOf(message) : `${before},${keyOf(message)}`);
     }

@@ -30,7 +30,12 @@ export function sameLink(world: World, a: Envelope, b: Envelope): boolean {
   return assumptionOf(world, a).order === assumptionOf(world, b).order;
 }
 
-function isInInbox(world: World, message: Envelope): boolean {
+/** The name of the queue that keeps the message in order: its link, or its addressee's inbox. */
+export function queueOf(message: Envelope, { order, sharedInbox }: LinkAssumption): string {
+  return order === 'fifo' && sharedInbox === true ? linkBetween('', message.dest) : linkOf(message);
+}
+
+export function isInInbox(world: World, message: Envelope): boolean {
   const { order, sharedInbox } = assumptionOf(world, message);
   return order === 'fifo' && sharedInbox === true;
 }

@@ -10,8 +10,8 @@ import { pendingSyncs } from './disk.ts';
 import { nextOnClock } from './enabled.ts';
 import type { Event } from './event.ts';
 import { keyOf, numberedWorldKeys, worldKey } from './key.ts';
-import { assumptionOf, isBlocked, linkOf } from './link.ts';
-import { staysDeliverable } from './network.ts';
+import { assumptionOf, isBlocked, isInInbox, linkOf } from './link.ts';
+import { deliverable, staysDeliverable } from './network.ts';
 import { sameData } from './same.ts';
 import type { NodeWorld, World } from './world.ts';
 
@@ -219,7 +219,9 @@ class Schedule {
         isUp(world, message.dest) &&
         !isPaused(world, message.dest) &&
         !isBlocked(world, message) &&
-        !oldest.has(linkOf(message))
+        !oldest.has(linkOf(message)) &&
+        // In a shared inbox, the message also waits for those of the other senders.
+        (!isInInbox(world, message) || deliverable(world, message) !== undefined)
       )
         oldest.set(linkOf(message), message);
     }

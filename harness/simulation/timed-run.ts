@@ -7,7 +7,7 @@ import type { Effect, Envelope, NodeId, Outcome, Protocol } from '../../impl/pro
 import { apply, applyDetailed } from './apply.ts';
 import { pendingSyncs } from './disk.ts';
 import type { Event } from './event.ts';
-import { assumptionOf, linkOf } from './link.ts';
+import { assumptionOf, queueOf } from './link.ts';
 import { createWorld } from './start.ts';
 import type { LinkAssumption, World, WorldOptions } from './world.ts';
 
@@ -142,8 +142,9 @@ class Run {
       this.#add(this.#now, { from: 'inside', event: { type: 'drop', message } });
       return;
     }
-    const link = linkOf(message);
-    const isOrdered = assumptionOf(this.world, message).order === 'fifo';
+    const assumption = assumptionOf(this.world, message);
+    const link = queueOf(message, assumption);
+    const isOrdered = assumption.order === 'fifo';
     const at = Math.max(this.#now + ticks, isOrdered ? (this.#arrivals.get(link) ?? 0) : 0);
     if (isOrdered) this.#arrivals.set(link, at);
     this.#add(at, { from: 'inside', event: { type: 'deliver', message } });

@@ -55,6 +55,8 @@ export class OpenRelation {
   readonly isInfinite: boolean;
   /** The names of the actions that Next chooses between. */
   readonly branches: readonly string[];
+  /** The names with which the steps are labelled. */
+  readonly steps: readonly string[];
   readonly #spec: LoadedSpec;
   readonly #whole: RelationRewriter;
   readonly #steppers = new Map<string, Stepper>();
@@ -66,6 +68,7 @@ export class OpenRelation {
     this.isInfinite = this.#whole.isInfinite;
     const [, ...inner] = branchDefinitions(this.#whole.expr);
     this.branches = [...new Set(inner.map(({ name }) => name))];
+    this.steps = [...new Set(stepDefinitions(this.#whole.expr).map(({ name }) => name))];
   }
 
   bounds(): readonly ModelBound[] {

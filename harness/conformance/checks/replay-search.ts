@@ -41,6 +41,11 @@ export interface Search {
 
 const fastCheckTriesMax = 300;
 const othersMax = 100;
+/**
+ * With inferred hidden variables, an undecided history is slow, and the model must change anyway. So
+ * the search ends after this many.
+ */
+const undecidedMax = 8;
 
 export function searchFailure(
   stage: Stage,
@@ -104,6 +109,7 @@ export function searchFailure(
   const attempt = (plan: Plan): boolean => {
     // Neither nondeterminism nor an exception in the model can be shrunk.
     if (hidden !== undefined || thrown.length > 0) return true;
+    if (failing === undefined && session.correspondence && unjudged === undecidedMax) return true;
     try {
       if (failing === undefined) return holds(plan);
       return ++tries > triesMax || isOver() || !failsAlike(plan, failing);

@@ -8,7 +8,7 @@ import { isPaused } from '../../simulation/clock.ts';
 import { pendingSyncs } from '../../simulation/disk.ts';
 import type { Event } from '../../simulation/event.ts';
 import { openOperations } from '../../simulation/history.ts';
-import { assumptionOf, linkOf } from '../../simulation/link.ts';
+import { assumptionOf, queueOf } from '../../simulation/link.ts';
 import { indexOfMessage, withNetwork } from '../../simulation/network.ts';
 import { changed, type World } from '../../simulation/world.ts';
 import type { Finding } from '../mapping/finding.ts';
@@ -209,7 +209,8 @@ export class Walk {
       const isDelayed = delayed-- > 0;
       if (this.isOrdered(message)) {
         served ??= new Set();
-        if (served.size === served.add(linkOf(message)).size) continue;
+        const queue = queueOf(message, assumptionOf(world, message));
+        if (served.size === served.add(queue).size) continue;
       }
       if (isDelayed ? this.isReleased?.(message) !== true : isHeld(message)) continue;
       if (world.nodes.get(message.dest)?.up !== true || isPaused(world, message.dest)) continue;

@@ -3,9 +3,11 @@
  * states one by one, recognises its goal, and says which states to expand.
  *
  * Most specifications have an action that can be repeated for ever, such as a timeout that raises a
- * term. So a path is set aside when it has taken a number or a collection beyond its final value
- * twice. It is taken up again as soon as any action is seen to bring that place back. Any other
- * search that does not end by itself is cut, and then proves nothing.
+ * term. It takes a place (a number or a collection) ever further beyond its final value. Such a path
+ * can only reach the goal if the place comes back. So a path is set aside when it moves a place
+ * further out from a point from which no place of that name has been seen to come back. The path is
+ * taken up again as soon as that is seen. Any other search that does not end by itself is cut, and
+ * then proves nothing.
  */
 import type { State, Successor } from '../../tla/spec.ts';
 import type { Overshoot } from './distance.ts';
@@ -18,8 +20,15 @@ export interface Reached<Step extends Successor = Successor> {
   readonly depth: number;
   readonly distance: number;
   readonly overshoot: Overshoot;
-  /** The places whose overshoot has grown more than once on this path. */
-  readonly runaways: readonly string[];
+  /** For each place that overshoots, how it has moved on this path. */
+  readonly excursions: ReadonlyMap<string, Excursion>;
+}
+
+interface Excursion {
+  /** The greatest overshoot. */
+  readonly peak: number;
+  /** The overshoot before the action that took the place to its peak. */
+  readonly base: number;
 }
 
 export interface SearchProblem<Step extends Successor> {
@@ -46,7 +55,8 @@ export class ActionSearch<Step extends Successor = Successor> {
   /** The open states by their priority. The lowest comes first. */
   readonly #open: Reached<Step>[][] = [];
   readonly #seen = new Set<unknown>();
-  readonly #returning = new Set<string>();
+  /** For each place, the greatest overshoot from which it has been seen to come back. */
+  readonly #recoveries = new Map<string, number>();
   readonly #probed = new Set<string>();
   #setAside: Reached<Step>[] = [];
 
@@ -56,7 +66,7 @@ export class ActionSearch<Step extends Successor = Successor> {
     for (const state of starts) {
       const distance = problem.distance(state);
       if (this.#isNew(state))
-        this.#enqueue({ state, depth: 0, distance, overshoot: new Map(), runaways: [] });
+        this.#enqueue({ state, depth: 0, distance, overshoot: new Map(), excursions: new Map() });
     }
   }
 
@@ -66,7 +76,7 @@ export class ActionSearch<Step extends Successor = Successor> {
       this.#open.find((level) => level?.length > 0)?.shift();
     const reached = take();
     if (reached !== undefined || this.isCut) return reached;
-    for (const aside of this.#setAside) this.#probe(aside);
+    for (const aside of [...this.#setAside]) this.#probe(aside);
     return take();
   }
 
@@ -90,18 +100,26 @@ export class ActionSearch<Step extends Successor = Successor> {
   #after(previous: Reached<Step>, by: Step): Reached<Step> {
     const { state } = by;
     const overshoot = this.#problem.overshoot(state);
-    const runaways = [...previous.runaways];
+    const excursions = new Map<string, Excursion>();
     for (const [place, earlier] of previous.overshoot) {
       const now = overshoot.get(place) ?? 0;
-      if (now < earlier) this.#noteReturn(place);
-      else if (now > earlier && !runaways.includes(place)) runaways.push(place);
+      if (now >= earlier) continue;
+      // One action that undoes half of the overshoot, as wrapping does, counts as a whole return.
+      const ofAction = 2 * now <= earlier ? earlier : 0;
+      const { peak } = previous.excursions.get(place) as Excursion;
+      this.#noteRecovery(place, Math.max(peak - now, ofAction));
+    }
+    for (const [place, now] of overshoot) {
+      const known = previous.excursions.get(place);
+      const base = previous.overshoot.get(place) ?? 0;
+      excursions.set(place, known !== undefined && now <= known.peak ? known : { peak: now, base });
     }
     const distance = this.#problem.distance(state);
-    return { state, previous, by, depth: previous.depth + 1, distance, overshoot, runaways };
+    return { state, previous, by, depth: previous.depth + 1, distance, overshoot, excursions };
   }
 
   #enqueue(reached: Reached<Step>): void {
-    if (reached.runaways.some((place) => !this.#returning.has(place))) {
+    if (this.#runaways(reached).length > 0) {
       this.#setAside.push(reached);
       return;
     }
@@ -110,26 +128,42 @@ export class ActionSearch<Step extends Successor = Successor> {
     this.#open[priority].push(reached);
   }
 
-  #noteReturn(place: string): void {
-    if (this.#returning.has(place)) return;
-    this.#returning.add(place);
+  /** The places that have gone further out than they are known to come back from. */
+  #runaways({ excursions }: Reached<Step>): readonly string[] {
+    const places: string[] = [];
+    for (const [place, { base }] of excursions)
+      if (base > this.#recoveryOf(place)) places.push(place);
+    return places;
+  }
+
+  #recoveryOf(place: string): number {
+    return this.#recoveries.get(place) ?? 0;
+  }
+
+  #noteRecovery(place: string, amount: number): void {
+    if (amount <= this.#recoveryOf(place)) return;
+    this.#recoveries.set(place, amount);
     for (const reached of this.#setAside.splice(0)) this.#enqueue(reached);
   }
 
-  /** Lets each runaway place of the state grow further, once for each place. */
+  /** Lets each runaway place of the state grow further, until it is seen to come back. */
   #probe(aside: Reached<Step>): void {
-    for (const place of aside.runaways.filter((each) => !this.#probed.has(each))) {
-      this.#probed.add(place);
+    for (const place of this.#runaways(aside)) {
+      const recovery = this.#recoveryOf(place);
+      if (this.#probed.has(`${place} ${recovery}`)) continue;
+      this.#probed.add(`${place} ${recovery}`);
       let at: Reached<Step> | undefined = aside;
-      for (let count = 0; at && count < probeMax && !this.#returning.has(place); count++) {
-        const from: Reached<Step> = at;
-        const excess = from.overshoot.get(place) ?? 0;
-        at = this.#problem
-          .successors(from)
-          .map((step) => this.#after(from, step))
-          .find(({ overshoot }) => (overshoot.get(place) ?? 0) > excess);
-      }
+      for (let count = 0; at && count < probeMax && this.#recoveryOf(place) === recovery; count++)
+        at = this.#furtherOut(at, place);
     }
+  }
+
+  #furtherOut(from: Reached<Step>, place: string): Reached<Step> | undefined {
+    const excess = from.overshoot.get(place) ?? 0;
+    return this.#problem
+      .successors(from)
+      .map((step) => this.#after(from, step))
+      .find(({ overshoot }) => (overshoot.get(place) ?? 0) > excess);
   }
 }
 

@@ -4,11 +4,15 @@
  * describe and propose: no verdict rests on a name that they have guessed.
  */
 import type { State } from '../../tla/spec.ts';
+import { domainOf } from '../../tla/values/functions.ts';
+import { intern } from '../../tla/values/intern.ts';
+import { makeFunction, makeSet } from '../../tla/values/make.ts';
 import {
   argumentAt,
   type FunctionValue,
   imagesOf,
   isFunction,
+  type SetValue,
   Tag,
   type Value,
 } from '../../tla/values/value.ts';
@@ -79,6 +83,21 @@ export function messagesIn({ container, depth }: NetworkShape, value: Value): Pl
   };
   visit(value, [], depth);
   return found;
+}
+
+/** The value of a variable whose containers are sets, with only some of its messages. */
+export function filterSets(
+  value: Value,
+  isKept: (placed: PlacedMessage) => boolean,
+  channel: readonly Value[] = [],
+): Value {
+  if (typeof value === 'object' && value.tag === Tag.set)
+    return intern(makeSet(value.items.filter((message) => isKept({ channel, message }))));
+  if (!isFunction(value)) return value;
+  const images = imagesOf(value).map((image, index) =>
+    filterSets(image, isKept, [...channel, ...partsOf(argumentAt(value, index))]),
+  );
+  return intern(makeFunction(intern(domainOf(value)) as SetValue, images));
 }
 
 function partsOf(index: Value): readonly Value[] {

@@ -5,7 +5,7 @@
  */
 import type { Envelope, NodeId } from '../../../impl/protocol.ts';
 import type { Event } from '../../simulation/event.ts';
-import { linkBetween, linkOf } from '../../simulation/link.ts';
+import { linkBetween, linkOf, queueOf } from '../../simulation/link.ts';
 import type { LinkAssumption, WorldOptions } from '../../simulation/world.ts';
 import type { Agenda } from './agenda.ts';
 
@@ -77,7 +77,7 @@ export class TimedNetwork {
       this.#unordered.add(packet);
       this.#agenda.after(ticks, () => this.#arrive(packet));
     } else if (this.#endpoints.isUp(message.dest)) {
-      const name = linkOf(message);
+      const name = queueOf(message, packet.link);
       const queue = this.#connections.get(name) ?? [];
       this.#connections.set(name, queue);
       queue.push(packet);

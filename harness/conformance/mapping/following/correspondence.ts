@@ -6,6 +6,7 @@
 import type { Envelope, NodeId } from '../../../../impl/protocol.ts';
 import type { World } from '../../../simulation/world.ts';
 import { EvaluationError, orError } from '../../../tla/diagnostic.ts';
+import { hasFairness } from '../../../tla/fair-steps.ts';
 import { influentialNames, variablesOfProperties } from '../../../tla/influence.ts';
 import { type ModelBound, type OpenRelation, openRelation } from '../../../tla/open-relation.ts';
 import type { Spec, State } from '../../../tla/spec.ts';
@@ -140,6 +141,12 @@ export class Correspondence {
     }
   }
 
+  /** The remark on the actions that explained no step. Code that never takes one may be stuck. */
+  untaken(wasTaken: (action: string) => boolean): readonly string[] {
+    const names = this.relation.steps.filter((name) => !wasTaken(name));
+    return names.length === 0 ? [] : [`actions that no run took (${names.join(', ')})`];
+  }
+
   /** What the runs so far have not compared with the code. */
   gaps(): readonly string[] {
     const { hidden = [] } = this.byName;
@@ -154,6 +161,7 @@ export class Correspondence {
     return [
       ...(names.length > 0 ? [`hidden (${names.join(', ')}${inferred})`] : []),
       ...this.#uncomparedFields.map((text) => `field ${text}`),
+      ...(hasFairness(this.spec) ? ['fairness of the specification'] : []),
       ...unaddressed.map(([type]) => `addressee ${type}`),
     ];
   }

@@ -16,7 +16,8 @@ import { brokenProperty } from '../named-steps.ts';
 import type { Session } from '../session.ts';
 import { outgrownBound } from './bounds.ts';
 import type { Correspondence } from './correspondence.ts';
-import { refusedStep } from './refused-step.ts';
+import { Knowledge } from './knowledge.ts';
+import { phantomStep, refusedStep, type StepFinding } from './refused-step.ts';
 import { goalOf, goalOfStart, type StepGoal } from './step-goal.ts';
 import { type SearchOptions, type Step, StepSearch, stepsTo } from './step-search.ts';
 
@@ -41,6 +42,9 @@ export class Follower {
   outgrown: string | undefined;
   readonly #session: Session;
   readonly #correspondence: Correspondence;
+  readonly #knowledge: Knowledge;
+  /** The actions that have read a message which their node had not received. */
+  readonly #relying = new Set<string>();
   /** Some states that explain the run so far. */
   #current: readonly State[] = [];
   /** All states that explain the run before the `#pending` steps, unless `#isPartial`. */
@@ -53,6 +57,7 @@ export class Follower {
   constructor(session: Session, correspondence: Correspondence) {
     this.#session = session;
     this.#correspondence = correspondence;
+    this.#knowledge = new Knowledge(correspondence);
   }
 
   begin(): Finding | undefined {
@@ -64,6 +69,7 @@ export class Follower {
     const allowed = starts.filter((state) => spec.violatedInitially(state) === undefined);
     if (starts.length > 0 && allowed.length === 0)
       return violatedInitially(spec, starts[0] as State);
+    this.#knowledge.begin(initial.protocol.nodes, (allowed[0] ?? initialStates[0]) as State);
     this.#current = allowed;
     this.#all = allowed;
     const found = starts.length === 0 ? undefined : this.#follow(goal, []);
@@ -81,7 +87,8 @@ export class Follower {
 
   gaps(): readonly string[] {
     const outgrown = this.outgrown === undefined ? [] : [`outgrown ${this.outgrown}`];
-    return [...this.#correspondence.gaps(), ...outgrown];
+    const relying = [...this.#relying].map((action) => `undelivered ${action}`);
+    return [...this.#correspondence.gaps(), ...relying, ...outgrown];
   }
 
   #wrongStart({ observation }: StepGoal): Finding {
@@ -104,7 +111,20 @@ export class Follower {
     if (advance === greedy) this.#pending.push(goal);
     this.#current = advance === greedy ? [first.state] : this.#all;
     this.#correspondence.noteAddressees(goal.traffic.sent, first.state);
-    explained.push(first.depth === 0 ? { kind: 'stutter' } : this.#allowed(first));
+    const found = this.#checkKnowledge(goal, first);
+    if (found !== undefined) explained.push(found.forbidden);
+    else explained.push(first.depth === 0 ? { kind: 'stutter' } : this.#allowed(first));
+    return found;
+  }
+
+  #checkKnowledge(goal: StepGoal, reached: Reached<Step>): StepFinding | undefined {
+    const start = pathTo(reached)[0]?.state as State;
+    this.#knowledge.add(goal, start, reached.state);
+    const reliance = reached.depth === 0 ? undefined : this.#knowledge.relianceOf(goal, start);
+    if (reliance === undefined) return undefined;
+    if (reliance.phantom !== undefined)
+      return phantomStep(this.#allowed(reached), reliance.phantom);
+    for (const { action } of stepsTo(reached)) this.#relying.add(action);
     return undefined;
   }
 

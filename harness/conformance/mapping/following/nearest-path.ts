@@ -22,6 +22,8 @@ export interface Disagreement {
   readonly subject: string;
   /** A clause for the summary. */
   readonly brief: string;
+  /** Set for a message that has no counterpart, which says less than a wrong field does. */
+  readonly isUnpaired?: true;
   readonly lines: readonly string[];
 }
 
@@ -52,12 +54,16 @@ export function nearestPath(
   });
   const step = searches[0]?.goal.step;
   const running = step && runningAction(step, correspondence.relation.branches);
-  const cost = ({ steps, isDisabled, disagreements }: NearestPath): number => {
+  const cost = (path: NearestPath): number => {
+    const { steps, isDisabled, disagreements } = path;
     const kind = isDisabled ? 0.5 : steps.length === 0 ? 0.25 : 0;
     const hasRun = steps.at(-1)?.action === running && running !== undefined;
     // A broadcast with a wrong field is one mistake, however many messages it has.
     const mistakes = new Set(disagreements.map(({ brief }) => brief)).size;
-    return mistakes + kind + steps.length / 50 - (hasRun ? 0.75 : 0);
+    const vagueness = disagreements.some(({ isUnpaired }) => isUnpaired) ? 0.1 : 0;
+    return (
+      mistakes + vagueness + kind + steps.length / 50 - (hasRun || takesDelivered(path) ? 0.75 : 0)
+    );
   };
   // An action that changes nothing at all, or that would explain the step, shows no cause.
   const telling = paths.filter(({ isDisabled, disagreements }) => isDisabled || disagreements[0]);
@@ -67,6 +73,11 @@ export function nearestPath(
   // If the same action is enabled with another choice, then its effect is wrong, and not its guard.
   const enabled = telling.filter((path) => !path.isDisabled && endAlike(path, nearest));
   return nearest.isDisabled && enabled.length > 0 ? cheapest(enabled) : nearest;
+}
+
+/** An action that takes the delivered message is probably the one that the handler stands for. */
+function takesDelivered({ search, start, state, isDisabled }: NearestPath): boolean {
+  return search.goal.isDelivery && !isDisabled && search.change.takesOnlyOwn(start, state);
 }
 
 /** Whether both paths end with the same action in the same state. */
@@ -167,6 +178,7 @@ function messageDisagreements(
     ...added,
     ...unsent.map((message) => ({
       subject: message.type,
+      isUnpaired: true as const,
       brief: `only the code sends ${message.type}`,
       lines: [`the code sends ${messageText(message)}`],
     })),

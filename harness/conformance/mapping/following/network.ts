@@ -15,6 +15,7 @@ import {
   envelopeOf,
   envelopePartOf,
   fieldsOf,
+  filterSets,
   messagesIn,
   type NetworkShape,
   type PlacedMessage,
@@ -90,6 +91,16 @@ export class Network {
       return list;
     });
     return lists.length === 1 ? (lists[0] as readonly Entry[]) : lists.flat();
+  }
+
+  /** The state without these entries, which must be in sets. */
+  without(state: State, entries: ReadonlySet<Entry | undefined>): State {
+    activate(this.#spec);
+    return state.map((value, index) => {
+      const variable = this.variables.find((each) => each.index === index);
+      if (variable?.shape.container !== 'set') return value;
+      return filterSets(value, (placed) => !entries.has(this.#entry(variable, placed)));
+    });
   }
 
   isChanged(from: State, to: State): boolean {

@@ -4,18 +4,19 @@
  */
 import { assumptionOf } from '../../../simulation/link.ts';
 import { EvaluationError, orError } from '../../../tla/diagnostic.ts';
-import type { Falsehood } from '../../../tla/spec.ts';
-import { actionKey, showAction } from '../dictionary.ts';
-import type { Forbidden } from '../explained.ts';
+import type { Falsehood, State } from '../../../tla/spec.ts';
+import { actionKey, type NamedAction, showAction } from '../dictionary.ts';
+import type { Allowed, Forbidden } from '../explained.ts';
 import { type Finding, inShort } from '../finding.ts';
 import type { Correspondence } from './correspondence.ts';
 import { messageProblems } from './message-problems.ts';
 import { containerText, entryText, type NearestPath, nearestPath } from './nearest-path.ts';
+import type { Entry } from './network.ts';
 import { linkText } from './proposal.ts';
 import type { StepGoal } from './step-goal.ts';
 import { explanationWith, type Starts, type StepSearch, stepsTo } from './step-search.ts';
 
-type StepFinding = Extract<Finding, { kind: 'step' }>;
+export type StepFinding = Extract<Finding, { kind: 'step' }>;
 
 export function refusedStep(
   correspondence: Correspondence,
@@ -46,6 +47,19 @@ export function refusedStep(
     falsehood: mistake === undefined ? falsehood : undefined,
     nearest: mistake ?? { summary, lines: [...advice, ...lines] },
   };
+}
+
+/** The actions allow the step, but only by reading a message that the code never has. */
+export function phantomStep({ actions, path }: Allowed, phantom: Entry): StepFinding {
+  const last = actions.at(-1) as NamedAction;
+  const forbidden: Forbidden = {
+    ...{ kind: 'forbidden', actions, failing: actions.length - 1, isInferred: true },
+    ...{ from: path.at(-2) as State, before: path[0] as State, after: path.at(-1) as State },
+  };
+  const summary = `the specification allows this step as ${inShort(last)} only because of a message that the node never received`;
+  const lines = [`Init has ${entryText(phantom)}, whose sender is no node of the code`];
+  const about = { name: last.name, class: `step|${last.name}|phantom` };
+  return { kind: 'step', ...about, forbidden, falsehood: undefined, nearest: { summary, lines } };
 }
 
 function describe(

@@ -1,9 +1,13 @@
 /** The cases in which inferring the actions could accept wrong code, or refuse correct code. */
 import { beforeAll, describe, expect, test } from 'vitest';
+import { replayEvents } from '../../../../harness/conformance/checks/replay.ts';
 import { notCheckedRemark } from '../../../../harness/conformance/result/accounts.ts';
 import { grammarFiles } from '../../../../harness/files.ts';
+import { run } from '../../../../harness/simulation/apply.ts';
+import { worldKey } from '../../../../harness/simulation/key.ts';
+import { createWorld } from '../../../../harness/simulation/start.ts';
 import { loadGrammar } from '../../../../harness/tla/syntax/grammar.ts';
-import { replaySystem, type SmallSystem } from './small-system.ts';
+import { loadSystem, replaySystem, type SmallSystem } from './small-system.ts';
 
 beforeAll(() => loadGrammar(grammarFiles));
 
@@ -152,30 +156,123 @@ Next == \E n \in {"a", "b"} : isUp' = [isUp EXCEPT ![n] = FALSE]`,
   });
 });
 
-test('one queue for all senders needs a shared inbox, and the report says so', () => {
+describe('one queue for all senders', () => {
   const sender = (id: number) => ({
     state: {},
     input: () => [{}, { type: 'Job', dest: 'server', id }],
   });
-  const withInbox = (sharedInbox: boolean) =>
-    replaySystem({
-      text: String.raw`VARIABLES last, inbox
+  const system = (sharedInbox: boolean, offset = 0): SmallSystem => ({
+    text: String.raw`VARIABLES last, inbox
 Init == last = 0 /\ inbox = <<>>
 Send(id) == inbox' = Append(inbox, id) /\ UNCHANGED last
 Take == inbox # <<>> /\ last' = Head(inbox) /\ inbox' = Tail(inbox)
 Next == Take \/ Send(1) \/ Send(2)`,
+    programs: {
+      a: sender(1),
+      b: sender(2),
+      server: { state: { last: 0 }, receive: (_, { id }) => [{ last: id + offset }] },
+    },
+    inputs: ['a', 'b'].map((node) => [node, 'send']),
+    byName: { network: 'inbox' },
+    options: { link: () => ({ order: 'fifo', lossy: false, duplicating: false, sharedInbox }) },
+  });
+
+  test('needs a shared inbox, and the report says so', () => {
+    expect(replaySystem(system(true)).verdict).toBe('ok');
+    const { failure } = replaySystem(system(false));
+    expect(failure?.story).toContain('sharedInbox: true');
+    expect(failure?.story).toContain('at fault: model');
+  });
+
+  test('keeps the order of its senders while a run settles, and in the key of a world', () => {
+    const { model, spec } = loadSystem(system(true));
+    const inputs = (...nodes: string[]) =>
+      nodes.map((node) => ({ type: 'input' as const, node, input: 'send' }));
+    expect(replayEvents(model, spec, inputs('b', 'a', 'b'))).toBeUndefined();
+    const initial = createWorld(model.replay.protocol, model.replay.options);
+    const keyAfter = (...nodes: string[]) => worldKey(run(initial, inputs(...nodes))[1]!.after);
+    expect(keyAfter('a', 'b')).not.toBe(keyAfter('b', 'a'));
+  });
+
+  test('is reported with the action that takes the delivered message', () => {
+    expect(replaySystem(system(true, 10)).failure?.summary).toContain('as Take');
+  });
+});
+
+test('a hidden history of a growing queue does not keep a bug from being decided', () => {
+  const pipe = (step: number) =>
+    replaySystem({
+      text: String.raw`VARIABLES waiting, window, written, count
+Init == waiting = <<>> /\ window = <<>> /\ written = <<>> /\ count = 0
+Write(d) == waiting' = Append(waiting, d) /\ written' = Append(written, d) /\ UNCHANGED <<window, count>>
+Load ==
+  /\ waiting # <<>> /\ Len(window) < 2
+  /\ window' = Append(window, Head(waiting)) /\ waiting' = Tail(waiting)
+  /\ UNCHANGED <<written, count>>
+Count == count' = count + 2 /\ UNCHANGED <<waiting, window, written>>
+Next == Load \/ Count \/ \E d \in {"x", "y"} : Write(d)`,
       programs: {
-        a: sender(1),
-        b: sender(2),
-        server: { state: { last: 0 }, receive: (_, { id }) => [{ last: id }] },
+        a: {
+          state: { waiting: [], window: [], count: 0 },
+          input: (a, d) =>
+            d === 'count'
+              ? [{ ...a, count: a.count + step }]
+              : [{ ...a, waiting: [...a.waiting, d] }],
+        },
       },
-      inputs: ['a', 'b'].map((node) => [node, 'send']),
-      byName: { network: 'inbox' },
-      faults: ['reordering'],
-      options: { link: () => ({ order: 'fifo', lossy: false, duplicating: false, sharedInbox }) },
+      inputs: ['x', 'y', 'count'].map((input) => ['a', input]),
+      byName: { hidden: ['written'] },
     });
-  expect(withInbox(true).failure).toBeUndefined();
-  const { failure } = withInbox(false);
-  expect(failure?.story).toContain('sharedInbox: true');
-  expect(failure?.story).toContain('at fault: model');
+  expect(notCheckedRemark(pipe(2))).toContain('actions that no run took (Load)');
+  expect(pipe(1).verdict).toBe('violation');
+});
+
+describe('a collector that needs two votes from a set of all messages', () => {
+  const voter = {
+    state: {},
+    input: () => [{}, { type: 'Vote', dest: 'c' }],
+  };
+  const collect = (initial: string, isEnough: (voters: readonly string[]) => boolean, fair = '') =>
+    replaySystem({
+      text: String.raw`VARIABLES isDone, net
+Vote(v) == [type |-> "Vote", src |-> v]
+Init == isDone = FALSE /\ net = ${initial}
+Cast(v) == net' = net \cup {Vote(v)} /\ UNCHANGED isDone
+Finish == Cardinality(net) >= 2 /\ isDone' = TRUE /\ UNCHANGED net
+Next == Finish \/ Cast("a") \/ Cast("b")
+Spec == Init /\ [][Next]_<<isDone, net>> ${fair}`,
+      behaviour: 'SPECIFICATION Spec',
+      programs: {
+        a: voter,
+        b: voter,
+        c: {
+          state: { isDone: false, voters: [] },
+          receive(c, { source }) {
+            const voters = [...new Set([...c.voters, source])];
+            return [{ voters, isDone: isEnough(voters) }];
+          },
+        },
+      },
+      inputs: ['a', 'b'].map((node) => [node, 'vote']),
+      byName: { network: 'net' },
+    });
+  const hasTwo = ({ length }: readonly string[]) => length === 2;
+
+  test('may not count a vote in Init from a node that the code lacks', () => {
+    const faulty = '{Vote("faulty")}';
+    expect(collect(faulty, hasTwo).verdict).toBe('ok');
+    expect(notCheckedRemark(collect(faulty, hasTwo))).not.toContain('undelivered');
+    expect(collect(faulty, () => true).failure?.summary).toContain('never received');
+  });
+
+  test('is named in the verdict if it relies on another vote that it has not received', () => {
+    const result = collect('{Vote("a"), Vote("b")}', () => true);
+    expect(notCheckedRemark(result)).toContain('undelivered messages (read by Finish)');
+  });
+
+  test('has a verdict that admits the unchecked fairness', () => {
+    const fair = String.raw`/\ WF_isDone(Finish)`;
+    expect(notCheckedRemark(collect('{}', hasTwo, fair))).toContain('fairness');
+    expect(notCheckedRemark(collect('{}', hasTwo))).not.toContain('fairness');
+  });
 });

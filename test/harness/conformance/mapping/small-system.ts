@@ -23,6 +23,8 @@ export interface SmallSystem {
   readonly text: string;
   /** The configuration without INIT and NEXT. */
   readonly config?: string;
+  /** Default: `INIT Init NEXT Next`. */
+  readonly behaviour?: string;
   readonly programs: Readonly<Record<string, SmallProgram>>;
   /** The pairs of a node and an input that are offered during the first events. */
   readonly inputs: readonly (readonly [string, Data])[];
@@ -44,12 +46,21 @@ function programOf(source: string, { state, input, receive }: SmallProgram) {
   };
 }
 
-export function loadSystem({ text, config = '', programs, inputs, byName, ...rest }: SmallSystem) {
+export function loadSystem(system: SmallSystem) {
+  const {
+    text,
+    config = '',
+    behaviour = 'INIT Init NEXT Next',
+    programs,
+    inputs,
+    byName,
+    ...rest
+  } = system;
   const module = `---- MODULE Small ----\nEXTENDS Integers, Sequences, FiniteSets, TLC\n${text}\n====`;
   const spec = loadSpec({
     resolver: memoryResolver({ 'Small.tla': module }),
     specPath: 'Small.tla',
-    config: { text: `INIT Init NEXT Next ${config}`, file: 'Small.cfg' },
+    config: { text: `${behaviour} ${config}`, file: 'Small.cfg' },
   });
   const program = (node: string) => programOf(node, programs[node] as SmallProgram) as never;
   const protocol = { name: 'small', nodes: Object.keys(programs), clients: [], program };

@@ -121,12 +121,9 @@ export class Correspondence {
   keyOf(state: State): string {
     const key = this.#keyed.map((index) => codeOf(state[index] as Value)).join();
     const isKeyed = this.network.variables.every(({ index }) => this.#keyed.includes(index));
-    return isKeyed
-      ? key
-      : `${key} ${this.network
-          .entriesIn(state)
-          .map(({ id }) => id)
-          .sort()}`;
+    if (isKeyed) return key;
+    const entries = this.network.entriesIn(state).map(({ id }) => id);
+    return `${key} ${entries.sort()}`;
   }
 
   /** Notes whether each message would also match its entry if it were sent to another node. */

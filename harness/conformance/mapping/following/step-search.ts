@@ -68,8 +68,9 @@ export class StepSearch {
   }
 
   run(): Outcome {
-    const { patience, isGreedy, mayLeave } = this.#options;
+    const { patience, isGreedy } = this.#options;
     const open = new ActionSearch<Step>(this.#problem(), this.#starts, expansionsMax);
+    // An exact explanation also removes the event's message. A leaving one does not.
     const exact: Reached<Step>[] = [];
     const leaving: Reached<Step>[] = [];
     let isCut = false;
@@ -84,15 +85,21 @@ export class StepSearch {
       if (exact.length + leaving.length > 0 && open.expansions >= patience) isCut = true;
       else open.expand(reached);
     }
-    const hasOtherCopy = this.change.hasOtherCopy();
-    const keepsLeaving =
-      exact.length === 0
-        ? mayLeave || this.reaction === undefined || hasOtherCopy || hasStoredMessage(this.goal)
-        : hasOtherCopy || mayHaveKept(this.goal);
+    const keepsLeaving = this.#mayLeaveMessage(exact.length > 0);
     return {
       explanations: [...exact, ...(keepsLeaving ? leaving : [])],
       isCut: isCut || open.isCut,
     };
+  }
+
+  /**
+   * Whether an explanation counts that leaves the event's message in the specification's network.
+   * `canTake` says that another explanation removes the message.
+   */
+  #mayLeaveMessage(canTake: boolean): boolean {
+    if (this.change.hasOtherCopy()) return true;
+    if (canTake) return mayHaveKept(this.goal);
+    return this.#options.mayLeave || this.reaction === undefined || hasStoredMessage(this.goal);
   }
 
   /** Whether the action changes only variables of the step's node, and those of no node. */
@@ -158,24 +165,30 @@ export class StepSearch {
     const { state: from, by } = reached;
     // A reaction counts only in a state that the code has had, before its step or after it.
     const mayReact = reached.depth === 0 || this.#isGoal(reached);
-    const { network } = this.#correspondence;
-    const { change } = this;
     const found: Step[] = [];
     for (const [stepper, isFailure] of this.#steppers()) {
       for (const step of stepper(from, this.#integers())) {
         const { state } = step;
         if (!this.isOwn(from, state) || (isFailure && !this.#mayFail(from, state))) continue;
-        const purges = network.isChanged(from, state) && this.#purges(from, state);
+        const purges = this.#purges(from, state);
         if (mayReact && !purges) this.#noteReaction(from, step);
-        if (purges && !isFailure) continue;
-        if (network.isChanged(from, state) && change.unexpected(state).length > 0) continue;
+        if ((purges && !isFailure) || this.#addsUnsent(from, state)) continue;
         found.push(purges || by?.hasPurged ? { ...step, hasPurged: true } : step);
       }
     }
     return found;
   }
 
+  /** Whether the action adds a message that the code has not sent. */
+  #addsUnsent(from: State, to: State): boolean {
+    return (
+      this.#correspondence.network.isChanged(from, to) && this.change.unexpected(to).length > 0
+    );
+  }
+
+  /** Whether the action removes a message that is still in flight in the code. */
   #purges(from: State, to: State): boolean {
+    if (!this.#correspondence.network.isChanged(from, to)) return false;
     const removed = this.change.removedEarly(to).length;
     return removed > 0 && removed > this.change.removedEarly(from).length;
   }
@@ -187,11 +200,12 @@ export class StepSearch {
       this.reaction = step;
   }
 
+  /** Whether this step of the code may include this step of a failure action. */
   #mayFail(from: State, to: State): boolean {
     const { step, failures } = this.goal;
     const isOfMessage =
       step !== undefined && 'message' in step.event && step.event.type !== 'deliver';
-    const isPurge = this.#correspondence.network.isChanged(from, to) && this.#purges(from, to);
+    const isPurge = this.#purges(from, to);
     if (failures === 'any' || this.#options.allowsFailures) return !(isOfMessage && isPurge);
     return !this.changesCompared(from, to) && !isPurge;
   }

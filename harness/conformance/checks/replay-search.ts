@@ -42,8 +42,8 @@ export interface Search {
 const fastCheckTriesMax = 300;
 const othersMax = 100;
 /**
- * With inferred hidden variables, an undecided history is slow, and the model must change anyway. So
- * the search ends after this many.
+ * With inferred hidden variables, an undecided history is slow, and the model must change anyway.
+ * So the search ends after this many.
  */
 const undecidedMax = 8;
 

@@ -3,11 +3,11 @@
  * states one by one, recognises its goal, and says which states to expand.
  *
  * Most specifications have an action that can be repeated for ever, such as a timeout that raises a
- * term. It takes a place (a number or a collection) ever further beyond its final value. Such a path
- * can only reach the goal if the place comes back. So a path is set aside when it moves a place
- * further out from a point from which no place of that name has been seen to come back. The path is
- * taken up again as soon as that is seen. Any other search that does not end by itself is cut, and
- * then proves nothing.
+ * term. It takes a place (a number or a collection) ever further beyond its final value. Such a
+ * path can only reach the goal if the place comes back. So a path is set aside when it moves a
+ * place further out from a point from which no place of that name has been seen to come back. The
+ * path is taken up again as soon as that is seen. Any other search that does not end by itself is
+ * cut, and then proves nothing.
  */
 import type { State, Successor } from '../../tla/spec.ts';
 import type { Overshoot } from './distance.ts';

@@ -145,7 +145,8 @@ export function notCheckedRemark({ accounts = [] }: Accounted): string {
 /**
  * What a mapping by name has left out. The first word of an account is its subject: `hidden`, a
  * `field` of a node that the configuration lacks, an `addressee`, a `failure` action that explained
- * an ordinary step, an action that read an `undelivered` message, `fairness`, or an `outgrown` bound.
+ * an ordinary step, an action that read an `undelivered` message, `fairness`, or an `outgrown`
+ * bound.
  */
 function uncomparedRemarks(accounts: readonly Account[]): readonly string[] {
   const about = (subject: string): readonly Account[] =>

@@ -1,6 +1,7 @@
 /**
- * Decides whether a refused step has only outgrown a bound that keeps model checking finite. A range
- * or a guard can also be a rule of the protocol, so in case of doubt the model must say which it is.
+ * Decides whether a refused step has only outgrown a bound that keeps model checking finite. A
+ * range or a guard can also be a rule of the protocol, so in case of doubt the model must say which
+ * it is.
  */
 import { orError } from '../../../tla/diagnostic.ts';
 import type { ModelBound } from '../../../tla/open-relation.ts';

@@ -25,7 +25,9 @@ export interface Reliance {
 export class Knowledge {
   readonly #correspondence: Correspondence;
   readonly #known = new Map<NodeId, Set<Entry>>();
-  /** For each node, the phantoms that differ only in their sender from a message that it received. */
+  /**
+   * For each node, the phantoms that differ only in their sender from a message that it received.
+   */
   readonly #phantoms = new Map<NodeId, Set<Entry>>();
   #ofStrangers: readonly Entry[] = [];
 

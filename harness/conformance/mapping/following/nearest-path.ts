@@ -82,7 +82,8 @@ function takesDelivered({ search, start, state, isDisabled }: NearestPath): bool
 
 /** Whether both paths end with the same action in the same state. */
 function endAlike(enabled: NearestPath, disabled: NearestPath): boolean {
-  const [taken, refused] = [enabled.steps.at(-1), disabled.steps.at(-1)];
+  const taken = enabled.steps.at(-1);
+  const refused = disabled.steps.at(-1);
   if (taken === undefined || taken.action !== refused?.action) return false;
   // The label of an enabled step omits computed arguments.
   return enabled.from === disabled.from && taken.args.every((arg) => refused.args.includes(arg));

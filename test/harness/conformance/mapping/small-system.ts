@@ -1,4 +1,6 @@
-/** A model of a few lines against a specification of a few lines, for tests of the mapping by name. */
+/**
+ * A model of a few lines against a specification of a few lines, for tests of the mapping by name.
+ */
 import { replay } from '../../../../harness/conformance/checks/replay.ts';
 import { mapByName } from '../../../../harness/conformance/model/by-name.ts';
 import { defineModel } from '../../../../harness/conformance/model/define-model.ts';

@@ -10,6 +10,9 @@ export const recorded = {
     "MCCollapsedRequests.cfg": [405, 5166, 7],
     "MCConditionalRequests.cfg": [12, 9277, 3],
     "MCStoredFields.cfg": [16, 9298, 5],
+    "MCHttpCacheRefinesTextbook.cfg": [756, 1082, 12],
+    "MCTextbookHttpCache.cfg": [5664, 34591, 15],
+    "MCTextbookHttpCacheThreeRequests.cfg": [5529, 39357, 17],
   },
   costs: {
     "messagesPerOperation": 3.74,

@@ -1,0 +1,85 @@
+/**
+ * The clients' view of a cache with a time to live, for textbook versions without timers. Time
+ * passes only by `elapse` events, so all nodes have the same time. Each operation records the time
+ * of its call, and returns a version of its key. Versions count from 1.
+ */
+import {
+  call,
+  type Event,
+  type FinishedRun,
+  type Move,
+  type NodeId,
+  timeOf,
+  type World,
+} from 'lockstep/model';
+
+export interface TimedOperation {
+  readonly type: 'read' | 'write';
+  readonly key: string;
+  readonly at: number;
+}
+
+export function timeIn(world: World): number {
+  return timeOf(world, world.protocol.nodes[0] as NodeId).monotonic;
+}
+
+export const elapse = (ticks: number): Event => ({ type: 'elapse', ticks });
+
+/** A call that records the present time. */
+export function callNow(node: NodeId, type: TimedOperation['type'], key: string): Move {
+  return (world) => [call(node, { type, key, at: timeIn(world) })];
+}
+
+interface Completed extends TimedOperation {
+  readonly invoke: number;
+  readonly end: number;
+  readonly version: number;
+}
+
+function completedIn({ history }: World): readonly Completed[] {
+  return history.flatMap(({ operation, invoke, return: end = 0, outcome }) =>
+    outcome?.type === 'ok'
+      ? [{ ...(operation as TimedOperation), invoke, end, version: outcome.output as number }]
+      : [],
+  );
+}
+
+function problemOf(read: Completed, all: readonly Completed[], ticks: number): string | undefined {
+  const ofKey = (type: TimedOperation['type']) =>
+    all.filter((other) => other.type === type && other.key === read.key && other.invoke < read.end);
+  const writes = ofKey('write');
+  const text = `a read of ${read.key} at time ${read.at} returned version ${read.version}`;
+  if (read.version !== 1 && !writes.some(({ version }) => version === read.version))
+    return `${text}, which was never written`;
+  // Concurrent reads may share one request to the source, which the earliest of them has caused.
+  const concurrent = ofKey('read').filter(({ end }) => end >= read.invoke);
+  const since = Math.min(read.at, ...concurrent.map(({ at }) => at));
+  const newer = writes.find(({ version, at }) => version > read.version && at + ticks <= since);
+  return newer && `${text}, which was replaced at time ${newer.at}`;
+}
+
+/** The condition of a cache whose entries live for `ticks`. */
+export function boundedStaleness(ticks: number) {
+  return {
+    name: `a read returns no version that was replaced ${ticks} ticks before it, or earlier`,
+    judge({ world }: FinishedRun): true | string {
+      const all = completedIn(world);
+      const problems = all
+        .filter(({ type }) => type === 'read')
+        .map((read) => problemOf(read, all, ticks));
+      return problems.find((problem) => problem !== undefined) ?? true;
+    },
+  };
+}
+
+/** The words of a lesson for these operations. */
+export const operationTexts = {
+  operationText: ({ type, key }: TimedOperation): string => `${type} ${key}`,
+  outputText: (version: number): string => `version ${version}`,
+};
+
+/** The versions that the reads of a run have returned, such as `1 1 2`. */
+export function versionsRead({ world }: FinishedRun): string {
+  const reads = completedIn(world).filter(({ type }) => type === 'read');
+  return reads.map(({ version }) => version).join(' ');
+}

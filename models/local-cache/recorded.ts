@@ -9,6 +9,9 @@ export const recorded = {
     "MCFreshnessLru.cfg": [298, 1156, 10],
     "MCFreshnessJitter.cfg": [340, 1070, 11],
     "MCLocalCache.cfg": [679, 3703, 11],
+    "MCLocalCacheRefinesTextbook.cfg": [3608, 24376, 11],
+    "MCTextbookLocalCache.cfg": [1710, 13460, 14],
+    "MCTextbookLocalCacheEviction.cfg": [877, 12395, 12],
   },
   costs: {
     "messagesPerOperation": 3.87,

@@ -11,6 +11,7 @@ export const recorded = {
     "MCBackendViews.cfg": [1296, 36277, 9],
     "MCBackendViewsCounters.cfg": [94, 1057, 12],
     "MCHerd.cfg": [215, 858, 7],
+    "MCTextbookLoadBalancer.cfg": [1692, 13399, 14],
   },
   costs: {
     "messagesPerOperation": 5.68,

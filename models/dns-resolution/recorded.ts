@@ -14,6 +14,9 @@ export const recorded = {
     "MCDnsResolutionShortTtl.cfg": [2622, 9282, 18],
     "MCDnsResolutionZeroTtl.cfg": [745, 2683, 15],
     "MCDnsResponses.cfg": [18, 101, 4],
+    "MCDnsResolutionRefinesTextbook.cfg": [2808, 8010, 17],
+    "MCTextbookDns.cfg": [3722, 25481, 16],
+    "MCTextbookDnsThreeNames.cfg": [295, 3089, 17],
   },
   costs: {
     "messagesPerOperation": 8.75,

@@ -8,6 +8,8 @@ export const recorded = {
     "MCCongestionControlFaultsLarge.cfg": [138641, 1138532, 38],
     "MCFairShare.cfg": [729, 1458, 1],
     "MCRttSampling.cfg": [107, 795, 7],
+    "MCTextbookCongestionControl.cfg": [213, 1172, 15],
+    "MCTextbookCongestionControlWide.cfg": [775, 3998, 16],
   },
   costs: {
     "messagesPerOperationWithFault": 26.3,

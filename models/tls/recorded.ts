@@ -8,6 +8,8 @@ export const recorded = {
     "MCTlsRecord.cfg": [1683, 3827, 9],
     "MCTlsRecordLiveness.cfg": [1683, 3827, 9],
     "MCTlsRotation.cfg": [191, 309, 23],
+    "MCTextbookTls.cfg": [377, 1185, 9],
+    "MCTlsHandshakeRefinesTextbook.cfg": [21, 31, 5],
   },
   costs: {
     "messagesPerOperation": 4.1,

@@ -28,13 +28,14 @@ const pollers = new Map<NodeJS.Timeout, number>();
 const lastFired = new Map<number, number>();
 let isPaused = false;
 let heldAt: number | undefined;
-let total = 0;
+let heldMillisBefore = 0;
 
 /** The time for which answers have been held back so far. */
-export const heldMillis = (): number => total + (heldAt === undefined ? 0 : now() - heldAt);
+export const heldMillis = (): number =>
+  heldMillisBefore + (heldAt === undefined ? 0 : now() - heldAt);
 
 export function setHeld(isHeld: boolean): void {
-  total = heldMillis();
+  heldMillisBefore = heldMillis();
   heldAt = isHeld ? now() : undefined;
 }
 
@@ -60,7 +61,7 @@ export const pollMillis = (): number =>
   Math.max(0, ...[...pollers].map(([timer, millis]) => (isPending(timer) ? millis : 0)));
 
 function addPoller(timer: NodeJS.Timeout, millis: number): void {
-  for (const one of pollers.keys()) if (!isPending(one)) pollers.delete(one);
+  for (const poller of pollers.keys()) if (!isPending(poller)) pollers.delete(poller);
   pollers.set(timer, millis);
 }
 
@@ -86,6 +87,12 @@ function stoppable(setTimeout: Method, callback: Method, millis: number): NodeJS
   return timer;
 }
 
+/**
+ * A timeout is treated in one of three ways:
+ * - A short timer of a request is awaited, because that request has not ended before it fires.
+ * - A timer that is set again as soon as it has fired is a poller, which may take queued jobs.
+ * - Any other long timer is a limit, such as a test's timeout, and stands still during a race.
+ */
 function patchedTimeout(setTimeout: Method): Method {
   return (callback, given, ...args) => {
     const millis = Number(given);

@@ -45,7 +45,7 @@ export const repetitions = new WeakMap<object, (response: http.ServerResponse) =
 const seen = new WeakMap<object, { routed: Routed }>();
 /** Taken now, because a test may replace the timers. */
 const timers = { setTimeout, clearTimeout };
-let count = 0;
+let requestCount = 0;
 
 /** Calls `onEnd` when the application has ended the response. */
 export function afterEnd(response: http.ServerResponse, onEnd: () => void): void {
@@ -81,8 +81,8 @@ function holdAnswer({ request, response, injected }: Exchange, onHeld: () => voi
 function record({ server, request }: Exchange): Recorded {
   const { remoteAddress, remotePort, remoteFamily, localAddress, localPort } = request.socket;
   const encrypted = Reflect.get(request.socket, 'encrypted');
-  const one: Recorded = {
-    work: newWork(`${agentId}.${++count}`),
+  const recording: Recorded = {
+    work: newWork(`${agentId}.${++requestCount}`),
     server,
     method: request.method!,
     url: request.url!,
@@ -90,14 +90,14 @@ function record({ server, request }: Exchange): Recorded {
     body: [],
     connection: { remoteAddress, remotePort, remoteFamily, localAddress, localPort, encrypted },
   };
-  recorded.set(one.work.id, one);
-  return one;
+  recorded.set(recording.work.id, recording);
+  return recording;
 }
 
 function observe(exchange: Exchange, ask: Remote<CommandMethods>, control: Control): Work {
   const { request, response, injected } = exchange;
-  const one = record(exchange);
-  const { work, method, url, body } = one;
+  const recording = record(exchange);
+  const { work, method, url, body } = recording;
   const known = { routed: injected ?? (request as Routed) };
   let bytes = 0;
   let isOpen = true;
@@ -128,7 +128,7 @@ function observe(exchange: Exchange, ask: Remote<CommandMethods>, control: Contr
     isOpen = false;
     work.isAnswered = true;
     timers.clearTimeout(timer);
-    one.isLimited = /^(x-)?rate-?limit/im.test(Reflect.get(response, '_header'));
+    recording.isLimited = /^(x-)?rate-?limit/im.test(Reflect.get(response, '_header'));
     const content = Buffer.concat(body);
     const answer = {
       status: response.statusCode,

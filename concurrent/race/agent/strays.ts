@@ -31,9 +31,9 @@ export function beginRace(server: http.Server): void {
 function isServedAt(target: string, server: http.Server): boolean {
   const [listener] = server.listeners('request');
   return [...listening].some(
-    (one) =>
-      one.listeners('request')[0] === listener &&
-      target.endsWith(`:${(one.address() as AddressInfo | null)?.port}`),
+    (listeningServer) =>
+      listeningServer.listeners('request')[0] === listener &&
+      target.endsWith(`:${(listeningServer.address() as AddressInfo | null)?.port}`),
   );
 }
 

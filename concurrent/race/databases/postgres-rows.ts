@@ -46,7 +46,9 @@ const positionOf = ({ value, isCalled }: Sequence): string => `${value} ${isCall
 function checksumsOf({ contents, sequences, schema }: PostgresState): Checksums {
   return new Map([
     ...[...contents].map(([name, { digest }]) => [`the rows of ${name}`, digest] as const),
-    ...sequences.map((one) => [`the sequence ${one.name}`, positionOf(one)] as const),
+    ...sequences.map(
+      (sequence) => [`the sequence ${sequence.name}`, positionOf(sequence)] as const,
+    ),
     ...schema.fixed,
   ]);
 }
@@ -85,9 +87,14 @@ export class PostgresRows {
   save(): Promise<PostgresState> {
     return this.#transaction('begin isolation level repeatable read', 'commit', async () => {
       const { digests, layouts } = await this.#digests();
-      const total = [...digests.values()].reduce((sum, one) => sum + Number.parseInt(one, 10), 0);
+      const total = [...digests.values()].reduce(
+        (sum, digest) => sum + Number.parseInt(digest, 10),
+        0,
+      );
       if (total > savedRowsMax) throw new Refusal('the database has more than 100,000 rows');
-      const changed = [...digests].filter(([name, one]) => this.#known.get(name)?.digest !== one);
+      const changed = [...digests].filter(
+        ([name, digest]) => this.#known.get(name)?.digest !== digest,
+      );
       const results = await this.#all([
         ...changed.map(
           ([name]) =>
@@ -121,7 +128,7 @@ export class PostgresRows {
     await attempt(names).catch(async (error) => {
       // The server seldom names the table, so each is tried with as few others as possible.
       const size = (name: string): number => this.#withTied([name]).size;
-      for (const name of names.sort((one, other) => size(one) - size(other)))
+      for (const name of names.sort((first, second) => size(first) - size(second)))
         await attempt([name]).catch((cause) => {
           throw new Refusal(`the rows of ${name} could not be put back: ${reasonOf(cause)}`);
         });
@@ -175,10 +182,11 @@ export class PostgresRows {
     const names = this.#withTied(changed);
     const tables = this.#schema.tables.filter(({ name }) => names.has(name));
     const obstacles = this.#schema.obstacles.filter(({ name }) => names.has(name));
+    // The server checks foreign keys at the end of a statement, so all tables change in one.
     const together = (statements: readonly string[]): string[] =>
       statements.length === 0
         ? []
-        : [`with ${statements.map((one, at) => `lockstep${at} as (${one})`).join(', ')} select`];
+        : [`with ${statements.map((sql, at) => `lockstep${at} as (${sql})`).join(', ')} select`];
     const inserts = tables.flatMap(({ name, type, columns }) => {
       const { records = [] } = state.contents.get(name) ?? {};
       if (records.length === 0) return [];
@@ -226,10 +234,15 @@ export class PostgresRows {
     if (!this.#schema.sequences.some(({ isCached }) => isCached)) return;
     const current = (await this.#all(this.#sequenceQueries())).flat() as unknown as Sequence[];
     const moved = sequences.filter((saved) =>
-      current.some((one) => one.name === saved.name && positionOf(one) !== positionOf(saved)),
+      current.some(
+        (sequence) => sequence.name === saved.name && positionOf(sequence) !== positionOf(saved),
+      ),
     );
     await this.#all(
-      moved.flatMap((one) => [`alter sequence ${one.name} restart`, this.#setval(one)]),
+      moved.flatMap((sequence) => [
+        `alter sequence ${sequence.name} restart`,
+        this.#setval(sequence),
+      ]),
     );
   }
 

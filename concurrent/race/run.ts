@@ -93,7 +93,7 @@ interface Request {
 export const describeCalls = (targets: readonly string[]): string =>
   `${targets.join(', ')}, which cannot be undone. Mock that call in the tests`;
 
-let count = 0;
+let runCount = 0;
 /** The requests that have been seen to need statements without their label. */
 const adopting = new WeakSet<Write>();
 
@@ -102,7 +102,7 @@ export class Run {
   readonly #plan: Plan;
   readonly #requests: readonly Request[];
   readonly #sent: Sent[] = [];
-  readonly #number = ++count;
+  readonly #number = ++runCount;
   /** The number of statements that others had waiting before this run. */
   readonly #deferredBefore: number;
   #running: Request;
@@ -129,10 +129,13 @@ export class Run {
     const { traffic, ask } = this.#stage;
     traffic.claim = (held) => this.#claim(held);
     try {
-      for (let step = 0; !this.#requests.every((one) => this.#hasEnded(one)); ) {
+      for (let step = 0; !this.#requests.every((request) => this.#hasEnded(request)); ) {
         const next = this.#choose(step);
         if (next === undefined) await this.#awaitProgress();
-        else await this.#step(next).then(() => step++);
+        else {
+          await this.#step(next);
+          step++;
+        }
       }
       if (this.#links().some(({ wire }) => wire.isInTransaction))
         throw new Refusal('a repetition leaves a transaction open');
@@ -142,7 +145,7 @@ export class Run {
       if (this.#crash === undefined) throw error;
       return this.#played();
     } finally {
-      // Nothing of the others may pass between two runs.
+      // The statements of the rest of the suite must stay deferred between two runs.
       traffic.claim = () => false;
       for (const { id } of this.#requests) ask('forget', id).catch(() => {});
     }
@@ -167,12 +170,13 @@ export class Run {
 
   #choose(step: number): Request | undefined {
     const { schedule } = this.#plan;
-    const open = this.#requests.filter((one) => !this.#hasEnded(one));
-    const able = (schedule ? open : open.slice(0, 1)).filter((one) => this.#canStep(one));
+    const open = this.#requests.filter((request) => !this.#hasEnded(request));
+    const able = (schedule ? open : open.slice(0, 1)).filter((request) => this.#canStep(request));
     const wanted = schedule?.[step] ?? schedule?.at(-1);
     return able.find(({ side }) => side === wanted) ?? able[0];
   }
 
+  /** Releases the request's statements up to the first one after which its rival may go. */
   async #step(request: Request): Promise<void> {
     const { ask } = this.#stage;
     const { isTraced = false, endsStep } = this.#plan;
@@ -214,21 +218,27 @@ export class Run {
     return this.#settle();
   }
 
+  /** Waits until each request has a statement ready, waits for its rival, or has ended. */
   async #settle(): Promise<void> {
-    const { proxy } = this.#stage;
-    const { schedule, stallMillis = 0 } = this.#plan;
+    const { schedule } = this.#plan;
     for (;;) {
       this.#throwIfStopped();
       await this.#awaitServer();
-      const busy = this.#requests.filter((one) => this.#isComputing(one));
+      const busy = this.#requests.filter((request) => this.#isComputing(request));
       const answered = busy.find(({ status }) => status !== undefined);
       if (busy.length === 0) return;
       const began = performance.now();
       if (answered !== undefined) await this.#awaitRest(answered);
-      else if (!schedule || !this.#requests.some((one) => this.#canStep(one))) await this.#change();
-      else if (!(await proxy.change(stallMillis))) for (const one of busy) one.isStalled = true;
+      else if (schedule && this.#canAnyStep()) await this.#awaitChangeOrStall(busy);
+      else await this.#change();
       this.#pauseMillis = Math.max(this.#pauseMillis, performance.now() - began);
     }
+  }
+
+  /** A request that stays silent may be waiting for its rival, so the rival is allowed to go on. */
+  async #awaitChangeOrStall(busy: readonly Request[]): Promise<void> {
+    if (await this.#stage.proxy.change(this.#plan.stallMillis ?? 0)) return;
+    for (const request of busy) request.isStalled = true;
   }
 
   /** Waits until each statement that was sent has been answered, or waits for a lock. */
@@ -242,7 +252,7 @@ export class Run {
       const ids = busy.map(({ wire }) => wire.id);
       if (ids.includes(0) || !(await adapter.areWaiting(ids))) continue;
       if (String(this.#busyLinks().map(({ wire }) => wire.id)) !== String(ids)) continue;
-      for (const one of this.#sent) one.hasWaited ||= busy.some(({ last }) => last === one.held);
+      for (const sent of this.#sent) sent.hasWaited ||= busy.some(({ last }) => last === sent.held);
       return;
     }
   }
@@ -264,13 +274,14 @@ export class Run {
 
   /** No request can take a step. The server ends a deadlock by itself. */
   async #awaitProgress(): Promise<void> {
-    const isWaiting = (one: Request): boolean => !this.#isComputing(one);
+    const isWaiting = (request: Request): boolean => !this.#isComputing(request);
     if (this.#requests.every(isWaiting)) await this.#change();
     await this.#settle();
   }
 
   /**
-   * A statement without a label may belong to a background job, whose writes must not be undone.
+   * Waits for any traffic. A statement without a label may belong to a background job, whose writes
+   * must not be undone. So the run adopts such a statement only if a request is stuck without it.
    */
   async #change(): Promise<void> {
     const { proxy } = this.#stage;
@@ -297,7 +308,8 @@ export class Run {
     const isQuiet = (): boolean =>
       this.#busyLinks().length === 0 && (this.#isProcessGone || this.#requests.every(isOver));
     this.#isDraining = true;
-    for (const held of this.#requests.flatMap((one) => one.held.splice(0))) held.link.release(held);
+    for (const held of this.#requests.flatMap((request) => request.held.splice(0)))
+      held.link.release(held);
     if (this.#crash !== undefined) await sleep(crashMillis);
     if (!(await proxy.until(isQuiet, silenceMillis / 2))) {
       // They may wait for a statement that has lost its label.
@@ -310,6 +322,7 @@ export class Run {
       if (link.wire.isBusy || link.wire.isInTransaction) link.destroy();
   }
 
+  /** Returns whether the statement belongs to this run, which then holds it. */
   #claim(held: Held): boolean {
     const owner = this.#requests.find(({ id }) => id === held.owner);
     const isLoose = this.#requests.some(({ member }) => adopting.has(member.write));
@@ -336,12 +349,12 @@ export class Run {
     held.owner = request.id;
     request.isStalled = false;
     const { adapter, traffic } = this.#stage;
-    const other =
+    const otherDatabase =
       statement.mayWrite && traffic.isElsewhere(held)
         ? (statement.database ?? 'of another server')
         : otherDatabaseOf(adapter, statement);
-    if (other !== undefined) {
-      this.#failure = `a repetition would write to the database ${other}`;
+    if (otherDatabase !== undefined) {
+      this.#failure = `a repetition would write to the database ${otherDatabase}`;
       link.destroy();
     } else if (this.#isDraining) link.release(held);
     else request.held.push(held);
@@ -353,11 +366,15 @@ export class Run {
   }
 
   #nextOf({ held }: Request): Held | undefined {
-    return held.find((one) => one.link.queue[0] === one);
+    return held.find((waiting) => waiting.link.queue[0] === waiting);
   }
 
   #canStep(request: Request): boolean {
     return !request.isStarted || this.#nextOf(request) !== undefined;
+  }
+
+  #canAnyStep(): boolean {
+    return this.#requests.some((request) => this.#canStep(request));
   }
 
   #hasEnded(request: Request): boolean {

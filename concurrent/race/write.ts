@@ -68,38 +68,52 @@ const uses = (texts: readonly string[], { changes }: Write): boolean =>
   [...changes.keys()].some((table) => texts.some((text) => mentions(text, table)));
 
 /** Each uses a table that the other writes. To append to the same log is not enough. */
-function mayConflict(one: Write, other: Write): boolean {
+function mayConflict(first: Write, second: Write): boolean {
   const reads = ({ texts }: Write): readonly string[] =>
     texts.filter((text) => !/^(\S+\.)?insert\b/i.test(text) || /\b(select|update)\b/i.test(text));
-  const isMutual = uses(one.texts, other) && uses(other.texts, one);
-  return isMutual && (uses(reads(one), other) || uses(reads(other), one));
+  const isMutual = uses(first.texts, second) && uses(second.texts, first);
+  return isMutual && (uses(reads(first), second) || uses(reads(second), first));
 }
+
+/** The number of leading segments of two paths, up to the last id that their routes share. */
+function segmentsUpToSharedId(earlier: Write, later: Write): number {
+  const [earlierNames, laterNames] = [earlier, later].map(({ route }) => route.split('/'));
+  // The first name is the method. In a path, the empty text before the first slash has its place.
+  const differsAt = earlierNames!.findIndex((name, at) => at > 0 && name !== laterNames![at]);
+  const shared = earlierNames!.slice(0, differsAt < 0 ? undefined : differsAt);
+  const isId = (name: string, at: number): boolean =>
+    at > 0 && (name.startsWith(':') || isValue(name));
+  return shared.findLastIndex(isId) + 1;
+}
+
+const segmentsOf = ({ path }: Write): readonly string[] => path.replace(/\?.*/s, '').split('/');
 
 /**
  * Tests seldom accept and decline the same invitation. If both paths name the same kind of thing,
  * this is the earlier path with the later one's ids.
  */
 function retargeted(earlier: Write, later: Write): string | undefined {
-  const [own, other] = [earlier, later].map(({ path }) => path.replace(/\?.*/s, '').split('/'));
-  const [names, otherNames] = [earlier, later].map(({ route }) => route.split('/').slice(1));
-  const differs = names!.findIndex((name, at) => name !== otherNames![at]);
-  const shared = names!.slice(0, differs < 0 ? undefined : differs);
-  const end = shared.findLastIndex((name) => name.startsWith(':') || isValue(name)) + 2;
-  if (end < 2 || earlier.route === later.route) return undefined;
-  const path = [...other!.slice(0, end), ...own!.slice(end)].join('/');
-  return path === own!.join('/') ? undefined : path + (/\?.*/s.exec(earlier.path)?.[0] ?? '');
+  const end = segmentsUpToSharedId(earlier, later);
+  if (end === 0 || earlier.route === later.route) return undefined;
+  const earlierSegments = segmentsOf(earlier);
+  const path = [...segmentsOf(later).slice(0, end), ...earlierSegments.slice(end)].join('/');
+  const query = /\?.*/s.exec(earlier.path)?.[0] ?? '';
+  return path === earlierSegments.join('/') ? undefined : path + query;
 }
 
 /** The earlier writes that may concern the same rows, the latest first. */
 export function partnersOf(write: Write, earlier: readonly Write[]): readonly Member[] {
   const ids = idsOf(write);
   return earlier
-    .filter((other) => agentOf(other.id) === agentOf(write.id) && other.adapter === write.adapter)
-    .filter((other) => mayConflict(other, write))
-    .flatMap((other): Member[] => {
-      const path = retargeted(other, write);
-      const sharesIds = [...idsOf(other)].some((id) => ids.has(id));
-      return path !== undefined || sharesIds ? [{ write: other, path }] : [];
+    .filter(
+      (candidate) =>
+        agentOf(candidate.id) === agentOf(write.id) && candidate.adapter === write.adapter,
+    )
+    .filter((candidate) => mayConflict(candidate, write))
+    .flatMap((candidate): Member[] => {
+      const path = retargeted(candidate, write);
+      const sharesIds = [...idsOf(candidate)].some((id) => ids.has(id));
+      return path !== undefined || sharesIds ? [{ write: candidate, path }] : [];
     })
     .reverse();
 }

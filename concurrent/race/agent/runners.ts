@@ -1,4 +1,5 @@
 /** Gives a test runner one worker, and hides the races from its timeouts and its mocks. */
+import { Console } from 'node:console';
 import { realpathSync } from 'node:fs';
 import Module, { createRequire } from 'node:module';
 import { isMainThread } from 'node:worker_threads';
@@ -66,7 +67,7 @@ const hiddenFromSinon = (invoke: Method): Method =>
  * they print. A getter adds no frame. The setter is needed because Jest assigns another method to
  * each console when its test file has ended.
  */
-function silenceInRepetitions(prototype: object, name: string): void {
+function silenceInRepetitions(prototype: object, name: string | symbol): void {
   const log: Method = Reflect.get(prototype, name);
   Object.defineProperty(prototype, name, {
     configurable: true,
@@ -84,6 +85,14 @@ function hideLogsFromJest(consoles: Record<string, { prototype: object } | undef
       const { prototype = {} } = consoles[kind] ?? {};
       if (name in prototype) silenceInRepetitions(prototype, name);
     }
+}
+
+/** Vitest has a console of Node's own class, whose streams send each line to another process. */
+function hideLogsFromVitest(): void {
+  const write = Object.getOwnPropertySymbols(Console.prototype).find(
+    ({ description }) => description === 'kWriteToConsole',
+  );
+  if (write !== undefined) silenceInRepetitions(Console.prototype, write);
 }
 
 function hideCallsFromMocks(): void {
@@ -107,6 +116,7 @@ function hideCallsFromMocks(): void {
 
 export function adjustRunner(): void {
   hideCallsFromMocks();
+  hideLogsFromVitest();
   // nyc moves the lines of the code that it measures.
   if (process.env.NYC_CONFIG) process.setSourceMapsEnabled(true);
   if (!isMainThread) return;

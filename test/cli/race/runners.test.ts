@@ -20,7 +20,7 @@ describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
     );
     const ran = await race(folder, await newDatabase(), fixture('jest-console'), '--json');
     expect(ran.stderr.trim().split('\n')).toEqual([
-      ...Array(2).fill('in the route'),
+      ...Array(3).fill('in the route'),
       ...Array(2).fill('too late: after the tests'),
       'in the next file',
     ]);

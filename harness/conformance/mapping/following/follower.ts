@@ -72,9 +72,11 @@ export class Follower {
     this.#knowledge.begin(initial.protocol.nodes, (allowed[0] ?? initialStates[0]) as State);
     this.#current = allowed;
     this.#all = allowed;
-    const found = starts.length === 0 ? undefined : this.#follow(goal, []);
-    const isWrong = fitting.length === 0 && (starts.length === 0 || found?.kind === 'step');
-    return isWrong || (fitting.length === 0 && this.lost) ? this.#wrongStart(goal) : found;
+    if (starts.length === 0) return this.#wrongStart(goal);
+    const found = this.#follow(goal, []);
+    // If no initial state fits and no action repairs that, the cause is Init and not an action.
+    const isUnexplained = found?.kind === 'step' || this.lost !== undefined;
+    return fitting.length === 0 && isUnexplained ? this.#wrongStart(goal) : found;
   }
 
   /** Appends the explanation of the step to `explained`. */
@@ -117,6 +119,7 @@ export class Follower {
     return found;
   }
 
+  /** Notes the actions that read undelivered messages, and refuses a step that needs a phantom. */
   #checkKnowledge(goal: StepGoal, reached: Reached<Step>): StepFinding | undefined {
     const start = pathTo(reached)[0]?.state as State;
     this.#knowledge.add(goal, start, reached.state);
@@ -149,6 +152,7 @@ export class Follower {
     return advance as Advance;
   }
 
+  /** Searches for the explanations of one step from these states. */
   #advance(states: readonly State[], goal: StepGoal, options: SearchOptions): Advance {
     const searches: StepSearch[] = [];
     const sound: Reached<Step>[] = [];
@@ -201,6 +205,7 @@ export class Follower {
     return { kind: 'actions', actions, path };
   }
 
+  /** Finds out why no explanation is left: a property, a bound, a cut search, or the code. */
   #refuse(goal: StepGoal, advance: Advance, explained: Explained[]): Finding | undefined {
     const violation = advance.violation ?? this.#violation;
     const where = goal.step === undefined ? 'the start' : `event ${goal.step.before.time}`;

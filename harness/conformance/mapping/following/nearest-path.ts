@@ -54,25 +54,29 @@ export function nearestPath(
   });
   const step = searches[0]?.goal.step;
   const running = step && runningAction(step, correspondence.relation.branches);
-  const cost = (path: NearestPath): number => {
-    const { steps, isDisabled, disagreements } = path;
-    const kind = isDisabled ? 0.5 : steps.length === 0 ? 0.25 : 0;
-    const hasRun = steps.at(-1)?.action === running && running !== undefined;
-    // A broadcast with a wrong field is one mistake, however many messages it has.
-    const mistakes = new Set(disagreements.map(({ brief }) => brief)).size;
-    const vagueness = disagreements.some(({ isUnpaired }) => isUnpaired) ? 0.1 : 0;
-    return (
-      mistakes + vagueness + kind + steps.length / 50 - (hasRun || takesDelivered(path) ? 0.75 : 0)
-    );
-  };
   // An action that changes nothing at all, or that would explain the step, shows no cause.
   const telling = paths.filter(({ isDisabled, disagreements }) => isDisabled || disagreements[0]);
   const cheapest = (among: readonly NearestPath[]): NearestPath =>
-    among.reduce((a, b) => (cost(b) < cost(a) ? b : a));
+    among.reduce((a, b) => (costOf(b, running) < costOf(a, running) ? b : a));
   const nearest = cheapest(telling.length > 0 ? telling : paths);
   // If the same action is enabled with another choice, then its effect is wrong, and not its guard.
   const enabled = telling.filter((path) => !path.isDisabled && endAlike(path, nearest));
   return nearest.isDisabled && enabled.length > 0 ? cheapest(enabled) : nearest;
+}
+
+/** What each trait of a path adds to its cost, in units of one mistake of the code. */
+const costs = { disabled: 0.5, noAction: 0.25, unpaired: 0.1, action: 0.02, ofHandler: -0.75 };
+
+/** The code most likely meant the cheapest path. `running` is the action of its handler. */
+function costOf(path: NearestPath, running: string | undefined): number {
+  const { steps, isDisabled, disagreements } = path;
+  // A broadcast with a wrong field is one mistake, however many messages it has.
+  let cost = new Set(disagreements.map(({ brief }) => brief)).size + steps.length * costs.action;
+  if (isDisabled) cost += costs.disabled;
+  if (steps.length === 0) cost += costs.noAction;
+  if (disagreements.some(({ isUnpaired }) => isUnpaired)) cost += costs.unpaired;
+  const hasRun = running !== undefined && steps.at(-1)?.action === running;
+  return hasRun || takesDelivered(path) ? cost + costs.ofHandler : cost;
 }
 
 /** An action that takes the delivered message is probably the one that the handler stands for. */

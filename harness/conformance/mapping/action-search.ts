@@ -153,17 +153,32 @@ export class ActionSearch<Step extends Successor = Successor> {
       if (this.#probed.has(`${place} ${recovery}`)) continue;
       this.#probed.add(`${place} ${recovery}`);
       let at: Reached<Step> | undefined = aside;
-      for (let count = 0; at && count < probeMax && this.#recoveryOf(place) === recovery; count++)
-        at = this.#furtherOut(at, place);
+      for (let count = 0; at && count < probeMax && this.#recoveryOf(place) === recovery; count++) {
+        const moves = this.#movesOf(at, place);
+        this.#bringBack(moves.inward, place);
+        at = moves.outward;
+      }
     }
   }
 
-  #furtherOut(from: Reached<Step>, place: string): Reached<Step> | undefined {
-    const excess = from.overshoot.get(place) ?? 0;
-    return this.#problem
-      .successors(from)
-      .map((step) => this.#after(from, step))
-      .find(({ overshoot }) => (overshoot.get(place) ?? 0) > excess);
+  /** Follows the actions that reduce the overshoot. Each of them notes how far it has come back. */
+  #bringBack(from: Reached<Step> | undefined, place: string): void {
+    let at = from;
+    for (let count = 0; at?.overshoot.has(place) && count < probeMax; count++)
+      at = this.#movesOf(at, place).inward;
+  }
+
+  /** One successor in which the place overshoots more, and one in which it overshoots less. */
+  #movesOf(
+    from: Reached<Step>,
+    place: string,
+  ): Record<'outward' | 'inward', Reached<Step> | undefined> {
+    const excessOf = ({ overshoot }: Reached<Step>): number => overshoot.get(place) ?? 0;
+    const successors = this.#problem.successors(from).map((step) => this.#after(from, step));
+    return {
+      outward: successors.find((next) => excessOf(next) > excessOf(from)),
+      inward: successors.find((next) => excessOf(next) < excessOf(from)),
+    };
   }
 }
 

@@ -227,6 +227,24 @@ Next == Load \/ Count \/ \E d \in {"x", "y"} : Write(d)`,
   expect(pipe(1).verdict).toBe('violation');
 });
 
+test('one step may fill a batch and then drain it item by item', () => {
+  const result = replaySystem({
+    text: String.raw`VARIABLES size, isFull, batches
+Init == size = 0 /\ isFull = FALSE /\ batches = 0
+Add == ~isFull /\ size' = size + 1 /\ isFull' = (size' = 5) /\ UNCHANGED batches
+Drain ==
+  /\ isFull /\ size' = size - 1 /\ isFull' = (size' > 0)
+  /\ batches' = IF size' = 0 THEN batches + 1 ELSE batches
+Next == Add \/ Drain`,
+    programs: {
+      a: { state: { size: 0, batches: 0 }, input: (a) => [{ ...a, batches: a.batches + 1 }] },
+    },
+    inputs: [['a', 'batch']],
+    byName: { hidden: ['isFull'] },
+  });
+  expect(result.verdict).toBe('ok');
+});
+
 describe('a collector that needs two votes from a set of all messages', () => {
   const voter = {
     state: {},

@@ -14,7 +14,7 @@ import {
 } from 'lockstep/model';
 import type { Coordinator, Operation, Participant } from '../../impl/two-phase-commit/textbook.ts';
 import { nodesWith, rowOf, withOutput } from '../lib/picture.ts';
-import { cellOf } from './lesson.ts';
+import { cellOf } from './phase-cell.ts';
 
 function picture(world: World): readonly Widget[] {
   const coordinators = nodesWith<Coordinator>(world, 'decision').map((node) => {

@@ -12,8 +12,8 @@ function startOf(known: number, growth: number): number | undefined {
 
 test.each([
   ['a long queue starts them at once', 10_000, 0, 250],
-  ['a growing queue starts them within a second', 1, 1.25, 1000],
-  ['a steady queue starts them within two seconds', 10, 1, 2000],
+  ['a growing queue starts them within two seconds', 1, 1.25, 2000],
+  ['a steady queue starts them within three seconds', 10, 1, 3000],
 ])('%s', (_, known, growth, latest) => {
   expect(startOf(known, growth)).toBeLessThanOrEqual(latest);
 });

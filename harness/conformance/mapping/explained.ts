@@ -47,11 +47,12 @@ export interface Forbidden {
    */
   readonly failing: number;
   readonly from: State;
+  /** The states before and after the whole step of the code. */
   readonly before: State;
   readonly after: State;
   /**
-   * Set if the action is not the last, and has the wrong result: the state to which it would have
-   * to lead.
+   * The state to which the failing action would have to lead. Set only if that action is enabled,
+   * has the wrong result, and is not the last action. The last action must lead to `after`.
    */
   readonly to?: State;
   /**
@@ -61,8 +62,8 @@ export interface Forbidden {
   readonly broken?: { readonly name: string; readonly to: State };
   /** No action allows the step. `actions` has those that come closest, if any. */
   readonly isInferred?: true;
-  /** The state to which the last of those leads, if it is enabled. */
-  readonly nearest?: State;
+  /** The state to which the last of the closest actions leads, if that action is enabled. */
+  readonly nearestResult?: State;
   /** The search for actions stopped at a limit, so a longer sequence may allow the step. */
   readonly isCut?: true;
 }

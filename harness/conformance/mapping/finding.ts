@@ -23,7 +23,8 @@ export type Finding = AnyFinding & {
 
 type Thrower = 'implementation' | 'mapping' | 'model' | 'specification';
 
-interface Nearest {
+/** Describes a refused step by how it differs from the actions that come closest. */
+interface StepDescription {
   readonly summary: string;
   readonly lines: readonly string[];
   /** Set if the model has caused the refusal: the reason for blaming it. */
@@ -38,7 +39,10 @@ type AnyFinding =
       readonly class: string;
       readonly forbidden: Forbidden;
       readonly falsehood: Falsehood | undefined;
-      /** The action's own conjunct, if `falsehood` lies inside a definition that it calls. */
+      /**
+       * The conjunct as the action states it, such as `DecisionSent(rm2)`. Set only if `falsehood`
+       * lies inside a definition that the action calls.
+       */
       readonly conjunct?: string | undefined;
       /**
        * With hidden variables: the number of candidate states, and the result of each step that was
@@ -46,7 +50,7 @@ type AnyFinding =
        */
       readonly tried?: { readonly states: number; readonly attempts: readonly string[] };
       /** Set if the step is described by its differences from the nearest actions. */
-      readonly nearest?: Nearest | undefined;
+      readonly nearest?: StepDescription | undefined;
     }
   | {
       readonly kind: 'initial';
@@ -127,20 +131,27 @@ export function forbiddenStep(spec: Spec, forbidden: Forbidden): Finding {
       falsehood: undefined,
     };
   }
-  const isLast = to !== undefined || failing === actions.length - 1;
-  const falsehood = whyNotBetween(spec, action, { from, to: to ?? after, isLast });
+  // The result of the failing action is known if `to` gives it, or if the action ends the step.
+  const mustReachTo = to !== undefined || failing === actions.length - 1;
+  const falsehood = whyNotBetween(spec, action, { from, to: to ?? after, mustReachTo });
   const names = actions.map(({ name }) => name).join(';');
-  const nearest = otherCause(spec, forbidden, falsehood);
-  if (nearest !== undefined) {
-    const subject = `step|${names}|${differingVariables(spec, forbidden.nearest ?? after, after)}`;
-    const about = { name: action.name, class: subject, forbidden, nearest };
-    return { kind: 'step', ...about, falsehood: undefined };
+  const description = describeIfConjunctMisleads(spec, forbidden, falsehood);
+  if (description !== undefined) {
+    const wrongVariables = differingVariables(spec, forbidden.nearestResult ?? after, after);
+    return {
+      kind: 'step',
+      name: action.name,
+      class: `step|${names}|${wrongVariables}`,
+      forbidden,
+      nearest: description,
+      falsehood: undefined,
+    };
   }
-  const conjunct = falsehood?.text.replace(/\s+/g, ' ') ?? '';
+  const falseFormula = falsehood?.text.replace(/\s+/g, ' ') ?? '';
   return {
     kind: 'step',
     name: action.name,
-    class: `step|${names}|${conjunct}`,
+    class: `step|${names}|${falseFormula}`,
     forbidden,
     falsehood,
     conjunct: falsehood && ownConjunct(spec, falsehood, action.name),
@@ -148,29 +159,33 @@ export function forbiddenStep(spec: Spec, forbidden: Forbidden): Finding {
 }
 
 /**
- * The first false conjunct may come from another choice within the action than the one that comes
- * closest. If it is about none of the variables that differ from that choice, they are the cause.
+ * An action may have several branches, and the engine reports a false conjunct of only one branch.
+ * The code may have meant another branch, whose result is wrong in other variables. The conjunct
+ * would then mislead, so the step is described by those variables instead. Returns undefined if the
+ * conjunct should be reported.
  */
-function otherCause(
+function describeIfConjunctMisleads(
   spec: Spec,
-  { actions, failing, nearest, after }: Forbidden,
+  { actions, failing, nearestResult, after }: Forbidden,
   falsehood: Falsehood | undefined,
-): Nearest | undefined {
-  const places = nearest === undefined ? [] : differences(spec, [nearest, after], withoutCommon);
-  const [first] = places;
+): StepDescription | undefined {
+  const wrongPlaces =
+    nearestResult === undefined ? [] : differences(spec, [nearestResult, after], withoutCommon);
+  const [first] = wrongPlaces;
   const words = falsehood?.text.split(/\W+/) ?? [];
-  // A conjunct such as `UNCHANGED vars` has its variables in another definition.
-  const isAboutOther = spec.variables.some((name) => words.includes(name));
-  if (first === undefined || !isAboutOther) return undefined;
-  if (places.some(({ variable }) => words.includes(variable))) return undefined;
+  // A conjunct that names no variable, such as `UNCHANGED vars`, may still concern the wrong ones.
+  const namesAnyVariable = spec.variables.some((name) => words.includes(name));
+  if (first === undefined || !namesAnyVariable) return undefined;
+  const namesWrongVariable = wrongPlaces.some(({ variable }) => words.includes(variable));
+  if (namesWrongVariable) return undefined;
   const action = inShort(actions[failing] as NamedAction);
   return {
     summary: `the specification does not allow this step as ${action} or as any other action: ${first.path} differs`,
-    lines: places.map(disagreementLine),
+    lines: wrongPlaces.map(disagreementLine),
   };
 }
 
-/** `difference` is between the state of the specification and the state of the code. */
+/** The difference must have the specification's value first, and the code's value second. */
 export function disagreementLine({ path, values: [bySpec, byCode] }: Difference): string {
   return `${path} is ${bySpec} in the specification, and ${byCode} in the code`;
 }
@@ -216,38 +231,38 @@ export function thrown(error: Error, thrower: Thrower): Finding {
 }
 
 /** One sentence, with the names of the action and of the property. */
-export function summaryOf(found: Finding): string {
-  const summary = plainSummaryOf(found);
-  return found.further === undefined ? summary : `in ${found.further.module}, ${summary}`;
+export function summaryOf(finding: Finding): string {
+  const summary = plainSummaryOf(finding);
+  return finding.further === undefined ? summary : `in ${finding.further.module}, ${summary}`;
 }
 
-function plainSummaryOf(found: Finding): string {
-  switch (found.kind) {
+function plainSummaryOf(finding: Finding): string {
+  switch (finding.kind) {
     case 'step':
-      return stepSummary(found);
+      return stepSummary(finding);
     case 'initial':
       return 'the initial state of the code is not an initial state of the specification';
     case 'invariant':
-      return found.isOfSteps
-        ? `property ${found.name} is false for a step that the code takes`
-        : `invariant ${found.name} is false in a state that the code reaches`;
+      return finding.isOfSteps
+        ? `property ${finding.name} is false for a step that the code takes`
+        : `invariant ${finding.name} is false in a state that the code reaches`;
     case 'property':
-      return found.summary;
+      return finding.summary;
     case 'consistency':
-      return `the client history is not linearizable as a ${found.name}`;
+      return `the client history is not linearizable as a ${finding.name}`;
     case 'condition':
-      return `the client history violates the condition "${found.broken}"`;
+      return `the client history violates the condition "${finding.broken}"`;
     case 'settled':
-      return `after the faults stopped: ${found.message}`;
+      return `after the faults stopped: ${finding.message}`;
     case 'scenario':
-      return `in the scenario '${found.name}': ${found.message}`;
+      return `in the scenario '${finding.name}': ${finding.message}`;
     case 'exception':
-      return `the ${found.thrower} threw ${found.error.name}: ${found.error.message.split('\n')[0]}${placeOfCause(found.error)}`;
+      return `the ${finding.thrower} threw ${finding.error.name}: ${finding.error.message.split('\n')[0]}${placeOfCause(finding.error)}`;
   }
 }
 
-function stepSummary(found: Extract<Finding, { kind: 'step' }>): string {
-  const { forbidden, falsehood, conjunct: own, nearest } = found;
+function stepSummary(finding: Extract<Finding, { kind: 'step' }>): string {
+  const { forbidden, falsehood, conjunct, nearest } = finding;
   if (nearest !== undefined) return nearest.summary;
   const { actions, failing } = forbidden;
   const action = actions[failing];
@@ -260,7 +275,9 @@ function stepSummary(found: Extract<Finding, { kind: 'step' }>): string {
       ? ` (action ${failing + 1} of ${actions.map(({ name }) => name).join(', ')})`
       : '';
   const why =
-    own === undefined ? falsehood && describeFalsehood(falsehood, action.name) : `${own} is false`;
+    conjunct === undefined
+      ? falsehood && describeFalsehood(falsehood, action.name)
+      : `${conjunct} is false`;
   const others = forbidden.isInferred ? ' or as any other action' : '';
   return `the specification does not allow this step as ${inShort(action)}${sequence}${others}${why === undefined ? '' : `: ${why}`}`;
 }

@@ -41,22 +41,27 @@ export function takenBetween(
 }
 
 /**
- * Explains why the step is not allowed. `isLast`: no further action of the same event follows, so
- * it must reach `to`.
+ * Explains why the step is not allowed. With `mustReachTo`, the action has to lead to `to`.
+ * Otherwise further actions follow, so any result would do, and the action must have been disabled.
  */
 export function whyNotBetween(
   spec: Spec,
   action: NamedAction,
-  { from, to, isLast }: { readonly from: State; readonly to: State; readonly isLast: boolean },
+  {
+    from,
+    to,
+    mustReachTo,
+  }: { readonly from: State; readonly to: State; readonly mustReachTo: boolean },
 ): Falsehood | undefined {
   if (action.open !== undefined) return spec.explainInferred(action.name, action.open, from, to);
-  return (isLast ? whyNotAllowed : whyDisabled)(spec, action, from, to);
+  return (mustReachTo ? whyNotAllowed : whyDisabled)(spec, action, from, to);
 }
 
 /**
- * For a sequence of actions that does not end in `after`: the last action that changed a variable
- * with a wrong value, with the step that it would have to take. Undefined if that is the last
- * action, or if an action has not exactly one result.
+ * Finds the action at fault in a sequence that does not end in `after`. That is the last action
+ * that changed a variable whose final value is wrong. `to` is the result of that action, with the
+ * wrong values that it wrote replaced by those of `after`. Returns undefined if the action at fault
+ * ends the sequence, or if some action does not have exactly one result.
  */
 export function earlierCause(
   spec: Spec,
@@ -71,13 +76,13 @@ export function earlierCause(
     if (steps instanceof EvaluationError || steps.length !== 1) return undefined;
     path.push((steps[0] as Step).state);
   }
-  const wrong = [...after.keys()].filter((i) => after[i] !== path.at(-1)?.[i]);
-  const changedBy = (at: number): readonly number[] =>
-    wrong.filter((i) => path[at]?.[i] !== path[at + 1]?.[i]);
-  const failing = actions.findLastIndex((_, at) => changedBy(at).length > 0);
+  const wrongVariables = [...after.keys()].filter((i) => after[i] !== path.at(-1)?.[i]);
+  const wrongVariablesChangedBy = (at: number): readonly number[] =>
+    wrongVariables.filter((i) => path[at]?.[i] !== path[at + 1]?.[i]);
+  const failing = actions.findLastIndex((_, at) => wrongVariablesChangedBy(at).length > 0);
   if (failing < 0 || failing === actions.length - 1) return undefined;
   const to = after.map((value, i) =>
-    changedBy(failing).includes(i) ? value : path[failing + 1]![i]!,
+    wrongVariablesChangedBy(failing).includes(i) ? value : path[failing + 1]![i]!,
   );
   return { failing, from: path[failing] as State, to };
 }

@@ -7,14 +7,15 @@ import { actionOf, type Goal, isSame, type Path, refusal, usable } from './infer
 
 /**
  * Names the action that a forbidden step was probably meant to be, so that the report can show its
- * false conjunct: that of the function that ran, or else the one whose result comes closest if its
- * guards are ignored. It names none if no result is closer than the state before the step.
+ * false conjunct. That is `handlerAction`, the action whose function ran, if it is known. Otherwise
+ * it is the action whose result comes closest if its guards are ignored. No action is named if no
+ * result is closer than the state before the step.
  */
 export function nearestAction(
   spec: Spec,
   goal: Goal,
   paths: readonly Path[],
-  name: string | undefined,
+  handlerAction: string | undefined,
 ): Forbidden {
   const distanceOf = (state: State): number => differences(spec, [state, goal.to], () => []).length;
   const blamed = ({ actions, path }: Path, action: NamedAction): Forbidden => ({
@@ -23,24 +24,27 @@ export function nearestAction(
     failing: actions.length,
     from: path.at(-1) as State,
   });
-  const parameters = spec.actions.get(name ?? '')?.parameters;
+  const parameters = spec.actions.get(handlerAction ?? '')?.parameters;
   const open = parameters?.map(() => undefined);
   let best = refusal(goal);
-  let least = distanceOf(goal.from);
-  if (name !== undefined && open !== undefined) {
-    best = blamed(paths[0] as Path, { name, args: [], open, key: `${name}(?)` });
-    least = Number.POSITIVE_INFINITY;
+  let bestDistance = distanceOf(goal.from);
+  if (handlerAction !== undefined && open !== undefined) {
+    // The handler's action is blamed in any case, and the loop only looks for its arguments.
+    const action = { name: handlerAction, args: [], open, key: `${handlerAction}(?)` };
+    best = blamed(paths[0] as Path, action);
+    bestDistance = Number.POSITIVE_INFINITY;
   }
-  for (const { earlier, candidate, isEnabled } of suspects(spec, goal, paths, name)) {
+  for (const { earlier, candidate, isEnabled } of suspects(spec, goal, paths, handlerAction)) {
     const from = earlier.path.at(-1) as State;
     const { state } = candidate;
-    // An enabled action that makes a part of the change says more than no action at all.
+    // An enabled action that makes a part of the change says more than no action at all, so half a
+    // point lets it win a tie. Rounding up removes that advantage over later candidates.
     const isPartial = isEnabled && makesPart(goal, from, state);
     const distance = distanceOf(state) - (isPartial && best.actions.length === 0 ? 0.5 : 0);
-    if (distance >= least) continue;
-    least = Math.ceil(distance);
+    if (distance >= bestDistance) continue;
+    bestDistance = Math.ceil(distance);
     best = blamed(earlier, actionOf(candidate));
-    if (isEnabled && !isSame(state, from)) best = { ...best, nearest: state };
+    if (isEnabled && !isSame(state, from)) best = { ...best, nearestResult: state };
   }
   return best;
 }

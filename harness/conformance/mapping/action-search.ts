@@ -97,6 +97,7 @@ export class ActionSearch<Step extends Successor = Successor> {
     return this.#seen.add(this.#problem.keyOf(state, by)).size > size;
   }
 
+  /** The state that this step reaches. It also records each place that has moved back. */
   #after(previous: Reached<Step>, by: Step): Reached<Step> {
     const { state } = by;
     const overshoot = this.#problem.overshoot(state);
@@ -110,9 +111,10 @@ export class ActionSearch<Step extends Successor = Successor> {
       this.#noteRecovery(place, Math.max(peak - now, ofAction));
     }
     for (const [place, now] of overshoot) {
-      const known = previous.excursions.get(place);
+      const excursion = previous.excursions.get(place);
       const base = previous.overshoot.get(place) ?? 0;
-      excursions.set(place, known !== undefined && now <= known.peak ? known : { peak: now, base });
+      const isBelowPeak = excursion !== undefined && now <= excursion.peak;
+      excursions.set(place, isBelowPeak ? excursion : { peak: now, base });
     }
     const distance = this.#problem.distance(state);
     return { state, previous, by, depth: previous.depth + 1, distance, overshoot, excursions };

@@ -35,9 +35,11 @@ export function bindByName(spec: Spec, given: Mapping, scope: Scope, initial: Wo
   }
   if (startsInInit(spec, whole, initial) && !openRelation(spec).isInfinite)
     return { mapping: whole };
-  const other = orRefusal(following);
-  const fits = !(other instanceof MappingError) && other.correspondence.fitting.length > 0;
-  return fits ? other : { mapping: whole };
+  // The default conventions do not fit Init, or Next draws arguments from an infinite set.
+  // Following is used if it finds an initial state. Otherwise the run reports the mismatch.
+  const followed = orRefusal(following);
+  const fits = !(followed instanceof MappingError) && followed.correspondence.fitting.length > 0;
+  return fits ? followed : { mapping: whole };
 }
 
 /** Whether `messages` could be the network or a field, which only the model can decide. */

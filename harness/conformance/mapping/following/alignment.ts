@@ -78,50 +78,58 @@ export class Aligner {
   readonly #conventions: Conventions;
   readonly #hiddenFields: readonly string[];
   readonly #results = new Map<Value, Map<Value, Value>>();
-  #count = 0;
+  #resultCount = 0;
 
   constructor(conventions: Conventions, hiddenFields: readonly string[] = []) {
     this.#conventions = conventions;
     this.#hiddenFields = hiddenFields;
   }
 
-  /** The value of the code in the conventions of `model`. It is `model` if the two agree. */
-  align(code: Value, model: Value): Value {
-    if (code === model || this.#conventions.isNull(code, model)) return model;
-    if (typeof code !== 'object' || typeof model !== 'object') return code;
-    const known = this.#results.get(code)?.get(model);
-    if (known !== undefined) return known;
+  /**
+   * Rewrites the code's value in the conventions of `specValue`. The result is `specValue` itself
+   * if the two agree, and otherwise differs from it only where they disagree.
+   */
+  align(code: Value, specValue: Value): Value {
+    if (code === specValue || this.#conventions.isNull(code, specValue)) return specValue;
+    if (typeof code !== 'object' || typeof specValue !== 'object') return code;
+    const cached = this.#results.get(code)?.get(specValue);
+    if (cached !== undefined) return cached;
     // A set cannot hold values that TLA+ cannot compare, and then the two differ anyway.
-    const result = orError(() => intern(this.#aligned(code, model)));
+    const result = orError(() => intern(this.#alignParts(code, specValue)));
     const aligned = result instanceof EvaluationError ? code : result;
-    if (++this.#count % resultsMax === 0) this.#results.clear();
-    this.#results.set(code, (this.#results.get(code) ?? new Map()).set(model, aligned));
+    if (++this.#resultCount % resultsMax === 0) this.#results.clear();
+    this.#results.set(code, (this.#results.get(code) ?? new Map()).set(specValue, aligned));
     return aligned;
   }
 
-  #aligned(code: Exclude<Value, number | boolean>, model: Exclude<Value, number | boolean>): Value {
-    if (model.tag === Tag.set && (code.tag === Tag.set || code.tag === Tag.tuple))
-      return this.#asSet(code.items, model) ?? code;
-    return isFunction(code) && isFunction(model) ? this.#asFunction(code, model) : code;
+  #alignParts(
+    code: Exclude<Value, number | boolean>,
+    specValue: Exclude<Value, number | boolean>,
+  ): Value {
+    if (specValue.tag === Tag.set && (code.tag === Tag.set || code.tag === Tag.tuple))
+      return this.#asSet(code.items, specValue) ?? code;
+    return isFunction(code) && isFunction(specValue) ? this.#asFunction(code, specValue) : code;
   }
 
-  #asSet(items: readonly Value[], model: SetValue): Value | undefined {
+  /** Undefined if an item is repeated, because such an array is no set. */
+  #asSet(items: readonly Value[], specValue: SetValue): Value | undefined {
     const aligned = items.map((item) =>
-      model.items.includes(item)
+      specValue.items.includes(item)
         ? item
-        : (model.items.find((other) => this.align(item, other) === other) ?? item),
+        : (specValue.items.find((element) => this.align(item, element) === element) ?? item),
     );
     return new Set(aligned).size === items.length ? makeSet(aligned) : undefined;
   }
 
-  #asFunction(code: FunctionValue, model: FunctionValue): Value {
-    const images = new Map(entriesOf(model));
+  /** Aligns each image, and copies the hidden fields from the specification's record. */
+  #asFunction(code: FunctionValue, specValue: FunctionValue): Value {
+    const images = new Map(entriesOf(specValue));
     const aligned = entriesOf(code).map(([key, image]) =>
       images.has(key) ? this.align(image, images.get(key) as Value) : image,
     );
     if (code.tag === Tag.tuple && aligned.length > 0) return makeTuple(aligned);
     const result = makeFunction(intern(domainOf(code)) as SetValue, aligned);
-    const hidden = [...(fieldsOf(model) ?? [])].filter(([name]) =>
+    const hidden = [...(fieldsOf(specValue) ?? [])].filter(([name]) =>
       this.#hiddenFields.includes(name),
     );
     const fields = aligned.length === 0 ? [] : fieldsOf(result);

@@ -41,18 +41,20 @@ export class Correspondence {
   readonly conventions: Conventions;
   readonly network: Network;
   readonly relation: OpenRelation;
+  /** The names of the failure actions, which may explain only a step with a fault. */
   readonly failures: readonly string[];
   readonly initialStates: readonly State[];
   /** The initial states that agree with the initial world. */
   readonly fitting: readonly State[];
   readonly #nodes: readonly NodeId[];
   readonly #uncomparedFields: readonly string[];
+  /** One aligner for each variable, in the order of the variables. */
   readonly #aligners: readonly Aligner[];
   readonly #observations = new WeakMap<World, Observation>();
-  /** The variables whose values tell two states with different futures apart. */
-  readonly #keyed: readonly number[];
+  /** The indexes of the variables that go into `keyOf`, because later steps depend on them. */
+  readonly #keyIndexes: readonly number[];
   /** For each type of message that was sent, whether its addressee is compared. */
-  readonly #addressed = new Map<string, boolean>();
+  readonly #isAddresseeCompared = new Map<string, boolean>();
 
   /** Throws MappingError with every mistake of the model that it can find. */
   constructor(spec: Spec, given: Mapping, scope: Scope, initial: World) {
@@ -63,36 +65,38 @@ export class Correspondence {
     this.relation = openRelation(spec);
     this.failures = byName.failures ?? this.relation.branches.filter(isFailureName);
     this.initialStates = initialStatesOf(spec);
-    const found = findOrigins(spec, byName, initial, this.initialStates[0] as State);
-    const { origins } = found;
+    const sources = findOrigins(spec, byName, initial, this.initialStates[0] as State);
+    const { origins } = sources;
     this.origins = origins;
-    this.#uncomparedFields = found.uncompared;
-    this.conventions = new Conventions(spec, found.nodes);
+    this.#uncomparedFields = sources.uncompared;
+    this.conventions = new Conventions(spec, sources.nodes);
     this.#aligners = origins.map(
       ({ variable }) => new Aligner(this.conventions, hiddenFieldsOf(byName, variable)),
     );
-    const problems = [...found.problems, ...this.#optionProblems(given)];
-    const variables = this.#networkVariables(problems);
+    const problems = [...sources.problems, ...this.#optionProblems(given)];
+    const networkVariables = this.#networkVariables(problems);
     const { conventions } = this;
-    this.network = new Network(variables, { spec, byName, conventions, nodes: this.#nodes });
+    this.network = new Network(networkVariables, { spec, byName, conventions, nodes: this.#nodes });
     const hidden = origins.filter(({ kind }) => kind === 'hidden').map(({ variable }) => variable);
     this.mapping = { ...given, origins, hidden, abstraction: (world) => this.#abstraction(world) };
+    // The world can be observed only if every variable has an origin. The nulls must be known
+    // before the refusal compares any message.
     if (problems.length === 0) this.#learnNulls(this.observe(initial));
-    this.#refuse({ ...found, problems }, scope, initial);
-    this.#keyed = this.#keyedVariables();
-    const seen = this.observe(initial);
-    this.fitting = this.initialStates.filter((state) => this.agrees(seen, state));
+    this.#refuseIfMistaken({ ...sources, problems }, scope, initial);
+    this.#keyIndexes = this.#findKeyIndexes();
+    const observation = this.observe(initial);
+    this.fitting = this.initialStates.filter((state) => this.agrees(observation, state));
   }
 
-  /** Throws MappingError. */
+  /** The code's values in this world. The result is cached. Throws MappingError. */
   observe(world: World): Observation {
-    const known = this.#observations.get(world);
-    if (known !== undefined) return known;
+    const cached = this.#observations.get(world);
+    if (cached !== undefined) return cached;
     const plain = abstractionOf(
-      { ...this.mapping, abstraction: (each) => this.#read(each) },
+      { ...this.mapping, abstraction: (given) => this.#readComparedVariables(given) },
       world,
     );
-    const seen = this.origins.map(({ variable }) => {
+    const observation = this.origins.map(({ variable }) => {
       try {
         return Object.hasOwn(plain, variable) ? this.spec.toValue(plain[variable]) : undefined;
       } catch (error) {
@@ -101,40 +105,48 @@ export class Correspondence {
         throw new MappingError(`${text}: ${error.message}`);
       }
     });
-    this.#observations.set(world, seen);
-    return seen;
+    this.#observations.set(world, observation);
+    return observation;
   }
 
   /** The state with the code's values for the compared variables. */
-  withObserved(seen: Observation, state: State): State {
+  withObserved(observation: Observation, state: State): State {
     return state.map((value, index) => {
-      const code = seen[index];
+      const code = observation[index];
       return code === undefined ? value : (this.#aligners[index] as Aligner).align(code, value);
     });
   }
 
-  agrees(seen: Observation, state: State): boolean {
-    return this.withObserved(seen, state).every((value, index) => value === state[index]);
+  agrees(observation: Observation, state: State): boolean {
+    return this.withObserved(observation, state).every((value, index) => value === state[index]);
   }
 
   /** Equal for states that differ only in what no later step depends on. */
   keyOf(state: State): string {
-    const key = this.#keyed.map((index) => codeOf(state[index] as Value)).join();
-    const isKeyed = this.network.variables.every(({ index }) => this.#keyed.includes(index));
-    if (isKeyed) return key;
-    const entries = this.network.entriesIn(state).map(({ id }) => id);
-    return `${key} ${entries.sort()}`;
+    const key = this.#keyIndexes.map((index) => codeOf(state[index] as Value)).join();
+    const coversNetwork = this.network.variables.every(({ index }) =>
+      this.#keyIndexes.includes(index),
+    );
+    if (coversNetwork) return key;
+    // The entries stand in for the network's value, because they omit its hidden fields.
+    const entryIds = this.network.entriesIn(state).map(({ id }) => id);
+    return `${key} ${entryIds.sort()}`;
   }
 
-  /** Notes whether each message would also match its entry if it were sent to another node. */
+  /**
+   * Finds out whether the addressee of each type of message is compared. It is not compared if the
+   * message would still match its entries after being sent to another node.
+   */
   noteAddressees(sent: readonly Envelope[], state: State): void {
-    for (const message of sent.filter(({ type }) => !this.#addressed.has(type))) {
-      const entries = this.network.entriesIn(state).filter((e) => this.network.matches(message, e));
-      const dest = this.#nodes.find((node) => node !== message.dest);
-      if (entries.length === 0 || dest === undefined) continue;
-      const fitsOther = (entry: Entry): boolean =>
-        orError(() => this.network.matches({ ...message, dest }, entry)) === true;
-      this.#addressed.set(message.type, !entries.every(fitsOther));
+    for (const message of sent.filter(({ type }) => !this.#isAddresseeCompared.has(type))) {
+      const entries = this.network
+        .entriesIn(state)
+        .filter((entry) => this.network.matches(message, entry));
+      const wrongDest = this.#nodes.find((node) => node !== message.dest);
+      if (entries.length === 0 || wrongDest === undefined) continue;
+      const matchesWrongDest = (entry: Entry): boolean =>
+        orError(() => this.network.matches({ ...message, dest: wrongDest }, entry)) === true;
+      this.#isAddresseeCompared.set(message.type, !entries.every(matchesWrongDest));
     }
   }
 
@@ -147,16 +159,16 @@ export class Correspondence {
   /** What the runs so far have not compared with the code. */
   gaps(): readonly string[] {
     const { hidden = [] } = this.byName;
-    const names = [...new Set([...(this.mapping.hidden ?? []), ...hidden])];
+    const hiddenNames = [...new Set([...(this.mapping.hidden ?? []), ...hidden])];
     const isHidden = (variable: string): boolean =>
-      names.includes(variable) || hiddenFieldsOf(this.byName, variable).length > 0;
-    const reading = [...variablesOfProperties(this.spec)]
+      hiddenNames.includes(variable) || hiddenFieldsOf(this.byName, variable).length > 0;
+    const properties = [...variablesOfProperties(this.spec)]
       .filter(([, variables]) => variables.some(isHidden))
       .map(([name]) => name);
-    const inferred = reading.length > 0 ? `; inferred for ${reading.join(', ')}` : '';
-    const unaddressed = [...this.#addressed].filter(([, isCompared]) => !isCompared);
+    const inferred = properties.length > 0 ? `; inferred for ${properties.join(', ')}` : '';
+    const unaddressed = [...this.#isAddresseeCompared].filter(([, isCompared]) => !isCompared);
     return [
-      ...(names.length > 0 ? [`hidden (${names.join(', ')}${inferred})`] : []),
+      ...(hiddenNames.length > 0 ? [`hidden (${hiddenNames.join(', ')}${inferred})`] : []),
       ...this.#uncomparedFields.map((text) => `field ${text}`),
       ...(hasFairness(this.spec) ? ['fairness of the specification'] : []),
       ...unaddressed.map(([type]) => `addressee ${type}`),
@@ -166,14 +178,14 @@ export class Correspondence {
   #optionProblems({ actions }: Mapping): readonly Problem[] {
     const { branches } = this.relation;
     const { failures = [], bounds = [] } = this.byName;
-    const isGuarded = (name: string): boolean =>
+    const namesSomeBound = (name: string): boolean =>
       this.relation.bounds().some((bound) => isNamedBy(bound, name));
     return [
       ...failures
         .filter((name) => !branches.includes(name))
         .map((name) => `\`failures\` has ${name}, which is not one of ${branches.join(', ')}`),
       ...bounds
-        .filter((name) => !isGuarded(name))
+        .filter((name) => !namesSomeBound(name))
         .map((name) => `\`bounds\` has ${name}, which is in no range or maximum of Next`),
       ...(Object.keys(actions).length > 0
         ? ['`actions` cannot be combined with hidden variables or another network']
@@ -181,6 +193,7 @@ export class Correspondence {
     ].map((text) => ({ text }));
   }
 
+  /** Appends a problem for each network variable whose sampled values cannot hold messages. */
   #networkVariables(problems: Problem[]): readonly NetworkVariable[] {
     const { network } = this.byName;
     return this.origins.flatMap(({ variable: name, kind }, index) => {
@@ -194,28 +207,34 @@ export class Correspondence {
     });
   }
 
-  #refuse(found: Origins, scope: Scope, initial: World): void {
+  /** Throws MappingError if the variables have problems, or if some sampled message has one. */
+  #refuseIfMistaken(sources: Origins, scope: Scope, initial: World): void {
     const { spec, network, mapping } = this;
-    if (found.problems.length === 0 && network.variables.length === 0) return;
+    if (sources.problems.length === 0 && network.variables.length === 0) return;
     const messages = sampleMessages(scope, initial);
     const entries = [...new Set(sampleStates(spec).flatMap((state) => network.entriesIn(state)))];
-    const ofMessages = [...messages.values()]
+    const problemsOfMessages = [...messages.values()]
       .flat()
       .filter((message) => network.isCompared(message))
       .flatMap((message) => messageProblems(this, message, entries, messages));
-    const problems = [...found.problems, ...ofMessages];
+    const problems = [...sources.problems, ...problemsOfMessages];
     if (problems.length > 0)
-      throw refusal({ spec, mapping, scope, messages }, { ...found, problems });
+      throw refusal({ spec, mapping, scope, messages }, { ...sources, problems });
   }
 
-  /** A value stands for `null` only if every initial state has it there. */
-  #learnNulls(seen: Observation): void {
-    for (const [index, code] of seen.entries()) {
+  /**
+   * Learns which values of the specification stand for `null`. A value does so if every initial
+   * state has that value in a place where the code starts with `null`.
+   */
+  #learnNulls(observation: Observation): void {
+    for (const [index, code] of observation.entries()) {
       if (code === undefined) continue;
-      const values = new Set(this.initialStates.map((state) => state[index] as Value));
-      const [first = [], ...others] = [...values].map((v) => this.conventions.nullsIn(code, v));
-      for (const [at, value] of first.entries())
-        if (others.every((other) => other[at] === value) && this.#mayBeNull(value))
+      const initialValues = new Set(this.initialStates.map((state) => state[index] as Value));
+      const [candidates = [], ...otherLists] = [...initialValues].map((initial) =>
+        this.conventions.nullsIn(code, initial),
+      );
+      for (const [at, value] of candidates.entries())
+        if (otherLists.every((list) => list[at] === value) && this.#mayBeNull(value))
           this.conventions.nulls.add(value);
     }
   }
@@ -225,34 +244,48 @@ export class Correspondence {
     return value !== true && !this.#nodes.includes(nameOfValue(value) ?? '');
   }
 
-  #keyedVariables(): readonly number[] {
-    const { hidden = [] } = this.byName;
+  #findKeyIndexes(): readonly number[] {
     const compared = this.origins.filter(({ kind }) => kind !== 'hidden');
     const influential = influentialNames(
       this.spec,
       compared.map(({ variable }) => variable),
     );
-    const others = hidden.filter((name) => !this.spec.variables.includes(name));
-    // A hidden field of a message that only a history variable reads need not be told apart.
-    const isPlain = (name: string): boolean =>
-      name.includes('.') && !influential.has(name.slice(name.indexOf('.')));
-    const hasQueue = this.network.variables.some(({ shape }) => shape.container === 'queue');
-    const byEntries = others.length > 0 && others.every(isPlain) && !hasQueue;
+    const isKeyedByEntries = this.#entriesSuffice(influential);
     return this.origins.flatMap(({ variable, kind }, index) =>
-      influential.has(variable) && !(kind === 'network' && byEntries) ? [index] : [],
+      influential.has(variable) && !(kind === 'network' && isKeyedByEntries) ? [index] : [],
     );
   }
 
-  /** The audit of a model asks the abstraction which messages are compared. */
-  #abstraction(world: World): Fields {
-    const sent = [...world.network.everSent, ...world.network.inFlight]
-      .filter((message) => this.network.isCompared(message))
-      .map(({ type }) => type);
-    const network = this.network.variables.map(({ name }) => [name, new Set(sent)]);
-    return { ...this.#read(world), ...Object.fromEntries(network) };
+  /**
+   * Whether a key can have the network's entries in place of its value, which merges states that
+   * differ only in hidden fields of messages. That is safe if no later step depends on those
+   * fields. A queue rules it out, because a key does not keep the order of the entries.
+   */
+  #entriesSuffice(influential: ReadonlySet<string>): boolean {
+    const { hidden = [] } = this.byName;
+    const hiddenParts = hidden.filter((name) => !this.spec.variables.includes(name));
+    // `influential` has a field under its name with a leading dot, such as `.mlog`.
+    const isIrrelevantField = (name: string): boolean =>
+      name.includes('.') && !influential.has(name.slice(name.indexOf('.')));
+    const hasQueue = this.network.variables.some(({ shape }) => shape.container === 'queue');
+    return hiddenParts.length > 0 && hiddenParts.every(isIrrelevantField) && !hasQueue;
   }
 
-  #read(given: World): Fields {
+  /**
+   * The compared variables, and for each network variable the set of compared types that were sent.
+   * No step is checked against those sets. They tell the audit of a model which messages are
+   * compared.
+   */
+  #abstraction(world: World): Fields {
+    const sentTypes = [...world.network.everSent, ...world.network.inFlight]
+      .filter((message) => this.network.isCompared(message))
+      .map(({ type }) => type);
+    const network = this.network.variables.map(({ name }) => [name, new Set(sentTypes)]);
+    return { ...this.#readComparedVariables(world), ...Object.fromEntries(network) };
+  }
+
+  /** The plain value of each variable that is neither hidden nor a part of the network. */
+  #readComparedVariables(given: World): Fields {
     const world = withRecoveredStates(given, undefined);
     const { convert } = this.conventions;
     const stateOf = (node: NodeId): Fields => (world.nodes.get(node)?.state ?? {}) as Fields;
@@ -275,11 +308,11 @@ export function isNamedBy({ text }: ModelBound, name: string): boolean {
   return text === name || text.split(/\W+/).includes(name);
 }
 
-const initialStates = new WeakMap<Spec, readonly State[]>();
+const initialStatesCache = new WeakMap<Spec, readonly State[]>();
 
 function initialStatesOf(spec: Spec): readonly State[] {
   const states =
-    initialStates.get(spec) ?? orError(() => spec.initialStates(undefined, initialStatesMax));
+    initialStatesCache.get(spec) ?? orError(() => spec.initialStates(undefined, initialStatesMax));
   const refuse = (why: string): never => {
     throw new MappingError(
       `the initial states of ${spec.module} must be listed to infer its hidden variables and its network, but ${why}`,
@@ -291,6 +324,6 @@ function initialStatesOf(spec: Spec): readonly State[] {
     );
   if (states.length === 0) refuse('there are none');
   if (states.length === initialStatesMax) refuse('there are too many; choose smaller constants');
-  initialStates.set(spec, states);
+  initialStatesCache.set(spec, states);
   return states;
 }

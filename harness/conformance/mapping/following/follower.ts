@@ -30,7 +30,7 @@ interface Advance {
   readonly searches: readonly StepSearch[];
   /** The explanations that violate no property. */
   readonly sound: readonly Reached<Step>[];
-  /** What the first of the others violates. */
+  /** The violation of the first explanation that is not in `sound`. */
   readonly violation: Finding | undefined;
   readonly isCut: boolean;
 }
@@ -44,12 +44,14 @@ export class Follower {
   readonly #correspondence: Correspondence;
   readonly #knowledge: Knowledge;
   /** The actions that have read a message which their node had not received. */
-  readonly #relying = new Set<string>();
+  readonly #actionsReadingUndelivered = new Set<string>();
   /** Some states that explain the run so far. */
-  #current: readonly State[] = [];
+  #someStates: readonly State[] = [];
   /** All states that explain the run before the `#pending` steps, unless `#isPartial`. */
-  #all: readonly State[] = [];
+  #allStates: readonly State[] = [];
+  /** The steps for which only the first explanation was kept. */
   #pending: StepGoal[] = [];
+  /** Whether a limit has dropped some states, so that a refusal would prove nothing. */
   #isPartial = false;
   /** A property that an explanation of the run has violated, while others went on. */
   #violation: Finding | undefined;
@@ -70,13 +72,13 @@ export class Follower {
     if (starts.length > 0 && allowed.length === 0)
       return violatedInitially(spec, starts[0] as State);
     this.#knowledge.begin(initial.protocol.nodes, (allowed[0] ?? initialStates[0]) as State);
-    this.#current = allowed;
-    this.#all = allowed;
+    this.#someStates = allowed;
+    this.#allStates = allowed;
     if (starts.length === 0) return this.#wrongStart(goal);
-    const found = this.#follow(goal, []);
+    const finding = this.#follow(goal, []);
     // If no initial state fits and no action repairs that, the cause is Init and not an action.
-    const isUnexplained = found?.kind === 'step' || this.lost !== undefined;
-    return fitting.length === 0 && isUnexplained ? this.#wrongStart(goal) : found;
+    const isUnexplained = finding?.kind === 'step' || this.lost !== undefined;
+    return fitting.length === 0 && isUnexplained ? this.#wrongStart(goal) : finding;
   }
 
   /** Appends the explanation of the step to `explained`. */
@@ -89,10 +91,11 @@ export class Follower {
 
   gaps(): readonly string[] {
     const outgrown = this.outgrown === undefined ? [] : [`outgrown ${this.outgrown}`];
-    const relying = [...this.#relying].map((action) => `undelivered ${action}`);
+    const relying = [...this.#actionsReadingUndelivered].map((action) => `undelivered ${action}`);
     return [...this.#correspondence.gaps(), ...relying, ...outgrown];
   }
 
+  /** Reports the code's first state, completed from the initial state that is closest to it. */
   #wrongStart({ observation }: StepGoal): Finding {
     const { initialStates } = this.#correspondence;
     const differing = (state: State): number =>
@@ -103,20 +106,21 @@ export class Follower {
   }
 
   #follow(goal: StepGoal, explained: Explained[]): Finding | undefined {
-    const greedy = this.#advance(this.#current, goal, {
+    const greedy = this.#advance(this.#someStates, goal, {
       patience: patience.greedy,
       isGreedy: true,
     });
     const advance = greedy.sound.length > 0 ? greedy : this.#advanceAll(goal);
+    const isGreedy = advance === greedy;
     const [first] = advance.sound;
     if (first === undefined) return this.#refuse(goal, advance, explained);
-    if (advance === greedy) this.#pending.push(goal);
-    this.#current = advance === greedy ? [first.state] : this.#all;
+    if (isGreedy) this.#pending.push(goal);
+    this.#someStates = isGreedy ? [first.state] : this.#allStates;
     this.#correspondence.noteAddressees(goal.traffic.sent, first.state);
-    const found = this.#checkKnowledge(goal, first);
-    if (found !== undefined) explained.push(found.forbidden);
+    const finding = this.#checkKnowledge(goal, first);
+    if (finding !== undefined) explained.push(finding.forbidden);
     else explained.push(first.depth === 0 ? { kind: 'stutter' } : this.#allowed(first));
-    return found;
+    return finding;
   }
 
   /** Notes the actions that read undelivered messages, and refuses a step that needs a phantom. */
@@ -127,7 +131,7 @@ export class Follower {
     if (reliance === undefined) return undefined;
     if (reliance.phantom !== undefined)
       return phantomStep(this.#allowed(reached), reliance.phantom);
-    for (const { action } of stepsTo(reached)) this.#relying.add(action);
+    for (const { action } of stepsTo(reached)) this.#actionsReadingUndelivered.add(action);
     return undefined;
   }
 
@@ -135,19 +139,21 @@ export class Follower {
   #advanceAll(goal: StepGoal): Advance {
     const goals = [...this.#pending.splice(0), goal];
     let advance: Advance | undefined;
-    for (const each of goals) {
+    for (const current of goals) {
+      const isEarlierStep = current !== goal;
       const options = { patience: this.#isPartial ? patience.afterCut : patience.thorough };
-      advance = this.#advance(this.#all, each, { ...options, mayLeave: each !== goal });
+      advance = this.#advance(this.#allStates, current, { ...options, mayLeave: isEarlierStep });
       const states = new Map(
         advance.sound.map(({ state }) => [this.#correspondence.keyOf(state), state]),
       );
       this.#violation ??= advance.violation;
       this.#isPartial ||= advance.isCut || states.size > candidatesMax;
       if (states.size === 0) {
-        this.#isPartial ||= each !== goal;
+        // An earlier step was explained before, so the search must have missed some states.
+        this.#isPartial ||= isEarlierStep;
         break;
       }
-      this.#all = [...states.values()].slice(0, candidatesMax);
+      this.#allStates = [...states.values()].slice(0, candidatesMax);
     }
     return advance as Advance;
   }
@@ -164,7 +170,7 @@ export class Follower {
       searches.push(search);
       isCut ||= outcome.isCut;
       for (const reached of outcome.explanations) {
-        const violated = this.#violated(reached, goal);
+        const violated = this.#lazyViolation(reached, goal);
         if (violated === undefined) sound.push(reached);
         else if (!options.isGreedy) violation ??= violated();
         if (options.isGreedy && sound.length > 0) return { searches, sound, violation, isCut };
@@ -185,8 +191,11 @@ export class Follower {
     return groups.values();
   }
 
-  /** The finding takes time to build, and most explanations that violate a property are dropped. */
-  #violated(reached: Reached<Step>, { step }: StepGoal): (() => Finding) | undefined {
+  /**
+   * If the explanation violates a property, returns a function that builds the finding. Building it
+   * takes time, and most explanations that violate a property are dropped.
+   */
+  #lazyViolation(reached: Reached<Step>, { step }: StepGoal): (() => Finding) | undefined {
     if (reached.depth === 0 && step !== undefined) return undefined;
     const { spec } = this.#session;
     const allowed = this.#allowed(reached);
@@ -209,17 +218,17 @@ export class Follower {
   #refuse(goal: StepGoal, advance: Advance, explained: Explained[]): Finding | undefined {
     const violation = advance.violation ?? this.#violation;
     const where = goal.step === undefined ? 'the start' : `event ${goal.step.before.time}`;
-    const starts = [...this.#byNetwork(this.#all)];
+    const starts = [...this.#byNetwork(this.#allStates)];
     const bound = violation ? undefined : outgrownBound(this.#correspondence, starts, goal);
     if (bound?.question !== undefined) this.lost = `at ${where}, ${bound.question}`;
     else if (bound !== undefined) this.outgrown = bound.text;
     else if (violation === undefined) {
-      const found = refusedStep(this.#correspondence, starts, advance.searches);
+      const finding = refusedStep(this.#correspondence, starts, advance.searches);
       if (!this.#isPartial) {
-        explained.push(found.forbidden);
-        return found;
+        explained.push(finding.forbidden);
+        return finding;
       }
-      this.lost = `the search for the actions of ${where} reached its limit, because hidden variables or messages allow too many; hide fewer. So far, ${found.nearest?.summary}`;
+      this.lost = `the search for the actions of ${where} reached its limit, because hidden variables or messages allow too many; hide fewer. So far, ${finding.nearest?.summary}`;
     }
     explained.push({ kind: 'stutter' });
     return violation;

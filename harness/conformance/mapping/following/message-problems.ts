@@ -21,23 +21,27 @@ export function messageProblems(
   if (variables.length === 0)
     return [{ text: `the code sends ${type}, which \`network\` puts in no variable`, hides: type }];
   return variables.flatMap((variable) => {
-    const own = entries.filter((entry) => entry.variable === variable);
-    const alike = own
+    const inVariable = entries.filter((entry) => entry.variable === variable);
+    const ofSameType = inVariable
       .map((entry) => ({ entry, mismatches: network.mismatches(message, entry) }))
       .filter(({ mismatches }) => !mismatches.some(({ kind }) => kind === 'type'))
       .map(({ entry, mismatches }) => ({ entry, kinds: mismatches.map(({ kind }) => kind) }));
-    const [first] = alike;
+    const [first] = ofSameType;
     if (first !== undefined) {
-      if (alike.every(({ kinds }) => kinds.includes('form')))
+      if (ofSameType.every(({ kinds }) => kinds.includes('form')))
         return [formProblem(message, first.entry)];
-      const records = alike.flatMap(({ entry, kinds }) => (kinds.includes('form') ? [] : entry));
+      const records = ofSameType.flatMap(({ entry, kinds }) =>
+        kinds.includes('form') ? [] : entry,
+      );
       return fieldSources({ network, conventions, messages }, message, records).map((source) =>
         fieldProblem(message, first.entry, source),
       );
     }
+    // No sampled entry has this type. The samples may have missed it, so the type is reported only
+    // if the specification does not mention it at all.
     const isByName = typeof choiceOf(variable.form) !== 'function';
-    if (own.length === 0 || !isByName || isMentioned(spec, type)) return [];
-    const types = [...new Set(own.flatMap((entry) => entry.type ?? []))];
+    if (inVariable.length === 0 || !isByName || isMentioned(spec, type)) return [];
+    const types = [...new Set(inVariable.flatMap((entry) => entry.type ?? []))];
     const near = meantBy(type, types);
     const hint = near === undefined ? ` (it has ${types.join(', ')})` : `; did you mean ${near}?`;
     const text = `the code sends ${type}, which is no type in ${variable.name}${hint}`;

@@ -41,26 +41,30 @@ export interface NearestPath {
 
 /** The states of a failed search from which one further action is tried. */
 const suspectsMax = 12;
+/** The failed searches that are examined. There is one for each group of candidate states. */
+const searchesMax = 4;
 
 export function nearestPath(
   correspondence: Correspondence,
   searches: readonly StepSearch[],
 ): NearestPath {
-  const paths = searches.slice(0, 4).flatMap((search) => {
+  const paths = searches.slice(0, searchesMax).flatMap((search) => {
     const usable = search.visited.filter((reached) => !discardsDelivered(search, reached));
-    const nearest = usable.toSorted((a, b) => a.distance - b.distance || a.depth - b.depth);
-    const suspects = new Set([...usable.slice(0, 1), ...nearest.slice(0, suspectsMax)]);
+    const byDistance = usable.toSorted((a, b) => a.distance - b.distance || a.depth - b.depth);
+    const suspects = new Set([...usable.slice(0, 1), ...byDistance.slice(0, suspectsMax)]);
     return [...suspects].flatMap((reached) => pathsFrom(correspondence, search, reached));
   });
   const step = searches[0]?.goal.step;
   const running = step && runningAction(step, correspondence.relation.branches);
   // An action that changes nothing at all, or that would explain the step, shows no cause.
-  const telling = paths.filter(({ isDisabled, disagreements }) => isDisabled || disagreements[0]);
+  const informative = paths.filter(
+    ({ isDisabled, disagreements }) => isDisabled || disagreements[0],
+  );
   const cheapest = (among: readonly NearestPath[]): NearestPath =>
     among.reduce((a, b) => (costOf(b, running) < costOf(a, running) ? b : a));
-  const nearest = cheapest(telling.length > 0 ? telling : paths);
+  const nearest = cheapest(informative.length > 0 ? informative : paths);
   // If the same action is enabled with another choice, then its effect is wrong, and not its guard.
-  const enabled = telling.filter((path) => !path.isDisabled && endAlike(path, nearest));
+  const enabled = informative.filter((path) => !path.isDisabled && endAlike(path, nearest));
   return nearest.isDisabled && enabled.length > 0 ? cheapest(enabled) : nearest;
 }
 
@@ -102,6 +106,9 @@ function discardsDelivered(search: StepSearch, reached: Reached<Step>): boolean 
   return search.goal.isDelivery && pathTo(reached).some(isLoss);
 }
 
+/**
+ * The path to this state, and its extensions by one action, with and without that action's guards.
+ */
 function pathsFrom(
   correspondence: Correspondence,
   search: StepSearch,
@@ -149,6 +156,10 @@ function disagreementsOf(
   return [{ subject: 'order', brief, lines: [] }];
 }
 
+/**
+ * Pairs each message that only the specification sends with the most similar message that only the
+ * code sends. The code's remaining messages follow, and then those that were taken too early.
+ */
 function messageDisagreements(
   { network }: Correspondence,
   { change }: StepSearch,
@@ -157,14 +168,14 @@ function messageDisagreements(
   let unsent = change.unsent(state);
   const added = change.unexpected(state).map((entry): Disagreement => {
     const bySpec = `the specification sends ${entryText(entry)}`;
-    const [near] = unsent
+    const [closest] = unsent
       .map((message) => ({ message, mismatches: network.mismatches(message, entry) }))
       .filter(
         ({ mismatches }) => !mismatches.some(({ kind }) => ['type', 'variable'].includes(kind)),
       )
       .sort((a, b) => a.mismatches.length - b.mismatches.length);
     const subject = entry.type ?? entry.variable.name;
-    if (near === undefined)
+    if (closest === undefined)
       return {
         subject,
         brief: `the code does not send ${entry.type ?? 'its message'}`,
@@ -172,12 +183,12 @@ function messageDisagreements(
       };
     // An entry without an addressee stands for all messages of a broadcast.
     const isCopy = (message: Envelope): boolean =>
-      sameData({ ...message, dest: '' }, { ...near.message, dest: '' }) &&
-      sameData(network.mismatches(message, entry), near.mismatches);
+      sameData({ ...message, dest: '' }, { ...closest.message, dest: '' }) &&
+      sameData(network.mismatches(message, entry), closest.mismatches);
     unsent = unsent.filter((message) => !isCopy(message));
-    const fields = near.mismatches.map(({ field }) => field || 'the channel').join(' and ');
-    const brief = `${near.message.type} differs in ${fields}`;
-    return { subject, brief, lines: [bySpec, `the code sends ${messageText(near.message)}`] };
+    const fields = closest.mismatches.map(({ field }) => field || 'the channel').join(' and ');
+    const brief = `${closest.message.type} differs in ${fields}`;
+    return { subject, brief, lines: [bySpec, `the code sends ${messageText(closest.message)}`] };
   });
   return [
     ...added,

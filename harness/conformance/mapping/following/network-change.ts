@@ -57,7 +57,9 @@ export class NetworkChange {
     this.#traffic = traffic;
     this.#before = this.#countsIn(from);
     const touched = [...traffic.taken, ...(traffic.copied ? [traffic.copied] : [])];
-    this.#touched = [...this.#before.keys()].filter((entry) => this.#among(touched, entry) > 0);
+    this.#touched = [...this.#before.keys()].filter(
+      (entry) => this.#countMatches(touched, entry) > 0,
+    );
   }
 
   /** The entries that the state has, although the code has not sent them. */
@@ -89,10 +91,12 @@ export class NetworkChange {
     return sent.filter((message) =>
       this.#network.variablesOf(message).some((variable) => {
         const entry = entries.find(
-          (each) => each.variable === variable && this.#network.matches(message, each),
+          (candidate) =>
+            candidate.variable === variable && this.#network.matches(message, candidate),
         );
         if (entry === undefined) return true;
         const count = counts.get(entry) as number;
+        // Counting this message as present reports only as many copies as are missing.
         counts.set(entry, count + 1);
         return count < this.#limitsOf(entry).lower;
       }),
@@ -117,16 +121,16 @@ export class NetworkChange {
   /** Whether an action has removed the event's message, of which no copy is left, and no other. */
   takesOnlyOwn(from: State, to: State): boolean {
     const after = this.#countsIn(to);
-    const [removed, other] = [...this.#countsIn(from)]
+    const [removed, alsoRemoved] = [...this.#countsIn(from)]
       .filter(([entry, count]) => (after.get(entry) ?? 0) < count)
       .map(([entry]) => entry);
-    return other === undefined && removed !== undefined && this.#touched.includes(removed);
+    return alsoRemoved === undefined && removed !== undefined && this.#touched.includes(removed);
   }
 
   /** Whether the event's message is in a set, while another copy of it is still in flight. */
   hasOtherCopy(): boolean {
     const { inFlight } = this.#traffic;
-    return this.#touched.some((entry) => isInSet(entry) && this.#among(inFlight, entry) > 0);
+    return this.#touched.some((entry) => isInSet(entry) && this.#countMatches(inFlight, entry) > 0);
   }
 
   /** The entries for the event's message before the step. */
@@ -134,6 +138,7 @@ export class NetworkChange {
     return this.#touched;
   }
 
+  /** Whether the code's messages in flight for this queue are a subsequence of the queue. */
   #isInOrder(queue: readonly Entry[]): boolean {
     const distinct = [...new Set(queue)];
     const messages = this.#traffic.inFlight.filter((message) =>
@@ -155,7 +160,7 @@ export class NetworkChange {
     return counts;
   }
 
-  #among(messages: readonly Envelope[], entry: Entry): number {
+  #countMatches(messages: readonly Envelope[], entry: Entry): number {
     let count = 0;
     for (const message of messages) if (this.#network.matches(message, entry)) count++;
     return count;
@@ -170,18 +175,20 @@ export class NetworkChange {
   #computeLimits(entry: Entry): Limits {
     const traffic = this.#traffic;
     const before = this.#before.get(entry) ?? 0;
-    const sent = this.#among(traffic.sent, entry);
-    const taken = this.#among(traffic.taken, entry);
-    const copied = this.#among(traffic.copied ? [traffic.copied] : [], entry);
-    const optional = this.#among(traffic.optional, entry) + copied;
-    const inFlight = this.#among(traffic.inFlight, entry);
+    const sent = this.#countMatches(traffic.sent, entry);
+    const taken = this.#countMatches(traffic.taken, entry);
+    const copied = this.#countMatches(traffic.copied ? [traffic.copied] : [], entry);
+    const optional = this.#countMatches(traffic.optional, entry) + copied;
+    const inFlight = this.#countMatches(traffic.inFlight, entry);
     if (isInSet(entry)) {
+      // An entry must stay while its message is in flight, unless the event has taken a copy.
       const stays = Number(before > 0 && inFlight > 0 && taken === 0);
       // Messages that differ only in hidden fields are one entry, so a set may have it twice.
       const upper = sent + optional > 0 ? Number.POSITIVE_INFINITY : before;
       const exact = sent > 0 ? Math.max(before, 1) : before - Math.min(taken, 1);
       return { lower: sent > 0 ? 1 : stays, upper, meanwhile: stays, exact };
     }
+    // A bag or a queue counts its copies. It must keep those that are still in flight.
     const lower = Math.max(0, Math.min(inFlight, before + sent - taken));
     const meanwhile = Math.min(lower, before - taken);
     const exact = Math.max(0, before + sent + copied - taken);

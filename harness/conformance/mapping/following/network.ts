@@ -1,7 +1,10 @@
 /**
  * Relates the messages of the code to those in the network variables of a specification. Every
  * field of the specification's message must agree with the code's, unless the model hides it.
- * Fields that only the code has are its own business, like the other fields of a node.
+ * Fields that only the code has are ignored, like the other fields of a node.
+ *
+ * In this file, an *envelope* is a message of the code, and an *entry* is a message of the
+ * specification. The field `message` of an entry is a TLA+ value.
  */
 import type { Envelope } from '../../../../impl/protocol.ts';
 import type { Spec, State } from '../../../tla/spec.ts';
@@ -42,7 +45,11 @@ export interface Entry extends PlacedMessage {
 /** One way in which a message of the code differs from an entry. */
 export interface Mismatch {
   /**
-   * `missing`: the code has no such field. `form`: the entry is no record, and needs a function.
+   * - `variable`: the model does not put the code's message in the entry's variable.
+   * - `channel`: the message belongs in another container of that variable.
+   * - `type`, `field`: the two have different values there.
+   * - `missing`: the code's message has no such field.
+   * - `form`: the entry is no record, and the model must give a function that translates to it.
    */
   readonly kind: 'variable' | 'channel' | 'type' | 'field' | 'missing' | 'form';
   readonly field: string;
@@ -60,10 +67,12 @@ export class Network {
   readonly #conventions: Conventions;
   readonly #aligner: Aligner;
   readonly #nodes: readonly Value[];
-  readonly #entries = new Map<string, Map<Value, Entry | undefined>>();
-  readonly #lists: readonly Map<Value, readonly Entry[]>[];
-  readonly #matches = new WeakMap<Envelope, Map<Entry, boolean>>();
-  #count = 0;
+  /** Interns the entries: by their container, and then by their value. Hidden types have none. */
+  readonly #entriesByContainer = new Map<string, Map<Value, Entry | undefined>>();
+  /** For each network variable, the entries in each value that the variable has had. */
+  readonly #listCaches: readonly Map<Value, readonly Entry[]>[];
+  readonly #matchCache = new WeakMap<Envelope, Map<Entry, boolean>>();
+  #nextEntryId = 0;
 
   constructor(
     variables: readonly NetworkVariable[],
@@ -75,19 +84,21 @@ export class Network {
     this.#conventions = context.conventions;
     this.#aligner = new Aligner(context.conventions);
     this.#nodes = context.nodes.map((node) => context.conventions.valueOf(node));
-    this.#lists = variables.map(() => new Map());
+    this.#listCaches = variables.map(() => new Map());
   }
 
   /** One entry for each copy of each message, except those of hidden types. */
   entriesIn(state: State): readonly Entry[] {
     const lists = this.variables.map((variable, at) => {
       const value = state[variable.index] as Value;
-      const known = this.#lists[at] as Map<Value, readonly Entry[]>;
-      if (known.size === listsMax) known.clear();
+      const cache = this.#listCaches[at] as Map<Value, readonly Entry[]>;
+      if (cache.size === listsMax) cache.clear();
       const list =
-        known.get(value) ??
-        messagesIn(variable.shape, value).flatMap((placed) => this.#entry(variable, placed) ?? []);
-      known.set(value, list);
+        cache.get(value) ??
+        messagesIn(variable.shape, value).flatMap(
+          (placed) => this.#entryOf(variable, placed) ?? [],
+        );
+      cache.set(value, list);
       return list;
     });
     return lists.length === 1 ? (lists[0] as readonly Entry[]) : lists.flat();
@@ -97,9 +108,9 @@ export class Network {
   without(state: State, entries: ReadonlySet<Entry | undefined>): State {
     activate(this.#spec);
     return state.map((value, index) => {
-      const variable = this.variables.find((each) => each.index === index);
+      const variable = this.variables.find((candidate) => candidate.index === index);
       if (variable?.shape.container !== 'set') return value;
-      return filterSets(value, (placed) => !entries.has(this.#entry(variable, placed)));
+      return filterSets(value, (placed) => !entries.has(this.#entryOf(variable, placed)));
     });
   }
 
@@ -113,46 +124,69 @@ export class Network {
   }
 
   /** The variables in which the model places this message. Throws ModelError. */
-  variablesOf(message: Envelope): readonly NetworkVariable[] {
-    return this.variables.filter((variable) => contentOf(variable, message) !== undefined);
+  variablesOf(envelope: Envelope): readonly NetworkVariable[] {
+    return this.variables.filter((variable) => contentOf(variable, envelope) !== undefined);
   }
 
-  matches(message: Envelope, entry: Entry): boolean {
-    const known = this.#matches.get(message) ?? new Map<Entry, boolean>();
-    this.#matches.set(message, known);
-    const isMatch = known.get(entry) ?? this.mismatches(message, entry).length === 0;
-    known.set(entry, isMatch);
+  matches(envelope: Envelope, entry: Entry): boolean {
+    const results = this.#matchCache.get(envelope) ?? new Map<Entry, boolean>();
+    this.#matchCache.set(envelope, results);
+    const isMatch = results.get(entry) ?? this.mismatches(envelope, entry).length === 0;
+    results.set(entry, isMatch);
     return isMatch;
   }
 
   /** Throws ModelError if a function of the model throws, or returns what TLA+ lacks. */
-  mismatches(message: Envelope, entry: Entry): readonly Mismatch[] {
-    const content = contentOf(entry.variable, message);
+  mismatches(envelope: Envelope, entry: Entry): readonly Mismatch[] {
+    const content = contentOf(entry.variable, envelope);
     if (content === undefined) return [{ kind: 'variable', field: entry.variable.name }];
-    return callModel(`the translation of ${message.type} for ${entry.variable.name}`, () => [
-      ...(this.#isOnChannel(message, entry) ? [] : [{ kind: 'channel', field: '' } as const]),
-      ...this.#contentMismatches(message, content, entry),
+    return callModel(`the translation of ${envelope.type} for ${entry.variable.name}`, () => [
+      ...(this.#isOnChannel(envelope, entry) ? [] : [{ kind: 'channel', field: '' } as const]),
+      ...this.#contentMismatches(envelope, content, entry),
     ]);
   }
 
-  #contentMismatches(message: Envelope, content: unknown, entry: Entry): readonly Mismatch[] {
-    const fields = fieldsOf(entry.message);
-    const isObject = Object.getPrototypeOf(content ?? 0) === Object.prototype;
-    if (isObject && fields !== undefined)
-      return [...fields].flatMap(([field, value]): Mismatch[] => {
-        const part = envelopePartOf(field);
-        const isOwn = Object.hasOwn(content as Fields, field);
-        if (!isOwn && part === undefined) return [{ kind: 'missing', field }];
-        const plain = isOwn ? (content as Fields)[field] : message[part as keyof Envelope];
-        return this.#agrees(plain, value)
-          ? []
-          : [{ kind: part === 'type' ? part : 'field', field }];
-      });
-    if (content !== message) return this.#agrees(content, entry.message) ? [] : [wrongContent];
-    const { type, source: _, dest: __, ...rest } = message;
+  /**
+   * `content` is the envelope itself, or the model's translation of it. There are three cases:
+   *
+   * - A plain object and a record are compared field by field.
+   * - Any other translation is compared with the entry as a whole.
+   * - Without a translation, an entry that is no record is compared with the envelope's payload.
+   */
+  #contentMismatches(envelope: Envelope, content: unknown, entry: Entry): readonly Mismatch[] {
+    const specFields = fieldsOf(entry.message);
+    const isPlainObject = Object.getPrototypeOf(content ?? 0) === Object.prototype;
+    if (isPlainObject && specFields !== undefined)
+      return this.#fieldMismatches(envelope, content as Fields, specFields);
+    const isTranslated = content !== envelope;
+    if (isTranslated) return this.#agrees(content, entry.message) ? [] : [wrongContent];
+    return this.#payloadMismatches(envelope, entry.message);
+  }
+
+  /** A field that the content lacks may stand for a part of the envelope, as `mdest` for `dest`. */
+  #fieldMismatches(
+    envelope: Envelope,
+    content: Fields,
+    specFields: ReadonlyMap<string, Value>,
+  ): readonly Mismatch[] {
+    return [...specFields].flatMap(([field, value]): Mismatch[] => {
+      const part = envelopePartOf(field);
+      const isInContent = Object.hasOwn(content, field);
+      if (!isInContent && part === undefined) return [{ kind: 'missing', field }];
+      const plain = isInContent ? content[field] : envelope[part as keyof Envelope];
+      return this.#agrees(plain, value) ? [] : [{ kind: part === 'type' ? part : 'field', field }];
+    });
+  }
+
+  /**
+   * The payload is the only field beside `type`, `source` and `dest`, or the type if there is no
+   * such field. With several fields, only the model can say how they make up the value.
+   */
+  #payloadMismatches(envelope: Envelope, value: Value): readonly Mismatch[] {
+    const { type, source: _, dest: __, ...rest } = envelope;
     const [payload = type, ...more] = Object.values(rest);
-    if (more.length === 0 && this.#agrees(payload, entry.message)) return [];
-    const isTuple = typeof entry.message === 'object' && entry.message.tag === Tag.tuple;
+    if (more.length === 0 && this.#agrees(payload, value)) return [];
+    const isTuple = typeof value === 'object' && value.tag === Tag.tuple;
     const needsFunction = more.length > 0 || (isTuple && !Array.isArray(payload));
     return [needsFunction ? { kind: 'form', field: '' } : wrongContent];
   }
@@ -161,57 +195,87 @@ export class Network {
     return this.#aligner.align(this.#conventions.valueOf(plain), value) === value;
   }
 
-  /** An index that is a string and no node, as in `msgs.prepare`, is the type of the message. */
-  #isOnChannel(message: Envelope, { channel, variable: { form } }: Entry): boolean {
+  /**
+   * Whether the envelope belongs in the entry's container. If the model gives no `channel`, then an
+   * index that names the envelope's type and no node, as in `msgs.prepare`, is skipped.
+   */
+  #isOnChannel(envelope: Envelope, { channel, variable: { form } }: Entry): boolean {
     if (channel.length === 0) return true;
     const isType = (key: Value): boolean =>
-      !this.#nodes.includes(key) && nameOfValue(key) === message.type;
-    const given = typeof form === 'object' && 'channel' in form ? form.channel(message) : undefined;
-    const keys = given === undefined ? channel.filter((key) => !isType(key)) : channel;
-    const ends = given ?? [message.source, message.dest].slice(2 - keys.length);
-    return keys.length === ends.length && keys.every((key, at) => this.#agrees(ends[at], key));
+      !this.#nodes.includes(key) && nameOfValue(key) === envelope.type;
+    const byModel =
+      typeof form === 'object' && 'channel' in form ? form.channel(envelope) : undefined;
+    const keys = byModel === undefined ? channel.filter((key) => !isType(key)) : channel;
+    const expected = byModel ?? defaultChannel(envelope, keys.length);
+    return (
+      keys.length === expected.length && keys.every((key, at) => this.#agrees(expected[at], key))
+    );
   }
 
-  #entry(variable: NetworkVariable, { channel, message }: PlacedMessage): Entry | undefined {
+  /**
+   * The interned entry, or undefined for a hidden type. Values that differ only in hidden fields
+   * share one entry, so the entry is stored under the whole value and under its visible part.
+   */
+  #entryOf(
+    variable: NetworkVariable,
+    { channel, message: whole }: PlacedMessage,
+  ): Entry | undefined {
     const container = `${variable.index} ${channel.map(codeOf)}`;
-    const known = this.#entries.get(container) ?? new Map<Value, Entry | undefined>();
-    this.#entries.set(container, known);
-    if (known.has(message)) return known.get(message);
-    const type = nameOfValue(envelopeOf({ channel, message }).type);
-    const visible = this.#withoutHiddenFields(message, variable, type);
-    const entry =
-      type !== undefined && this.#byName.hidden?.includes(type)
-        ? undefined
-        : (known.get(visible) ?? {
-            ...{ id: this.#count++, variable, container, channel, type },
-            message: visible,
-          });
-    known.set(message, entry).set(visible, entry);
+    const entries = this.#entriesByContainer.get(container) ?? new Map<Value, Entry | undefined>();
+    this.#entriesByContainer.set(container, entries);
+    if (entries.has(whole)) return entries.get(whole);
+    const type = nameOfValue(envelopeOf({ channel, message: whole }).type);
+    const visible = this.#withoutHiddenFields(whole, variable, type);
+    const isHiddenType = type !== undefined && this.#byName.hidden?.includes(type);
+    const entry = isHiddenType
+      ? undefined
+      : (entries.get(visible) ?? {
+          id: this.#nextEntryId++,
+          variable,
+          container,
+          channel,
+          type,
+          message: visible,
+        });
+    entries.set(whole, entry).set(visible, entry);
     return entry;
   }
 
-  #withoutHiddenFields(message: Value, { name, form }: NetworkVariable, type?: string): Value {
+  /**
+   * The model hides a field as `prefix.field`. The prefix may be the name of the variable, the type
+   * that the value has, or a type that the model puts in this variable.
+   */
+  #withoutHiddenFields(value: Value, { name, form }: NetworkVariable, type?: string): Value {
     const choice = choiceOf(form);
-    const owners = [name, type ?? [], typeof choice === 'function' ? [] : (choice ?? [])].flat();
-    const hidden = owners.flatMap((owner) => hiddenFieldsOf(this.#byName, owner));
-    const fields = hidden.length === 0 ? undefined : fieldsOf(message);
-    if (fields === undefined) return message;
+    const typesInVariable = typeof choice === 'function' ? [] : (choice ?? []);
+    const prefixes = [name, type ?? [], typesInVariable].flat();
+    const hidden = prefixes.flatMap((prefix) => hiddenFieldsOf(this.#byName, prefix));
+    const fields = hidden.length === 0 ? undefined : fieldsOf(value);
+    if (fields === undefined) return value;
     activate(this.#spec);
-    return intern(recordOf(Object.fromEntries([...fields].filter(([f]) => !hidden.includes(f)))));
+    const visible = [...fields].filter(([field]) => !hidden.includes(field));
+    return intern(recordOf(Object.fromEntries(visible)));
   }
 }
 
 const wrongContent: Mismatch = { kind: 'field', field: 'the content' };
 
+/** By convention, one index is the addressee, and two are the sender and the addressee. */
+function defaultChannel({ source, dest }: Envelope, indexCount: number): readonly string[] {
+  return [source, dest].slice(2 - indexCount);
+}
+
+/** Which messages the model puts in a variable: some types, those that it translates, or all. */
 export function choiceOf(form: MessageForm | undefined): MessageChoice | undefined {
   return typeof form === 'object' && 'channel' in form ? form.message : form;
 }
 
 /**
- * What the message is in this variable: itself, its translation, or undefined if it is not there.
+ * What the variable would hold for the envelope: the envelope itself, or its translation. Undefined
+ * if the model does not put the envelope in this variable.
  */
-function contentOf({ name, form }: NetworkVariable, message: Envelope): unknown {
+function contentOf({ name, form }: NetworkVariable, envelope: Envelope): unknown {
   const choice = choiceOf(form);
-  if (typeof choice === 'function') return callModel(`network.${name}`, () => choice(message));
-  return choice === undefined || [choice].flat().includes(message.type) ? message : undefined;
+  if (typeof choice === 'function') return callModel(`network.${name}`, () => choice(envelope));
+  return choice === undefined || [choice].flat().includes(envelope.type) ? envelope : undefined;
 }

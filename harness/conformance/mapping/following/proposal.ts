@@ -11,6 +11,8 @@ import { fieldsOf, messagesIn, type NetworkShape } from '../network-shape.ts';
 import { entriesOf } from './alignment.ts';
 import { sampleStates } from './samples.ts';
 
+const envelopeFields = ['type', 'source', 'dest'];
+
 /** A network variable with some of its messages. */
 export interface ProposedVariable {
   readonly name: string;
@@ -34,13 +36,14 @@ export function describeVariables(
   });
 }
 
-/** Whether the sampled messages of a variable have a type, a source and a dest, and never go. */
+/** Whether the sampled messages have a type, a source and a dest, and no step removes one. */
 export function hasDefaultNetwork(spec: Spec, index: number): boolean {
   const set = { container: 'set', depth: 0 } as const;
   const listOf = (state: State): readonly Value[] =>
     messagesIn(set, state[index] as Value).map(({ message }) => message);
   const states = sampleStates(spec);
-  const hasEnvelope = (message: Value): boolean => envelope.every((f) => fieldsOf(message)?.has(f));
+  const hasEnvelope = (message: Value): boolean =>
+    envelopeFields.every((field) => fieldsOf(message)?.has(field));
   const keepsAll = (state: State): boolean => {
     const steps = orError(() => openRelation(spec).stepper()(state, [], 200));
     if (steps instanceof EvaluationError) return true;
@@ -57,9 +60,9 @@ export function networkText(
   variables: readonly ProposedVariable[],
   messages: ReadonlyMap<string, readonly Envelope[]>,
 ): string | undefined {
-  const [only, other] = variables;
-  if (only !== undefined && other === undefined && !only.examples.some(isTuple))
-    return `'${only.name}'`;
+  const [first] = variables;
+  const isSingle = variables.length === 1;
+  if (first !== undefined && isSingle && !first.examples.some(isTuple)) return `'${first.name}'`;
   const fields = variables.map((variable) => {
     const { name, examples } = variable;
     const type = messages.size === 0 ? name : typeIn(variable, messages);
@@ -70,7 +73,8 @@ export function networkText(
     const parts = example ? payloadOf(example) : entriesOf(tuple).map((_, at) => `part${at + 1}`);
     if (parts.length !== entriesOf(tuple).length) return undefined;
     const text = `[${parts.map((field) => `m.${field}`).join(', ')}]`;
-    return `${keyText(name)}: (m) => ${other === undefined ? text : `(m.type === '${type}' ? ${text} : undefined)`}`;
+    const body = isSingle ? text : `(m.type === '${type}' ? ${text} : undefined)`;
+    return `${keyText(name)}: (m) => ${body}`;
   });
   return fields.includes(undefined) ? undefined : `{ ${fields.join(', ')} }`;
 }
@@ -84,6 +88,7 @@ function typeIn(
   { name, examples: [value] }: ProposedVariable,
   messages: ReadonlyMap<string, readonly Envelope[]>,
 ): string | undefined {
+  // A tuple has a field for each item, and a plain value has one. No type fits a record by size.
   const size = value === undefined || fieldsOf(value) ? -1 : entriesOf(value).length || 1;
   const fitting = [...messages].filter(([, [first]]) => first && payloadOf(first).length === size);
   const sole = fitting.length === 1 ? fitting[0]?.[0] : undefined;
@@ -91,10 +96,8 @@ function typeIn(
 }
 
 function payloadOf(message: Envelope): readonly string[] {
-  return Object.keys(message).filter((field) => !envelope.includes(field));
+  return Object.keys(message).filter((field) => !envelopeFields.includes(field));
 }
-
-const envelope = ['type', 'source', 'dest'];
 
 function isTuple(value: Value): boolean {
   return typeof value === 'object' && value.tag === Tag.tuple && fieldsOf(value) === undefined;

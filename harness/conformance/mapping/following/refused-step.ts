@@ -31,8 +31,13 @@ export function refusedStep(
     key: actionKey({ name, args }),
   }));
   const forbidden: Forbidden = {
-    ...{ kind: 'forbidden', actions, failing: Math.max(0, actions.length - 1), isInferred: true },
-    ...{ from, before: start, after: correspondence.withObserved(search.goal.observation, state) },
+    kind: 'forbidden',
+    actions,
+    failing: Math.max(0, actions.length - 1),
+    isInferred: true,
+    from,
+    before: start,
+    after: correspondence.withObserved(search.goal.observation, state),
   };
   const falsehood = falseGuard(correspondence, path);
   const mistake = modelMistake(correspondence, path);
@@ -53,8 +58,13 @@ export function refusedStep(
 export function phantomStep({ actions, path }: Allowed, phantom: Entry): StepFinding {
   const last = actions.at(-1) as NamedAction;
   const forbidden: Forbidden = {
-    ...{ kind: 'forbidden', actions, failing: actions.length - 1, isInferred: true },
-    ...{ from: path.at(-2) as State, before: path[0] as State, after: path.at(-1) as State },
+    kind: 'forbidden',
+    actions,
+    failing: actions.length - 1,
+    isInferred: true,
+    from: path.at(-2) as State,
+    before: path[0] as State,
+    after: path.at(-1) as State,
   };
   const summary = `the specification allows this step as ${inShort(last)} only because of a message that the node never received`;
   const lines = [`Init has ${entryText(phantom)}, whose sender is no node of the code`];
@@ -62,6 +72,7 @@ export function phantomStep({ actions, path }: Allowed, phantom: Entry): StepFin
   return { kind: 'step', ...about, forbidden, falsehood: undefined, nearest: { summary, lines } };
 }
 
+/** `subject` goes into the class of the finding, so shrinking keeps it the same. */
 function describe(
   { search, disagreements, isDisabled }: NearestPath,
   { actions }: Forbidden,
@@ -70,10 +81,11 @@ function describe(
   const what = search.goal.step === undefined ? 'what the nodes send at their start' : 'this step';
   const refused = `the specification does not allow ${what}`;
   const { reaction, change } = search;
-  const isLeft = search.visited.some(
+  // A distance of 1 means that the state fits the step, except that it still has the message.
+  const fitsButForMessage = search.visited.some(
     ({ state, distance }) => distance === 1 && !change.isExact(state),
   );
-  if (reaction !== undefined && isLeft) {
+  if (reaction !== undefined && fitsButForMessage) {
     const action = inShort({ name: reaction.action, args: reaction.args });
     const summary = `${refused}: the code consumes the message without the effect of ${action}`;
     const lines = change
@@ -82,14 +94,15 @@ function describe(
     return { subject: 'ignored', summary, lines };
   }
   const guard = falsehood?.text.replace(/\s+/g, ' ');
-  const disabled = isDisabled ? (guard ? `${guard} is false` : 'it is not enabled') : undefined;
-  const why = disabled ?? disagreements[0]?.brief ?? 'the order of its actions differs';
+  const whyDisabled = isDisabled ? (guard ? `${guard} is false` : 'it is not enabled') : undefined;
+  const why = whyDisabled ?? disagreements[0]?.brief ?? 'the order of its actions differs';
   const last = actions.at(-1);
-  const as = last === undefined ? 'as any action' : `as ${inShort(last)} or as any other action`;
+  const asWhat =
+    last === undefined ? 'as any action' : `as ${inShort(last)} or as any other action`;
   const sequence = actions.length > 1 ? [`Nearest: ${actions.map(inShort).join(', then ')}`] : [];
   return {
-    subject: disabled ?? disagreements[0]?.subject ?? '',
-    summary: `${refused} ${as}: ${why}`,
+    subject: whyDisabled ?? disagreements[0]?.subject ?? '',
+    summary: `${refused} ${asWhat}: ${why}`,
     lines: [...disagreements.flatMap(({ lines }) => lines), ...sequence],
   };
 }
@@ -98,11 +111,17 @@ function falseGuard({ spec }: Correspondence, path: NearestPath): Falsehood | un
   const last = path.steps.at(-1);
   if (!path.isDisabled || last === undefined) return undefined;
   if (spec.actions.get(last.action)?.parameters.length !== last.args.length) return undefined;
-  const found = orError(() => spec.explainStep(last.action, last.args, path.from, path.state));
+  const falsehood = orError(() => spec.explainStep(last.action, last.args, path.from, path.state));
   // A conjunct with a prime comes from another choice within the action, and is no guard.
-  return found instanceof EvaluationError || found?.text.includes("'") ? undefined : found;
+  return falsehood instanceof EvaluationError || falsehood?.text.includes("'")
+    ? undefined
+    : falsehood;
 }
 
+/**
+ * Advice for a crash that no failure action models, or for a step that only such an action
+ * explains.
+ */
 function failureAdvice(
   correspondence: Correspondence,
   starts: Starts,
@@ -168,16 +187,16 @@ function linkMistake({ network }: Correspondence, path: NearestPath): StepFindin
   const [head] = queue;
   if (head === undefined || head === entry) return undefined;
   const summary = `${message.type} is delivered, but it is not at the head of ${containerText(entry)}`;
-  const overtaken = before.network.inFlight.some((other) => network.matches(other, head));
+  const isHeadOvertaken = before.network.inFlight.some((other) => network.matches(other, head));
   const link = linkText(
     [{ ...entry.variable, indexes: entry.channel.length }],
     assumptionOf(before, message).lossy,
   );
-  const lines = overtaken
+  const lines = isHeadOvertaken
     ? ['It has overtaken an earlier message. For ordered links, add to `replay`:', `  ${link},`]
     : [
         `The specification still has ${entryText(head)}, which the code has lost or consumed.`,
         "If the specification cannot lose messages, leave 'loss' and the crashes out of `faults`.",
       ];
-  return overtaken ? { summary, lines, mistake } : { summary, lines };
+  return isHeadOvertaken ? { summary, lines, mistake } : { summary, lines };
 }

@@ -69,12 +69,13 @@ export class StepSearch {
 
   run(): Outcome {
     const { patience, isGreedy } = this.#options;
-    const open = new ActionSearch<Step>(this.#problem(), this.#starts, expansionsMax);
-    // An exact explanation also removes the event's message. A leaving one does not.
+    const search = new ActionSearch<Step>(this.#problem(), this.#starts, expansionsMax);
+    // An exact explanation removes the event's message from the specification's network. The
+    // explanations in `leaving` leave it there.
     const exact: Reached<Step>[] = [];
     const leaving: Reached<Step>[] = [];
     let isCut = false;
-    for (let reached = open.next(); reached !== undefined; reached = open.next()) {
+    for (let reached = search.next(); reached !== undefined; reached = search.next()) {
       this.visited.push(reached);
       const isGoal = this.#isGoal(reached);
       const isExact = isGoal && this.change.isExact(reached.state);
@@ -82,13 +83,13 @@ export class StepSearch {
       if (isExact && isGreedy) break;
       // Whatever else could happen unseen is left to the search for a later step.
       if (isExact) continue;
-      if (exact.length + leaving.length > 0 && open.expansions >= patience) isCut = true;
-      else open.expand(reached);
+      if (exact.length + leaving.length > 0 && search.expansions >= patience) isCut = true;
+      else search.expand(reached);
     }
     const keepsLeaving = this.#mayLeaveMessage(exact.length > 0);
     return {
       explanations: [...exact, ...(keepsLeaving ? leaving : [])],
-      isCut: isCut || open.isCut,
+      isCut: isCut || search.isCut,
     };
   }
 
@@ -110,9 +111,9 @@ export class StepSearch {
       if (before === after || nodes.length === 0) return true;
       if (kind === 'field' || kind === 'record') return this.goal.nodes.includes(nodes[0] ?? '');
       if (!haveSameDomain(after, before)) return false;
-      const olds = imagesOf(before as FunctionValue);
+      const oldImages = imagesOf(before as FunctionValue);
       return imagesOf(after).every(
-        (image, at) => image === olds[at] || this.#nodes.includes(argumentAt(after, at)),
+        (image, at) => image === oldImages[at] || this.#nodes.includes(argumentAt(after, at)),
       );
     });
   }
@@ -130,6 +131,10 @@ export class StepSearch {
     return after.length < before.length && after.every((entry) => before.includes(entry));
   }
 
+  /**
+   * The distance adds up the compared places that differ, the messages that the actions have not
+   * sent yet, and 1 while the event's message is still in the network.
+   */
   #problem(): ConstructorParameters<typeof ActionSearch<Step>>[0] {
     const correspondence = this.#correspondence;
     const { observation } = this.goal;
@@ -138,24 +143,28 @@ export class StepSearch {
       successors: (from) => this.#successors(from),
       keyOf: (state, by) => `${correspondence.keyOf(state)}${by?.hasPurged ? '!' : ''}`,
       distance: (state) =>
-        this.#distance(state) +
+        this.#distanceOfVariables(state) +
         this.change.unsent(state).length +
         Number(!this.change.isExact(state)),
       overshoot(state) {
-        const found: Overshoot = new Map();
+        const overshoot: Overshoot = new Map();
         for (const [at, to] of correspondence.withObserved(observation, state).entries())
-          addOvershoot(found, String(at), [start[at] as Value, state[at] as Value, to]);
-        return found;
+          addOvershoot(overshoot, String(at), [start[at] as Value, state[at] as Value, to]);
+        return overshoot;
       },
     };
   }
 
-  #distance(state: State): number {
+  #distanceOfVariables(state: State): number {
     return this.#correspondence
       .withObserved(this.goal.observation, state)
       .reduce<number>((sum, to, at) => sum + distanceBetween(state[at] as Value, to), 0);
   }
 
+  /**
+   * Whether the state explains the step. A state that still has the event's message has a distance
+   * of 1 for that alone, and counts too. The order of a queue is not checked after a purge.
+   */
   #isGoal({ state, by, distance }: Reached<Step>): boolean {
     if (distance > Number(!this.change.isExact(state))) return false;
     return by?.hasPurged === true || this.change.misordered(state) === undefined;
@@ -165,7 +174,7 @@ export class StepSearch {
     const { state: from, by } = reached;
     // A reaction counts only in a state that the code has had, before its step or after it.
     const mayReact = reached.depth === 0 || this.#isGoal(reached);
-    const found: Step[] = [];
+    const successors: Step[] = [];
     for (const [stepper, isFailure] of this.#steppers()) {
       for (const step of stepper(from, this.#integers())) {
         const { state } = step;
@@ -173,10 +182,10 @@ export class StepSearch {
         const purges = this.#purges(from, state);
         if (mayReact && !purges) this.#noteReaction(from, step);
         if ((purges && !isFailure) || this.#addsUnsent(from, state)) continue;
-        found.push(purges || by?.hasPurged ? { ...step, hasPurged: true } : step);
+        successors.push(purges || by?.hasPurged ? { ...step, hasPurged: true } : step);
       }
     }
-    return found;
+    return successors;
   }
 
   /** Whether the action adds a message that the code has not sent. */
@@ -203,10 +212,12 @@ export class StepSearch {
   /** Whether this step of the code may include this step of a failure action. */
   #mayFail(from: State, to: State): boolean {
     const { step, failures } = this.goal;
-    const isOfMessage =
+    const isNetworkFault =
       step !== undefined && 'message' in step.event && step.event.type !== 'deliver';
     const isPurge = this.#purges(from, to);
-    if (failures === 'any' || this.#options.allowsFailures) return !(isOfMessage && isPurge);
+    // The loss or duplication of one message is no reason to discard other messages.
+    if (failures === 'any' || this.#options.allowsFailures) return !(isNetworkFault && isPurge);
+    // The step has no fault but some node is down, so only hidden variables may change.
     return !this.changesCompared(from, to) && !isPurge;
   }
 
@@ -215,6 +226,7 @@ export class StepSearch {
     return isNeeded ? this.goal.integers() : [];
   }
 
+  /** The failure actions come first, if this step may include them. */
   #steppers(): readonly (readonly [Stepper, isFailure: boolean])[] {
     const { relation, failures } = this.#correspondence;
     const { lifted, allowsFailures } = this.#options;

@@ -56,156 +56,194 @@ class OriginFinder {
   readonly #spec: Spec;
   readonly #byName: ByName;
   readonly #initial: State;
-  readonly #names: readonly NodeId[];
-  readonly #owners: ReadonlyMap<string, readonly NodeId[]>;
-  readonly #nodes: Map<NodeId, unknown>;
+  readonly #nodeNames: readonly NodeId[];
+  /** For each field of the code, the nodes whose state starts with that field. */
+  readonly #fieldOwners: ReadonlyMap<string, readonly NodeId[]>;
+  /** The plain value of each node that the specification does not call by its name. */
+  readonly #nodeValues: Map<NodeId, unknown>;
   readonly #problems: Problem[] = [];
 
   constructor(spec: Spec, byName: ByName, world: World, initial: State) {
     this.#spec = spec;
     this.#byName = byName;
     this.#initial = initial;
-    this.#names = world.protocol.nodes;
-    this.#owners = ownersOfFields(world);
-    this.#nodes = new Map(Object.entries(byName.nodes ?? {}));
+    this.#nodeNames = world.protocol.nodes;
+    this.#fieldOwners = ownersOfFields(world);
+    this.#nodeValues = new Map(Object.entries(byName.nodes ?? {}));
   }
 
   find(): Origins {
     const { variables } = this.#spec;
-    this.#checkNames();
+    this.#checkOptions();
     this.#numberNodes();
     const origins = variables.map((name, i) => this.#originOf(name, this.#initial[i] as Value));
     const used = origins.flatMap(({ variable, fields = [] }) => [variable, ...fields]);
-    const unused = [...this.#owners]
+    const unused = [...this.#fieldOwners]
       .filter(([field]) => !used.includes(field))
       .map(([field, nodes]) => `${field} (${nodes.join(', ')})`);
     const uncompared = origins.flatMap((origin) => this.#uncompared(origin));
-    return { origins, nodes: this.#nodes, problems: this.#problems, unused, uncompared };
+    return { origins, nodes: this.#nodeValues, problems: this.#problems, unused, uncompared };
   }
 
-  /** The code may have more nodes than the configuration, or another role with the same field. */
+  /**
+   * Names the nodes that have the variable's fields, but for which the variable has no value. The
+   * code may have more nodes than the configuration, or another role with the same field.
+   */
   #uncompared({ variable, kind, nodes, fields = [variable] }: Origin): readonly string[] {
     if (kind !== 'fields' && kind !== 'records') return [];
-    const hasAll = (node: NodeId): boolean =>
-      fields.length > 0 && fields.every((field) => this.#owners.get(field)?.includes(node));
-    const others = this.#names.filter((node) => hasAll(node) && !nodes.includes(node));
-    return others.length === 0 ? [] : [`${variable} of ${others.join(' and ')}`];
+    const hasAllFields = (node: NodeId): boolean =>
+      fields.length > 0 && fields.every((field) => this.#fieldOwners.get(field)?.includes(node));
+    const omitted = this.#nodeNames.filter((node) => hasAllFields(node) && !nodes.includes(node));
+    return omitted.length === 0 ? [] : [`${variable} of ${omitted.join(' and ')}`];
   }
 
-  #checkNames(): void {
+  /** Reports the names in the options that do not exist, or that are in several options. */
+  #checkOptions(): void {
     const { variables } = this.#spec;
     const { variables: given = {}, hidden = [], nodes = {} } = this.#byName;
     const network = networkVariables(this.#spec, this.#byName);
-    const refuse = (option: string, names: readonly string[], known: readonly string[]): void => {
-      for (const name of names.filter((each) => !known.includes(each)))
+    const reportUnknown = (
+      option: string,
+      names: readonly string[],
+      known: readonly string[],
+    ): void => {
+      for (const name of names.filter((candidate) => !known.includes(candidate)))
         this.#problems.push({
           text: `\`${option}\` has ${name}, which is not one of ${known.join(', ')}`,
         });
     };
-    refuse('variables', Object.keys(given), variables);
-    refuse('network', network, variables);
-    refuse('nodes', Object.keys(nodes), this.#names);
+    reportUnknown('variables', Object.keys(given), variables);
+    reportUnknown('network', network, variables);
+    reportUnknown('nodes', Object.keys(nodes), this.#nodeNames);
     const listed = [...Object.keys(given), ...network, ...new Set(hidden)];
-    for (const name of listed.filter((each, index) => listed.indexOf(each) < index))
+    const repeated = listed.filter((name, index) => listed.indexOf(name) < index);
+    for (const name of repeated)
       this.#problems.push({
         text: `${name} is in more than one of \`variables\`, \`network\` and \`hidden\``,
       });
   }
 
-  /** A node has the number at the end of its name. If those do not fit, its position decides. */
+  /** Gives numbers to the nodes that neither the model nor Init identifies in another way. */
   #numberNodes(): void {
-    const keys = this.#initial.flatMap((value) => entriesOf(value).map(([key]) => key));
-    const isOpen = (node: NodeId): boolean =>
-      !this.#nodes.has(node) && !keys.some((key) => nameOfValue(key) === node);
-    for (const node of this.#names.filter((name) => /^\d+$/.test(name) && isOpen(name)))
-      this.#nodes.set(node, Number(node));
+    const allKeys = this.#initial.flatMap((value) => keysOf(value));
+    const isUnidentified = (node: NodeId): boolean =>
+      !this.#nodeValues.has(node) && !allKeys.some((key) => nameOfValue(key) === node);
+    for (const node of this.#nodeNames.filter((name) => /^\d+$/.test(name) && isUnidentified(name)))
+      this.#nodeValues.set(node, Number(node));
     for (const [index, value] of this.#initial.entries()) {
-      const domain = entriesOf(value).map(([key]) => key);
+      const domain = keysOf(value);
       const owners = this.#ownersOf(this.#spec.variables[index] as string, value);
       const isNumbered = domain.length > 0 && domain.every((key) => typeof key === 'number');
-      if (!isNumbered || owners.length < 2 || !owners.every(isOpen)) continue;
-      const suffixes = owners.map((node) => Number(/\d+$/.exec(node)?.[0]));
-      const fits = domain.every((key) => suffixes.filter((suffix) => suffix === key).length === 1);
-      if (!fits && owners.length !== domain.length) continue;
-      for (const [at, node] of owners.entries()) {
-        const number = fits ? suffixes[at] : domain[at];
-        if (!Number.isNaN(number)) this.#nodes.set(node, number);
-      }
+      if (isNumbered && owners.length >= 2 && owners.every(isUnidentified))
+        this.#pairWithNumbers(owners, domain);
     }
   }
 
-  /** The nodes that have the variable as a field, or else a field of its records. */
-  #ownersOf(variable: string, value: Value): readonly NodeId[] {
-    const [[, record] = []] = entriesOf(value);
-    const fields = [...((record !== undefined && fieldsOf(record)?.keys()) || [])];
-    const ofFields = fields.map((field) => this.#owners.get(field) ?? []);
-    return this.#owners.get(variable) ?? ofFields.sort((a, b) => b.length - a.length)[0] ?? [];
+  /**
+   * Each node gets the number at the end of its name, if every number of the domain ends exactly
+   * one name. Otherwise the nodes get the numbers in their order, if there are equally many.
+   */
+  #pairWithNumbers(nodes: readonly NodeId[], domain: readonly Value[]): void {
+    const suffixes = nodes.map((node) => Number(/\d+$/.exec(node)?.[0]));
+    const suffixesFit = domain.every(
+      (key) => suffixes.filter((suffix) => suffix === key).length === 1,
+    );
+    if (!suffixesFit && nodes.length !== domain.length) return;
+    for (const [at, node] of nodes.entries()) {
+      const number = suffixesFit ? suffixes[at] : domain[at];
+      if (!Number.isNaN(number)) this.#nodeValues.set(node, number);
+    }
   }
 
+  /**
+   * The nodes that have the variable as a field. Failing that, the variable may hold a record for
+   * each node, and the result is the nodes that have the most widespread field of those records.
+   */
+  #ownersOf(variable: string, value: Value): readonly NodeId[] {
+    const [[, firstImage] = []] = entriesOf(value);
+    const fields = firstImage === undefined ? [] : fieldNamesOf(firstImage);
+    const ownerLists = fields.map((field) => this.#fieldOwners.get(field) ?? []);
+    return (
+      this.#fieldOwners.get(variable) ?? ownerLists.sort((a, b) => b.length - a.length)[0] ?? []
+    );
+  }
+
+  /** The node for which this key of a function stands. */
   #nodeAt(key: Value, among: readonly NodeId[]): NodeId | undefined {
-    return among.find((node) => this.#spec.toValue(this.#nodes.get(node) ?? node) === key);
+    return among.find((node) => this.#spec.toValue(this.#nodeValues.get(node) ?? node) === key);
   }
 
   #originOf(variable: string, value: Value): Origin {
     const { variables = {}, hidden = [] } = this.#byName;
-    const plain = (kind: Origin['kind']): Origin => ({ variable, kind, nodes: [] });
-    if (Object.hasOwn(variables, variable)) return plain('model');
-    if (hidden.includes(variable)) return plain('hidden');
-    if (networkVariables(this.#spec, this.#byName).includes(variable)) return plain('network');
-    const owners = this.#owners.get(variable);
-    if (owners !== undefined) return this.#ofField(variable, value, owners);
-    const isControl = ['pc', 'stack'].includes(variable) && this.#spec.variables.includes('pc');
-    if (isControl) return plain('hidden');
-    const origin = this.#ofRecords(variable, value);
+    const withoutNodes = (kind: Origin['kind']): Origin => ({ variable, kind, nodes: [] });
+    if (Object.hasOwn(variables, variable)) return withoutNodes('model');
+    if (hidden.includes(variable)) return withoutNodes('hidden');
+    if (networkVariables(this.#spec, this.#byName).includes(variable))
+      return withoutNodes('network');
+    const owners = this.#fieldOwners.get(variable);
+    if (owners !== undefined) return this.#originInField(variable, value, owners);
+    const isPlusCalControl =
+      ['pc', 'stack'].includes(variable) && this.#spec.variables.includes('pc');
+    if (isPlusCalControl) return withoutNodes('hidden');
+    const origin = this.#originInRecords(variable, value);
     if (origin !== undefined) return origin;
-    const unused = [...this.#owners.keys()].filter((name) => !this.#spec.variables.includes(name));
+    const unused = [...this.#fieldOwners.keys()].filter(
+      (name) => !this.#spec.variables.includes(name),
+    );
     this.#problems.push({ text: unmatched(this.#spec, variable, unused), hides: variable });
-    return plain('hidden');
+    return withoutNodes('hidden');
   }
 
-  #ofField(variable: string, value: Value, owners: readonly NodeId[]): Origin {
-    const keys = entriesOf(value).map(([key]) => key);
+  /**
+   * A variable with the name of a field is a function from nodes to that field, if all its keys are
+   * nodes that have the field. Otherwise it is the field itself, which only one node may have.
+   */
+  #originInField(variable: string, value: Value, owners: readonly NodeId[]): Origin {
+    const keys = keysOf(value);
     const nodes = keys.map((key) => this.#nodeAt(key, owners));
     if (keys.length > 0 && nodes.every((node) => node !== undefined))
       return { variable, kind: 'fields', nodes };
     if (owners.length > 1) {
-      const others = keys.filter((_, index) => nodes[index] === undefined).map(show);
-      const initially =
+      const conflict =
         keys.length === 0
           ? `Init gives it the one value ${show(value)}; compute it in \`variables\``
-          : `Init also gives it a value for ${others.join(', ')}; rename the nodes, or pair them up as in \`nodes: { '${owners.find((node) => !nodes.includes(node)) ?? 'name'}': ${JSON.stringify(nameOfValue(keys[nodes.indexOf(undefined)]) ?? Number(others[0]))} }\``;
+          : describeUnpairedKeys(keys, nodes, owners);
       this.#problems.push({
-        text: `${variable} is a field of ${owners.join(', ')}, but ${initially}`,
+        text: `${variable} is a field of ${owners.join(', ')}, but ${conflict}`,
       });
     }
     return { variable, kind: 'field', nodes: owners };
   }
 
   /**
-   * `node[n].term` is the field `term` of node `n`, and `leader.term` that of the one such node.
+   * A variable may hold records that are made of fields. `node[n].term` is the field `term` of node
+   * `n`. `leader.term` is the field `term` of the only node that has any field of that record.
    */
-  #ofRecords(variable: string, value: Value): Origin | undefined {
+  #originInRecords(variable: string, value: Value): Origin | undefined {
     const entries = entriesOf(value);
     const owners = this.#ownersOf(variable, value);
     const nodes = entries.map(([key, image]) => fieldsOf(image) && this.#nodeAt(key, owners));
     if (entries.length > 0 && nodes.every((node) => node !== undefined))
       return this.#withFields({ variable, kind: 'records', nodes }, entries[0]?.[1] as Value);
-    const names = [...(fieldsOf(value)?.keys() ?? [])];
-    const [owner, other] = new Set(names.flatMap((name) => this.#owners.get(name) ?? []));
-    if (owner === undefined || other !== undefined) return undefined;
+    const names = fieldNamesOf(value);
+    const [owner, secondOwner] = new Set(
+      names.flatMap((name) => this.#fieldOwners.get(name) ?? []),
+    );
+    if (owner === undefined || secondOwner !== undefined) return undefined;
     return this.#withFields({ variable, kind: 'record', nodes: [owner] }, value);
   }
 
+  /** Adds the record's compared fields to the origin, and reports each field that a node lacks. */
   #withFields(origin: Origin, record: Value): Origin {
     const { variable, nodes } = origin;
     const hidden = hiddenFieldsOf(this.#byName, variable);
-    const fields = [...(fieldsOf(record)?.keys() ?? [])].filter((name) => !hidden.includes(name));
+    const fields = fieldNamesOf(record).filter((name) => !hidden.includes(name));
     for (const field of fields) {
-      const lacking = nodes.filter((node) => !this.#owners.get(field)?.includes(node));
+      const lacking = nodes.filter((node) => !this.#fieldOwners.get(field)?.includes(node));
       if (lacking.length === 0) continue;
       const near = meantBy(
         field,
-        [...this.#owners.keys()].filter((name) => !fields.includes(name)),
+        [...this.#fieldOwners.keys()].filter((name) => !fields.includes(name)),
       );
       const hint = near === undefined ? '' : `; did you mean ${near}?`;
       const text = `the records of ${variable} have the field ${field}, which ${lacking.join(', ')} ${lacking.length > 1 ? 'lack' : 'lacks'}${hint}`;
@@ -213,4 +251,29 @@ class OriginFinder {
     }
     return { ...origin, fields };
   }
+}
+
+function keysOf(value: Value): readonly Value[] {
+  return entriesOf(value).map(([key]) => key);
+}
+
+/** Empty for a value that is no record. */
+function fieldNamesOf(value: Value): readonly string[] {
+  return [...(fieldsOf(value)?.keys() ?? [])];
+}
+
+/**
+ * Lists the keys that stand for no node, and shows how to pair the first of them with a node that
+ * has no key. `nodes` has the node of each key, and `owners` are all nodes that have the field.
+ */
+function describeUnpairedKeys(
+  keys: readonly Value[],
+  nodes: readonly (NodeId | undefined)[],
+  owners: readonly NodeId[],
+): string {
+  const unpaired = keys.filter((_, index) => nodes[index] === undefined).map(show);
+  const exampleNode = owners.find((node) => !nodes.includes(node)) ?? 'name';
+  const exampleKey = nameOfValue(keys[nodes.indexOf(undefined)]) ?? Number(unpaired[0]);
+  const example = `nodes: { '${exampleNode}': ${JSON.stringify(exampleKey)} }`;
+  return `Init also gives it a value for ${unpaired.join(', ')}; rename the nodes, or pair them up as in \`${example}\``;
 }

@@ -20,7 +20,7 @@ import type { Session } from './session.ts';
 import { isRequired, stutterOf } from './stuttering.ts';
 
 /** The visible value of each variable; undefined for a hidden one. */
-type Seen = readonly (Value | undefined)[];
+type VisibleValues = readonly (Value | undefined)[];
 
 /** One path to a state: the actions with all their arguments, and the states in between. */
 interface Path {
@@ -45,7 +45,7 @@ export class CandidateStates {
 
   begin(): Finding | undefined {
     const { spec, initial, states } = this.#session;
-    const seen = this.#seen(initial);
+    const seen = this.#visibleValues(initial);
     const all = spec.initialStates().map((state) => states.canonical(state));
     const fitting = all.filter((state) => agrees(state, seen));
     if (fitting.length === 0) {
@@ -65,43 +65,47 @@ export class CandidateStates {
       explained.push({ kind: 'stutter' });
       return undefined;
     }
-    const before = this.#seen(step.before);
-    const after = this.#seen(step.after);
-    const nothingSeen = before.every((value, i) => value === after[i]);
+    const before = this.#visibleValues(step.before);
+    const after = this.#visibleValues(step.after);
+    const looksUnchanged = before.every((value, i) => value === after[i]);
     const readings = this.#session.readingsOf(step);
     const paths = new Map<State, Path>();
-    const violations = readings.flatMap((actions) => this.#follow(actions, after, paths));
-    const required = nothingSeen ? readings.map((actions) => this.#required(actions)) : readings;
-    if (nothingSeen && (step.ignored || required.some((actions) => actions.length === 0))) {
+    const violations = readings.flatMap((actions) => this.#addPaths(actions, after, paths));
+    const required = looksUnchanged ? readings.map((actions) => this.#required(actions)) : readings;
+    if (looksUnchanged && (step.ignored || required.some((actions) => actions.length === 0))) {
+      // The step may be a stutter, so the old candidates stay beside the new ones.
       const [taken] = paths.values();
       const named = step.ignored ? [] : (readings.at(-1) as Reading);
       explained.push(stutterOf(named, step.ignored ? [] : (taken?.actions ?? [])));
       return this.#keep([...new Set([...this.#states, ...paths.keys()])]);
     }
+    // The step may also consist of the required actions alone.
     for (const [index, actions] of required.entries())
-      if (actions.length !== readings[index]?.length) this.#follow(actions, after, paths);
+      if (actions.length !== readings[index]?.length) this.#addPaths(actions, after, paths);
     const [first] = paths.values();
     const [violation] = violations;
     if (first === undefined && violation !== undefined) {
       explained.push(violation);
       return forbiddenStep(this.#session.spec, violation);
     }
-    if (first === undefined) return this.#forbidden(required, after, explained);
+    if (first === undefined) return this.#refuse(required, after, explained);
     const { actions, path } = first;
     explained.push({ kind: 'actions', actions, path });
     return this.#keep([...paths.keys()]);
   }
 
   /**
-   * The actions that must have happened although nothing visible has changed. That is no sign
-   * against actions that change only hidden variables, so they are required too.
+   * The actions that must have happened although no visible variable has changed. If the actions
+   * write only hidden variables, then no change was to be expected, so they are required too.
    */
   #required(actions: Reading): Reading {
     const { spec, mapping } = this.#session;
     const written = actions.flatMap(({ name }) => spec.actions.get(name)?.writes() ?? []);
-    const isHidden = written.every((i) => mapping.hidden?.includes(spec.variables[i] as string));
+    const writesOnlyHidden = written.every((i) =>
+      mapping.hidden?.includes(spec.variables[i] as string),
+    );
     return actions.filter(
-      (action) => (isHidden && !action.mayStutter) || isRequired(this.#session, action),
+      (action) => (writesOnlyHidden && !action.mayStutter) || isRequired(this.#session, action),
     );
   }
 
@@ -109,7 +113,11 @@ export class CandidateStates {
    * Adds the paths that match the visible state. Returns those that match but violate an action
    * property.
    */
-  #follow(actions: readonly NamedAction[], after: Seen, paths: Map<State, Path>): Forbidden[] {
+  #addPaths(
+    actions: readonly NamedAction[],
+    after: VisibleValues,
+    paths: Map<State, Path>,
+  ): Forbidden[] {
     if (actions.length === 0) return [];
     const violations: Forbidden[] = [];
     let frontier: readonly Path[] = this.#states.map((state) => ({ actions: [], path: [state] }));
@@ -142,6 +150,7 @@ export class CandidateStates {
     return [...next.values()];
   }
 
+  /** Keeps the states that satisfy the invariants. Returns a finding only if no state does. */
   #keep(states: readonly State[]): Finding | undefined {
     const sound = states.filter((state) => this.#session.violatedInvariant(state) === undefined);
     const [broken] = states;
@@ -158,9 +167,9 @@ export class CandidateStates {
   /**
    * Reports the forbidden step from the closest candidate, and lists the attempts from the others.
    */
-  #forbidden(
+  #refuse(
     readings: readonly (readonly NamedAction[])[],
-    after: Seen,
+    after: VisibleValues,
     explained: Explained[],
   ): Finding {
     const { spec } = this.#session;
@@ -189,22 +198,29 @@ export class CandidateStates {
     } as Finding;
   }
 
-  #attempts(from: State, actions: readonly NamedAction[], after: Seen): readonly Attempt[] {
+  /**
+   * Takes the actions from one candidate, and describes how each outcome misses the code's state.
+   */
+  #attempts(
+    from: State,
+    actions: readonly NamedAction[],
+    after: VisibleValues,
+  ): readonly Attempt[] {
     let frontier: readonly Path[] = [{ actions: [], path: [from] }];
-    const given = this.#hiddenIn(from);
+    const prefix = this.#hiddenValuesText(from);
     for (const [failing, action] of actions.entries()) {
       const next = this.#extended(frontier, action);
       const at = frontier[0]?.path.at(-1) as State;
       if (next.length === 0) {
-        const text = `${given}${showAction(action)} is not enabled`;
+        const text = `${prefix}${showAction(action)} is not enabled`;
         return [{ from, at, to: from, failing, distance: Number.POSITIVE_INFINITY, text }];
       }
       frontier = next;
     }
-    return frontier.map((candidate) => this.#missed(candidate, given, after));
+    return frontier.map((candidate) => this.#describeMiss(candidate, prefix, after));
   }
 
-  #missed({ actions, path }: Path, given: string, after: Seen): Attempt {
+  #describeMiss({ actions, path }: Path, prefix: string, after: VisibleValues): Attempt {
     const to = path.at(-1) as State;
     const places = differences(this.#session.spec, [to, completed(after, to)]);
     const words = places.map(
@@ -220,12 +236,12 @@ export class CandidateStates {
       to,
       failing,
       distance: places.length,
-      text: `${given}${by} makes ${words.join('; ')}`,
+      text: `${prefix}${by} makes ${words.join('; ')}`,
     };
   }
 
-  /** `with secret = 2: ` */
-  #hiddenIn(state: State): string {
+  /** The beginning of an attempt's text, such as `with secret = 2: `. */
+  #hiddenValuesText(state: State): string {
     const { spec, mapping } = this.#session;
     const values = (mapping.hidden ?? []).map(
       (name) => `${name} = ${show(state[spec.variables.indexOf(name)] as Value)}`,
@@ -233,7 +249,7 @@ export class CandidateStates {
     return values.length === 0 ? '' : `with ${values.join(', ')}: `;
   }
 
-  #seen(world: World): Seen {
+  #visibleValues(world: World): VisibleValues {
     const { spec, mapping } = this.#session;
     const plain = abstractionOf(mapping, world);
     return spec.variables.map((name) => {
@@ -250,6 +266,7 @@ export class CandidateStates {
   }
 }
 
+/** A failed attempt to explain a step from one candidate state. */
 interface Attempt {
   readonly from: State;
   /** Where the action at fault begins. */
@@ -260,11 +277,11 @@ interface Attempt {
   readonly text: string;
 }
 
-function agrees(state: State, seen: Seen): boolean {
+function agrees(state: State, seen: VisibleValues): boolean {
   return seen.every((value, i) => value === undefined || value === state[i]);
 }
 
-/** Fills the hidden variables with their values from `other`. */
-function completed(seen: Seen, other: State): State {
-  return seen.map((value, i) => value ?? (other[i] as Value));
+/** Fills the hidden variables with their values from `source`. */
+function completed(seen: VisibleValues, source: State): State {
+  return seen.map((value, i) => value ?? (source[i] as Value));
 }

@@ -145,7 +145,9 @@ function abstractionBy(
 /** A FIFO link forgets what it has delivered, so the set would silently lack its messages. */
 function refuseFifoLinks(world: World): void {
   if (world.options.link === undefined) return;
-  const queued = world.network.inFlight.find((each) => assumptionOf(world, each).order === 'fifo');
+  const queued = world.network.inFlight.find(
+    (message) => assumptionOf(world, message).order === 'fifo',
+  );
   if (queued === undefined) return;
   throw new TypeError(
     `messages holds only what is sent on unordered links, but ${queued.type} travels on a FIFO link; state messages in \`variables\``,
@@ -164,16 +166,20 @@ function withUnsentMessages(world: World): World {
 /** Throws ProgramError if a program cannot start from its records. */
 export function withRecoveredStates(world: World, byName: Mapping['byName']): World {
   const nodes = new Map<NodeId, NodeWorld>();
-  for (const [node, own] of world.nodes) {
-    if (own.up) continue;
+  for (const [node, nodeWorld] of world.nodes) {
+    if (nodeWorld.up) continue;
     // The time of the crash keeps the state the same for as long as the node is down.
-    const clock = world.clock && { ...world.clock, now: own.clock?.since ?? 0 };
+    const clock = world.clock && { ...world.clock, now: nodeWorld.clock?.since ?? 0 };
     const started = ask({ ...world, clock }, node, (program, now) =>
-      program.start(node, own.records, filesOf(own.disk), now),
+      program.start(node, nodeWorld.records, filesOf(nodeWorld.disk), now),
     );
     const effects = (byName?.includesRestartMessages && started?.effects) || [];
     const sent = effects.flatMap((effect) => (effect.kind === 'send' ? effect.message : []));
-    nodes.set(node, { ...own, state: started?.state, unsent: [...(own.unsent ?? []), ...sent] });
+    nodes.set(node, {
+      ...nodeWorld,
+      state: started?.state,
+      unsent: [...(nodeWorld.unsent ?? []), ...sent],
+    });
   }
   return nodes.size === 0 ? world : { ...world, nodes: new Map([...world.nodes, ...nodes]) };
 }
@@ -192,7 +198,7 @@ export function converterFor(
   spec: Spec,
   { nothing, nodes }: Renaming = {},
 ): (plain: unknown) => unknown {
-  const known = new WeakMap<object, unknown>();
+  const cache = new WeakMap<object, unknown>();
   const isModelValue = (name: string): boolean => spec.toValue(name) instanceof ModelValue;
   const isNumber = (key: string): boolean =>
     Boolean(nodes?.size) && /^\d+$/.test(key) && !nodes?.has(key);
@@ -216,8 +222,8 @@ export function converterFor(
     if (typeof plain !== 'object') return plain;
     // Only what the simulator has frozen cannot have changed since it was converted.
     if (!Object.isFrozen(plain)) return convertObject(plain);
-    if (!known.has(plain)) known.set(plain, convertObject(plain));
-    return known.get(plain);
+    if (!cache.has(plain)) cache.set(plain, convertObject(plain));
+    return cache.get(plain);
   };
   return convert;
 }

@@ -19,10 +19,10 @@ const valueMax = 30;
  */
 export function ownConjunct(spec: Spec, falsehood: Falsehood, action: string): string | undefined {
   const { path, inNext } = falsehood;
-  const own = path.findIndex(({ name }) => name === action);
-  if (own < 0 || inNext !== undefined) return undefined;
+  const actionDepth = path.findIndex(({ name }) => name === action);
+  if (actionDepth < 0 || inNext !== undefined) return undefined;
   const call = path
-    .slice(own + 1)
+    .slice(actionDepth + 1)
     .find(({ name }) => isUpdate(falsehood) || !spec.actions.has(name));
   if (call === undefined) return undefined;
   const args = (call.args ?? []).map((text) => cut(oneLine(text), valueMax));
@@ -58,12 +58,14 @@ export function valueLines(
   const sides = [left, right].filter((side) => side !== undefined);
   const reads = (formula: string): boolean =>
     namesIn(formula).some((name) => spec.variables.includes(name));
+  // A side that is a literal would read `3 = 3`, so it is left out.
   const ofSides = sides
     .filter((side) => !isInside || reads(side.text))
     .map((side) => [withValues(side.text, bound), show(side.value), side.text] as const)
     .filter(([, value, written]) => value !== oneLine(written))
     .map(([name, value, written]) => `${name === value ? oneLine(written) : name} = ${value}`);
   if (ofSides.length > 0) return ofSides;
+  // No side has a value to show, so the parameters and variables of the conjunct are listed.
   const names = namesIn(text);
   const parameters = names.filter((name) => !isInside && bound.has(name));
   return [

@@ -41,10 +41,13 @@ export function fieldSources(
       .mismatches(message, entry)
       .flatMap(({ kind, field }) => (kind === 'missing' ? field : []));
   if (entries.some((entry) => missingIn(entry).length === 0)) return [];
+  // The specification may keep the type in a field with an unusual name, which is called the tag.
   const types = [message.type, ...evidence.messages.keys()];
   const isType = (entry: Entry, field: string): boolean =>
     entry.type === undefined && types.includes(nameOfValue(valueAt(entry, field)) as string);
-  const [tag] = entries.flatMap((entry) => missingIn(entry).filter((f) => isType(entry, f)));
+  const [tag] = entries.flatMap((entry) =>
+    missingIn(entry).filter((field) => isType(entry, field)),
+  );
   const ofType = entries.filter(
     (entry) => tag === undefined || nameOfValue(valueAt(entry, tag)) === message.type,
   );
@@ -69,10 +72,11 @@ class Matcher {
     this.#entries = entries;
     const examples = evidence.messages.get(message.type) ?? [message];
     // A message of a node to itself cannot tell the sender from the addressee.
-    const telling = examples.filter(({ source, dest }) => source !== dest);
-    this.#examples = telling.length > 0 ? telling : examples;
+    const betweenNodes = examples.filter(({ source, dest }) => source !== dest);
+    this.#examples = betweenNodes.length > 0 ? betweenNodes : examples;
   }
 
+  /** `hasType` says that the code's `type` is already the source of a tag. */
   sources(missing: readonly string[], hasType: boolean): readonly FieldSource[] {
     if (missing.length === 0) return [];
     const compared = [...(fieldsOf((this.#entries[0] as Entry).message)?.keys() ?? [])];
@@ -82,18 +86,27 @@ class Matcher {
       field,
       candidates: free.filter((name) => this.#couldHold(name, field)),
     }));
-    const open = fields.filter(({ candidates }) => candidates.length > 0);
-    const scored = assignmentsOf(open).map((each) => ({ each, score: this.#score(each) }));
+    const assignable = fields.filter(({ candidates }) => candidates.length > 0);
+    const scored = assignmentsOf(assignable).map((assignment) => ({
+      assignment,
+      score: this.#score(assignment),
+    }));
     const best = Math.max(0, ...scored.map(({ score }) => score));
+    // A source is named only if all assignments with at least half of the best score agree on it.
     const rivals = scored.filter(({ score }) => 2 * score >= best);
     // One value that happens to be equal is no evidence.
     const isSupported = best >= Math.min(this.#examples.length, 3);
     return fields.map(({ field, candidates }) => {
-      const [source, other] = new Set(rivals.map(({ each }) => each.get(field)));
-      return { field, candidates, source: isSupported && other === undefined ? source : undefined };
+      const [source, rivalSource] = new Set(rivals.map(({ assignment }) => assignment.get(field)));
+      return {
+        field,
+        candidates,
+        source: isSupported && rivalSource === undefined ? source : undefined,
+      };
     });
   }
 
+  /** Whether the code's field `name` has the same sort of values as the specification's `field`. */
   #couldHold(name: string, field: string): boolean {
     const values = this.#entries.map((entry) => valueAt(entry, field) as Value);
     const all = [...this.#evidence.messages.values(), this.#examples].flat();
@@ -128,6 +141,7 @@ class Matcher {
   }
 }
 
+/** For each field of the specification, the field of the code that is taken to hold it. */
 type Assignment = ReadonlyMap<string, string>;
 
 /** Every way to give each field a candidate of its own. */

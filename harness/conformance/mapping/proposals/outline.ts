@@ -76,25 +76,27 @@ class Placer {
   readonly #spec: Spec;
   readonly #survey: Survey;
   readonly #actors: Actors;
-  readonly #names: ReadonlyMap<unknown, string>;
+  readonly #groupNames: ReadonlyMap<unknown, string>;
 
   constructor(spec: Spec, survey: Survey) {
     this.#spec = spec;
     this.#survey = survey;
     const local = survey.kinds.flatMap((kind, i) => (['state', 'output'].includes(kind) ? i : []));
     this.#actors = new Actors(spec, survey.uses, local);
-    this.#names = this.#namesOfGroups();
+    this.#groupNames = this.#namesOfGroups();
   }
 
+  /** The role that keeps the variable, and what the user must decide about the variable. */
   place(index: number): { readonly role?: Role; readonly doubt?: string | undefined } {
     const name = this.#spec.variables[index] as string;
     const kind = this.#survey.kinds[index];
     const nodes = nodesOf(this.#spec, index);
-    const owner = this.#names.get(this.#actors.groupOf(index));
-    const isControl = ['pc', 'stack'].includes(name) && this.#spec.variables.includes('pc');
-    if (!isControl && (kind === 'state' || (kind === 'output' && owner !== undefined)))
+    const owner = this.#groupNames.get(this.#actors.groupOf(index));
+    const isPlusCalControl = ['pc', 'stack'].includes(name) && this.#spec.variables.includes('pc');
+    if (!isPlusCalControl && (kind === 'state' || (kind === 'output' && owner !== undefined)))
       return this.#placeState(index, nodes, owner);
     const doubt = doubtAbout(name, kind);
+    // The variable becomes no field, but its keys may still show which nodes exist.
     const hasNodes = nodes.length > 0 && kind !== 'shared';
     return hasNodes ? { role: { nodes, fields: new Map() }, doubt } : { doubt };
   }
@@ -108,20 +110,20 @@ class Placer {
     const value = sampleStates(this.#spec)[0]?.[index] as Value;
     const writes = this.#survey.uses.filter((use) => use.writes.includes(index));
     const writers = [...new Set(writes.map((use) => this.#actors.nodeOf(use)))];
-    const [writer] = writers.length === 1 ? writers : [];
+    const [soleWriter] = writers.length === 1 ? writers : [];
     if (nodes.length > 0) {
       // A leader's table of its followers is indexed by nodes, but only the leader writes it.
-      if (writer === undefined || nodes.includes(writer))
+      if (soleWriter === undefined || nodes.includes(soleWriter))
         return { role: this.#roleOf(nodes, index) };
       const table = new Map([[name, mapSource(value)]]);
-      return { role: { nodes: [writer], fields: table } };
+      return { role: { nodes: [soleWriter], fields: table } };
     }
     const choice = 'Give it to a node, compute it in `variables`, or hide it if the code lacks it.';
     if (writers.filter((node) => node !== undefined).length > 1)
       return { doubt: `${name} changes with the state of several nodes. ${choice}` };
     if (writes.length === 0 && sampleStates(this.#spec).some((state) => state[index] !== value))
       return { doubt: `Init chooses ${name}, and no sampled step changes it. ${choice}` };
-    return { role: this.#roleOf([writer ?? owner], index) };
+    return { role: this.#roleOf([soleWriter ?? owner], index) };
   }
 
   /** A record is split into fields, unless its fields vary or their names are taken. */
@@ -130,26 +132,29 @@ class Placer {
     const states = sampleStates(this.#spec);
     const initial = states[0] as State;
     const isPerNode = variables.map((_, at) => nodesOf(this.#spec, at).length > 0);
-    const partOf = (state: State, at: number): Value =>
+    const valueAtFirstNode = (state: State, at: number): Value =>
       (isPerNode[at] ? entriesOf(state[at] as Value)[0]?.[1] : state[at]) ?? false;
-    const namesOf = (state: State, at: number): readonly string[] => [
-      ...(fieldsOf(partOf(state, at))?.keys() ?? []),
+    const fieldNamesOf = (state: State, at: number): readonly string[] => [
+      ...(fieldsOf(valueAtFirstNode(state, at))?.keys() ?? []),
     ];
-    const names = namesOf(initial, index);
+    const names = fieldNamesOf(initial, index);
     const taken = variables.flatMap((name, at) =>
-      at === index ? [] : [name, ...namesOf(initial, at)],
+      at === index ? [] : [name, ...fieldNamesOf(initial, at)],
     );
     const isSplit =
       !names.some((name) => taken.includes(name)) &&
-      states.every((state) => String(namesOf(state, index)) === String(names));
-    const value = partOf(initial, index);
+      states.every((state) => String(fieldNamesOf(state, index)) === String(names));
+    const value = valueAtFirstNode(initial, index);
     const parts = [
       ...((isSplit && fieldsOf(value)) || [[variables[index] as string, value] as const]),
     ];
     return { nodes, fields: new Map(parts.map(([field, part]) => [field, sourceOf(part)])) };
   }
 
-  /** Groups of variables that use the network are nodes if their names say so, as `clientSeq`. */
+  /**
+   * Names the groups of variables that use the network. A group is named after the prefix that its
+   * variables share, such as `client` in `clientSeq`. The names count only if at least two differ.
+   */
   #namesOfGroups(): ReadonlyMap<unknown, string> {
     const { kinds, uses } = this.#survey;
     const communicating = uses

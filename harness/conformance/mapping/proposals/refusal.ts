@@ -32,22 +32,25 @@ export function refusal(refused: Refused, origins: Origins): MappingError {
 function adviceLines(refused: Refused, { problems, unused }: Origins): readonly string[] {
   const { spec, mapping, messages } = refused;
   const { byName = {} } = mapping;
-  const hides = [...new Set(problems.flatMap((problem) => problem.hides ?? []))];
-  const unmatched = hides.filter((name) => spec.variables.includes(name));
+  const hideable = [...new Set(problems.flatMap((problem) => problem.hides ?? []))];
+  const unmatched = hideable.filter((name) => spec.variables.includes(name));
   const advice = unmatched.length === 0 ? undefined : variableAdvice(refused, unmatched, unused);
-  const added = hides.filter((name) => !unmatched.includes(name) || advice?.hidden.includes(name));
+  // Hiding a whole variable is proposed only if nothing suggests that the code has that variable.
+  const newlyHidden = hideable.filter(
+    (name) => !unmatched.includes(name) || advice?.hidden.includes(name),
+  );
   const renamed = problems.flatMap((problem) => problem.renames ?? []);
   const network = advice?.network ?? translationText(byName, renamed, [...messages.keys()]);
-  const hidden = [...(byName.hidden ?? []), ...added].map((name) => `'${name}'`);
+  const hidden = [...(byName.hidden ?? []), ...newlyHidden].map((name) => `'${name}'`);
   const fields = [
     ...(network === undefined ? [] : [`network: ${network}`]),
-    ...(added.length > 0 ? [`hidden: [${hidden.join(', ')}]`] : []),
+    ...(newlyHidden.length > 0 ? [`hidden: [${hidden.join(', ')}]`] : []),
   ].join(', ');
-  const hasOthers = Object.keys(byName).some((key) => key !== 'hidden');
+  const hasOtherOptions = Object.keys(byName).some((key) => key !== 'hidden');
   const warning = 'Hide only what the code does not have, because nothing hidden is compared. ';
   const proposal = [
-    `${added.length > 0 ? warning : ''}${hasOthers ? 'Write in `mapByName`' : 'Give the model'}:`,
-    hasOthers ? `  ${fields},` : `  mapping: mapByName({ ${fields} }),`,
+    `${newlyHidden.length > 0 ? warning : ''}${hasOtherOptions ? 'Write in `mapByName`' : 'Give the model'}:`,
+    hasOtherOptions ? `  ${fields},` : `  mapping: mapByName({ ${fields} }),`,
   ];
   const link = advice?.link;
   return [
@@ -74,9 +77,12 @@ function variableAdvice(
   const survey = surveyVariables(spec);
   const shapes = new Map([...survey.network].filter(([name]) => unmatched.includes(name)));
   const variables = describeVariables(spec, shapes, sampleStates(spec));
-  const isOpen = variables.length > 0 && mapping.byName?.network === undefined;
-  const network = isOpen ? networkText(variables, messages) : undefined;
-  const fields = unused.map((text) => text.split(' ')[0] as string).filter((f) => f !== 'self');
+  const needsNetwork = variables.length > 0 && mapping.byName?.network === undefined;
+  const network = needsNetwork ? networkText(variables, messages) : undefined;
+  // An unused field is listed with its nodes, as in `seat (b1, b2)`.
+  const fields = unused
+    .map((text) => text.split(' ')[0] as string)
+    .filter((field) => field !== 'self');
   const doubtOf = (name: string): string | undefined => {
     if (!shapes.has(name)) return doubtOfHiding(spec, survey, name, fields);
     if (network !== undefined) return undefined;

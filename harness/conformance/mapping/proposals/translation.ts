@@ -19,9 +19,9 @@ export function translationText(
   const fields = forms.map(([variable, form]) => {
     if (form !== undefined && typeof form !== 'string' && !Array.isArray(form)) return undefined;
     const chosen: readonly string[] | undefined = form === undefined ? undefined : [form].flat();
-    const own = renamings.filter((renaming) => renaming.variable === variable);
-    if (own.length === 0) return `${keyText(variable)}: ${JSON.stringify(form)}`;
-    const record = recordText(own, chosen ?? types);
+    const ofVariable = renamings.filter((renaming) => renaming.variable === variable);
+    if (ofVariable.length === 0) return `${keyText(variable)}: ${JSON.stringify(form)}`;
+    const record = recordText(ofVariable, chosen ?? types);
     const result = chosen === undefined ? record : `${typeTest(chosen)} ? ${record} : undefined`;
     return `${keyText(variable)}: (m) => (${result})`;
   });

@@ -41,6 +41,7 @@ interface Container {
   readonly index: number;
   readonly name: string;
   readonly shape: NetworkShape;
+  /** Each value that a sampled step has added, with that step. */
   readonly puts: readonly (PlacedMessage & { readonly use: Use })[];
   /** The steps that need something in the container. */
   readonly readers: readonly Use[];
@@ -107,7 +108,10 @@ function added(before: readonly PlacedMessage[], after: readonly PlacedMessage[]
   });
 }
 
-/** A flag for a message is used just like a flag of a node, so the name must agree as well. */
+/**
+ * Whether some step needs the variable and resets a part of it to its initial value, as a receipt
+ * empties a slot. A flag of a node is used in the same way, so the name must suggest a channel too.
+ */
 function hasSlots(name: string, index: number, uses: readonly Use[]): boolean {
   const cellsOf = (state: State): readonly Value[] => cellsIn(state[index] as Value);
   const empties = ({ initial, from, state, needs }: Use): boolean => {
@@ -129,51 +133,83 @@ function looksLikeChannel(name: string): boolean {
   return isNetworkName(name) || /\w_to_\w|[a-z]To[A-Z]|^[A-Z]to[A-Z]/.test(name);
 }
 
+/**
+ * The network consists of the likely containers. If none is likely, it is the only container that
+ * has both the name and the messages of a network, or else the only possible container.
+ */
 function findNetwork(
   containers: readonly Container[],
   actors: Actors,
 ): Readonly<Record<'network' | 'doubtful', readonly Container[]>> {
-  const isAddressed = ({ puts }: Container): boolean => puts.some(hasAddressField);
-  const isNamed = ({ name }: Container): boolean => looksLikeChannel(name);
-  const hasRecords = ({ puts }: Container): boolean => puts.some((put) => isComposite(put.message));
-  const read = containers.filter(({ puts, readers }) => puts.length > 0 && readers.length > 0);
-  const crossing = read.filter((container) => crosses(container, actors) === true);
-  const open = read.filter(
-    (container) => crosses(container, actors) === undefined && !isBuffer(container, read),
+  const used = containers.filter(({ puts, readers }) => puts.length > 0 && readers.length > 0);
+  const crossing = used.filter((container) => crosses(container, actors) === true);
+  const undecided = used.filter(
+    (container) => crosses(container, actors) === undefined && !isBuffer(container, used),
   );
-  // A set of plain values that several nodes use is as often a shared variable as a network.
-  const likely = [
-    ...crossing.filter((c) => isNamed(c) || hasRecords(c) || c.shape.container === 'queue'),
-    ...open.filter(
-      (c) => isAddressed(c) || (isNamed(c) && (hasRecords(c) || !/queue/i.test(c.name))),
-    ),
-  ];
-  const possible = open.filter((c) => c.shape.depth === 0 && hasRecords(c));
-  const evident = containers.filter((c) => c.shape.depth === 0 && isNamed(c) && isAddressed(c));
+  const likely = [...crossing.filter(isMoreThanShared), ...undecided.filter(looksLikeNetwork)];
+  const possible = undecided.filter((container) => isUnindexed(container) && hasRecords(container));
+  const evident = containers.filter(
+    (container) => isUnindexed(container) && hasChannelName(container) && isAddressed(container),
+  );
   const sole = [evident, possible].find(({ length }) => length === 1) ?? [];
-  const network = containers.filter((c) => (likely.length > 0 ? likely : sole).includes(c));
-  return { network, doubtful: [...crossing, ...possible].filter((c) => !network.includes(c)) };
+  const chosen = likely.length > 0 ? likely : sole;
+  const network = containers.filter((container) => chosen.includes(container));
+  const doubtful = [...crossing, ...possible].filter((container) => !network.includes(container));
+  return { network, doubtful };
+}
+
+/** A set of plain values that several nodes use is as often a shared variable as a network. */
+function isMoreThanShared(container: Container): boolean {
+  return (
+    hasChannelName(container) || hasRecords(container) || container.shape.container === 'queue'
+  );
+}
+
+/** A container of plain values with `queue` in its name is more often a waiting line. */
+function looksLikeNetwork(container: Container): boolean {
+  if (isAddressed(container)) return true;
+  return hasChannelName(container) && (hasRecords(container) || !/queue/i.test(container.name));
+}
+
+function isAddressed({ puts }: Container): boolean {
+  return puts.some(hasAddressField);
+}
+
+function hasChannelName({ name }: Container): boolean {
+  return looksLikeChannel(name);
+}
+
+function hasRecords({ puts }: Container): boolean {
+  return puts.some(({ message }) => isComposite(message));
+}
+
+function isUnindexed({ shape }: Container): boolean {
+  return shape.depth === 0;
 }
 
 /** Whether the content passes from one node to another. Undefined if the steps do not show it. */
 function crosses({ shape, puts, readers }: Container, actors: Actors): boolean | undefined {
   if (shape.depth > 0) {
-    const areOwn = puts.flatMap(({ use, channel }) => {
+    const areAtWritersIndex = puts.flatMap(({ use, channel }) => {
       const node = actors.nodeOf(use);
       return node === undefined ? [] : nodeName(channel[0] as Value) === node;
     });
-    if (areOwn.includes(false)) return true;
+    if (areAtWritersIndex.includes(false)) return true;
     // The sender may be the first of two indexes, and an inbox may be filled by an unnamed node.
-    return areOwn.length === puts.length && puts[0]?.channel.length === 1 ? false : undefined;
+    return areAtWritersIndex.length === puts.length && puts[0]?.channel.length === 1
+      ? false
+      : undefined;
   }
-  const writing = puts.map(({ use }) => actors.actorOf(use));
-  const reading = readers.map((use) => actors.actorOf(use));
-  const differs = (a: unknown): boolean =>
-    a !== undefined && reading.some((b) => b !== undefined && b !== a);
-  if (writing.some(differs)) return true;
-  // One counter that every step updates would make all nodes look like one.
-  const isKnown = ![...writing, ...reading].includes(undefined);
-  return isKnown && !puts.some(hasAddressField) && typeof writing[0] === 'string'
+  const writers = puts.map(({ use }) => actors.actorOf(use));
+  const readingActors = readers.map((use) => actors.actorOf(use));
+  const hasOtherReader = (writer: unknown): boolean =>
+    writer !== undefined &&
+    readingActors.some((reader) => reader !== undefined && reader !== writer);
+  if (writers.some(hasOtherReader)) return true;
+  // The content stays at one node only if that node has a name. A group of variables proves
+  // nothing, because one counter that every step updates would make all nodes look like one group.
+  const isKnown = ![...writers, ...readingActors].includes(undefined);
+  return isKnown && !puts.some(hasAddressField) && typeof writers[0] === 'string'
     ? false
     : undefined;
 }

@@ -25,14 +25,15 @@ const successorsMax = 2000;
 
 export function usesOf(spec: Spec): readonly Use[] {
   const indexes = spec.variables.map((_, index) => index);
-  const kinds = new Map<string, Use[]>();
+  const usesByKind = new Map<string, Use[]>();
   for (const step of sampleSteps(spec)) {
     const writes = indexes.filter((index) => step.from[index] !== step.state[index]);
     const kind = `${step.action} ${writes}`;
-    if (!kinds.has(kind)) kinds.set(kind, []);
-    kinds.get(kind)?.push({ ...step, writes, needs: [] });
+    if (!usesByKind.has(kind)) usesByKind.set(kind, []);
+    usesByKind.get(kind)?.push({ ...step, writes, needs: [] });
   }
-  return [...kinds.values()].flatMap((uses) =>
+  // Finding what a step needs is costly, so it is done for a few evenly spaced steps of each kind.
+  return [...usesByKind.values()].flatMap((uses) =>
     uses.map((use, at) =>
       at % Math.ceil(uses.length / stepsMax) === 0
         ? { ...use, needs: indexes.filter((index) => needs(spec, use, index)) }
@@ -85,7 +86,10 @@ export function changedKeys({ from, state }: SampledStep, variable: number): rea
 export class Actors {
   readonly #perNode: readonly number[];
   readonly #pc: number;
-  /** The variables without an index, each with the first of those that steps use with it. */
+  /**
+   * Puts the variables that are no functions of nodes into groups, which may be unnamed nodes. Two
+   * variables are in one group if some step uses both. A group is named by its least index.
+   */
   readonly #groups = new Map<number, number>();
 
   constructor(spec: Spec, uses: readonly Use[], local: readonly number[]) {
@@ -102,9 +106,9 @@ export class Actors {
   /** The node whose `pc` moves, or else the only node whose state changes. */
   nodeOf(use: Use): string | undefined {
     const written = this.#perNode.filter((index) => use.writes.includes(index));
-    const telling = written.includes(this.#pc) ? [this.#pc] : written;
-    const [node, other] = new Set(telling.flatMap((index) => changedKeys(use, index)));
-    return other === undefined ? node : undefined;
+    const decisive = written.includes(this.#pc) ? [this.#pc] : written;
+    const [node, secondNode] = new Set(decisive.flatMap((index) => changedKeys(use, index)));
+    return secondNode === undefined ? node : undefined;
   }
 
   /** A node's name, or the group of variables of a node that the specification does not name. */

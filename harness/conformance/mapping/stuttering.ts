@@ -23,7 +23,10 @@ export function isRequired({ spec, mapping }: Bound, action: NamedAction): boole
   return spec.actions.get(action.name)?.writes().length === 0;
 }
 
-/** A stuttering step for which the mapping names `named`, and which is the actions `checked`. */
+/**
+ * A stuttering step for which the mapping names the actions `named`. The specification has
+ * confirmed those in `checked`.
+ */
 export function stutterOf(named: Reading, checked: Reading): Stutter {
   const others = named.filter(({ key }) => !checked.some((action) => action.key === key));
   return {
@@ -50,9 +53,11 @@ export function checkStuttering(
   }
   const named = readings.at(-1);
   if (named === undefined) return stuttering;
-  const required = readings.map((reading) => reading.filter((each) => isRequired(bound, each)));
+  const required = readings.map((reading) => reading.filter((action) => isRequired(bound, action)));
   const mayBeNothing = required.some((reading) => reading.length === 0);
   if (mayBeNothing && named.every(({ mayStutter }) => mayStutter)) return stutterOf(named, []);
+  // All named actions are tried first, so that they count as checked. If the specification refuses
+  // them, only the required actions must hold.
   const whole = orError(() => check(readings));
   if (!(whole instanceof EvaluationError) && whole.kind === 'actions')
     return { kind: 'stutter', checked: whole.actions };
@@ -66,9 +71,9 @@ function stutteringReadings(
   { mapping, dictionary }: { readonly mapping: Mapping; readonly dictionary: Dictionary },
   step: Applied,
 ): readonly Reading[] {
-  const own = (): Reading =>
+  const ofEvent = (): Reading =>
     step.ignored || !mapping.actions[step.event.type] ? [] : dictionary.actionsOf(step);
-  if (!isInterrupted(step.event)) return [own()].filter((reading) => reading.length > 0);
+  if (!isInterrupted(step.event)) return [ofEvent()].filter((reading) => reading.length > 0);
   const crash = mapping.actions.crash ? dictionary.crashOf(step) : [];
-  return crash.length === 0 ? [] : [[...own(), ...crash], crash];
+  return crash.length === 0 ? [] : [[...ofEvent(), ...crash], crash];
 }

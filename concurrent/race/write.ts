@@ -13,21 +13,22 @@ export interface Write extends Answer {
   readonly adapter: Adapter;
   readonly before: Saved;
   readonly changes: Changes;
-  /** Its statements. */
+  /** The texts of the request's statements. */
   readonly texts: readonly string[];
   /** Equal for requests that took the same way through the application. */
   readonly shape: string;
-  /** See `Observed`. */
+  /** Some statements came without the request's label, as they do from a queue or native code. */
   readonly isLoose: boolean;
+  /** Some statements came after the request was answered. */
   readonly isLate: boolean;
-  /** The hosts whose answers its repetitions get from the first call. */
+  /** The outside hosts that the request called. A repetition gets their recorded answers. */
   readonly recorded: readonly string[];
 }
 
 /** One of the two requests of a race. */
 export interface Member {
   readonly write: Write;
-  /** See `Repetition`. */
+  /** A path that replaces the request's own, so that both requests name the same thing. */
   readonly path?: string | undefined;
 }
 
@@ -50,12 +51,16 @@ export function changesBetween(before: Tables, after: Tables): Changes {
   return changes;
 }
 
+/** Whether a statement has the table's name as a word, with or without its schema and quotes. */
 export function mentions(text: string, table: string): boolean {
   const name = table.replace(/^.*\.|["`]/g, '').replace(/[^\w]/g, '\\$&');
   return new RegExp(`(?<!\\w)${name}(?!\\w)`, 'i').test(text);
 }
 
-/** The ids in the changed rows: their own, and those of the rows to which they refer. */
+/**
+ * The values in the changed rows that look like ids: the first column of the first row, which is
+ * usually its key, and every column whose name ends in "id".
+ */
 function idsOf({ changes }: Write): ReadonlySet<string> {
   const fields = [...changes.values()].flat().flatMap((row) => Object.entries(row as object));
   const ids = fields.filter(
@@ -64,21 +69,37 @@ function idsOf({ changes }: Write): ReadonlySet<string> {
   return new Set(ids.map(([, value]) => String(value)));
 }
 
-const uses = (texts: readonly string[], { changes }: Write): boolean =>
-  [...changes.keys()].some((table) => texts.some((text) => mentions(text, table)));
+/** Whether one of the statements mentions a table that the write has changed. */
+function touchesTablesOf(texts: readonly string[], { changes }: Write): boolean {
+  return [...changes.keys()].some((table) => texts.some((text) => mentions(text, table)));
+}
 
-/** Each uses a table that the other writes. To append to the same log is not enough. */
+function isPlainInsert(text: string): boolean {
+  return /^(\S+\.)?insert\b/i.test(text) && !/\b(select|update)\b/i.test(text);
+}
+
+/** Whether the request does more than append to a table that the other request has changed. */
+function dependsOn(request: Write, other: Write): boolean {
+  return touchesTablesOf(
+    request.texts.filter((text) => !isPlainInsert(text)),
+    other,
+  );
+}
+
+/**
+ * Two requests may conflict if each uses a table that the other changes. Requests that only append
+ * to the same table, such as an audit log, do not affect each other.
+ */
 function mayConflict(first: Write, second: Write): boolean {
-  const reads = ({ texts }: Write): readonly string[] =>
-    texts.filter((text) => !/^(\S+\.)?insert\b/i.test(text) || /\b(select|update)\b/i.test(text));
-  const isMutual = uses(first.texts, second) && uses(second.texts, first);
-  return isMutual && (uses(reads(first), second) || uses(reads(second), first));
+  const shareTables = touchesTablesOf(first.texts, second) && touchesTablesOf(second.texts, first);
+  return shareTables && (dependsOn(first, second) || dependsOn(second, first));
 }
 
 /** The number of leading segments of two paths, up to the last id that their routes share. */
 function segmentsUpToSharedId(earlier: Write, later: Write): number {
   const [earlierNames, laterNames] = [earlier, later].map(({ route }) => route.split('/'));
-  // The first name is the method. In a path, the empty text before the first slash has its place.
+  // `POST /a/:id` and its path `/a/7` split into parts with the same indexes. Part 0 is the method
+  // in a route and empty in a path, so it is never compared.
   const differsAt = earlierNames!.findIndex((name, at) => at > 0 && name !== laterNames![at]);
   const shared = earlierNames!.slice(0, differsAt < 0 ? undefined : differsAt);
   const isId = (name: string, at: number): boolean =>
@@ -89,8 +110,9 @@ function segmentsUpToSharedId(earlier: Write, later: Write): number {
 const segmentsOf = ({ path }: Write): readonly string[] => path.replace(/\?.*/s, '').split('/');
 
 /**
- * Tests seldom accept and decline the same invitation. If both paths name the same kind of thing,
- * this is the earlier path with the later one's ids.
+ * Two requests race only if they concern the same thing, but a test usually accepts one invitation
+ * and declines another. So `/invitations/1/accept` is raced against `/invitations/2/decline` as
+ * `/invitations/2/accept`. Returns that path, or undefined if the earlier path needs no change.
  */
 function retargeted(earlier: Write, later: Write): string | undefined {
   const end = segmentsUpToSharedId(earlier, later);

@@ -14,25 +14,43 @@ import {
 import type { Origin } from '../model/mapping.ts';
 import { haveSameDomain } from './distance.ts';
 
-/** The node's value in the specification, and a variable before, after and within the step. */
-type Change = Readonly<Record<'node' | 'from' | 'to' | 'value', Value>>;
+/** What happens to one variable during a step. */
+interface Change {
+  /** The node that takes the step, as a value of the specification. */
+  readonly node: Value;
+  /** The variable's value before the step. */
+  readonly from: Value;
+  /** The variable's value after the step. */
+  readonly to: Value;
+  /** The variable's value between two actions of the step. */
+  readonly value: Value;
+}
 
 /** Whether an action of this node could give the variable `value` on its way to `to`. */
 export function isOwnChange(
-  { kind, nodes }: Origin,
-  name: NodeId,
+  { kind, nodes: owners }: Origin,
+  nodeName: NodeId,
   { node, from, to, value }: Change,
 ): boolean {
-  if (kind === 'field') return nodes[0] === name;
+  // A variable that is the field of a single node belongs to that node as a whole.
+  if (kind === 'field') return owners[0] === nodeName;
+  // The owner of a computed variable is unknown. If the step changes it, the node can change it.
   if (kind === 'model') return from !== to;
+  // The set of messages only grows, so it can have nothing that it lacks at the end.
   if (kind === 'messages') return itemsOf(value).every((item) => itemsOf(to).includes(item));
+  // Any other variable is a function from nodes, in which only this node's entry may differ.
   if (!isFunction(value) || !isFunction(from)) return false;
   return imagesOf(value).every(
     (image, index) => image === imagesOf(from)[index] || argumentAt(value, index) === node,
   );
 }
 
-/** A variable that the model computes may change and return, but not at another node's index. */
+/**
+ * A *detour* changes a variable and restores it within one step, as when a node queues a message
+ * for itself and takes it again. A variable that the model computes has no known owner, so any
+ * detour is allowed unless it evidently changes another node's entry. The fields of a record and
+ * numeric indexes need not stand for nodes, so they give no such evidence.
+ */
 export function isOwnDetour({ kind }: Origin, { node, from, value }: Change): boolean {
   if (kind !== 'model') return false;
   if (!haveSameDomain(value, from) || value.tag === Tag.record) return true;

@@ -3,6 +3,7 @@
  * ends of the step, but only in variables that this node could have changed.
  */
 import type { NodeId } from '../../../impl/protocol.ts';
+import type { State, Successor } from '../../tla/spec.ts';
 import {
   argumentAt,
   type FunctionValue,
@@ -47,9 +48,10 @@ export function isOwnChange(
 
 /**
  * A *detour* changes a variable and restores it within one step, as when a node queues a message
- * for itself and takes it again. A variable that the model computes has no known owner, so any
- * detour is allowed unless it evidently changes another node's entry. The fields of a record and
- * numeric indexes need not stand for nodes, so they give no such evidence.
+ * for itself and takes it again. A variable that the model computes has no known owner, so a detour
+ * may give it any value that does not evidently change another node's entry. The fields of a record
+ * and numeric indexes need not stand for nodes, so they give no such evidence. The actions of the
+ * detour must also pass `isForeignDetour`.
  */
 export function isOwnDetour({ kind }: Origin, { node, from, value }: Change): boolean {
   if (kind !== 'model') return false;
@@ -59,6 +61,38 @@ export function isOwnDetour({ kind }: Origin, { node, from, value }: Change): bo
     const isOwn = argument === node || typeof argument === 'number';
     return isOwn || image === imagesOf(from as FunctionValue)[index];
   });
+}
+
+/** The states before and after a step, and the nodes that take it. */
+export interface StepEnds {
+  readonly nodes: readonly Value[];
+  readonly from: State;
+  readonly to: State;
+}
+
+/**
+ * Whether the action takes part in a detour of a computed variable, and nothing shows that it is an
+ * action of the step's node. Another node's actions could otherwise invent a message that excuses a
+ * wrong step, and then remove it. Each of these facts shows that the action is the node's own:
+ *
+ * - Its first argument is the node.
+ * - It gives a computed variable the new value that the step gives it.
+ * - It changes a field or the network. The caller checks that such a change is the node's own.
+ */
+export function isForeignDetour(
+  origins: readonly Origin[],
+  { nodes, from, to }: StepEnds,
+  before: State,
+  { state, args }: Successor,
+): boolean {
+  const isDetour = ({ kind }: Origin, at: number): boolean =>
+    kind === 'model' && from[at] === to[at] && state[at] !== before[at];
+  const isEvidence = ({ kind, nodes: owners }: Origin, at: number): boolean => {
+    if (state[at] === before[at]) return false;
+    if (kind === 'model') return from[at] !== to[at] && state[at] === to[at];
+    return kind !== 'hidden' || owners.length > 0;
+  };
+  return origins.some(isDetour) && !nodes.includes(args[0] as Value) && !origins.some(isEvidence);
 }
 
 function itemsOf(value: Value): readonly Value[] {

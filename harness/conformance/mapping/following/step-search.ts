@@ -9,6 +9,7 @@ import type { State, Successor } from '../../../tla/spec.ts';
 import { argumentAt, type FunctionValue, imagesOf, type Value } from '../../../tla/values/value.ts';
 import { ActionSearch, pathTo, type Reached } from '../action-search.ts';
 import { addOvershoot, distanceBetween, haveSameDomain, type Overshoot } from '../distance.ts';
+import { isForeignDetour, type StepEnds } from '../own-change.ts';
 import type { Correspondence } from './correspondence.ts';
 import { NetworkChange } from './network-change.ts';
 import { hasStoredMessage, mayHaveKept, type StepGoal } from './step-goal.ts';
@@ -174,11 +175,14 @@ export class StepSearch {
     const { state: from, by } = reached;
     // A reaction counts only in a state that the code has had, before its step or after it.
     const mayReact = reached.depth === 0 || this.#isGoal(reached);
+    const { origins } = this.#correspondence;
+    const ends = this.#ends();
     const successors: Step[] = [];
     for (const [stepper, isFailure] of this.#steppers()) {
       for (const step of stepper(from, this.#integers())) {
         const { state } = step;
         if (!this.isOwn(from, state) || (isFailure && !this.#mayFail(from, state))) continue;
+        if (isForeignDetour(origins, ends, from, step)) continue;
         const purges = this.#purges(from, state);
         if (mayReact && !purges) this.#noteReaction(from, step);
         if ((purges && !isFailure) || this.#addsUnsent(from, state)) continue;
@@ -186,6 +190,12 @@ export class StepSearch {
       }
     }
     return successors;
+  }
+
+  #ends(): StepEnds {
+    const from = this.#starts[0] as State;
+    const to = this.#correspondence.withObserved(this.goal.observation, from);
+    return { nodes: this.#nodes, from, to };
   }
 
   /** Whether the action adds a message that the code has not sent. */

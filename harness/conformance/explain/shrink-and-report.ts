@@ -7,7 +7,7 @@ import { lacksClock } from '../model/timed/clock-scope.ts';
 import type { Failure } from '../result/result.ts';
 import { type Checks, eventListOf, type Run, runOnce } from '../run/run.ts';
 import { statefulMapping } from '../run/run-twice.ts';
-import { shrink } from '../shrink/shrink.ts';
+import { shrink, type Try } from '../shrink/shrink.ts';
 import { shrinkersOf } from '../shrink/shrink-simplify.ts';
 import { begin, offerRun, type ReportOptions, reportRun } from './failure.ts';
 import { reportUnrepeatable, withStorability } from './unrepeatable.ts';
@@ -45,7 +45,7 @@ export function shrinkAndReport(
   }
   if (first === undefined) return reportUnrepeatable(session, failing, options);
   const triesMax = options.shrinkTriesMax ?? eventTriesMax;
-  const { events } = shrink(first, again, shrinkersOf(session), triesMax, isOver);
+  const { events } = shrink(first, rejectingErrors(again), shrinkersOf(session), triesMax, isOver);
   const run = runOnce(session, checks, events, settles);
   const { found } = run;
   if (found === undefined) return reportUnrepeatable(session, failing, options);
@@ -54,6 +54,20 @@ export function shrinkAndReport(
   const { investigation } = options;
   if (investigation?.hasStopped('events') !== true) return failure;
   return { ...failure, unshrunk: investigation.seconds === 0 ? 'skipped' : 'unfinished' };
+}
+
+/**
+ * A candidate may reach a world that the search never did, in which a function of the model throws.
+ * That error must not replace the failure that has been found, so the candidate is rejected.
+ */
+function rejectingErrors(again: Try): Try {
+  return (events) => {
+    try {
+      return again(events);
+    } catch {
+      return undefined;
+    }
+  };
 }
 
 /**

@@ -4,8 +4,9 @@
  * equivalent nodes. A failure is easier to read with simple events.
  */
 import { applyAll } from '../../simulation/apply.ts';
-import type { Event } from '../../simulation/event.ts';
+import { actsOn, type Event } from '../../simulation/event.ts';
 import { keyOf } from '../../simulation/key.ts';
+import { isInterrupted } from '../mapping/dictionary.ts';
 import type { Session } from '../mapping/session.ts';
 import { CausalChains, matchings } from './causal-chains.ts';
 import type { Shrinkers, Simpler, Without } from './shrink.ts';
@@ -56,8 +57,21 @@ export function simplerEvents(session: Session, already: readonly Event[] = []):
       }
       unapplied.push(event);
     }
-    if (already.length === 0) yield* renamed(session.scope.protocol.nodes, events);
+    if (already.length > 0) return;
+    const { protocol, crashable } = session.scope;
+    const excluded = (list: readonly Event[]): number =>
+      list.filter((event) => crashesOutside(crashable, event)).length;
+    for (const other of renamed(protocol.nodes, events))
+      if (excluded(other) <= excluded(events)) yield other;
   };
+}
+
+/** Whether the event crashes a node that the model never lets crash. */
+function crashesOutside(crashable: readonly string[] | undefined, event: Event): boolean {
+  const isCrash = (actsOn(event, 'node') && event.type !== 'restart') || isInterrupted(event);
+  if (crashable === undefined || !isCrash) return false;
+  const node = 'message' in event ? event.message.dest : 'node' in event ? event.node : '';
+  return !crashable.includes(node);
 }
 
 /** Moves the ticks of an `elapse` to the next one, which keeps the times of all later steps. */

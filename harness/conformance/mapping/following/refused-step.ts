@@ -141,11 +141,22 @@ function failureAdvice(
   const steps = reached === undefined ? [] : stepsTo(reached);
   const step = steps.find(({ action }) => failures.includes(action)) ?? steps[0];
   if (step === undefined) return [];
+  if (!failures.includes(step.action)) return unnamedFailureAdvice(correspondence);
   const others = failures.filter((name) => name !== step.action).map((name) => `'${name}'`);
   return [
     `Only the failure action ${showAction({ name: step.action, args: step.args })} explains this step, but the step has no fault.`,
     ...(byName.failures === undefined
       ? [`If that action is no failure, add \`failures: [${others.join(', ')}]\` to \`mapByName\`.`]
+      : []),
+  ];
+}
+
+/** A step may be named after Next, and then does not show which failure action it has taken. */
+function unnamedFailureAdvice({ failures, byName }: Correspondence): readonly string[] {
+  return [
+    `Only a failure action (${failures.join(' or ')}) explains this step, but the step has no fault.`,
+    ...(byName.failures === undefined
+      ? ['If such an action is no failure, list only the real ones in `failures` of `mapByName`.']
       : []),
   ];
 }

@@ -166,7 +166,7 @@ async function findLeakedState(
 const realDateAdvice =
   'The virtual clock starts in 2030, and this run passes if it starts today. Does a fixture have a real date, such as a token that was made at import? Make it in create.';
 
-/** A fixture with a real date may have expired by 2030, which is no bug of the code under test. */
+/** A fixture with a real date may have expired by 2030, which is not a bug in the tested code. */
 export async function reportUnlessDueToDate(
   attempt: Attempt,
   failure: Trial,

@@ -34,7 +34,7 @@ export async function requireOwnDatabase(
 /** A write that the proxy cannot hold back would be lost when the rows are put back. */
 export async function requireNoBypass(adapter: Adapter, proxy: DatabaseProxy): Promise<void> {
   if ([...proxy.links].some(({ wire }) => wire.isOpaque)) throw new Refusal(encrypted);
-  // A connection to another database must not make up for a stranger's connection to this one.
+  // A connection to another database must not hide another program's connection to this one.
   const mayBeConnected = ({ last, adapter: login }: Link): boolean =>
     (last?.statement.database ?? adapter.database) === adapter.database ||
     // A statement of MySQL may name another database than that of its connection.

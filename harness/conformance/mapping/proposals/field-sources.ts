@@ -94,7 +94,7 @@ class Matcher {
     const best = Math.max(0, ...scored.map(({ score }) => score));
     // A source is named only if all assignments with at least half of the best score agree on it.
     const rivals = scored.filter(({ score }) => 2 * score >= best);
-    // One value that happens to be equal is no evidence.
+    // One value that happens to be equal proves nothing.
     const isSupported = best >= Math.min(this.#examples.length, 3);
     return fields.map(({ field, candidates }) => {
       const [source, rivalSource] = new Set(rivals.map(({ assignment }) => assignment.get(field)));

@@ -111,7 +111,11 @@ test('validate refuses a specification with a Java override', async () => {
   write('step.log', 'moved\n');
   const spec = withJava('logs', 'Digest.class');
   const { status, stdout, stderr } = await folder.run(
-    ...['validate', spec, 'step.log', '--event', 'moved=Next'],
+    'validate',
+    spec,
+    'step.log',
+    '--event',
+    'moved=Next',
   );
   expect(stdout + stderr).toContain('Digest.class');
   expect(status).not.toBe(0);

@@ -5,7 +5,7 @@
  */
 import { protocolOf } from '../lib/define-protocol.ts';
 import { complete, send, setTimer } from '../lib/effects.ts';
-import type { Envelope, NodeId, Program, Protocol, Step } from '../protocol.ts';
+import type { Effect, Envelope, NodeId, Program, Protocol, Step } from '../protocol.ts';
 
 // Cryptography
 
@@ -73,6 +73,11 @@ export interface Finished extends Envelope {
 const shop = 'shop';
 const handshakeTicks = 100;
 
+export type Message = ClientHello | ServerHello | Finished;
+
+type Role<State> = Program<State, Message, never, unknown, Message, Effect>;
+type AnyRole = Role<Client> | Role<Server> | Role<null>;
+
 // A client
 
 export interface Client {
@@ -132,7 +137,7 @@ function abort(client: Client): Step<Client> | undefined {
   };
 }
 
-const clientProgram: Program<Client> = {
+const clientProgram: Role<Client> = {
   start: (self) => ({ state: { self, phase: 'idle', key: null }, effects: [] }),
   call: ask,
   receive: (client, hello: ServerHello) => connect(client, hello) ?? abort(client),
@@ -181,7 +186,7 @@ function confirm(server: Server, { connection, mac }: Finished): Step<Server> | 
   return { state: { ...server, confirmed }, effects: [] };
 }
 
-function serverProgram(clients: readonly NodeId[]): Program<Server> {
+function serverProgram(clients: readonly NodeId[]): Role<Server> {
   const serverKey = new Map(clients.map((client) => [client, null]));
   return {
     start: () => ({ state: { serverKey, confirmed: new Set() }, effects: [] }),
@@ -191,15 +196,15 @@ function serverProgram(clients: readonly NodeId[]): Program<Server> {
 }
 
 /** The attacker sends each message that she is given as an input. */
-const attackerProgram: Program<null> = {
+const attackerProgram: Role<null> = {
   start: () => ({ state: null, effects: [] }),
   receive: () => undefined,
-  input: (state, message: Envelope) => ({ state, effects: [send(message)] }),
+  input: (state, message) => ({ state, effects: [send(message)] }),
 };
 
 /** A client's only call connects to `shop`, and returns the key. The attacker is `mallory`. */
-export function textbookTls(clients: readonly NodeId[]): Protocol {
-  const programs = new Map<NodeId, Program<unknown>>();
+export function textbookTls(clients: readonly NodeId[]): Protocol<AnyRole> {
+  const programs = new Map<NodeId, AnyRole>();
   for (const client of clients) programs.set(client, clientProgram);
   programs.set('mallory', attackerProgram).set(shop, serverProgram(clients));
   return protocolOf('tls/textbook', programs, clients);

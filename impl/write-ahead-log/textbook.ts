@@ -6,7 +6,7 @@
 import { persist, setTimer } from '../lib/effects.ts';
 import { forEachItem } from '../lib/steps.ts';
 import { type Request, reply, type Value, withClients } from '../lib/transactions/plain-client.ts';
-import type { NodeId, Protocol, Step } from '../protocol.ts';
+import type { Effect, NodeId, Program, Step } from '../protocol.ts';
 
 type Tx = NodeId;
 type Page = string;
@@ -150,14 +150,12 @@ function timeout(store: Store, timer: string): Next {
   return flush(store, timer) ?? { state: store, effects: [setTimer(timer, 20)] };
 }
 
-export function textbookWriteAheadLog(
-  transactions: readonly Tx[],
-  pages: readonly Page[],
-): Protocol {
-  return withClients('write-ahead-log/textbook', transactions, {
+export function textbookWriteAheadLog(transactions: readonly Tx[], pages: readonly Page[]) {
+  const program: Program<Store, Request, DiskWrite, never, never, Effect> = {
     start: (_, disk) => restart(pages, disk),
     receive: (store, request) =>
       serve(store, request) ?? { state: store, effects: [reply('Aborted', request.source)] },
     timeout,
-  });
+  };
+  return withClients('write-ahead-log/textbook', transactions, program);
 }

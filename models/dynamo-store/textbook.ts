@@ -52,7 +52,7 @@ function returned({ outcome }: RecordedOperation): readonly string[] {
 /** The values whose put had succeeded by this time. */
 function confirmedBefore({ history }: World<Dynamo>, time: number): readonly string[] {
   return history
-    .filter((each) => each.outcome?.type === 'ok' && (each.return as number) < time)
+    .filter(({ outcome, return: ended = time }) => outcome?.type === 'ok' && ended < time)
     .flatMap(written);
 }
 

@@ -63,7 +63,7 @@ const condition = {
     const tokens = leases.map(({ token }) => token);
     if (new Set(tokens).size < tokens.length) return `a token was given twice: ${tokens}`;
     const stale = writes.find(({ token, invoke }) =>
-      writes.some((other) => other.token > token && (other.return as number) < invoke),
+      writes.some((other) => other.token > token && (other.return ?? invoke) < invoke),
     );
     return stale === undefined || `${stale.process} wrote with token ${stale.token} too late`;
   },

@@ -1,16 +1,17 @@
 /** The picture of the textbook version. */
-import type { Cell, Lesson, Widget, World } from 'lockstep/model';
+import type { Cell, Lesson, TypesOf, Widget, World } from 'lockstep/model';
 import type { Acceptor } from '../../impl/paxos/single-decree/acceptor.ts';
 import type { Message, Proposal } from '../../impl/paxos/single-decree/message.ts';
+import type { singleDecreePaxos } from '../../impl/paxos/single-decree/single-decree.ts';
 import { nodesWith, rowOf, toneOf } from '../lib/picture.ts';
+
+type Paxos = TypesOf<typeof singleDecreePaxos>;
 
 const proposalText = ({ value, ballot }: Proposal): string => `${value} in ${ballot}`;
 
-function picture(world: World): readonly Widget[] {
+function picture(world: World<Paxos>): readonly Widget[] {
   const acceptors = nodesWith<Acceptor>(world, 'promised');
-  const votes = (world.network.everSent as readonly Message[]).filter(
-    (each) => each.type === 'Accepted',
-  );
+  const votes = world.network.everSent.filter((each) => each.type === 'Accepted');
   const cellOf = (proposal: Proposal): Cell => {
     const count = votes.filter((vote) => vote.proposal.ballot === proposal.ballot).length;
     return {

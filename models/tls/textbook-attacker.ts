@@ -1,22 +1,24 @@
 /** The messages that the attacker of the textbook version can put together, as in its module. */
-import type { NodeId, World } from 'lockstep/model';
+import type { NodeId, TypesOf, World } from 'lockstep/model';
 import {
   type ClientHello,
   type Finished,
   keyOf,
+  type Message,
   type ServerHello,
   type Share,
   shareOf,
+  type textbookTls,
   transcriptOf,
 } from '../../impl/tls/textbook.ts';
 
-type Message = ClientHello | ServerHello | Finished;
+export type Tls = TypesOf<typeof textbookTls>;
 
 const source = 'mallory';
 
 /** The messages that the clients and the server have sent. */
-export function genuineMessages({ network }: World): readonly Message[] {
-  return (network.everSent as readonly Message[]).filter((message) => message.source !== source);
+export function genuineMessages({ network }: World<Tls>): readonly Message[] {
+  return network.everSent.filter((message) => message.source !== source);
 }
 
 export function forgedClientHello(connection: NodeId, share: Share): ClientHello {
@@ -51,7 +53,7 @@ function serverHellos(seen: readonly Message[], client: NodeId): readonly Server
 }
 
 /** Her forgeries for one connection. */
-export function forgeries(world: World, connection: NodeId): readonly Message[] {
+export function forgeries(world: World<Tls>, connection: NodeId): readonly Message[] {
   const seen = genuineMessages(world);
   const own = shareOf(source, connection);
   const shares = seen.flatMap((message) => ('share' in message ? [message.share] : []));

@@ -14,20 +14,22 @@ import {
 } from 'lockstep/model';
 import { isSame, type Key, type Server, textbookTls } from '../../impl/tls/textbook.ts';
 import { recoveredState } from '../lib/recovered-state.ts';
-import { forgeries, genuineMessages } from './textbook-attacker.ts';
+import { forgeries, genuineMessages, type Tls } from './textbook-attacker.ts';
 import { lesson, lessonScenarios } from './textbook-lesson.ts';
 
 const clients = ['alice', 'bob'];
 
 /** The attacker waits for the first ClientHello, or most connections would be hers. */
-function workload(world: World): readonly Event[] {
+function workload(world: World<Tls>): readonly Event[] {
   const calls = freeClients(world, 1).map((client) => call(client, { type: 'connect' }));
   if (world.history.length === 0) return calls;
   const forged = clients.flatMap((client) => forgeries(world, client));
   return [...calls, ...forged.map((message) => input('mallory', message))];
 }
 
-const mapping = mapByName({ variables: { messages: (world) => new Set(genuineMessages(world)) } });
+const mapping = mapByName({
+  variables: { messages: (world: World<Tls>) => new Set(genuineMessages(world)) },
+});
 
 const condition = {
   name: 'a client connects only with a key that the server has, and the attacker has not',

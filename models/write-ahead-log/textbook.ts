@@ -5,24 +5,23 @@ import {
   type Event,
   type Mutant,
   patch,
+  role,
   type World,
 } from 'lockstep/model';
-import { type Store, textbookWriteAheadLog } from '../../impl/write-ahead-log/textbook.ts';
+import { textbookWriteAheadLog } from '../../impl/write-ahead-log/textbook.ts';
 import { isolation, oneOf, reliableLinks } from '../lib/transactions/plain-transactions.ts';
 import { lesson, lessonScenarios } from './textbook-lesson.ts';
 import { mapping } from './textbook-mapping.ts';
 
 const transactions = ['t1', 't2', 't3', 't4', 't5'];
 const anyCall = oneOf('write p, write q', 'read p, read q', 'write p, write p', 'read q, write q');
-
-function storeOf({ nodes }: World): Store | undefined {
-  return nodes.get('store')?.state as Store | undefined;
-}
+const store = role(textbookWriteAheadLog, 'buffer');
 
 /** The store refuses a transaction while another one runs, so the clients mostly take turns. */
 function workload(world: World): readonly Event[] {
   const begins = world.network.inFlight.filter(({ type }) => type === 'Begin');
-  return storeOf(world)?.current === null && begins.length < 2 ? anyCall(world) : [];
+  const isIdle = store.state(world, 'store')?.current === null;
+  return isIdle && begins.length < 2 ? anyCall(world) : [];
 }
 
 /** A client does not repeat its request, so a crash may leave a call without an answer. */

@@ -70,11 +70,11 @@ const client: Program<Client, Reply, never, Transaction, never, Effect> = {
 };
 
 /** The node `store` runs `program`, and each transaction has a client. */
-export function withClients(
+export function withClients<Store extends ReturnType<Protocol['program']>>(
   name: string,
   transactions: readonly NodeId[],
-  program: ReturnType<Protocol['program']>,
-): Protocol {
+  program: Store,
+): Protocol<Store | typeof client> {
   return {
     name,
     nodes: [store, ...transactions],

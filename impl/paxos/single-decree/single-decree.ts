@@ -24,8 +24,10 @@ export interface SingleDecreeOptions {
   readonly retryTicks?: number;
 }
 
+type SingleDecree = Protocol<typeof acceptorProgram | ReturnType<typeof proposerProgram>>;
+
 /** Throws RangeError for invalid options. */
-export function singleDecreePaxos(options: SingleDecreeOptions): Protocol {
+export function singleDecreePaxos(options: SingleDecreeOptions): SingleDecree {
   const { acceptors, proposers, attemptsMax = 12, retryTicks = 10 } = options;
   const nodes = [...acceptors, ...proposers];
   if (acceptors.length === 0) throw new RangeError('there must be an acceptor');
@@ -35,7 +37,7 @@ export function singleDecreePaxos(options: SingleDecreeOptions): Protocol {
       throw new RangeError(`${name} must be a whole number, and at least 1`);
   const backoff = { retryTicks, retryTicksMax: 8 * retryTicks, jitter: 0.5 };
   const ofProposer = proposerProgram({ acceptors, proposers, attemptsMax, backoff });
-  const protocol: Protocol = {
+  const protocol: SingleDecree = {
     name: 'single-decree-paxos',
     nodes,
     clients: proposers,

@@ -19,16 +19,15 @@ test('every format is in the table of formats', () => {
   for (const name of formatNames) expect(page).toMatch(new RegExp(`^\\| \\[?\`${name}\``, 'm'));
 });
 
-test('every object has a row with its operations and what they are called', () => {
+test('every operation of every object has a row that says what Jepsen calls it', () => {
+  // The rows of an object are the row that names it, and the following rows without a name.
+  const groups: readonly string[] = page.match(/^\| `.*(?:\n\| \|.*)*/gm) ?? [];
   for (const [name, { words }] of Object.entries(vocabularies)) {
-    const row = page
-      .split('\n')
-      .find((line) => line.startsWith('| `') && line.includes(`\`${name}\``));
-    expect(row, name).toBeDefined();
-    if (name === 'fencing-lock' || name === 'log') continue; // the same names
+    const rows = groups.find((group) => group.split('|')[1]!.includes(`\`${name}\``))?.split('\n');
     for (const [type, { f, each }] of Object.entries(words)) {
-      if (name !== 'cas-register' && each === undefined) expect(row).toContain(type);
-      if (name !== 'cas-register' || type === 'cas') expect(row).toContain(`:${f[0]}`);
+      const row = rows?.find((line) => line.includes(`\`:${f[0]}\``));
+      expect(row, `${type} of ${name}`).toBeDefined();
+      if (each === undefined) expect(row).toContain(`\`${type}(`);
     }
   }
 });

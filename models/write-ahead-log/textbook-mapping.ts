@@ -4,26 +4,30 @@
  */
 import {
   type Effect,
-  type Event,
-  type MappingContext,
   mapByName,
+  type RuleContext,
+  role,
   type SpecAction,
   type TypesOf,
 } from 'lockstep/model';
-import type { Store, textbookWriteAheadLog } from '../../impl/write-ahead-log/textbook.ts';
-import { storeStep } from '../lib/transactions/plain-transactions.ts';
+import { textbookWriteAheadLog } from '../../impl/write-ahead-log/textbook.ts';
 
 type Log = TypesOf<typeof textbookWriteAheadLog>;
 
+const store = role(textbookWriteAheadLog, 'buffer');
+
 /** The store serves only the running transaction, or `Begin` if there is none. */
-function served(context: MappingContext): readonly SpecAction[] {
-  const { old, request } = storeStep<Store>(context);
-  if (request === undefined) return [];
-  const tx = request.source;
-  if (request.type === 'Begin') return old.current === null ? [['Begin', tx]] : [];
-  if (old.current !== tx) return [];
-  if (request.type === 'Write') return [['Update', tx, request.key]];
-  return request.type === 'Commit' ? [['Commit', tx]] : [];
+function served({
+  event: { message },
+  before,
+}: RuleContext<Log, 'deliver'>): readonly SpecAction[] {
+  if (message.dest !== 'store') return [];
+  const tx = message.source;
+  const current = store.state(before, 'store')?.current;
+  if (message.type === 'Begin') return current === null ? [['Begin', tx]] : [];
+  if (current !== tx) return [];
+  if (message.type === 'Write') return [['Update', tx, message.key]];
+  return message.type === 'Commit' ? [['Commit', tx]] : [];
 }
 
 function actionsOf(effect: Effect<Log['message'], Log['record']>): readonly SpecAction[] {
@@ -35,10 +39,13 @@ function actionsOf(effect: Effect<Log['message'], Log['record']>): readonly Spec
   return written.records.length > 0 ? [['Sync', written.records.length]] : [];
 }
 
-function step<E extends Event>(context: MappingContext<E, Log>): readonly SpecAction[] {
-  return [...served(context), ...context.effects.flatMap(actionsOf)];
-}
-
 export const mapping = mapByName({
-  actions: { deliver: step, timer: step, crash: () => ['Restart'] },
+  actions: {
+    deliver: (context: RuleContext<Log, 'deliver'>) => [
+      ...served(context),
+      ...context.effects.flatMap(actionsOf),
+    ],
+    timer: ({ effects }: RuleContext<Log, 'timer'>) => effects.flatMap(actionsOf),
+    crash: () => ['Restart'],
+  },
 });

@@ -1,32 +1,45 @@
-/** The step that a search for inferred actions must explain, and the paths that it tries. */
+/**
+ * The terms that the search for inferred actions (inferred-search.ts) shares with the report of a
+ * step that it cannot explain (nearest-action.ts).
+ */
 import type { NodeId } from '../../../impl/protocol.ts';
 import type { State, Successor } from '../../tla/spec.ts';
 import { actionKey, type NamedAction } from './dictionary.ts';
 import type { Allowed, Forbidden } from './explained.ts';
 
+/** The change that one step of the code makes, and that some actions must explain. */
 export interface Goal {
   readonly from: State;
   readonly to: State;
+  /** The node that takes the step. */
   readonly node: NodeId;
-  /** The names of the actions that cannot explain the step. */
+  /** The names of the actions that must not explain the step, because they stand for a crash. */
   readonly excluded: readonly string[];
 }
 
+/** Some actions that start in the goal's `from`, with the states that they pass through. */
 export type Path = Required<Omit<Allowed, 'kind'>>;
 
-export function usable({ excluded }: Goal, successors: readonly Successor[]): readonly Successor[] {
+export function withoutExcluded(
+  { excluded }: Goal,
+  successors: readonly Successor[],
+): readonly Successor[] {
   return successors.filter(({ action }) => !excluded.includes(action));
 }
 
-export function isSame(state: State, target: State): boolean {
-  return state.every((value, index) => value === target[index]);
+/** Values are interned, so `===` compares them. */
+export function isSameState(state: State, other: State): boolean {
+  return state.every((value, index) => value === other[index]);
 }
 
 export function actionOf({ action: name, args }: Successor): NamedAction {
   return { name, args, key: actionKey({ name, args }) };
 }
 
-export function refusal({ from, to }: Goal): Forbidden {
-  const step = { from, before: from, after: to };
-  return { kind: 'forbidden', actions: [], failing: 0, ...step, isInferred: true };
+/**
+ * The verdict that no action explains the step. It does not yet name an action that comes close.
+ */
+export function unexplained({ from, to }: Goal): Forbidden {
+  const states = { from, before: from, after: to };
+  return { kind: 'forbidden', actions: [], failing: 0, ...states, isInferred: true };
 }

@@ -1,15 +1,35 @@
-/** Chooses the action whose false conjunct the report of a refused step shows. */
+/**
+ * Chooses the action that a report blames when no inferred action explains a step. "No action
+ * allows this" helps nobody, whereas "as `Commit(rm1)`, its guard `prepared` is false" points at
+ * the bug. The choice affects only the report, and never the verdict.
+ */
 import type { Spec, State, Successor } from '../../tla/spec.ts';
 import type { NamedAction } from './dictionary.ts';
 import { differences } from './difference.ts';
 import type { Forbidden } from './explained.ts';
-import { actionOf, type Goal, isSame, type Path, refusal, usable } from './inferred-goal.ts';
+import {
+  actionOf,
+  type Goal,
+  isSameState,
+  type Path,
+  unexplained,
+  withoutExcluded,
+} from './inferred-goal.ts';
+
+/** An action that the step may have been meant to end with. */
+interface Suspect {
+  /** The actions before it. */
+  readonly earlier: Path;
+  readonly successor: Successor;
+  /** If false, the successor is what the action would give if its guards were ignored. */
+  readonly isEnabled: boolean;
+}
 
 /**
- * Names the action that a forbidden step was probably meant to be, so that the report can show its
- * false conjunct. That is `handlerAction`, the action whose function ran, if it is known. Otherwise
- * it is the action whose result comes closest if its guards are ignored. No action is named if no
- * result is closer than the state before the step.
+ * `paths` are those that the failed search has tried, and `handlerAction` is the action whose
+ * function has run, if that is known. That action is always blamed, so only its arguments are
+ * sought. Otherwise any action is blamed whose result comes closest to the goal, provided that it
+ * comes closer than doing nothing.
  */
 export function nearestAction(
   spec: Spec,
@@ -17,55 +37,65 @@ export function nearestAction(
   paths: readonly Path[],
   handlerAction: string | undefined,
 ): Forbidden {
-  const distanceOf = (state: State): number => differences(spec, [state, goal.to], () => []).length;
-  const blamed = ({ actions, path }: Path, action: NamedAction): Forbidden => ({
-    ...refusal(goal),
-    actions: [...actions, action],
-    failing: actions.length,
-    from: path.at(-1) as State,
-  });
-  const parameters = spec.actions.get(handlerAction ?? '')?.parameters;
-  const open = parameters?.map(() => undefined);
-  let best = refusal(goal);
-  let bestDistance = distanceOf(goal.from);
-  if (handlerAction !== undefined && open !== undefined) {
-    // The handler's action is blamed in any case, and the loop only looks for its arguments.
-    const action = { name: handlerAction, args: [], open, key: `${handlerAction}(?)` };
-    best = blamed(paths[0] as Path, action);
-    bestDistance = Number.POSITIVE_INFINITY;
-  }
-  for (const { earlier, candidate, isEnabled } of suspects(spec, goal, paths, handlerAction)) {
-    const from = earlier.path.at(-1) as State;
-    const { state } = candidate;
-    // An enabled action that makes a part of the change says more than no action at all, so half a
-    // point lets it win a tie. Rounding up removes that advantage over later candidates.
-    const isPartial = isEnabled && makesPart(goal, from, state);
-    const distance = distanceOf(state) - (isPartial && best.actions.length === 0 ? 0.5 : 0);
-    if (distance >= bestDistance) continue;
-    bestDistance = Math.ceil(distance);
-    best = blamed(earlier, actionOf(candidate));
-    if (isEnabled && !isSame(state, from)) best = { ...best, nearestResult: state };
+  const fallback = withOpenArguments(spec, handlerAction);
+  let best = fallback === undefined ? unexplained(goal) : blame(goal, paths[0] as Path, fallback);
+  let bestDistance = fallback === undefined ? distanceToGoal(spec, goal, goal.from) : Infinity;
+  for (const { earlier, successor, isEnabled } of suspects(spec, goal, paths, handlerAction)) {
+    const before = earlier.path.at(-1) as State;
+    const after = successor.state;
+    const distance = distanceToGoal(spec, goal, after);
+    // An enabled action that makes a part of the change says more than no action at all.
+    const winsTie =
+      best.actions.length === 0 && isEnabled && makesPartOfChange(goal, before, after);
+    const isBetter = distance < bestDistance || (distance === bestDistance && winsTie);
+    if (!isBetter) continue;
+    bestDistance = distance;
+    best = blame(goal, earlier, actionOf(successor));
+    if (isEnabled && !isSameState(after, before)) best = { ...best, nearestResult: after };
   }
   return best;
 }
 
-/**
- * The actions that may follow each path, with or without their guards. `name` selects one action.
- */
+/** The action with `?` for each argument, or undefined if the specification has no such action. */
+function withOpenArguments(spec: Spec, name: string | undefined): NamedAction | undefined {
+  if (name === undefined) return undefined;
+  const open = spec.actions.get(name)?.parameters.map(() => undefined);
+  return open && { name, args: [], open, key: `${name}(?)` };
+}
+
+/** The refusal that blames this action, taken at the end of the path. */
+function blame(goal: Goal, { actions, path }: Path, action: NamedAction): Forbidden {
+  return {
+    ...unexplained(goal),
+    actions: [...actions, action],
+    failing: actions.length,
+    from: path.at(-1) as State,
+  };
+}
+
+/** The number of places that differ. Only their number is needed, so no set is printed. */
+function distanceToGoal(spec: Spec, { to }: Goal, state: State): number {
+  return differences(spec, [state, to], () => []).length;
+}
+
+/** The actions that may follow each path, with or without their guards. */
 function* suspects(
   spec: Spec,
   goal: Goal,
   paths: readonly Path[],
-  name: string | undefined,
-): Generator<{ earlier: Path; candidate: Successor; isEnabled: boolean }> {
+  handlerAction: string | undefined,
+): Generator<Suspect> {
   for (const earlier of paths) {
     const from = earlier.path.at(-1) as State;
     const enabled = spec.successors(from);
-    for (const candidate of usable(goal, [...enabled, ...spec.nearMisses(from)])) {
-      const { action, args, state } = candidate;
-      if (spec.actions.get(action)?.parameters.length !== args.length) continue;
-      if (name === undefined ? onlyUndoes(earlier, state) : action !== name) continue;
-      yield { earlier, candidate, isEnabled: enabled.includes(candidate) };
+    for (const successor of withoutExcluded(goal, [...enabled, ...spec.nearMisses(from)])) {
+      const { action, args, state } = successor;
+      // The report evaluates the blamed action again, which needs all of its arguments.
+      const hasAllArguments = spec.actions.get(action)?.parameters.length === args.length;
+      if (!hasAllArguments) continue;
+      const isPlausible =
+        handlerAction === undefined ? !onlyUndoes(earlier, state) : action === handlerAction;
+      if (isPlausible) yield { earlier, successor, isEnabled: enabled.includes(successor) };
     }
   }
 }
@@ -75,7 +105,7 @@ function onlyUndoes({ path }: Path, state: State): boolean {
   return state.every((value, index) => path.some((earlier) => earlier[index] === value));
 }
 
-/** Whether an action gives some variable its value after the step. */
-function makesPart({ to }: Goal, from: State, state: State): boolean {
-  return state.some((value, index) => value !== from[index] && value === to[index]);
+/** Whether an action from `before` to `after` gives some variable the value that the step does. */
+function makesPartOfChange({ to }: Goal, before: State, after: State): boolean {
+  return after.some((value, index) => value !== before[index] && value === to[index]);
 }

@@ -1,12 +1,15 @@
 /**
- * The faults, and what each does. The compiler asks for a row for each name in options.ts, and for
- * a host's fault then names the places that must inject it. Replay tokens have the positions of
- * the rows, so append a new one.
+ * The faults that a test can ask for, and what each of them does. To add a fault, add its name in
+ * options.ts. The compiler then asks for a row here, and for a host's fault also names the places
+ * that must inject it. Append the row, because replay tokens refer to faults by their positions.
  */
 import type { Fault, HostFault } from './options.ts';
 
 interface RequestFault {
-  /** When the target is called: before the answer, after it, or never. */
+  /**
+   * When the target is called: `first`, before the caller gets an answer; `late`, after it; or
+   * never.
+   */
   readonly effect: 'first' | 'late' | 'never';
   /** Whether the caller gets an error. Otherwise it gets no answer. */
   readonly hasError: boolean;
@@ -20,7 +23,9 @@ export const requestFaults: Readonly<Record<Fault, RequestFault>> = {
   outage: { effect: 'never', hasError: true },
 };
 
-/** `stops`: the processes that end, which are the host's own or all that share its disk. */
+/**
+ * `stops` says which processes end: that of the host, or those of all hosts that share its disk.
+ */
 export const hostFaults: Readonly<Record<HostFault, { readonly stops?: 'host' | 'disk' }>> = {
   crash: { stops: 'host' },
   'power loss': { stops: 'disk' },

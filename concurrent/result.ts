@@ -48,43 +48,47 @@ export interface Result {
   readonly rows?: number;
 }
 
+/** A result without the counts of the search, which the search adds. */
 export type Report = Omit<Result, 'runs' | 'steps'>;
 
+/** A client that connects in the background can time out although the tested code is correct. */
 const timeoutAdvice =
   'The connection timed out: in this run the server was slow, and a timeout of the client fired first. If the client connects in the background, await the connection in create, or handle its error.';
 
-/** An error that nobody handles ends the run before the abandoned connection shows. */
+/** Whether the run has failed because a connection to a database timed out during a delay. */
 function hasTimedOut(recording: Recording, finding: Finding | undefined): boolean {
   if (!recording.hasDatabase || !recording.hasDelayed || finding === undefined) return false;
+  if (recording.hasConnectTimeout) return true;
+  // An unhandled error ends the run before the closing of the connection is seen, so only the text
+  // of the error tells.
   const isUnhandled = /^(error in a timer|unhandled|uncaught)/.test(finding.kind);
-  return (
-    recording.hasConnectTimeout || (isUnhandled && /connect.*time(d )?out/i.test(finding.explain()))
-  );
+  return isUnhandled && /connect.*time(d )?out/i.test(finding.explain());
 }
 
-/** The ways in which the test, and not the code, may have caused this violation. */
+/** The likeliest way in which the test, and not the code, may have caused this violation. */
 function adviceFor({ program, recording, finding }: Trial): readonly string[] {
-  if (finding?.kind.startsWith('assert') && recording.steps.some(({ gap }) => gap !== undefined))
+  const hasSharedTurn = recording.steps.some(({ gap }) => gap !== undefined);
+  if (finding?.kind.startsWith('assert') && hasSharedTurn)
     return [
       'This run has steps that share a turn. If your check only holds once all microtasks have run, set microtasks: false.',
     ];
   if (hasTimedOut(recording, finding)) return [timeoutAdvice];
-  if (recording.hasRealTarget && !recording.hasRace && program.clients.flat().length === 1)
+  const failsAlone = !recording.hasRace && program.clients.flat().length === 1;
+  if (recording.hasRealTarget && failsAlone)
     return ['A single call fails. Does create reset the data on the server?'];
-  return recording.stepCost > 1 && program.hasTicks
-    ? ['In this run each step takes a millisecond.']
-    : [];
+  // A step costs more than 1 only in a run with hosts or databases, and only those have ticks.
+  const hasServices = recording.stepCost > 1;
+  return hasServices && program.hasTicks ? ['In this run each step takes a millisecond.'] : [];
 }
 
-/** The oracles judge a run after its end, so the run goes on beyond the step that is at fault. */
-function relevantRows(
-  { rows, rowsByLine, rowsOfCalls, open }: Recording,
-  { kind, line }: Finding,
-): readonly Row[] {
-  return rows.slice(
-    0,
-    kind === 'not linearizable' && open.size === 0 ? rowsOfCalls : rowsByLine.get(line),
-  );
+/**
+ * The oracles judge a run after its end, so the run goes on beyond the step that is at fault. The
+ * report leaves out the rows after the last call, or after the line of the trace that was rejected.
+ */
+function relevantRows(recording: Recording, { kind, line }: Finding): readonly Row[] {
+  const { rows, rowsByLine, rowsOfCalls, open } = recording;
+  if (kind === 'not linearizable' && open.size === 0) return rows.slice(0, rowsOfCalls);
+  return rows.slice(0, rowsByLine.get(line) ?? rows.length);
 }
 
 export const replayAdvice = (token: string): string =>
@@ -98,18 +102,21 @@ export function reportViolation(
   const { program, recording } = trial;
   recording.printLogs();
   const token = toToken(program, recording);
-  const rows = table(relevantRows(recording, finding));
+  const tableText = table(relevantRows(recording, finding));
   const advice = [...adviceFor(trial), describeVariation(trial) ?? [], ...notes].flat();
+  const paragraphs = [tableText, finding.explain(), ...advice, replayAdvice(token)];
   return {
     verdict: 'violation',
-    story: printableLines([rows, finding.explain(), ...advice, replayAdvice(token)].join('\n\n')),
+    story: printableLines(paragraphs.join('\n\n')),
     kind: finding.kind,
     token,
     calls: program.clients.flat().length,
-    rows: rows.split('\n').length - 1,
+    // The first line of the table is its header.
+    rows: tableText.split('\n').length - 1,
   };
 }
 
+/** `trial` is the run that the reason is about, if there is one. Its own violation is shown too. */
 export function reportUnknown(reason: Doubt, trial?: Trial): Report {
   trial?.recording.printLogs();
   const parts = [reason.explain()];
@@ -135,22 +142,24 @@ const neverRanLead = 'These branches never ran:';
 
 /** Sets `neverRan` and its remark, in place of any earlier one. */
 export function withBranches(result: Result, neverRan: readonly string[]): Result {
-  const others = (result.remarks ?? []).filter((remark) => !remark.startsWith(neverRanLead));
-  const fileOf = (place = ''): string => place.replace(/:\d+$/, '');
-  const listed = neverRan
-    .slice(0, branchesMax)
-    .map((place, at) =>
-      fileOf(place) === fileOf(neverRan[at - 1]) ? place.replace(/.*:/, '') : place,
-    );
-  const rest =
-    neverRan.length > branchesMax ? `, and ${neverRan.length - branchesMax} more in neverRan` : '';
-  const remarks = [
-    ...others,
-    ...(listed.length > 0 ? [printable(`${neverRanLead} ${listed.join(', ')}${rest}.`)] : []),
-  ];
-  return { ...result, neverRan, ...((result.remarks || listed.length > 0) && { remarks }) };
+  if (result.remarks === undefined && neverRan.length === 0) return { ...result, neverRan };
+  const remarks = (result.remarks ?? []).filter((remark) => !remark.startsWith(neverRanLead));
+  if (neverRan.length > 0) remarks.push(printable(`${neverRanLead} ${listBranches(neverRan)}.`));
+  return { ...result, neverRan, remarks };
 }
 
+/** Names each file only once in a row, as in `cache.ts:12, 30, pool.ts:7`. */
+function listBranches(places: readonly string[]): string {
+  const fileOf = (place = ''): string => place.replace(/:\d+$/, '');
+  const lineOf = (place: string): string => place.replace(/.*:/, '');
+  const listed = places
+    .slice(0, branchesMax)
+    .map((place, index) => (fileOf(place) === fileOf(places[index - 1]) ? lineOf(place) : place));
+  const unlisted = places.length - listed.length;
+  return listed.join(', ') + (unlisted > 0 ? `, and ${unlisted} more in neverRan` : '');
+}
+
+/** Puts the remark before the others. */
 export function withRemark(result: Result, remark: string): Result {
   return { ...result, remarks: [remark, ...(result.remarks ?? [])] };
 }

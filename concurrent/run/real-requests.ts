@@ -9,14 +9,16 @@ import { type Finding, unknown } from '../finding.ts';
 
 export interface RealRequest {
   readonly response: Promise<unknown>;
+  /** The test's function that asks the server whether the request waits for a lock. */
   readonly isBlocked: (() => Promise<boolean>) | undefined;
-  /** What to do if there is no answer. */
+  /** What the report advises if the request gets no answer. */
   readonly advice?: string;
   describe(): string;
   /** Called at a point that the schedule determines, not when the response happens to arrive. */
   deliver(hasFailed: boolean, value: unknown): void;
 }
 
+/** A request that has not been delivered. It has an outcome once its response has arrived. */
 interface Entry {
   readonly request: RealRequest;
   outcome?: readonly [hasFailed: boolean, value: unknown];
@@ -62,16 +64,18 @@ export class RealRequests {
   async settle(): Promise<void> {
     this.hasNews = false;
     const deadline = performance.now() + this.#timeoutMillis;
-    while (!(await this.#control.waitUntil(() => this.#open().length === 0, askAfterMillis))) {
+    const areAllAnswered = (): boolean => this.#unanswered().length === 0;
+    while (!(await this.#control.waitUntil(areAllAnswered, askAfterMillis))) {
       if (await this.#areBlocked(deadline)) break;
       if (performance.now() < deadline) continue;
       return this.#giveUp(
-        this.#open()[0]?.request.advice ??
+        this.#unanswered()[0]?.request.advice ??
           'If it waits for a lock, give env.wrap the option isBlocked.',
       );
     }
     const entries = this.#entries;
-    this.#entries = this.#open();
+    // The requests that stay are blocked.
+    this.#entries = this.#unanswered();
     this.hasBlocked ||= this.isInFlight;
     for (const { request, outcome } of entries)
       if (outcome !== undefined) request.deliver(...outcome);
@@ -82,7 +86,7 @@ export class RealRequests {
    * deadlock.
    */
   async awaitServer(): Promise<void> {
-    const hasAnswer = () => this.#open().length < this.#entries.length;
+    const hasAnswer = () => this.#unanswered().length < this.#entries.length;
     if (await this.#control.waitUntil(hasAnswer, this.#timeoutMillis)) await this.settle();
     else
       this.#giveUp(
@@ -90,12 +94,13 @@ export class RealRequests {
       );
   }
 
-  #open(): Entry[] {
+  #unanswered(): Entry[] {
     return this.#entries.filter(({ outcome }) => outcome === undefined);
   }
 
+  /** Asks the server whether all unanswered requests wait for locks. */
   async #areBlocked(deadline: number): Promise<boolean> {
-    const open = this.#open();
+    const open = this.#unanswered();
     let answer: boolean | undefined;
     // The questions are asked one at a time, because they usually share a connection.
     const ask = async () => {
@@ -107,17 +112,18 @@ export class RealRequests {
         answer = areBlocked;
       },
       (error) => {
+        // The run has failed, and `true` only ends the wait.
         answer = true;
         this.#fail(unknown('real client', 'server-failed', `isBlocked threw ${errorText(error)}`));
       },
     );
     await this.#control.waitUntil(() => answer !== undefined, deadline - performance.now());
     // A request that ended meanwhile may have released a lock.
-    return answer === true && this.#open().length === open.length;
+    return answer === true && this.#unanswered().length === open.length;
   }
 
   #giveUp(advice: string): void {
-    const requests = this.#open().map(({ request }) => request.describe());
+    const requests = this.#unanswered().map(({ request }) => request.describe());
     this.#entries = [];
     const text = `No answer from the real client in ${this.#timeoutMillis} ms: ${requests.join(', ')}. ${advice}`;
     this.#fail(unknown('real client', 'server-failed', text));

@@ -140,6 +140,7 @@ export class SearchLoop {
     const { attempt } = this.runner;
     const { program, plan } = fromToken(this.#test, token);
     const first = await attempt(program, planChooser(plan));
+    // A cold run may take other steps than the token expects. See `#replaceIfCold`.
     const trial = first.recording.isCold ? await attempt(program, planChooser(plan)) : first;
     this.#record(trial);
     // The report of a failure prints the logs itself.
@@ -149,6 +150,7 @@ export class SearchLoop {
 
   // The option `calls`.
 
+  /** Makes random runs until one fails or the budget is spent. */
   async #sample(): Promise<Trial | undefined> {
     const { attempt } = this.runner;
     const { corpus, stepsMax = Infinity } = this.#campaign;
@@ -161,6 +163,7 @@ export class SearchLoop {
         ? sample.program
         : this.#inference.planned(sample.program, this.#accounts);
       const warmTrial = await this.#replaceIfCold(await attempt(program, sample.chooser));
+      // A failure that needs a variation may be worth only a remark, and is then withdrawn.
       const judgedTrial = await this.#variations.judged(warmTrial, attempt);
       corpus?.add(sample.recipe(), judgedTrial);
       const trial = this.#inference.judged(judgedTrial);
@@ -190,9 +193,15 @@ export class SearchLoop {
   // The option `scenario`.
 
   /**
-   * Enumerates in two passes. The brief pass skips the schedules in which an event waits long,
-   * because code that polls has endlessly many of them. If it has skipped any, the most unfair
-   * schedule is tried as a probe. The full pass goes on only while no run has been cut short.
+   * Runs all schedules of the scenario. Code that polls has endlessly many, because an event can
+   * wait for any number of polls. So there are three parts:
+   *
+   * 1. The *brief* pass skips the schedules in which an event waits long. If it skips none, it has
+   *    run them all.
+   * 2. Otherwise a *probe* takes the most unfair schedule, in which the newest event always goes
+   *    first. If the code polls, fairness cuts that run short.
+   * 3. The *full* pass runs all schedules. It stops as soon as any run has been cut short, because
+   *    it could then never be complete.
    */
   async #enumerate(): Promise<Trial | undefined> {
     const { attempt } = this.runner;
@@ -209,6 +218,7 @@ export class SearchLoop {
         this.#record(trial);
         if (trial.finding !== undefined) return trial;
         hasMore = schedules.advance();
+        // The same choices have led to other events than before, so the code is not deterministic.
         if (schedules.hasDiverged) return { ...trial, finding: notRepeatable };
         hasCutRun ||= trial.recording.isCut;
         const randomFailure = await this.#tryRandomScheduleIfDue(program, random);

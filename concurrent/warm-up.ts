@@ -1,4 +1,8 @@
-/** A test that takes the usual paths through a check, and runs none of the project's code. */
+/**
+ * A small test that takes the usual paths through a check, and runs none of the project's code. It
+ * is run once before branches are counted (control/coverage.ts). V8 then compiles Lockstep's own
+ * functions without counters, so that they stay fast.
+ */
 import { kv } from '../harness/consistency/objects/kv.ts';
 import type { Options } from './options.ts';
 import { client, unique } from './search/programs.ts';

@@ -1,13 +1,25 @@
 /**
  * A best-first search for the actions that make up one step of the code. The caller takes the
- * states one by one, recognises its goal, and says which states to expand.
+ * states one by one with `next`, recognises its goal, and passes the other states to `expand`.
  *
- * Most specifications have an action that can be repeated for ever, such as a timeout that raises a
- * term. It takes a place (a number or a collection) ever further beyond its final value. Such a
- * path can only reach the goal if the place comes back. So a path is set aside when it moves a
- * place further out from a point from which no place of that name has been seen to come back. The
- * path is taken up again as soon as that is seen. Any other search that does not end by itself is
- * cut, and then proves nothing.
+ * The difficulty is to end a search that fails. Most specifications have an action that can be
+ * repeated for ever, such as a timeout that raises a term. The search avoids such endless paths,
+ * using these terms:
+ *
+ * - A *place* is a number or a collection within a state, such as `term[n1]`.
+ * - A place *overshoots* if it lies beyond both of its values before and after the step. A path
+ *   with such a place can reach the goal only if the place comes back.
+ * - The *recovery* of a place is the greatest overshoot that the search has seen undone. It starts
+ *   at 0.
+ * - A place is a *runaway* if an action has moved it further out, although its overshoot already
+ *   exceeded its recovery. A path with a runaway is set aside until the recovery grows.
+ *
+ * For example, a step raises `term` from 1 to 2. The state with `term = 3` overshoots by 1, and is
+ * still expanded, because the next action might undo that. The state with `term = 4` is set aside.
+ * When no other state is left, a *probe* raises the term a little further, to see whether it wraps
+ * round or can be lowered. If it cannot, the search ends.
+ *
+ * A search that goes on for any other reason is cut at a limit, and then proves nothing.
  */
 import type { State, Successor } from '../../tla/spec.ts';
 import type { Overshoot } from './distance.ts';
@@ -15,20 +27,23 @@ import type { Overshoot } from './distance.ts';
 /** A state of the search, with the path that led to it. */
 export interface Reached<Step extends Successor = Successor> {
   readonly state: State;
+  /** The state before this one on the path. A start has none. */
   readonly previous?: Reached<Step>;
+  /** The action that led from `previous` to this state. */
   readonly by?: Step;
+  /** The number of actions on the path. */
   readonly depth: number;
   readonly distance: number;
   readonly overshoot: Overshoot;
-  /** For each place that overshoots, how it has moved on this path. */
+  /** For each place that overshoots in this state, how far it has gone on this path. */
   readonly excursions: ReadonlyMap<string, Excursion>;
 }
 
 interface Excursion {
-  /** The greatest overshoot. */
+  /** The greatest overshoot since the place began to overshoot. */
   readonly peak: number;
   /** The overshoot before the action that took the place to its peak. */
-  readonly base: number;
+  readonly beforePeak: number;
 }
 
 export interface SearchProblem<Step extends Successor> {
@@ -41,9 +56,9 @@ export interface SearchProblem<Step extends Successor> {
   keyOf(state: State, by?: Step): unknown;
 }
 
-/** How many actions are spent on finding out whether a runaway place comes back, as by wrapping. */
-const probeMax = 64;
-/** One place that is nearer to the goal outweighs this many actions. */
+/** The most actions by which a probe moves a place outward, or follows it back inward. */
+const probeActionsMax = 64;
+/** One unit of distance from the goal lowers a state's priority as much as this many actions do. */
 const distanceWeight = 4;
 
 export class ActionSearch<Step extends Successor = Successor> {
@@ -52,34 +67,41 @@ export class ActionSearch<Step extends Successor = Successor> {
   expansions = 0;
   readonly #problem: SearchProblem<Step>;
   readonly #expansionsMax: number;
-  /** The open states by their priority. The lowest comes first. */
-  readonly #open: Reached<Step>[][] = [];
-  readonly #seen = new Set<unknown>();
-  /** For each place, the greatest overshoot from which it has been seen to come back. */
+  /**
+   * A queue of waiting states for each cost. Costs are small integers, and the lowest goes first.
+   */
+  readonly #queuesByCost: Reached<Step>[][] = [];
+  readonly #seenKeys = new Set<unknown>();
   readonly #recoveries = new Map<string, number>();
-  readonly #probed = new Set<string>();
-  #setAside: Reached<Step>[] = [];
+  /** The probes so far, each as a place and its recovery at that time. */
+  readonly #probesMade = new Set<string>();
+  /** The states that have a runaway. */
+  readonly #setAside: Reached<Step>[] = [];
 
   constructor(problem: SearchProblem<Step>, starts: readonly State[], expansionsMax: number) {
     this.#problem = problem;
     this.#expansionsMax = expansionsMax;
     for (const state of starts) {
       const distance = problem.distance(state);
-      if (this.#isNew(state))
+      if (this.#markSeen(state))
         this.#enqueue({ state, depth: 0, distance, overshoot: new Map(), excursions: new Map() });
     }
   }
 
-  /** The most promising state that has not been returned yet. */
+  /**
+   * The most promising state that has not been returned yet, or undefined if the search is over.
+   */
   next(): Reached<Step> | undefined {
-    const take = (): Reached<Step> | undefined =>
-      this.#open.find((level) => level?.length > 0)?.shift();
-    const reached = take();
-    if (reached !== undefined || this.isCut) return reached;
-    for (const aside of [...this.#setAside]) this.#probe(aside);
-    return take();
+    const cheapest = this.#dequeue();
+    if (cheapest !== undefined || this.isCut) return cheapest;
+    // Only runaways are left. A probe that raises a recovery moves states back into the queues, so
+    // the loop runs over a copy of the list.
+    for (const reached of [...this.#setAside])
+      for (const place of this.#runawaysOf(reached)) this.#probe(reached, place);
+    return this.#dequeue();
   }
 
+  /** Adds the successors of this state to the search, unless the limit is reached. */
   expand(reached: Reached<Step>): void {
     if (this.expansions === this.#expansionsMax) {
       this.isCut = true;
@@ -87,54 +109,50 @@ export class ActionSearch<Step extends Successor = Successor> {
     }
     this.expansions += 1;
     for (const step of this.#problem.successors(reached)) {
-      const next = this.#after(reached, step);
-      if (this.#isNew(step.state, step)) this.#enqueue(next);
+      // A step to a known state is taken too, because it may show that a place comes back.
+      const next = this.#take(reached, step);
+      if (this.#markSeen(step.state, step)) this.#enqueue(next);
     }
   }
 
-  #isNew(state: State, by?: Step): boolean {
-    const { size } = this.#seen;
-    return this.#seen.add(this.#problem.keyOf(state, by)).size > size;
+  /** Returns whether the state is new. */
+  #markSeen(state: State, by?: Step): boolean {
+    const sizeBefore = this.#seenKeys.size;
+    this.#seenKeys.add(this.#problem.keyOf(state, by));
+    return this.#seenKeys.size > sizeBefore;
   }
 
-  /** The state that this step reaches. It also records each place that has moved back. */
-  #after(previous: Reached<Step>, by: Step): Reached<Step> {
+  #enqueue(reached: Reached<Step>): void {
+    if (this.#runawaysOf(reached).length > 0) {
+      this.#setAside.push(reached);
+      return;
+    }
+    const cost = reached.distance * distanceWeight + reached.depth;
+    this.#queuesByCost[cost] ??= [];
+    this.#queuesByCost[cost].push(reached);
+  }
+
+  #dequeue(): Reached<Step> | undefined {
+    // The array has holes, for the costs that no state has had.
+    return this.#queuesByCost.find((queue) => queue?.length > 0)?.shift();
+  }
+
+  /** Extends a path by one action, and learns from each place that the action brings back. */
+  #take(previous: Reached<Step>, by: Step): Reached<Step> {
     const { state } = by;
     const overshoot = this.#problem.overshoot(state);
-    const excursions = new Map<string, Excursion>();
-    for (const [place, earlier] of previous.overshoot) {
-      const now = overshoot.get(place) ?? 0;
-      if (now >= earlier) continue;
-      // One action that undoes half of the overshoot, as wrapping does, counts as a whole return.
-      const ofAction = 2 * now <= earlier ? earlier : 0;
-      const { peak } = previous.excursions.get(place) as Excursion;
-      this.#noteRecovery(place, Math.max(peak - now, ofAction));
-    }
-    for (const [place, now] of overshoot) {
-      const excursion = previous.excursions.get(place);
-      const base = previous.overshoot.get(place) ?? 0;
-      const isBelowPeak = excursion !== undefined && now <= excursion.peak;
-      excursions.set(place, isBelowPeak ? excursion : { peak: now, base });
-    }
+    this.#learnRecoveries(previous, overshoot);
+    const excursions = excursionsAfter(previous, overshoot);
     const distance = this.#problem.distance(state);
     return { state, previous, by, depth: previous.depth + 1, distance, overshoot, excursions };
   }
 
-  #enqueue(reached: Reached<Step>): void {
-    if (this.#runaways(reached).length > 0) {
-      this.#setAside.push(reached);
-      return;
-    }
-    const priority = reached.distance * distanceWeight + reached.depth;
-    this.#open[priority] ??= [];
-    this.#open[priority].push(reached);
-  }
+  // Runaways and their recovery.
 
-  /** The places that have gone further out than they are known to come back from. */
-  #runaways({ excursions }: Reached<Step>): readonly string[] {
+  #runawaysOf({ excursions }: Reached<Step>): readonly string[] {
     const places: string[] = [];
-    for (const [place, { base }] of excursions)
-      if (base > this.#recoveryOf(place)) places.push(place);
+    for (const [place, { beforePeak }] of excursions)
+      if (beforePeak > this.#recoveryOf(place)) places.push(place);
     return places;
   }
 
@@ -142,32 +160,50 @@ export class ActionSearch<Step extends Successor = Successor> {
     return this.#recoveries.get(place) ?? 0;
   }
 
-  #noteRecovery(place: string, amount: number): void {
-    if (amount <= this.#recoveryOf(place)) return;
-    this.#recoveries.set(place, amount);
-    for (const reached of this.#setAside.splice(0)) this.#enqueue(reached);
-  }
-
-  /** Lets each runaway place of the state grow further, until it is seen to come back. */
-  #probe(aside: Reached<Step>): void {
-    for (const place of this.#runaways(aside)) {
-      const recovery = this.#recoveryOf(place);
-      if (this.#probed.has(`${place} ${recovery}`)) continue;
-      this.#probed.add(`${place} ${recovery}`);
-      let at: Reached<Step> | undefined = aside;
-      for (let count = 0; at && count < probeMax && this.#recoveryOf(place) === recovery; count++) {
-        const moves = this.#movesOf(at, place);
-        this.#bringBack(moves.inward, place);
-        at = moves.outward;
-      }
+  /** `overshoot` is that of the state which follows `previous`. */
+  #learnRecoveries(previous: Reached<Step>, overshoot: Overshoot): void {
+    for (const [place, before] of previous.overshoot) {
+      const after = overshoot.get(place) ?? 0;
+      if (after >= before) continue;
+      const { peak } = previous.excursions.get(place) as Excursion;
+      const undoneSincePeak = peak - after;
+      // A counter that wraps round may land a little beyond the other end of the step's range. So
+      // one action that undoes at least half of an overshoot counts as undoing all of it.
+      const isLikeWrapping = 2 * after <= before;
+      this.#raiseRecovery(place, Math.max(undoneSincePeak, isLikeWrapping ? before : 0));
     }
   }
 
-  /** Follows the actions that reduce the overshoot. Each of them notes how far it has come back. */
-  #bringBack(from: Reached<Step> | undefined, place: string): void {
-    let at = from;
-    for (let count = 0; at?.overshoot.has(place) && count < probeMax; count++)
-      at = this.#movesOf(at, place).inward;
+  #raiseRecovery(place: string, recovery: number): void {
+    if (recovery <= this.#recoveryOf(place)) return;
+    this.#recoveries.set(place, recovery);
+    // A state that still has a runaway is set aside again.
+    for (const reached of this.#setAside.splice(0)) this.#enqueue(reached);
+  }
+
+  /**
+   * Moves a runaway place further out, one action at a time, and tries to bring it back from each
+   * position. The probe ends as soon as `#take` has raised the recovery of the place.
+   */
+  #probe(start: Reached<Step>, place: string): void {
+    const recoveryBefore = this.#recoveryOf(place);
+    const probeKey = `${place} ${recoveryBefore}`;
+    if (this.#probesMade.has(probeKey)) return;
+    this.#probesMade.add(probeKey);
+    let current: Reached<Step> | undefined = start;
+    for (let actions = 0; current !== undefined && actions < probeActionsMax; actions++) {
+      const moves = this.#movesOf(current, place);
+      this.#followInward(moves.inward, place);
+      if (this.#recoveryOf(place) > recoveryBefore) return;
+      current = moves.outward;
+    }
+  }
+
+  /** Takes actions that reduce the overshoot, only so that `#take` learns how far they get. */
+  #followInward(start: Reached<Step> | undefined, place: string): void {
+    let current = start;
+    for (let actions = 0; current?.overshoot.has(place) && actions < probeActionsMax; actions++)
+      current = this.#movesOf(current, place).inward;
   }
 
   /** One successor in which the place overshoots more, and one in which it overshoots less. */
@@ -175,13 +211,25 @@ export class ActionSearch<Step extends Successor = Successor> {
     from: Reached<Step>,
     place: string,
   ): Record<'outward' | 'inward', Reached<Step> | undefined> {
-    const excessOf = ({ overshoot }: Reached<Step>): number => overshoot.get(place) ?? 0;
-    const successors = this.#problem.successors(from).map((step) => this.#after(from, step));
+    const overshootIn = ({ overshoot }: Reached<Step>): number => overshoot.get(place) ?? 0;
+    const successors = this.#problem.successors(from).map((step) => this.#take(from, step));
     return {
-      outward: successors.find((next) => excessOf(next) > excessOf(from)),
-      inward: successors.find((next) => excessOf(next) < excessOf(from)),
+      outward: successors.find((next) => overshootIn(next) > overshootIn(from)),
+      inward: successors.find((next) => overshootIn(next) < overshootIn(from)),
     };
   }
+}
+
+/** The excursions of the state that follows `previous`, and has this overshoot. */
+function excursionsAfter(previous: Reached, overshoot: Overshoot): ReadonlyMap<string, Excursion> {
+  const excursions = new Map<string, Excursion>();
+  for (const [place, amount] of overshoot) {
+    const earlier = previous.excursions.get(place);
+    const isNewPeak = earlier === undefined || amount > earlier.peak;
+    const beforePeak = previous.overshoot.get(place) ?? 0;
+    excursions.set(place, isNewPeak ? { peak: amount, beforePeak } : earlier);
+  }
+  return excursions;
 }
 
 /** The states of the path to this state, from its start. */

@@ -1,7 +1,9 @@
 /**
- * Chooses how a mapping by name is checked. With the default conventions, a world determines the
- * whole state of the specification, which refine and drive need. Otherwise the rest of the state is
- * inferred along each run (following/).
+ * Chooses one of the two ways to check a mapping by name:
+ *
+ * - With the *default conventions* (named-variables.ts), a world determines the whole state of the
+ *   specification. This is preferred, because refine and drive need it.
+ * - Otherwise the run is *followed* (following/), and the rest of the state is inferred along it.
  */
 import type { World } from '../../simulation/world.ts';
 import { EvaluationError } from '../../tla/diagnostic.ts';
@@ -16,30 +18,34 @@ import { withNamedVariables } from './named-variables.ts';
 
 export interface BoundMapping {
   readonly mapping: Mapping;
+  /** Set if runs are followed. */
   readonly correspondence?: Correspondence;
 }
 
 /** Throws MappingError. A mapping that the model has written out is returned as it is. */
 export function bindByName(spec: Spec, given: Mapping, scope: Scope, initial: World): BoundMapping {
-  const following = (): Required<BoundMapping> => {
+  const bindForFollowing = (): Required<BoundMapping> => {
     const correspondence = new Correspondence(spec, given, scope, initial);
     return { mapping: correspondence.mapping, correspondence };
   };
-  if (statesConventions(given)) return following();
+  if (statesConventions(given)) return bindForFollowing();
+  // A followed run infers all actions, so a mapping with rules cannot be followed.
   if (given.byName === undefined || Object.keys(given.actions).length > 0)
     return { mapping: withNamedVariables(spec, given, initial) };
-  const whole = orRefusal(() => withNamedVariables(spec, given, initial));
-  if (whole instanceof MappingError) {
-    if (isAmbiguous(spec, given, initial)) throw whole;
-    return following();
+
+  const byDefault = orRefusal(() => withNamedVariables(spec, given, initial));
+  if (byDefault instanceof MappingError) {
+    if (isAmbiguous(spec, given, initial)) throw byDefault;
+    return bindForFollowing();
   }
-  if (startsInInit(spec, whole, initial) && !openRelation(spec).isInfinite)
-    return { mapping: whole };
+  if (startsInInit(spec, byDefault, initial) && !openRelation(spec).isInfinite)
+    return { mapping: byDefault };
   // The default conventions do not fit Init, or Next draws arguments from an infinite set.
   // Following is used if it finds an initial state. Otherwise the run reports the mismatch.
-  const followed = orRefusal(following);
-  const fits = !(followed instanceof MappingError) && followed.correspondence.fitting.length > 0;
-  return fits ? followed : { mapping: whole };
+  const followed = orRefusal(bindForFollowing);
+  const hasInitialState =
+    !(followed instanceof MappingError) && followed.correspondence.fitting.length > 0;
+  return hasInitialState ? followed : { mapping: byDefault };
 }
 
 /** Whether `messages` could be the network or a field, which only the model can decide. */
@@ -52,7 +58,7 @@ function startsInInit(spec: Spec, mapping: Mapping, initial: World): boolean {
   try {
     return spec.isInitial(spec.toState(abstractionOf(mapping, initial)));
   } catch (error) {
-    // The first use of the mapping reports these.
+    // These errors are mistakes of the model, which the first use of the mapping reports.
     if ([TypeError, EvaluationError, MappingError].some((type) => error instanceof type))
       return false;
     throw error;

@@ -34,16 +34,15 @@ export function differences(
 ): readonly Difference[] {
   return spec.variables.flatMap((variable, index) => {
     const found: Difference[] = [];
-    collect(
-      { variable, path: variable, showSets },
-      states.map((state) => state[index] as Value),
-      found,
-    );
+    const values = states.map((state) => state[index] as Value);
+    collect({ variable, path: variable, showSets }, values, found);
     return found;
   });
 }
 
-/** The same for two values. `path` is relative to the value, such as `[s1].term`. */
+/**
+ * Like `differences`, for two values. Each `path` is relative to the value, such as `[s1].term`.
+ */
 export function placesApart(
   a: Value,
   b: Value,
@@ -59,6 +58,9 @@ export function differingVariables(spec: Spec, a: State, b: State): readonly str
   return spec.variables.filter((_, index) => a[index] !== b[index]);
 }
 
+/**
+ * Descends into functions and records of one domain, and appends whatever else differs to `found`.
+ */
 function collect(
   { variable, path, showSets }: { variable: string; path: string; showSets: ShowSets },
   values: readonly Value[],
@@ -69,7 +71,7 @@ function collect(
   if (sameDomain(values)) {
     for (let i = 0; i < imagesOf(first as never).length; i++) {
       const images = values.map((value) => imagesOf(value as never)[i] as Value);
-      collect({ variable, path: `${path}${step(first, i)}`, showSets }, images, found);
+      collect({ variable, path: `${path}${selectorText(first, i)}`, showSets }, images, found);
     }
     return;
   }
@@ -87,7 +89,8 @@ function sameDomain(values: readonly Value[]): boolean {
   });
 }
 
-function step(value: Value, i: number): string {
+/** The text that selects the image with this index: `.term` in a record, or else `[s1]`. */
+function selectorText(value: Value, i: number): string {
   if (!isFunction(value)) return '';
   const argument = argumentAt(value, i);
   if (value.tag === Tag.record && typeof argument === 'object' && argument.tag === Tag.str) {
@@ -100,17 +103,20 @@ function isEnumerated(value: Value): value is SetValue {
   return typeof value === 'object' && value.tag === Tag.set;
 }
 
+/** Prints the sets that the compared states have in one place, with one text for each. */
 type ShowSets = (sets: readonly SetValue[]) => readonly string[];
 
 /** Shows each set with `...` in place of the elements that all of them have. */
 export function withoutCommon(sets: readonly SetValue[]): readonly string[] {
   return sets.map(({ items }) => {
-    const own = items.filter((item) => sets.some((other) => !other.items.includes(item)));
-    return `{${[...own.map(show), ...(own.length < items.length ? ['...'] : [])].join(', ')}}`;
+    const distinctive = items.filter((item) => sets.some((other) => !other.items.includes(item)));
+    return `{${[...distinctive.map(show), ...(distinctive.length < items.length ? ['...'] : [])].join(', ')}}`;
   });
 }
 
-// Message sets grow to dozens of records, so only the added and removed ones are shown.
+/**
+ * Shows how each set differs from the first, because sets of messages grow to dozens of records.
+ */
 function setTexts(sets: readonly SetValue[]): readonly string[] {
   const first = sets[0] as SetValue;
   return sets.map((set, index) => {
@@ -125,6 +131,7 @@ function setTexts(sets: readonly SetValue[]): readonly string[] {
   });
 }
 
+/** A state as a table, with one line for each variable. */
 export function stateLines(spec: Spec, state: State): readonly string[] {
   return indent(columns(spec.variables.map((name, i) => [name, show(state[i] as never)])));
 }

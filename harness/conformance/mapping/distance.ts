@@ -1,6 +1,7 @@
 /**
- * Measures how a value lies between the value before a step and the value after it. The measures
- * order and prune a search for actions. They never decide that a step is allowed.
+ * Two measures of a state that a search for actions has reached (action-search.ts). The *distance*
+ * to the goal orders the search, and the *overshoot* prunes it. They never decide that a step is
+ * allowed. Both look at *places*, which are the numbers and collections within a state.
  */
 import {
   argumentAt,
@@ -11,7 +12,10 @@ import {
   type Value,
 } from '../../tla/values/value.ts';
 
-/** A greater difference between two numbers counts as this much. */
+/**
+ * The most that one difference in size adds to a distance, so that a large number does not
+ * dominate.
+ */
 const gapMax = 64;
 
 /** Zero for equal values. Otherwise it grows with the number of places that differ. */
@@ -26,10 +30,16 @@ export function distanceBetween(value: Value, target: Value): number {
   );
 }
 
-/** For each place, by how much it lies beyond both its old and its new value. */
+/**
+ * For each place, by how much it lies beyond both its old and its new value. If a step raises a
+ * term from 1 to 2, the term 5 overshoots by 3, and the term 0 by 1. Other places have no entry.
+ */
 export type Overshoot = Map<string, number>;
 
-/** Adds the numbers outside the range of a step, and the collections that are larger than it. */
+/**
+ * Adds the places within `value` that overshoot. `from` and `to` are the values before and after
+ * the step. A collection overshoots only by being larger than both.
+ */
 export function addOvershoot(
   found: Overshoot,
   place: string,
@@ -37,9 +47,13 @@ export function addOvershoot(
 ): void {
   if (value === from || value === to) return;
   if (haveSameDomain(value, from) && haveSameDomain(to, from)) {
-    const olds = imagesOf(from as FunctionValue);
+    const oldImages = imagesOf(from as FunctionValue);
     for (const [at, image] of imagesOf(value).entries())
-      addOvershoot(found, `${place}.${at}`, [olds[at] as Value, image, imagesOf(to)[at] as Value]);
+      addOvershoot(found, `${place}.${at}`, [
+        oldImages[at] as Value,
+        image,
+        imagesOf(to)[at] as Value,
+      ]);
     return;
   }
   const above = sizeOf(value) - Math.max(sizeOf(from), sizeOf(to));
@@ -47,6 +61,7 @@ export function addOvershoot(
   if (above > 0 || below > 0) found.set(place, Math.max(above, below));
 }
 
+/** Whether both values are functions of the same arguments, so that their images correspond. */
 export function haveSameDomain(value: Value, other: Value): value is FunctionValue {
   if (!isFunction(value) || !isFunction(other)) return false;
   const { length } = imagesOf(value);
@@ -56,6 +71,7 @@ export function haveSameDomain(value: Value, other: Value): value is FunctionVal
   return true;
 }
 
+/** A number itself, or the number of elements of a collection. Any other value has the size 0. */
 function sizeOf(value: Value): number {
   if (typeof value !== 'object') return typeof value === 'number' ? value : 0;
   if (value.tag === Tag.set) return value.items.length;

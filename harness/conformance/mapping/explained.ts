@@ -1,18 +1,26 @@
-/** The specification's verdict on one step of the code. */
+/**
+ * The specification's verdict on one step of the code. The step is a stutter, which changes no
+ * variable, or it is allowed as a sequence of actions, or it is forbidden.
+ */
 import type { State } from '../../tla/spec.ts';
 import type { NamedAction } from './dictionary.ts';
 
-/** A sequence of actions that a step may be. */
+/** A sequence of actions that a step may be. A step that a crash interrupts has two readings. */
 export type Reading = readonly NamedAction[];
 
-/** The step changes no variable. The lists divide the actions that its rule names. */
+/**
+ * The step changes no variable. Its rule may still name actions, and each of those is in one of the
+ * three lists. See stuttering.ts.
+ */
 export interface Stutter {
   readonly kind: 'stutter';
-  /** The actions that the specification allows here, such as a read. */
+  /** The actions that the specification has confirmed for this step, such as a read. */
   readonly checked?: Reading;
-  /** The names of those that the rule gave to `orStutter`. */
+  /** The names of the unconfirmed actions that the rule has marked with `orStutter`. */
   readonly optional?: readonly string[];
-  /** The names of those that pass only because the mapping is not `strict`. */
+  /**
+   * The names of the other unconfirmed actions. A `strict` mapping would refuse the step for them.
+   */
   readonly excused?: readonly string[];
 }
 
@@ -24,11 +32,14 @@ export interface Allowed {
   readonly kind: 'actions';
   readonly actions: readonly NamedAction[];
   readonly path: readonly State[];
-  /** For inferred actions: beside each one, all that make the same change, one of each name. */
+  /**
+   * Set if the actions were inferred, because several may then make the same change. For each entry
+   * of `actions`, it lists all that do, with one action of each name.
+   */
   readonly equivalents?: readonly Reading[];
 }
 
-/** The names of the edges that the action at this index covers. */
+/** The name of the action at this index, and the names of its equivalents. */
 export function namesAt({ actions, equivalents }: Allowed, index: number): readonly string[] {
   return (equivalents?.[index] ?? actions.slice(index, index + 1)).map(({ name }) => name);
 }
@@ -41,11 +52,9 @@ export interface Forbidden {
    * abstract state.
    */
   readonly actions: readonly NamedAction[];
-  /**
-   * The index of the action that cannot be taken, and its source state. Without actions: 0 and the
-   * state before.
-   */
+  /** The index of the action that cannot be taken. It is 0 if there are no actions. */
   readonly failing: number;
+  /** The state in which that action begins. */
   readonly from: State;
   /** The states before and after the whole step of the code. */
   readonly before: State;
@@ -60,7 +69,9 @@ export interface Forbidden {
    * configuration.
    */
   readonly broken?: { readonly name: string; readonly to: State };
-  /** No action allows the step. `actions` has those that come closest, if any. */
+  /**
+   * Set if no rule names the step, and no action allows it. `actions` has the closest ones, if any.
+   */
   readonly isInferred?: true;
   /** The state to which the last of the closest actions leads, if that action is enabled. */
   readonly nearestResult?: State;

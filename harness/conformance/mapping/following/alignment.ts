@@ -2,6 +2,14 @@
  * Compares the data of the code with a value of the specification, whose conventions it need not
  * share. `null` stands for a value such as `Nil`, a numbered node for its number, and an array
  * without repetitions for a set. Nothing else is equated.
+ *
+ * To *align* the code's value is to rewrite it in the conventions of the specification's value:
+ *
+ *     the code             [leader |-> null, votes |-> <<1, 2>>]
+ *     the specification    [leader |-> Nil,  votes |-> {1}]
+ *     aligned              [leader |-> Nil,  votes |-> {1, 2}]
+ *
+ * The aligned value can be compared with `===`, and a report shows only its real differences.
  */
 import type { NodeId } from '../../../../impl/protocol.ts';
 import { EvaluationError, orError } from '../../../tla/diagnostic.ts';
@@ -21,9 +29,10 @@ import {
 import { converterFor } from '../named-variables.ts';
 import { fieldsOf } from '../network-shape.ts';
 
+/** The names that specifications commonly give to "no value". */
 const nullNames =
   /^(nil|none|null|bot|bottom|undef(ined)?|defaultInitValue)$|^no_?(val(ue)?|one)$/i;
-/** The results are dropped at this number, to bound the memory of long replays. */
+/** An aligner clears its cache after this many results, to bound the memory of long replays. */
 const resultsMax = 100_000;
 
 /** The text of a string or the name of a model value. */
@@ -33,17 +42,20 @@ export function nameOfValue(value: Value | undefined): string | undefined {
   return value.tag === Tag.model ? value.name : undefined;
 }
 
+/** The arguments of a function, each with its image. Empty for any other value. */
 export function entriesOf(value: Value): readonly (readonly [Value, Value])[] {
   if (!isFunction(value)) return [];
   return imagesOf(value).map((image, index) => [argumentAt(value, index), image]);
 }
 
+/** How one specification writes `null` and the names of nodes. */
 export class Conventions {
   /** What Init has where the code starts with `null`. */
   readonly nulls = new Set<Value>();
   /** Prepares data of the code for `Spec.toValue`. */
   readonly convert: (plain: unknown) => unknown;
   readonly #spec: Spec;
+  /** The value that stands for the code's `null` until it is aligned. */
   readonly #null: Value;
 
   /** `nodes` has the plain value of each node that the specification does not call by its name. */
@@ -67,6 +79,7 @@ export class Conventions {
     );
   }
 
+  /** Whether the code has `null`, and the specification's value means the same. */
   isNull(code: Value, value: Value): boolean {
     if (code !== this.#null) return false;
     return this.nulls.has(value) || nullNames.test(nameOfValue(value) ?? '');
@@ -77,6 +90,7 @@ export class Conventions {
 export class Aligner {
   readonly #conventions: Conventions;
   readonly #hiddenFields: readonly string[];
+  /** The cache of `align`: by the code's value, and then by the specification's. */
   readonly #results = new Map<Value, Map<Value, Value>>();
   #resultCount = 0;
 
@@ -113,11 +127,11 @@ export class Aligner {
 
   /** Undefined if an item is repeated, because such an array is no set. */
   #asSet(items: readonly Value[], specValue: SetValue): Value | undefined {
-    const aligned = items.map((item) =>
+    const counterpartOf = (item: Value): Value | undefined =>
       specValue.items.includes(item)
         ? item
-        : (specValue.items.find((element) => this.align(item, element) === element) ?? item),
-    );
+        : specValue.items.find((element) => this.align(item, element) === element);
+    const aligned = items.map((item) => counterpartOf(item) ?? item);
     return new Set(aligned).size === items.length ? makeSet(aligned) : undefined;
   }
 
@@ -132,6 +146,7 @@ export class Aligner {
     const hidden = [...(fieldsOf(specValue) ?? [])].filter(([name]) =>
       this.#hiddenFields.includes(name),
     );
+    // If all fields are hidden, the code's record is empty, and an empty function is no record.
     const fields = aligned.length === 0 ? [] : fieldsOf(result);
     if (hidden.length === 0 || fields === undefined) return result;
     return recordOf(Object.fromEntries([...fields, ...hidden]));

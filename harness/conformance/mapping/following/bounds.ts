@@ -1,7 +1,12 @@
 /**
- * Decides whether a refused step has only outgrown a bound that keeps model checking finite. A
- * range or a guard can also be a rule of the protocol, so in case of doubt the model must say which
- * it is.
+ * Decides whether a refused step has only outgrown a bound that keeps model checking finite. For
+ * example, Next may have the guard `term < MaxTerm`, while the code rightly goes on to higher
+ * terms. To find out, the step is searched for again with one bound *lifted*, which means ignored.
+ *
+ * A bound is a guard, or a range such as `1..MaxValue`. Either can also be a rule of the protocol,
+ * which the code must obey. So a bound is taken to be artificial in only two cases: the model lists
+ * it in `bounds`, or it is a range from the configuration, beyond which the invariants still hold.
+ * In case of doubt the model must say which it is.
  */
 import { orError } from '../../../tla/diagnostic.ts';
 import type { ModelBound } from '../../../tla/open-relation.ts';
@@ -11,6 +16,7 @@ import type { StepGoal } from './step-goal.ts';
 import { explanationWith, type Starts } from './step-search.ts';
 
 export interface Outgrown {
+  /** The bound, as the specification writes it. */
   readonly text: string;
   /** Set if the bound may be a rule of the protocol: what the model should say about it. */
   readonly question?: string;
@@ -29,49 +35,64 @@ export function outgrownBound(
     const reached = explanationWith(correspondence, starts, goal, { lifted });
     if (reached === undefined) continue;
     const unlisted = lifted.find((bound) => !isListed(bound));
-    const { text } = unlisted ?? (lifted[0] as ModelBound);
-    if (unlisted === undefined) return { text };
-    const broken = brokenRequirement(spec, reached.state);
-    if (isConfiguredRange(unlisted) && broken === undefined) return { text };
+    if (unlisted === undefined) return { text: (lifted[0] as ModelBound).text };
+    const { text } = unlisted;
+    const falseInvariant = falseInvariantIn(spec, reached.state);
+    if (isConfiguredRange(unlisted) && falseInvariant === undefined) return { text };
     // A model that lists its bounds has said that every other one is a rule of the protocol.
-    if (byName.bounds === undefined) return { text, question: questionAbout(unlisted, broken) };
+    if (byName.bounds === undefined)
+      return { text, question: questionAbout(unlisted, falseInvariant) };
   }
   return undefined;
 }
 
+/** Whether the bound is a range that depends on a constant, unlike `0..1`. */
 function isConfiguredRange({ range, isLiteral }: ModelBound): boolean {
   return range !== undefined && !isLiteral;
 }
 
-/** The sets of bounds to lift: each bound alone, the most certain first, and then all guards. */
+/**
+ * The sets of bounds to lift. Each bound is tried alone, the likeliest first. Then all guards are
+ * lifted together, because one step may pass several of them.
+ */
 function suspectedBounds(
   { relation, byName }: Correspondence,
   goal: StepGoal,
   isListed: (bound: ModelBound) => boolean,
 ): readonly (readonly ModelBound[])[] {
-  const highest = goal.integers().at(-1) ?? 0;
+  const highestInteger = goal.integers().at(-1) ?? 0;
+  const mayBeExceeded = ({ range }: ModelBound): boolean =>
+    range === undefined || highestInteger > (range.at(-1) as number);
   const isLikely = (bound: ModelBound): boolean => isListed(bound) || isConfiguredRange(bound);
   const bounds = relation
     .bounds()
-    .filter(({ range }) => range === undefined || highest > (range.at(-1) as number))
+    .filter(mayBeExceeded)
     .filter((bound) => isLikely(bound) || byName.bounds === undefined)
     .sort((a, b) => Number(isLikely(b)) - Number(isLikely(a)));
   const guards = bounds.filter(({ range }) => range === undefined);
   return [...bounds.map((bound) => [bound]), ...(guards.length > 1 ? [guards] : [])];
 }
 
-/** A false invariant, except for a type invariant, which every value beyond a range violates. */
-function brokenRequirement(spec: Spec, state: State): string | undefined {
-  return spec.invariants.find((name) => {
-    const falsehood = orError(() => spec.explainInvariant(name, state));
+/** Type invariants are left out, because every value beyond a range violates them. */
+function falseInvariantIn(spec: Spec, state: State): string | undefined {
+  return spec.invariants.find((invariant) => {
+    const falsehood = orError(() => spec.explainInvariant(invariant, state));
     if (falsehood === undefined || falsehood instanceof Error) return false;
-    return ![name, ...falsehood.path.map((outer) => outer.name)].some((each) => /type/i.test(each));
+    // The false conjunct may lie in a `TypeOK` that is only a part of the invariant.
+    const enclosingNames = [invariant, ...falsehood.path.map(({ name }) => name)];
+    return !enclosingNames.some((name) => /type/i.test(name));
   });
 }
 
-function questionAbout({ text, range }: ModelBound, broken: string | undefined): string {
+/** Asks the user to decide, and proposes the name by which `bounds` can list this bound. */
+function questionAbout({ text, range }: ModelBound, falseInvariant: string | undefined): string {
   const names = text.split(/\W+/).filter((word) => /^[a-z]/i.test(word));
   const name = names.findLast((word) => /max|limit|bound/i.test(word)) ?? names.at(-1) ?? text;
-  const effect = broken === undefined ? '' : `, which also violates ${broken}`;
-  return `only the ${range ? 'range' : 'guard'} ${text} forbids the step${effect}. If the ${range ? 'range' : 'guard'} just keeps model checking finite, add \`bounds: ['${name}']\` to \`mapByName\`. If it is a rule of the protocol, add \`bounds: []\` to see the violation`;
+  const noun = range ? 'range' : 'guard';
+  const effect = falseInvariant === undefined ? '' : `, which also violates ${falseInvariant}`;
+  return (
+    `only the ${noun} ${text} forbids the step${effect}. ` +
+    `If the ${noun} just keeps model checking finite, add \`bounds: ['${name}']\` to \`mapByName\`. ` +
+    'If it is a rule of the protocol, add `bounds: []` to see the violation'
+  );
 }

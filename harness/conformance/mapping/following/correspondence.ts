@@ -1,7 +1,15 @@
 /**
  * Binds a mapping by name to a specification that has its own conventions: hidden variables,
- * another network, numbered nodes and so on. A world then determines only a part of the
- * specification's state, and follower.ts infers the rest.
+ * another network, numbered nodes and so on. The result is a *correspondence*, which sorts the
+ * variables into three groups:
+ *
+ * - A *compared* variable has a value in each world: a field of the nodes, or a function of the
+ *   model.
+ * - A *network* variable holds messages, which are matched with those of the code (network.ts).
+ * - A *hidden* variable has no counterpart in the code.
+ *
+ * So a world determines only a part of the specification's state, which is called its
+ * *observation*. follower.ts infers the rest along a run.
  */
 import type { Envelope, NodeId } from '../../../../impl/protocol.ts';
 import type { World } from '../../../simulation/world.ts';
@@ -40,6 +48,7 @@ export class Correspondence {
   readonly origins: readonly Origin[];
   readonly conventions: Conventions;
   readonly network: Network;
+  /** The next-state relation, in a form that can leave out actions, guards or bounds. */
   readonly relation: OpenRelation;
   /** The names of the failure actions, which may explain only a step with a fault. */
   readonly failures: readonly string[];
@@ -109,7 +118,10 @@ export class Correspondence {
     return observation;
   }
 
-  /** The state with the code's values for the compared variables. */
+  /**
+   * The state with the code's values for the compared variables, in the specification's
+   * conventions.
+   */
   withObserved(observation: Observation, state: State): State {
     return state.map((value, index) => {
       const code = observation[index];
@@ -117,6 +129,7 @@ export class Correspondence {
     });
   }
 
+  /** Whether the state has the code's value in every compared variable. */
   agrees(observation: Observation, state: State): boolean {
     return this.withObserved(observation, state).every((value, index) => value === state[index]);
   }
@@ -156,12 +169,13 @@ export class Correspondence {
     return names.length === 0 ? [] : [`actions that no run took (${names.join(', ')})`];
   }
 
-  /** What the runs so far have not compared with the code. */
+  /** What the runs so far have not compared with the code, as the names of accounts. */
   gaps(): readonly string[] {
     const { hidden = [] } = this.byName;
     const hiddenNames = [...new Set([...(this.mapping.hidden ?? []), ...hidden])];
     const isHidden = (variable: string): boolean =>
       hiddenNames.includes(variable) || hiddenFieldsOf(this.byName, variable).length > 0;
+    // These properties have been checked only on inferred values, which the report must say.
     const properties = [...variablesOfProperties(this.spec)]
       .filter(([, variables]) => variables.some(isHidden))
       .map(([name]) => name);
@@ -244,6 +258,10 @@ export class Correspondence {
     return value !== true && !this.#nodes.includes(nameOfValue(value) ?? '');
   }
 
+  /**
+   * A hidden variable is left out if neither a guard nor a compared variable depends on it, as with
+   * a history. Otherwise states that differ only in their past would multiply without end.
+   */
   #findKeyIndexes(): readonly number[] {
     const compared = this.origins.filter(({ kind }) => kind !== 'hidden');
     const influential = influentialNames(

@@ -1,17 +1,25 @@
 /**
  * Follows one run of the code with a behaviour of the specification, whose hidden variables and
- * network it infers. One behaviour is enough to accept a run, so the follower takes the first
- * explanation of each step. If that leads nowhere, it goes back and keeps all explanations. A step
- * is refused only if none of those can take it, and no search was cut.
+ * network it infers. An *explanation* of a step is a sequence of actions that has the step's
+ * visible effect. A step may have several explanations, which differ in what is hidden.
+ *
+ * One behaviour is enough to accept a run, and keeping all of them is slow. So there are two modes:
+ *
+ * - The *greedy* mode takes the first explanation of each step, and remembers the steps.
+ * - If the greedy mode cannot explain a step, an earlier choice may have been wrong. The *thorough*
+ *   mode then repeats the remembered steps, and keeps every explanation. The greedy mode goes on
+ *   from its results.
+ *
+ * A step is refused only if the thorough mode fails too, and no limit has ever dropped a state.
  */
 import type { Applied } from '../../../simulation/apply.ts';
 import type { State } from '../../../tla/spec.ts';
 import { codeOf } from '../../../tla/values/intern.ts';
 import type { Value } from '../../../tla/values/value.ts';
 import { pathTo, type Reached } from '../action-search.ts';
-import { actionKey } from '../dictionary.ts';
 import type { Allowed, Explained } from '../explained.ts';
 import { type Finding, forbiddenStep, violatedInitially, violatedInvariant } from '../finding.ts';
+import { actionOf } from '../inferred-goal.ts';
 import { brokenProperty } from '../named-steps.ts';
 import type { Session } from '../session.ts';
 import { outgrownBound } from './bounds.ts';
@@ -23,15 +31,20 @@ import { type SearchOptions, type Step, StepSearch, stepsTo } from './step-searc
 
 /** With more candidate states than this, the others are dropped, and no step can be refused. */
 const candidatesMax = 500;
-/** The states that are expanded after a step is explained, in search of other explanations. */
+/**
+ * Once a step is explained, its search goes on for other explanations until it has expanded this
+ * many states. After a limit has dropped states, a refusal is ruled out, so less effort is spent.
+ */
 const patience = { greedy: 16, thorough: 1_000, afterCut: 32 } as const;
 
-interface Advance {
+/** What the searches for one step have found. */
+interface StepResult {
   readonly searches: readonly StepSearch[];
   /** The explanations that violate no property. */
-  readonly sound: readonly Reached<Step>[];
-  /** The violation of the first explanation that is not in `sound`. */
+  readonly valid: readonly Reached<Step>[];
+  /** The violation of the first explanation that is not valid. The greedy mode leaves it out. */
   readonly violation: Finding | undefined;
+  /** Whether a search has stopped at a limit, so that there may be further explanations. */
   readonly isCut: boolean;
 }
 
@@ -45,14 +58,16 @@ export class Follower {
   readonly #knowledge: Knowledge;
   /** The actions that have read a message which their node had not received. */
   readonly #actionsReadingUndelivered = new Set<string>();
-  /** Some states that explain the run so far. */
-  #someStates: readonly State[] = [];
-  /** All states that explain the run before the `#pending` steps, unless `#isPartial`. */
+  /** Some states that explain the run so far. The greedy mode starts from them. */
+  #greedyStates: readonly State[] = [];
+  /**
+   * All states that explain the run up to the `#greedySteps`. The thorough mode starts from them.
+   */
   #allStates: readonly State[] = [];
-  /** The steps for which only the first explanation was kept. */
-  #pending: StepGoal[] = [];
+  /** The steps since the thorough mode last ran. */
+  #greedySteps: StepGoal[] = [];
   /** Whether a limit has dropped some states, so that a refusal would prove nothing. */
-  #isPartial = false;
+  #hasDroppedStates = false;
   /** A property that an explanation of the run has violated, while others went on. */
   #violation: Finding | undefined;
 
@@ -62,17 +77,20 @@ export class Follower {
     this.#knowledge = new Knowledge(correspondence);
   }
 
+  /** Finds the initial states, and explains the messages that the nodes send at their start. */
   begin(): Finding | undefined {
     const { spec, initial } = this.#session;
     const { fitting, initialStates } = this.#correspondence;
     const goal = goalOfStart(this.#correspondence, initial);
-    // What a node does in `start` may already be an action, if it also sends.
-    const starts = fitting.length > 0 || goal.nodes.length === 0 ? fitting : initialStates;
+    // A node that sends in `start` may have taken an action already, and changed variables with it.
+    // The run may then have begun in an initial state that does not fit the initial world.
+    const mayHaveActed = goal.nodes.length > 0;
+    const starts = fitting.length === 0 && mayHaveActed ? initialStates : fitting;
     const allowed = starts.filter((state) => spec.violatedInitially(state) === undefined);
     if (starts.length > 0 && allowed.length === 0)
       return violatedInitially(spec, starts[0] as State);
     this.#knowledge.begin(initial.protocol.nodes, (allowed[0] ?? initialStates[0]) as State);
-    this.#someStates = allowed;
+    this.#greedyStates = allowed;
     this.#allStates = allowed;
     if (starts.length === 0) return this.#wrongStart(goal);
     const finding = this.#follow(goal, []);
@@ -83,43 +101,54 @@ export class Follower {
 
   /** Appends the explanation of the step to `explained`. */
   take(step: Applied, explained: Explained[]): Finding | undefined {
-    const isOver = this.lost !== undefined || this.outgrown !== undefined;
-    if (!isOver) return this.#follow(goalOf(this.#correspondence, step), explained);
+    const isComparing = this.lost === undefined && this.outgrown === undefined;
+    if (isComparing) return this.#follow(goalOf(this.#correspondence, step), explained);
     explained.push({ kind: 'stutter' });
     return undefined;
   }
 
+  /** What the run has not compared with the specification, as the names of accounts. */
   gaps(): readonly string[] {
     const outgrown = this.outgrown === undefined ? [] : [`outgrown ${this.outgrown}`];
-    const relying = [...this.#actionsReadingUndelivered].map((action) => `undelivered ${action}`);
-    return [...this.#correspondence.gaps(), ...relying, ...outgrown];
+    const undelivered = [...this.#actionsReadingUndelivered].map(
+      (action) => `undelivered ${action}`,
+    );
+    return [...this.#correspondence.gaps(), ...undelivered, ...outgrown];
   }
 
   /** Reports the code's first state, completed from the initial state that is closest to it. */
   #wrongStart({ observation }: StepGoal): Finding {
-    const { initialStates } = this.#correspondence;
-    const differing = (state: State): number =>
-      this.#correspondence.withObserved(observation, state).filter((v, i) => v !== state[i]).length;
-    const nearest = initialStates.reduce((a, b) => (differing(b) < differing(a) ? b : a));
-    const state = this.#correspondence.withObserved(observation, nearest);
-    return { kind: 'initial', name: 'Init', class: 'initial', state };
+    const withCodeValues = (state: State): State =>
+      this.#correspondence.withObserved(observation, state);
+    const countDifferences = (state: State): number =>
+      withCodeValues(state).filter((value, index) => value !== state[index]).length;
+    const nearest = this.#correspondence.initialStates.reduce((best, state) =>
+      countDifferences(state) < countDifferences(best) ? state : best,
+    );
+    return { kind: 'initial', name: 'Init', class: 'initial', state: withCodeValues(nearest) };
   }
 
   #follow(goal: StepGoal, explained: Explained[]): Finding | undefined {
-    const greedy = this.#advance(this.#someStates, goal, {
-      patience: patience.greedy,
-      isGreedy: true,
-    });
-    const advance = greedy.sound.length > 0 ? greedy : this.#advanceAll(goal);
-    const isGreedy = advance === greedy;
-    const [first] = advance.sound;
-    if (first === undefined) return this.#refuse(goal, advance, explained);
-    if (isGreedy) this.#pending.push(goal);
-    this.#someStates = isGreedy ? [first.state] : this.#allStates;
-    this.#correspondence.noteAddressees(goal.traffic.sent, first.state);
-    const finding = this.#checkKnowledge(goal, first);
+    const options = { patience: patience.greedy, isGreedy: true };
+    const [greedyChoice] = this.#search(this.#greedyStates, goal, options).valid;
+    if (greedyChoice !== undefined) {
+      this.#greedySteps.push(goal);
+      this.#greedyStates = [greedyChoice.state];
+      return this.#accept(goal, greedyChoice, explained);
+    }
+    const thorough = this.#repeatThoroughly(goal);
+    const [explanation] = thorough.valid;
+    if (explanation === undefined) return this.#refuse(goal, thorough, explained);
+    this.#greedyStates = this.#allStates;
+    return this.#accept(goal, explanation, explained);
+  }
+
+  /** Records an explanation. The step still fails if it needs a phantom (knowledge.ts). */
+  #accept(goal: StepGoal, explanation: Reached<Step>, explained: Explained[]): Finding | undefined {
+    this.#correspondence.noteAddressees(goal.traffic.sent, explanation.state);
+    const finding = this.#checkKnowledge(goal, explanation);
     if (finding !== undefined) explained.push(finding.forbidden);
-    else explained.push(first.depth === 0 ? { kind: 'stutter' } : this.#allowed(first));
+    else explained.push(explanation.depth === 0 ? { kind: 'stutter' } : this.#allowed(explanation));
     return finding;
   }
 
@@ -135,33 +164,40 @@ export class Follower {
     return undefined;
   }
 
-  /** Goes back to the last step for which all states are known, and keeps all from there on. */
-  #advanceAll(goal: StepGoal): Advance {
-    const goals = [...this.#pending.splice(0), goal];
-    let advance: Advance | undefined;
-    for (const current of goals) {
-      const isEarlierStep = current !== goal;
-      const options = { patience: this.#isPartial ? patience.afterCut : patience.thorough };
-      advance = this.#advance(this.#allStates, current, { ...options, mayLeave: isEarlierStep });
-      const states = new Map(
-        advance.sound.map(({ state }) => [this.#correspondence.keyOf(state), state]),
-      );
-      this.#violation ??= advance.violation;
-      this.#isPartial ||= advance.isCut || states.size > candidatesMax;
-      if (states.size === 0) {
-        // An earlier step was explained before, so the search must have missed some states.
-        this.#isPartial ||= isEarlierStep;
-        break;
-      }
-      this.#allStates = [...states.values()].slice(0, candidatesMax);
+  /**
+   * Repeats the `#greedySteps` and then this step in the thorough mode. Returns the result for this
+   * step, or for an earlier step if no explanation of that one is found again.
+   */
+  #repeatThoroughly(goal: StepGoal): StepResult {
+    for (const earlierGoal of this.#greedySteps.splice(0)) {
+      const result = this.#advanceAllStates(earlierGoal, { mayLeave: true });
+      if (result.valid.length > 0) continue;
+      // The greedy mode has explained this step, so the search must have missed some states.
+      this.#hasDroppedStates = true;
+      return result;
     }
-    return advance as Advance;
+    return this.#advanceAllStates(goal, { mayLeave: false });
+  }
+
+  /** Moves `#allStates` past one step. If the step has no explanation, they stay as they are. */
+  #advanceAllStates(goal: StepGoal, { mayLeave }: { readonly mayLeave: boolean }): StepResult {
+    const result = this.#search(this.#allStates, goal, {
+      patience: this.#hasDroppedStates ? patience.afterCut : patience.thorough,
+      mayLeave,
+    });
+    const statesByKey = new Map(
+      result.valid.map(({ state }) => [this.#correspondence.keyOf(state), state]),
+    );
+    this.#violation ??= result.violation;
+    this.#hasDroppedStates ||= result.isCut || statesByKey.size > candidatesMax;
+    if (statesByKey.size > 0) this.#allStates = [...statesByKey.values()].slice(0, candidatesMax);
+    return result;
   }
 
   /** Searches for the explanations of one step from these states. */
-  #advance(states: readonly State[], goal: StepGoal, options: SearchOptions): Advance {
+  #search(states: readonly State[], goal: StepGoal, options: SearchOptions): StepResult {
     const searches: StepSearch[] = [];
-    const sound: Reached<Step>[] = [];
+    const valid: Reached<Step>[] = [];
     let violation: Finding | undefined;
     let isCut = false;
     for (const starts of this.#byNetwork(states)) {
@@ -170,15 +206,19 @@ export class Follower {
       searches.push(search);
       isCut ||= outcome.isCut;
       for (const reached of outcome.explanations) {
-        const violated = this.#lazyViolation(reached, goal);
-        if (violated === undefined) sound.push(reached);
-        else if (!options.isGreedy) violation ??= violated();
-        if (options.isGreedy && sound.length > 0) return { searches, sound, violation, isCut };
+        const buildViolation = this.#lazyViolation(reached, goal);
+        if (buildViolation === undefined) valid.push(reached);
+        else if (!options.isGreedy) violation ??= buildViolation();
+        if (options.isGreedy && valid.length > 0) return { searches, valid, violation, isCut };
       }
     }
-    return { searches, sound, violation, isCut };
+    return { searches, valid, violation, isCut };
   }
 
+  /**
+   * Groups the states by their network, because one search needs the same network in all its
+   * starts.
+   */
   #byNetwork(states: readonly State[]): Iterable<readonly State[]> {
     const { network } = this.#correspondence;
     const groups = new Map<string, State[]>();
@@ -196,6 +236,7 @@ export class Follower {
    * takes time, and most explanations that violate a property are dropped.
    */
   #lazyViolation(reached: Reached<Step>, { step }: StepGoal): (() => Finding) | undefined {
+    // A stutter stays in a state that has been checked. An initial state has not been checked yet.
     if (reached.depth === 0 && step !== undefined) return undefined;
     const { spec } = this.#session;
     const allowed = this.#allowed(reached);
@@ -207,30 +248,39 @@ export class Follower {
   }
 
   #allowed(reached: Reached<Step>): Allowed {
-    const actions = stepsTo(reached).map(({ action: name, args }) => {
-      return { name, args, key: actionKey({ name, args }) };
-    });
+    const actions = stepsTo(reached).map(actionOf);
     const path = pathTo(reached).map(({ state }) => this.#session.states.canonical(state));
     return { kind: 'actions', actions, path };
   }
 
-  /** Finds out why no explanation is left: a property, a bound, a cut search, or the code. */
-  #refuse(goal: StepGoal, advance: Advance, explained: Explained[]): Finding | undefined {
-    const violation = advance.violation ?? this.#violation;
+  /**
+   * Handles a step without a valid explanation. The first of these causes that applies counts:
+   *
+   * 1. Some explanation has violated a property, so the run fails with that violation.
+   * 2. Only a bound of the model forbids the step (bounds.ts), so the comparison ends here.
+   * 3. A limit has dropped states that might have explained the step, so the run is undecided.
+   * 4. The specification does not allow the step.
+   */
+  #refuse(goal: StepGoal, result: StepResult, explained: Explained[]): Finding | undefined {
+    const violation = result.violation ?? this.#violation;
+    const refusal = violation === undefined ? this.#refusalOrStop(goal, result) : undefined;
+    explained.push(refusal?.forbidden ?? { kind: 'stutter' });
+    return violation ?? refusal;
+  }
+
+  /** Returns the finding for cause 4. For the causes 2 and 3, it sets `outgrown` or `lost`. */
+  #refusalOrStop(goal: StepGoal, { searches }: StepResult): StepFinding | undefined {
     const where = goal.step === undefined ? 'the start' : `event ${goal.step.before.time}`;
     const starts = [...this.#byNetwork(this.#allStates)];
-    const bound = violation ? undefined : outgrownBound(this.#correspondence, starts, goal);
-    if (bound?.question !== undefined) this.lost = `at ${where}, ${bound.question}`;
-    else if (bound !== undefined) this.outgrown = bound.text;
-    else if (violation === undefined) {
-      const finding = refusedStep(this.#correspondence, starts, advance.searches);
-      if (!this.#isPartial) {
-        explained.push(finding.forbidden);
-        return finding;
-      }
-      this.lost = `the search for the actions of ${where} reached its limit, because hidden variables or messages allow too many; hide fewer. So far, ${finding.nearest?.summary}`;
+    const bound = outgrownBound(this.#correspondence, starts, goal);
+    if (bound !== undefined) {
+      if (bound.question === undefined) this.outgrown = bound.text;
+      else this.lost = `at ${where}, ${bound.question}`;
+      return undefined;
     }
-    explained.push({ kind: 'stutter' });
-    return violation;
+    const finding = refusedStep(this.#correspondence, starts, searches);
+    if (!this.#hasDroppedStates) return finding;
+    this.lost = `the search for the actions of ${where} reached its limit, because hidden variables or messages allow too many; hide fewer. So far, ${finding.nearest?.summary}`;
+    return undefined;
   }
 }

@@ -9,15 +9,15 @@
  */
 import type { Envelope, NodeId } from '../../../../impl/protocol.ts';
 import type { State } from '../../../tla/spec.ts';
-import type { Value } from '../../../tla/values/value.ts';
 import { envelopeOf, envelopePartOf } from '../network-shape.ts';
 import type { Correspondence } from './correspondence.ts';
 import type { Entry } from './network.ts';
 import type { StepGoal } from './step-goal.ts';
 import { explanationWith } from './step-search.ts';
 
+/** Says that a step can be explained only with a message that its node has not seen. */
 export interface Reliance {
-  /** Set if the step needs a phantom: one of the phantoms. */
+  /** Set if that message is a phantom. */
   readonly phantom?: Entry | undefined;
 }
 
@@ -26,10 +26,12 @@ export class Knowledge {
   readonly #correspondence: Correspondence;
   readonly #known = new Map<NodeId, Set<Entry>>();
   /**
-   * For each node, the phantoms that differ only in their sender from a message that it received.
+   * For each node, the phantoms that it could have miscounted, because it has received a real
+   * message that differs only in its sender.
    */
   readonly #phantoms = new Map<NodeId, Set<Entry>>();
-  #ofStrangers: readonly Entry[] = [];
+  /** The entries of Init whose sender is no node of the code. */
+  #fromAbsentSenders: readonly Entry[] = [];
 
   constructor(correspondence: Correspondence) {
     this.#correspondence = correspondence;
@@ -37,16 +39,17 @@ export class Knowledge {
 
   /** `nodes` are the nodes of the code, and `state` is an initial state. */
   begin(nodes: readonly NodeId[], state: State): void {
-    const values = nodes.map((node) => this.#correspondence.conventions.valueOf(node));
-    const isStranger = (source: Value | undefined): boolean =>
-      source !== undefined && !values.includes(source);
-    this.#ofStrangers = this.#inSets(state).filter((entry) => isStranger(envelopeOf(entry).source));
+    const nodeValues = nodes.map((node) => this.#correspondence.conventions.valueOf(node));
+    this.#fromAbsentSenders = this.#entriesInSets(state).filter((entry) => {
+      const { source } = envelopeOf(entry);
+      return source !== undefined && !nodeValues.includes(source);
+    });
   }
 
   /** Learns the messages of a step that has led from `start` to `end`. */
   add({ step, traffic }: StepGoal, start: State, end: State): void {
     const { network } = this.#correspondence;
-    const entries = [...this.#inSets(start), ...this.#inSets(end)];
+    const entries = [...this.#entriesInSets(start), ...this.#entriesInSets(end)];
     const learn = (node: NodeId, message: Envelope): void => {
       for (const entry of entries)
         if (network.matches(message, entry)) setOf(this.#known, node).add(entry);
@@ -55,31 +58,34 @@ export class Knowledge {
     if (step?.event.type !== 'deliver' || !network.isCompared(step.event.message)) return;
     const { message } = step.event;
     learn(step.node, message);
-    for (const entry of this.#ofStrangers)
-      if (
-        network.mismatches(message, entry).every(({ field }) => envelopePartOf(field) === 'source')
-      )
-        setOf(this.#phantoms, step.node).add(entry);
+    const differsOnlyInSender = (entry: Entry): boolean =>
+      network.mismatches(message, entry).every(({ field }) => envelopePartOf(field) === 'source');
+    for (const entry of this.#fromAbsentSenders.filter(differsOnlyInSender))
+      setOf(this.#phantoms, step.node).add(entry);
   }
 
   /** Undefined if the step can be explained by the messages that its node knows. */
   relianceOf(goal: StepGoal, start: State): Reliance | undefined {
     if (goal.step === undefined) return undefined;
     const { node } = goal.step;
-    const unknown = this.#inSets(start).filter((entry) => !setOf(this.#known, node).has(entry));
+    const unknown = this.#entriesInSets(start).filter(
+      (entry) => !setOf(this.#known, node).has(entry),
+    );
     if (!this.#needs(unknown, goal, start)) return undefined;
     const phantoms = unknown.filter((entry) => setOf(this.#phantoms, node).has(entry));
     if (!this.#needs(phantoms, goal, start)) return {};
+    // If any one of several phantoms would do, none is needed by itself, and the first is named.
     return { phantom: phantoms.find((entry) => this.#needs([entry], goal, start)) ?? phantoms[0] };
   }
 
+  /** Whether the step has no explanation once these entries are removed from the network. */
   #needs(entries: readonly Entry[], goal: StepGoal, start: State): boolean {
     if (entries.length === 0) return false;
     const state = this.#correspondence.network.without(start, new Set(entries));
     return explanationWith(this.#correspondence, [[state]], goal, { mayLeave: true }) === undefined;
   }
 
-  #inSets(state: State): readonly Entry[] {
+  #entriesInSets(state: State): readonly Entry[] {
     const entries = this.#correspondence.network.entriesIn(state);
     return entries.filter(({ variable }) => variable.shape.container === 'set');
   }

@@ -1,4 +1,12 @@
-/** Finds the messages of the code that a model has not related to those of its specification. */
+/**
+ * Finds out why a message of the code cannot be compared with the messages of the specification,
+ * and says what the model must add. There are four causes:
+ *
+ * - The model's `network` puts the message in no variable.
+ * - The specification has no such type.
+ * - The specification's messages are no records, so the model must give a translation.
+ * - The specification's records have a field that the code's message lacks.
+ */
 import type { Envelope } from '../../../../impl/protocol.ts';
 import type { LoadedSpec } from '../../../tla/engine.ts';
 import type { Spec } from '../../../tla/spec.ts';
@@ -6,12 +14,17 @@ import { show } from '../../../tla/values/print.ts';
 import { ModelValue } from '../../../tla/values/value.ts';
 import { meantBy } from '../../model/validation/rule.ts';
 import { type Evidence, type FieldSource, fieldSources } from '../proposals/field-sources.ts';
-import { choiceOf, type Entry } from './network.ts';
+import { choiceOf, type Entry, type Mismatch, type NetworkVariable } from './network.ts';
 import type { Problem } from './variable-origins.ts';
 
-/** `entries` are some messages of the specification. A type that they lack is not examined. */
+type Context = Omit<Evidence, 'messages'> & { readonly spec: Spec };
+
+/**
+ * `entries` are some messages of the specification. `messages` are further examples of the code,
+ * which help to tell which of its fields holds a missing one.
+ */
 export function messageProblems(
-  { spec, network, conventions }: Omit<Evidence, 'messages'> & { readonly spec: Spec },
+  { spec, network, conventions }: Context,
   message: Envelope,
   entries: readonly Entry[],
   messages: Evidence['messages'] = new Map(),
@@ -20,35 +33,41 @@ export function messageProblems(
   const variables = network.variablesOf(message);
   if (variables.length === 0)
     return [{ text: `the code sends ${type}, which \`network\` puts in no variable`, hides: type }];
+  const mismatchesIn = (kind: Mismatch['kind'], entry: Entry): boolean =>
+    network.mismatches(message, entry).some((mismatch) => mismatch.kind === kind);
   return variables.flatMap((variable) => {
     const inVariable = entries.filter((entry) => entry.variable === variable);
-    const ofSameType = inVariable
-      .map((entry) => ({ entry, mismatches: network.mismatches(message, entry) }))
-      .filter(({ mismatches }) => !mismatches.some(({ kind }) => kind === 'type'))
-      .map(({ entry, mismatches }) => ({ entry, kinds: mismatches.map(({ kind }) => kind) }));
-    const [first] = ofSameType;
-    if (first !== undefined) {
-      if (ofSameType.every(({ kinds }) => kinds.includes('form')))
-        return [formProblem(message, first.entry)];
-      const records = ofSameType.flatMap(({ entry, kinds }) =>
-        kinds.includes('form') ? [] : entry,
-      );
-      return fieldSources({ network, conventions, messages }, message, records).map((source) =>
-        fieldProblem(message, first.entry, source),
-      );
-    }
-    // No sampled entry has this type. The samples may have missed it, so the type is reported only
-    // if the specification does not mention it at all.
-    const isByName = typeof choiceOf(variable.form) !== 'function';
-    if (inVariable.length === 0 || !isByName || isMentioned(spec, type)) return [];
-    const types = [...new Set(inVariable.flatMap((entry) => entry.type ?? []))];
-    const near = meantBy(type, types);
-    const hint = near === undefined ? ` (it has ${types.join(', ')})` : `; did you mean ${near}?`;
-    const text = `the code sends ${type}, which is no type in ${variable.name}${hint}`;
-    return [near === undefined ? { text, hides: type } : { text }];
+    const ofSameType = inVariable.filter((entry) => !mismatchesIn('type', entry));
+    const [example] = ofSameType;
+    if (example === undefined) return unknownTypeProblems(spec, type, variable, inVariable);
+    const comparable = ofSameType.filter((entry) => !mismatchesIn('form', entry));
+    if (comparable.length === 0) return [formProblem(message, example)];
+    const missingFields = fieldSources({ network, conventions, messages }, message, comparable);
+    return missingFields.map((missing) => fieldProblem(message, example, missing));
   });
 }
 
+/**
+ * None of the variable's `entries` has the code's type. They are only a sample, so the type is
+ * reported only if the specification does not mention it at all.
+ */
+function unknownTypeProblems(
+  spec: Spec,
+  type: string,
+  variable: NetworkVariable,
+  entries: readonly Entry[],
+): readonly Problem[] {
+  // A translation may give the type any other name.
+  const isTranslated = typeof choiceOf(variable.form) === 'function';
+  if (entries.length === 0 || isTranslated || isMentioned(spec, type)) return [];
+  const knownTypes = [...new Set(entries.flatMap((entry) => entry.type ?? []))];
+  const meant = meantBy(type, knownTypes);
+  const problem = `the code sends ${type}, which is no type in ${variable.name}`;
+  if (meant !== undefined) return [{ text: `${problem}; did you mean ${meant}?` }];
+  return [{ text: `${problem} (it has ${knownTypes.join(', ')})`, hides: type }];
+}
+
+/** Proposes a translation to a tuple of all the message's fields. */
 function formProblem(message: Envelope, { variable, message: value }: Entry): Problem {
   const payload = Object.keys(message).filter((name) => !['type', 'source', 'dest'].includes(name));
   const example = `\`network: { ${variable.name}: (m) => [${payload.map((name) => `m.${name}`).join(', ')}] }\``;
@@ -77,6 +96,9 @@ function fieldProblem(
   return { text };
 }
 
+/**
+ * Whether the type occurs as a string in the specification's text, or is one of its model values.
+ */
 function isMentioned(spec: Spec, type: string): boolean {
   const { texts } = (spec as LoadedSpec).specification;
   const isString = [...texts.values()].some((text) => text.includes(JSON.stringify(type)));

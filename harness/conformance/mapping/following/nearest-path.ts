@@ -1,6 +1,11 @@
 /**
  * Finds the actions that come closest to a refused step, and lists where the code differs from
- * them. This only describes a step that is already refused.
+ * them. This only describes a step that is already refused, and never changes a verdict.
+ *
+ * The failed search has visited some states. From the most promising of them, one further action is
+ * tried, both with and without its guards. Each resulting path gets a cost, which is roughly the
+ * number of mistakes that the code must have made if it meant that path. The cheapest path is
+ * reported.
  */
 import type { Envelope } from '../../../../impl/protocol.ts';
 import { showValue } from '../../../simulation/describe.ts';
@@ -13,26 +18,33 @@ import { differences, withoutCommon } from '../difference.ts';
 import { disagreementLine } from '../finding.ts';
 import { runningAction } from '../running-action.ts';
 import type { Correspondence } from './correspondence.ts';
-import type { Entry } from './network.ts';
+import type { Entry, Mismatch, Network } from './network.ts';
 import { type Step, type StepSearch, stepsTo } from './step-search.ts';
 
 /** One way in which the code differs from some actions. */
 export interface Disagreement {
-  /** The variable or the type of message. Shrinking keeps it the same. */
+  /**
+   * The variable or the type of message. It goes into the class of the finding, which shrinking
+   * keeps.
+   */
   readonly subject: string;
   /** A clause for the summary. */
   readonly brief: string;
   /** Set for a message that has no counterpart, which says less than a wrong field does. */
   readonly isUnpaired?: true;
+  /** The details, for the body of the report. */
   readonly lines: readonly string[];
 }
 
+/** Some actions that the step may have been meant to be. */
 export interface NearestPath {
   readonly search: StepSearch;
   readonly steps: readonly Step[];
+  /** The state before the first action. */
   readonly start: State;
-  /** The states before and after the last action. */
+  /** The state before the last action. */
   readonly from: State;
+  /** The state after the last action. */
   readonly state: State;
   /** Whether a guard forbids the last action. */
   readonly isDisabled: boolean;
@@ -48,39 +60,61 @@ export function nearestPath(
   correspondence: Correspondence,
   searches: readonly StepSearch[],
 ): NearestPath {
-  const paths = searches.slice(0, searchesMax).flatMap((search) => {
-    const usable = search.visited.filter((reached) => !discardsDelivered(search, reached));
-    const byDistance = usable.toSorted((a, b) => a.distance - b.distance || a.depth - b.depth);
-    const suspects = new Set([...usable.slice(0, 1), ...byDistance.slice(0, suspectsMax)]);
-    return [...suspects].flatMap((reached) => pathsFrom(correspondence, search, reached));
-  });
+  const paths = searches
+    .slice(0, searchesMax)
+    .flatMap((search) =>
+      suspectsOf(search).flatMap((reached) => pathsFrom(correspondence, search, reached)),
+    );
   const step = searches[0]?.goal.step;
-  const running = step && runningAction(step, correspondence.relation.branches);
-  // An action that changes nothing at all, or that would explain the step, shows no cause.
-  const informative = paths.filter(
-    ({ isDisabled, disagreements }) => isDisabled || disagreements[0],
-  );
+  const handlerAction = step && runningAction(step, correspondence.relation.branches);
   const cheapest = (among: readonly NearestPath[]): NearestPath =>
-    among.reduce((a, b) => (costOf(b, running) < costOf(a, running) ? b : a));
+    among.reduce((best, path) =>
+      costOf(path, handlerAction) < costOf(best, handlerAction) ? path : best,
+    );
+  const informative = paths.filter(showsCause);
   const nearest = cheapest(informative.length > 0 ? informative : paths);
+  if (!nearest.isDisabled) return nearest;
   // If the same action is enabled with another choice, then its effect is wrong, and not its guard.
-  const enabled = informative.filter((path) => !path.isDisabled && endAlike(path, nearest));
-  return nearest.isDisabled && enabled.length > 0 ? cheapest(enabled) : nearest;
+  const enabled = informative.filter(
+    (path) => !path.isDisabled && haveSameLastAction(path, nearest),
+  );
+  return enabled.length > 0 ? cheapest(enabled) : nearest;
 }
 
-/** What each trait of a path adds to its cost, in units of one mistake of the code. */
-const costs = { disabled: 0.5, noAction: 0.25, unpaired: 0.1, action: 0.02, ofHandler: -0.75 };
+/** The first state that the search has visited, and the states that came closest to its goal. */
+function suspectsOf(search: StepSearch): readonly Reached<Step>[] {
+  const visited = search.visited.filter((reached) => !discardsDelivered(search, reached));
+  const byDistance = visited.toSorted((a, b) => a.distance - b.distance || a.depth - b.depth);
+  return [...new Set([...visited.slice(0, 1), ...byDistance.slice(0, suspectsMax)])];
+}
 
-/** The code most likely meant the cheapest path. `running` is the action of its handler. */
-function costOf(path: NearestPath, running: string | undefined): number {
+/** A path with no false guard and no difference from the code gives a report nothing to show. */
+function showsCause({ isDisabled, disagreements }: NearestPath): boolean {
+  return isDisabled || disagreements.length > 0;
+}
+
+/** What each trait of a path adds to its cost. One mistake of the code costs 1. */
+const costs = {
+  falseGuard: 0.5,
+  noAction: 0.25,
+  unpairedMessage: 0.1,
+  eachAction: 0.02,
+  matchesHandler: -0.75,
+};
+
+/** `handlerAction` is the action whose function has run in the step, if that is known. */
+function costOf(path: NearestPath, handlerAction: string | undefined): number {
   const { steps, isDisabled, disagreements } = path;
   // A broadcast with a wrong field is one mistake, however many messages it has.
-  let cost = new Set(disagreements.map(({ brief }) => brief)).size + steps.length * costs.action;
-  if (isDisabled) cost += costs.disabled;
+  const mistakes = new Set(disagreements.map(({ brief }) => brief)).size;
+  let cost = mistakes + steps.length * costs.eachAction;
+  if (isDisabled) cost += costs.falseGuard;
   if (steps.length === 0) cost += costs.noAction;
-  if (disagreements.some(({ isUnpaired }) => isUnpaired)) cost += costs.unpaired;
-  const hasRun = running !== undefined && steps.at(-1)?.action === running;
-  return hasRun || takesDelivered(path) ? cost + costs.ofHandler : cost;
+  if (disagreements.some(({ isUnpaired }) => isUnpaired)) cost += costs.unpairedMessage;
+  const endsWithHandlerAction =
+    handlerAction !== undefined && steps.at(-1)?.action === handlerAction;
+  if (endsWithHandlerAction || takesDelivered(path)) cost += costs.matchesHandler;
+  return cost;
 }
 
 /** An action that takes the delivered message is probably the one that the handler stands for. */
@@ -88,8 +122,8 @@ function takesDelivered({ search, start, state, isDisabled }: NearestPath): bool
   return search.goal.isDelivery && !isDisabled && search.change.takesOnlyOwn(start, state);
 }
 
-/** Whether both paths end with the same action in the same state. */
-function endAlike(enabled: NearestPath, disabled: NearestPath): boolean {
+/** Whether both paths end with the same action, taken from the same state. */
+function haveSameLastAction(enabled: NearestPath, disabled: NearestPath): boolean {
   const taken = enabled.steps.at(-1);
   const refused = disabled.steps.at(-1);
   if (taken === undefined || taken.action !== refused?.action) return false;
@@ -97,7 +131,10 @@ function endAlike(enabled: NearestPath, disabled: NearestPath): boolean {
   return enabled.from === disabled.from && taken.args.every((arg) => refused.args.includes(arg));
 }
 
-/** Any delivery could be called a loss, which says nothing about what the node did. */
+/**
+ * Whether the path treats the delivered message as lost. Any delivery could be called a loss, so
+ * such a path says nothing about what the node did.
+ */
 function discardsDelivered(search: StepSearch, reached: Reached<Step>): boolean {
   const isLoss = ({ previous, state, by }: Reached<Step>): boolean =>
     previous !== undefined &&
@@ -117,24 +154,30 @@ function pathsFrom(
   const { relation, network, failures } = correspondence;
   const earlier = stepsTo(reached);
   const start = pathTo(reached)[0]?.state as State;
-  const path = (steps: readonly Step[], from: State, isDisabled: boolean): NearestPath => {
+  const toPath = (steps: readonly Step[], from: State, isDisabled: boolean): NearestPath => {
     const state = steps.at(-1)?.state ?? start;
     const disagreements = disagreementsOf(correspondence, search, state);
     return { search, steps, start, from, state, isDisabled, disagreements };
   };
   const from = reached.state;
-  const without = search.goal.failures === 'any' ? [] : failures;
-  const further = [false, true].flatMap((isUnguarded) => {
-    const stepper = relation.stepper({ without, isUnguarded });
+  const isPlausible = ({ state }: Step): boolean => {
+    const isVisible = search.changesCompared(from, state) || network.isChanged(from, state);
+    return isVisible && search.isOwn(from, state) && !search.onlyDiscards(from, state);
+  };
+  const excludedActions = search.goal.failures === 'any' ? [] : failures;
+  const extensions = [false, true].flatMap((isUnguarded) => {
+    const stepper = relation.stepper({ without: excludedActions, isUnguarded });
+    // An action may have no value once its guards are ignored.
     const steps = orError(() => stepper(from, search.goal.integers()));
-    return (steps instanceof EvaluationError ? [] : steps)
-      .filter(({ state }) => search.changesCompared(from, state) || network.isChanged(from, state))
-      .filter(({ state }) => search.isOwn(from, state) && !search.onlyDiscards(from, state))
-      .map((step) => path([...earlier, step], from, isUnguarded));
+    if (steps instanceof EvaluationError) return [];
+    return steps.filter(isPlausible).map((step) => toPath([...earlier, step], from, isUnguarded));
   });
-  return [path(earlier, reached.previous?.state ?? from, false), ...further];
+  return [toPath(earlier, reached.previous?.state ?? from, false), ...extensions];
 }
 
+/**
+ * The wrong variables and messages of a state. Only if there are none is a queue's order blamed.
+ */
 function disagreementsOf(
   correspondence: Correspondence,
   search: StepSearch,
@@ -165,47 +208,74 @@ function messageDisagreements(
   { change }: StepSearch,
   state: State,
 ): readonly Disagreement[] {
-  let unsent = change.unsent(state);
-  const added = change.unexpected(state).map((entry): Disagreement => {
-    const bySpec = `the specification sends ${entryText(entry)}`;
-    const [closest] = unsent
-      .map((message) => ({ message, mismatches: network.mismatches(message, entry) }))
-      .filter(
-        ({ mismatches }) => !mismatches.some(({ kind }) => ['type', 'variable'].includes(kind)),
-      )
-      .sort((a, b) => a.mismatches.length - b.mismatches.length);
+  const disagreements: Disagreement[] = [];
+  let onlyInCode = change.unsent(state);
+  for (const entry of change.unexpected(state)) {
     const subject = entry.type ?? entry.variable.name;
-    if (closest === undefined)
-      return {
-        subject,
-        brief: `the code does not send ${entry.type ?? 'its message'}`,
-        lines: [bySpec],
-      };
-    // An entry without an addressee stands for all messages of a broadcast.
-    const isCopy = (message: Envelope): boolean =>
-      sameData({ ...message, dest: '' }, { ...closest.message, dest: '' }) &&
-      sameData(network.mismatches(message, entry), closest.mismatches);
-    unsent = unsent.filter((message) => !isCopy(message));
-    const fields = closest.mismatches.map(({ field }) => field || 'the channel').join(' and ');
-    const brief = `${closest.message.type} differs in ${fields}`;
-    return { subject, brief, lines: [bySpec, `the code sends ${messageText(closest.message)}`] };
-  });
-  return [
-    ...added,
-    ...unsent.map((message) => ({
+    const bySpec = `the specification sends ${entryText(entry)}`;
+    const pairing = mostSimilar(network, entry, onlyInCode);
+    if (pairing === undefined) {
+      const brief = `the code does not send ${entry.type ?? 'its message'}`;
+      disagreements.push({ subject, brief, lines: [bySpec] });
+      continue;
+    }
+    onlyInCode = onlyInCode.filter((message) => !isSameBroadcast(network, entry, pairing, message));
+    const fields = pairing.mismatches.map(({ field }) => field || 'the channel').join(' and ');
+    const brief = `${pairing.message.type} differs in ${fields}`;
+    const byCode = `the code sends ${messageText(pairing.message)}`;
+    disagreements.push({ subject, brief, lines: [bySpec, byCode] });
+  }
+  for (const message of onlyInCode)
+    disagreements.push({
       subject: message.type,
-      isUnpaired: true as const,
+      isUnpaired: true,
       brief: `only the code sends ${message.type}`,
       lines: [`the code sends ${messageText(message)}`],
-    })),
-    ...change.removedEarly(state).map((entry) => ({
+    });
+  for (const entry of change.removedEarly(state))
+    disagreements.push({
       subject: entry.variable.name,
       brief: 'it takes a message that was not delivered',
       lines: [`the specification takes ${entryText(entry)}, which is still in flight`],
-    })),
-  ];
+    });
+  return disagreements;
 }
 
+/** A message of the code, and how it differs from an entry of the specification. */
+interface Pairing {
+  readonly message: Envelope;
+  readonly mismatches: readonly Mismatch[];
+}
+
+/** Of the messages with the entry's type and variable, the one that differs from it least. */
+function mostSimilar(
+  network: Network,
+  entry: Entry,
+  messages: readonly Envelope[],
+): Pairing | undefined {
+  const isFundamental = ({ kind }: Mismatch): boolean => kind === 'type' || kind === 'variable';
+  return messages
+    .map((message) => ({ message, mismatches: network.mismatches(message, entry) }))
+    .filter(({ mismatches }) => !mismatches.some(isFundamental))
+    .sort((a, b) => a.mismatches.length - b.mismatches.length)[0];
+}
+
+/**
+ * An entry without an addressee stands for all messages of a broadcast, so all are paired with it.
+ */
+function isSameBroadcast(
+  network: Network,
+  entry: Entry,
+  pairing: Pairing,
+  message: Envelope,
+): boolean {
+  return (
+    sameData({ ...message, dest: '' }, { ...pairing.message, dest: '' }) &&
+    sameData(network.mismatches(message, entry), pairing.mismatches)
+  );
+}
+
+/** The container of an entry as TLA+ writes it, such as `inbox[n1]`. */
 export function containerText({ variable, channel }: Entry): string {
   return `${variable.name}${channel.map((key) => `[${show(key)}]`).join('')}`;
 }

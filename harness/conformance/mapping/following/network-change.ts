@@ -7,10 +7,14 @@
  *
  * So a message that was delivered or lost may stay in the specification's network. A set of all
  * messages sent keeps it for ever, and an action that takes several messages removes it later.
+ *
+ * The first two rules become limits on the copies of each *entry*, which is a message of the
+ * specification (network.ts). For example, a bag has two copies of `Ack`, and the step delivers one
+ * of them. The bag must then keep at least one copy, and may keep both.
  */
 import type { Envelope } from '../../../../impl/protocol.ts';
 import type { State } from '../../../tla/spec.ts';
-import type { Entry, Network } from './network.ts';
+import type { Entry, Network, NetworkVariable } from './network.ts';
 
 /** The compared messages of one step of the code. */
 export interface Traffic {
@@ -27,10 +31,10 @@ export interface Traffic {
 
 /** How many copies of an entry the network may have after the step. */
 interface Limits {
-  readonly lower: number;
-  readonly upper: number;
-  /** The lower limit between two actions of the step. */
-  readonly meanwhile: number;
+  readonly atLeast: number;
+  readonly atMost: number;
+  /** The minimum between two actions of the step, when some messages are not yet sent. */
+  readonly atLeastMeanwhile: number;
   /** The number of copies if the specification's network does just what the code's has done. */
   readonly exact: number;
 }
@@ -46,6 +50,7 @@ function countsOf(entries: readonly Entry[]): Counts {
 export class NetworkChange {
   readonly #network: Network;
   readonly #traffic: Traffic;
+  /** The copies of each entry before the step. */
   readonly #before: Counts;
   readonly #limits = new Map<Entry, Limits>();
   readonly #counts = new WeakMap<readonly Entry[], Counts>();
@@ -66,7 +71,7 @@ export class NetworkChange {
   unexpected(state: State): readonly Entry[] {
     const found: Entry[] = [];
     for (const [entry, count] of this.#countsIn(state))
-      if (count > (this.#before.get(entry) ?? 0) && count > this.#limitsOf(entry).upper)
+      if (count > (this.#before.get(entry) ?? 0) && count > this.#limitsOf(entry).atMost)
         found.push(entry);
     return found;
   }
@@ -77,7 +82,7 @@ export class NetworkChange {
     const found: Entry[] = [];
     for (const [entry, before] of this.#before) {
       const count = counts.get(entry) ?? 0;
-      if (count < before && count < this.#limitsOf(entry).meanwhile) found.push(entry);
+      if (count < before && count < this.#limitsOf(entry).atLeastMeanwhile) found.push(entry);
     }
     return found;
   }
@@ -88,18 +93,19 @@ export class NetworkChange {
     if (sent.length === 0) return sent;
     const counts = new Map(this.#countsIn(state));
     const entries = [...counts.keys()];
+    const isMissingFrom = (variable: NetworkVariable, message: Envelope): boolean => {
+      const entry = entries.find(
+        (candidate) => candidate.variable === variable && this.#network.matches(message, candidate),
+      );
+      if (entry === undefined) return true;
+      const count = counts.get(entry) as number;
+      // The copy counts as present from now on. If the code has sent three equal messages and one
+      // is missing, only one of them is reported.
+      counts.set(entry, count + 1);
+      return count < this.#limitsOf(entry).atLeast;
+    };
     return sent.filter((message) =>
-      this.#network.variablesOf(message).some((variable) => {
-        const entry = entries.find(
-          (candidate) =>
-            candidate.variable === variable && this.#network.matches(message, candidate),
-        );
-        if (entry === undefined) return true;
-        const count = counts.get(entry) as number;
-        // Counting this message as present reports only as many copies as are missing.
-        counts.set(entry, count + 1);
-        return count < this.#limitsOf(entry).lower;
-      }),
+      this.#network.variablesOf(message).some((variable) => isMissingFrom(variable, message)),
     );
   }
 
@@ -118,7 +124,7 @@ export class NetworkChange {
     return this.#touched.every((entry) => (counts.get(entry) ?? 0) === this.#limitsOf(entry).exact);
   }
 
-  /** Whether an action has removed the event's message, of which no copy is left, and no other. */
+  /** Whether an action removes the event's message from the network, and no other message. */
   takesOnlyOwn(from: State, to: State): boolean {
     const after = this.#countsIn(to);
     const [removed, alsoRemoved] = [...this.#countsIn(from)]
@@ -180,20 +186,38 @@ export class NetworkChange {
     const copied = this.#countMatches(traffic.copied ? [traffic.copied] : [], entry);
     const optional = this.#countMatches(traffic.optional, entry) + copied;
     const inFlight = this.#countMatches(traffic.inFlight, entry);
-    if (isInSet(entry)) {
-      // An entry must stay while its message is in flight, unless the event has taken a copy.
-      const stays = Number(before > 0 && inFlight > 0 && taken === 0);
-      // Messages that differ only in hidden fields are one entry, so a set may have it twice.
-      const upper = sent + optional > 0 ? Number.POSITIVE_INFINITY : before;
-      const exact = sent > 0 ? Math.max(before, 1) : before - Math.min(taken, 1);
-      return { lower: sent > 0 ? 1 : stays, upper, meanwhile: stays, exact };
-    }
-    // A bag or a queue counts its copies. It must keep those that are still in flight.
-    const lower = Math.max(0, Math.min(inFlight, before + sent - taken));
-    const meanwhile = Math.min(lower, before - taken);
-    const exact = Math.max(0, before + sent + copied - taken);
-    return { lower, upper: before + sent + optional, meanwhile, exact };
+    const copies = { before, sent, taken, copied, optional, inFlight };
+    return isInSet(entry) ? limitsInSet(copies) : limitsInBagOrQueue(copies);
   }
+}
+
+/**
+ * The copies of one entry: before the step in the specification, and in each part of `Traffic`. A
+ * duplicate need not reach the specification's network, so `optional` includes `copied`.
+ */
+type Copies = Readonly<Record<'before' | keyof Traffic, number>>;
+
+function limitsInSet({ before, sent, taken, optional, inFlight }: Copies): Limits {
+  // An entry must stay while its message is in flight, unless the event has taken a copy.
+  const mustStay = before > 0 && inFlight > 0 && taken === 0;
+  return {
+    atLeast: sent > 0 || mustStay ? 1 : 0,
+    // Messages that differ only in hidden fields are one entry, so a set may have it many times.
+    atMost: sent + optional > 0 ? Number.POSITIVE_INFINITY : before,
+    atLeastMeanwhile: mustStay ? 1 : 0,
+    exact: sent > 0 ? Math.max(before, 1) : before - Math.min(taken, 1),
+  };
+}
+
+/** A bag or a queue must keep the copies that are still in flight, as far as it has had them. */
+function limitsInBagOrQueue({ before, sent, taken, copied, optional, inFlight }: Copies): Limits {
+  const atLeast = Math.max(0, Math.min(inFlight, before + sent - taken));
+  return {
+    atLeast,
+    atMost: before + sent + optional,
+    atLeastMeanwhile: Math.min(atLeast, before - taken),
+    exact: Math.max(0, before + sent + copied - taken),
+  };
 }
 
 function isInSet({ variable }: Entry): boolean {

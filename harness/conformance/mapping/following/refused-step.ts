@@ -5,9 +5,10 @@
 import { assumptionOf } from '../../../simulation/link.ts';
 import { EvaluationError, orError } from '../../../tla/diagnostic.ts';
 import type { Falsehood, State } from '../../../tla/spec.ts';
-import { actionKey, type NamedAction, showAction } from '../dictionary.ts';
+import { type NamedAction, showAction } from '../dictionary.ts';
 import type { Allowed, Forbidden } from '../explained.ts';
 import { type Finding, inShort } from '../finding.ts';
+import { actionOf } from '../inferred-goal.ts';
 import type { Correspondence } from './correspondence.ts';
 import { messageProblems } from './message-problems.ts';
 import { containerText, entryText, type NearestPath, nearestPath } from './nearest-path.ts';
@@ -18,6 +19,9 @@ import { explanationWith, type Starts, type StepSearch, stepsTo } from './step-s
 
 export type StepFinding = Extract<Finding, { kind: 'step' }>;
 
+/**
+ * `searches` are the failed searches for the step, and `starts` are the states that they began in.
+ */
 export function refusedStep(
   correspondence: Correspondence,
   starts: Starts,
@@ -25,11 +29,7 @@ export function refusedStep(
 ): StepFinding {
   const path = nearestPath(correspondence, searches);
   const { search, steps, start, from, state } = path;
-  const actions = steps.map(({ action: name, args }) => ({
-    name,
-    args,
-    key: actionKey({ name, args }),
-  }));
+  const actions = steps.map(actionOf);
   const forbidden: Forbidden = {
     kind: 'forbidden',
     actions,
@@ -41,17 +41,13 @@ export function refusedStep(
   };
   const falsehood = falseGuard(correspondence, path);
   const mistake = modelMistake(correspondence, path);
+  const finding = { kind: 'step', name: actions.at(-1)?.name ?? 'Next', forbidden } as const;
+  if (mistake !== undefined)
+    return { ...finding, class: 'step|model', falsehood: undefined, nearest: mistake };
   const { subject, summary, lines } = describe(path, forbidden, falsehood);
-  const advice = mistake === undefined ? failureAdvice(correspondence, starts, search.goal) : [];
-  const name = actions.at(-1)?.name ?? 'Next';
-  return {
-    kind: 'step',
-    name,
-    class: mistake === undefined ? `step|${name}|${subject}` : 'step|model',
-    forbidden,
-    falsehood: mistake === undefined ? falsehood : undefined,
-    nearest: mistake ?? { summary, lines: [...advice, ...lines] },
-  };
+  const advice = failureAdvice(correspondence, starts, search.goal);
+  const nearest = { summary, lines: [...advice, ...lines] };
+  return { ...finding, class: `step|${finding.name}|${subject}`, falsehood, nearest };
 }
 
 /** The actions allow the step, but only by reading a message that the code never has. */
@@ -72,29 +68,27 @@ export function phantomStep({ actions, path }: Allowed, phantom: Entry): StepFin
   return { kind: 'step', ...about, forbidden, falsehood: undefined, nearest: { summary, lines } };
 }
 
-/** `subject` goes into the class of the finding, so shrinking keeps it the same. */
+interface Description {
+  /**
+   * What is wrong, without values. It goes into the class of the finding, which shrinking keeps.
+   */
+  readonly subject: string;
+  readonly summary: string;
+  readonly lines: readonly string[];
+}
+
+/** Names an ignored message, or else a false guard, or else the first difference from the code. */
 function describe(
   { search, disagreements, isDisabled }: NearestPath,
   { actions }: Forbidden,
   falsehood: Falsehood | undefined,
-): { readonly subject: string; readonly summary: string; readonly lines: readonly string[] } {
+): Description {
   const what = search.goal.step === undefined ? 'what the nodes send at their start' : 'this step';
   const refused = `the specification does not allow ${what}`;
-  const { reaction, change } = search;
-  // A distance of 1 means that the state fits the step, except that it still has the message.
-  const fitsButForMessage = search.visited.some(
-    ({ state, distance }) => distance === 1 && !change.isExact(state),
-  );
-  if (reaction !== undefined && fitsButForMessage) {
-    const action = inShort({ name: reaction.action, args: reaction.args });
-    const summary = `${refused}: the code consumes the message without the effect of ${action}`;
-    const lines = change
-      .touched()
-      .map((entry) => `the specification reacts to ${entryText(entry)}`);
-    return { subject: 'ignored', summary, lines };
-  }
-  const guard = falsehood?.text.replace(/\s+/g, ' ');
-  const whyDisabled = isDisabled ? (guard ? `${guard} is false` : 'it is not enabled') : undefined;
+  const ignoredMessage = describeIgnoredMessage(search, refused);
+  if (ignoredMessage !== undefined) return ignoredMessage;
+
+  const whyDisabled = isDisabled ? describeFalseGuard(falsehood) : undefined;
   const why = whyDisabled ?? disagreements[0]?.brief ?? 'the order of its actions differs';
   const last = actions.at(-1);
   const asWhat =
@@ -107,6 +101,30 @@ function describe(
   };
 }
 
+/** Undefined unless the step's only mistake is that it does not react to the delivered message. */
+function describeIgnoredMessage(
+  { reaction, change, visited }: StepSearch,
+  refused: string,
+): Description | undefined {
+  // A distance of 1 means that the state fits the step, except that it still has the message.
+  const fitsButForMessage = visited.some(
+    ({ state, distance }) => distance === 1 && !change.isExact(state),
+  );
+  if (reaction === undefined || !fitsButForMessage) return undefined;
+  const action = inShort({ name: reaction.action, args: reaction.args });
+  return {
+    subject: 'ignored',
+    summary: `${refused}: the code consumes the message without the effect of ${action}`,
+    lines: change.touched().map((entry) => `the specification reacts to ${entryText(entry)}`),
+  };
+}
+
+function describeFalseGuard(falsehood: Falsehood | undefined): string {
+  const guard = falsehood?.text.replace(/\s+/g, ' ');
+  return guard ? `${guard} is false` : 'it is not enabled';
+}
+
+/** The guard that disables the path's last action, if the engine can evaluate that action alone. */
 function falseGuard({ spec }: Correspondence, path: NearestPath): Falsehood | undefined {
   const last = path.steps.at(-1);
   if (!path.isDisabled || last === undefined) return undefined;
@@ -130,13 +148,13 @@ function failureAdvice(
   const { failures, byName } = correspondence;
   if (goal.failures === 'any') {
     const hasCrashed = goal.step?.after.nodes.get(goal.step.node)?.up === false;
-    return hasCrashed && failures.length === 0
-      ? [
-          'The specification has no failure action, so a crash must lose no variable. If it does not model crashes, leave them out of `faults`.',
-        ]
-      : [];
+    if (!hasCrashed || failures.length > 0) return [];
+    return [
+      'The specification has no failure action, so a crash must lose no variable. If it does not model crashes, leave them out of `faults`.',
+    ];
   }
   if (failures.length === 0) return [];
+  // The step has no fault. The search is repeated as if it had one.
   const reached = explanationWith(correspondence, starts, goal, { allowsFailures: true });
   const steps = reached === undefined ? [] : stepsTo(reached);
   const step = steps.find(({ action }) => failures.includes(action)) ?? steps[0];
@@ -176,13 +194,16 @@ function modelMistake(correspondence: Correspondence, path: NearestPath): StepFi
   return { summary: problem.text, lines, mistake };
 }
 
-/** The simulated network has done something that the specification's network cannot do. */
+/**
+ * Recognises a delivery that the specification's network cannot make, because it no longer has the
+ * message, or has it behind others in a queue. The model is blamed only if one message has
+ * overtaken another. In the other cases the code may be at fault too.
+ */
 function linkMistake({ network }: Correspondence, path: NearestPath): StepFinding['nearest'] {
   const { goal, change } = path.search;
   const [message] = goal.traffic.taken;
   if (goal.step?.event.type !== 'deliver' || message === undefined) return undefined;
   const { before } = goal.step;
-  const mistake = "the model's network does more than the specification's";
   const [entry] = change.touched();
   if (entry === undefined) {
     const summary = `${message.type} is delivered, but the specification's network no longer has it`;
@@ -199,15 +220,20 @@ function linkMistake({ network }: Correspondence, path: NearestPath): StepFindin
   if (head === undefined || head === entry) return undefined;
   const summary = `${message.type} is delivered, but it is not at the head of ${containerText(entry)}`;
   const isHeadOvertaken = before.network.inFlight.some((other) => network.matches(other, head));
+  if (!isHeadOvertaken) {
+    const lines = [
+      `The specification still has ${entryText(head)}, which the code has lost or consumed.`,
+      "If the specification cannot lose messages, leave 'loss' and the crashes out of `faults`.",
+    ];
+    return { summary, lines };
+  }
   const link = linkText(
     [{ ...entry.variable, indexes: entry.channel.length }],
     assumptionOf(before, message).lossy,
   );
-  const lines = isHeadOvertaken
-    ? ['It has overtaken an earlier message. For ordered links, add to `replay`:', `  ${link},`]
-    : [
-        `The specification still has ${entryText(head)}, which the code has lost or consumed.`,
-        "If the specification cannot lose messages, leave 'loss' and the crashes out of `faults`.",
-      ];
-  return isHeadOvertaken ? { summary, lines, mistake } : { summary, lines };
+  const lines = [
+    'It has overtaken an earlier message. For ordered links, add to `replay`:',
+    `  ${link},`,
+  ];
+  return { summary, lines, mistake: "the model's network does more than the specification's" };
 }

@@ -20,7 +20,11 @@ const initialStatesMax = 100;
 /** The messages that are kept of each type. */
 const examplesMax = 8;
 
-function chooser(): <T>(items: readonly T[]) => T | undefined {
+/** Picks one of the items, or undefined if there are none. */
+type Choose = <T>(items: readonly T[]) => T | undefined;
+
+/** The choices look random, but are a fixed sequence. */
+function chooser(): Choose {
   let count = 0;
   return (items) => items[(mix(mix(++count)) >>> 1) % items.length];
 }
@@ -31,56 +35,69 @@ export interface SampledStep extends Successor {
   readonly from: State;
 }
 
-const sampled = new WeakMap<Spec, readonly State[]>();
-const sampledSteps = new WeakMap<Spec, readonly SampledStep[]>();
+interface Walks {
+  readonly states: readonly State[];
+  readonly steps: readonly SampledStep[];
+}
+
+const walksBySpec = new WeakMap<Spec, Walks>();
 
 /** The steps between the states of `sampleStates`. */
 export function sampleSteps(spec: Spec): readonly SampledStep[] {
-  sampleStates(spec);
-  return sampledSteps.get(spec) ?? [];
+  return walksOf(spec).steps;
 }
 
 /** Some reachable states, the first of which is an initial state. Empty if Init has no value. */
 export function sampleStates(spec: Spec): readonly State[] {
-  const states = sampled.get(spec) ?? walkSpecification(spec);
-  sampled.set(spec, states);
-  return states;
+  return walksOf(spec).states;
 }
 
-function walkSpecification(spec: Spec): readonly State[] {
-  const initials = orError(() => spec.initialStates(undefined, initialStatesMax));
-  if (initials instanceof EvaluationError || initials.length === 0) return [];
-  const stepper = openRelation(spec).stepper();
-  const choose = chooser();
+function walksOf(spec: Spec): Walks {
+  const walks = walksBySpec.get(spec) ?? walkSpecification(spec);
+  walksBySpec.set(spec, walks);
+  return walks;
+}
+
+/** Each walk ends when it has no step to a state that is new to it. */
+function walkSpecification(spec: Spec): Walks {
   const states: State[] = [];
   const steps: SampledStep[] = [];
-  sampledSteps.set(spec, steps);
-  const uses = new Map<string, number>();
+  const initials = orError(() => spec.initialStates(undefined, initialStatesMax));
+  if (initials instanceof EvaluationError || initials.length === 0) return { states, steps };
+  const stepper = openRelation(spec).stepper();
+  const choose = chooser();
+  const keyOf = (state: State): string => state.map(codeOf).join();
+  const timesTaken = new Map<string, number>();
   for (let walk = 0; walk < walksMax; walk++) {
-    let state = walk === 0 ? initials[0] : choose(initials);
-    const initial = state as State;
+    const initial = (walk === 0 ? initials[0] : choose(initials)) as State;
     const seen = new Set<string>();
-    while (state !== undefined && seen.size < stepsMax) {
-      const from = state;
+    let from = initial;
+    while (seen.size < stepsMax) {
       states.push(from);
-      seen.add(from.map(codeOf).join());
-      const all = orError(() => stepper(from, [0, 1, 2], successorsMax));
-      if (all instanceof EvaluationError) break;
-      const fresh = all.filter((step) => !seen.has(step.state.map(codeOf).join()));
-      const step = choose(rarest(fresh, uses));
+      seen.add(keyOf(from));
+      const successors = orError(() => stepper(from, [0, 1, 2], successorsMax));
+      if (successors instanceof EvaluationError) break;
+      const toNewStates = successors.filter(({ state }) => !seen.has(keyOf(state)));
+      const step = choose(ofRarestActions(toNewStates, timesTaken));
       if (step === undefined) break;
-      uses.set(step.action, (uses.get(step.action) ?? 0) + 1);
+      timesTaken.set(step.action, (timesTaken.get(step.action) ?? 0) + 1);
       steps.push({ ...step, initial, from });
-      state = step.state;
+      from = step.state;
     }
   }
-  return states;
+  return { states, steps };
 }
 
-/** The steps of the actions that were taken least, which lead deeper than a timeout does. */
-function rarest(steps: readonly Successor[], uses: ReadonlyMap<string, number>): Successor[] {
-  const least = Math.min(...steps.map(({ action }) => uses.get(action) ?? 0));
-  return steps.filter(({ action }) => (uses.get(action) ?? 0) === least);
+/**
+ * Without this preference, an action that is always enabled, such as a timeout, would fill a walk.
+ */
+function ofRarestActions(
+  steps: readonly Successor[],
+  timesTaken: ReadonlyMap<string, number>,
+): Successor[] {
+  const timesOf = ({ action }: Successor): number => timesTaken.get(action) ?? 0;
+  const fewest = Math.min(...steps.map(timesOf));
+  return steps.filter((step) => timesOf(step) === fewest);
 }
 
 /** Some messages that the code sends in runs without faults, by their type. */
@@ -106,14 +123,11 @@ export function sampleMessages(
   return examples;
 }
 
-function randomStep(
-  scope: Scope,
-  world: World,
-  choose: ReturnType<typeof chooser>,
-): ReturnType<typeof applyDetailed> {
+function randomStep(scope: Scope, world: World, choose: Choose): ReturnType<typeof applyDetailed> {
   try {
     const events = [...enabledEvents(world), ...scope.workload(world)];
     const deliveries = events.filter(({ type }) => type === 'deliver');
+    // Two of three choices prefer a delivery, so that a short walk reaches the later messages.
     const event = choose(choose([deliveries, deliveries, events]) ?? []) ?? choose(events);
     return event && applyDetailed(world, event);
   } catch {

@@ -1,4 +1,8 @@
-/** What one step of the code requires of the actions that explain it. */
+/**
+ * Extracts from one step of the code what the actions that explain it must achieve: the values of
+ * the compared variables afterwards, and the messages that were sent and taken. step-search.ts
+ * searches for those actions.
+ */
 import type { Effect, Envelope, NodeId } from '../../../../impl/protocol.ts';
 import type { Applied } from '../../../simulation/apply.ts';
 import { actsOn } from '../../../simulation/event.ts';
@@ -14,19 +18,29 @@ export interface StepGoal {
   readonly step?: Applied;
   /** The nodes whose variables the actions may change. */
   readonly nodes: readonly NodeId[];
+  /** The code's values after the step. */
   readonly observation: Observation;
   readonly traffic: Traffic;
   /**
-   * What a failure action may explain. In a step with a fault it may explain anything. While a node
-   * is down, it may change hidden variables, because the code's crash need not have shown.
+   * What a failure action, such as `Crash`, may change in this step:
+   *
+   * - `any`: the step has a fault, so anything.
+   * - `hidden`: some node is down, so hidden variables. Its crash may have changed nothing visible,
+   *   and the action for that crash may then be inferred late.
+   * - `none`: nothing, or a handler that loses state would pass as a crash.
    */
   readonly failures: 'any' | 'hidden' | 'none';
   /** Whether the step is a delivery that the node has handled without crashing. */
   readonly isDelivery: boolean;
-  /** The values that an argument from Nat or Int may have. */
+  /**
+   * The values to try for an argument from Nat or Int: the integers that occur in the step's event,
+   * messages and states, in ascending order. It is a function, because few specifications need
+   * them.
+   */
   readonly integers: () => readonly number[];
 }
 
+/** The goal of whatever the nodes do in `start`, before the first event. */
 export function goalOfStart(correspondence: Correspondence, world: World): StepGoal {
   const sent = world.network.inFlight.filter((each) => correspondence.network.isCompared(each));
   return {
@@ -56,7 +70,9 @@ export function goalOf(correspondence: Correspondence, step: Applied): StepGoal 
   };
 }
 
-/** Whether the node may have kept a delivered message for later. */
+/**
+ * Whether a delivery has changed its node's state, which may then hold the message in some form.
+ */
 export function mayHaveKept({ step }: StepGoal): boolean {
   if (step === undefined || step.event.type !== 'deliver') return false;
   const { before, after, node } = step;
@@ -78,17 +94,19 @@ function trafficOf({ network }: Correspondence, step: Applied): Traffic {
     messages.filter((message) => network.isCompared(message));
   const sent = sentIn(effects);
   const hasCrashed = before.nodes.get(node)?.up === true && !isOrdinary(step);
-  // A node that is down has the state with which it will restart, and one action may send too.
-  const recovered = hasCrashed
+  // A crashed node is compared in the state with which it will restart. The specification may have
+  // one action for both, which also sends the messages of that restart.
+  const restartMessages = hasCrashed
     ? withRecoveredStates(after, { includesRestartMessages: true }).nodes.get(node)?.unsent
     : undefined;
   const isTaken = event.type === 'deliver' || event.type === 'drop';
+  // `lost` has messages that this step has sent in vain, and earlier ones that it has destroyed.
   return {
     sent: compared(sent.filter((message) => !lost.includes(message))),
     optional: compared([
       ...sent.filter((message) => lost.includes(message)),
       ...sentIn(skipped),
-      ...(recovered ?? []),
+      ...(restartMessages ?? []),
     ]),
     taken: compared([
       ...(isTaken ? [event.message] : []),
@@ -111,6 +129,7 @@ function integersIn(data: unknown): () => readonly number[] {
   };
 }
 
+/** The engine's integers have 32 bits. */
 function isInteger(part: unknown): part is number {
   return Number.isInteger(part) && Math.abs(part as number) < 2 ** 31;
 }

@@ -1,13 +1,24 @@
 /**
  * Searches for the actions that explain one step of the code, from states of the specification that
  * have the same network. A path explains the step if it ends with the code's values in all compared
- * variables, changes no variable of another node, and fits the step's messages.
+ * variables, changes no variable of another node, and fits the step's messages (network-change.ts).
+ *
+ * Three terms concern the message that the step's event delivers, drops or duplicates:
+ *
+ * - An explanation is *exact* if the specification's network does just what the code's has done,
+ *   for example by removing the delivered message.
+ * - Otherwise it *leaves* the message, as a specification does that keeps all messages ever sent.
+ * - A *reaction* is an action that takes the delivered message, and does more than discard it. If
+ *   the specification has a reaction, leaving the message would excuse code that ignores it.
+ *
+ * An action *purges* if it removes other messages, which are still in flight in the code. Only a
+ * failure action may do that, as when a crash empties an inbox.
  */
 import { EvaluationError, orError } from '../../../tla/diagnostic.ts';
 import type { ModelBound, Stepper } from '../../../tla/open-relation.ts';
 import type { State, Successor } from '../../../tla/spec.ts';
 import { argumentAt, type FunctionValue, imagesOf, type Value } from '../../../tla/values/value.ts';
-import { ActionSearch, pathTo, type Reached } from '../action-search.ts';
+import { ActionSearch, pathTo, type Reached, type SearchProblem } from '../action-search.ts';
 import { addOvershoot, distanceBetween, haveSameDomain, type Overshoot } from '../distance.ts';
 import { isForeignDetour, type StepEnds } from '../own-change.ts';
 import type { Correspondence } from './correspondence.ts';
@@ -21,15 +32,20 @@ export interface Step extends Successor {
 
 export interface SearchOptions {
   /**
-   * Once the step is explained, the search goes on for other explanations up to this many states.
+   * Once the step is explained, the search for other explanations ends at this many expanded
+   * states.
    */
   readonly patience: number;
   /** Whether the first exact explanation is enough. */
   readonly isGreedy?: boolean;
   /** Whether a delivered message may stay in the network although an action could take it. */
   readonly mayLeave?: boolean;
-  /** For a report: lets failure actions explain the step, or lifts some bounds of Next. */
+  /**
+   * Lets failure actions explain a step without a fault. This only serves to find advice for a
+   * report.
+   */
   readonly allowsFailures?: boolean;
+  /** Bounds of Next that are ignored, to learn whether only they forbid the step. See bounds.ts. */
   readonly lifted?: readonly ModelBound[];
 }
 
@@ -47,11 +63,12 @@ export class StepSearch {
   readonly goal: StepGoal;
   /** Every state that the search has examined. */
   readonly visited: Reached<Step>[] = [];
-  /** An action that takes the delivered message, and does more than discard it. */
+  /** The first reaction to the delivered message that the search has met. */
   reaction: Successor | undefined;
   readonly #correspondence: Correspondence;
   readonly #starts: readonly State[];
   readonly #options: SearchOptions;
+  /** The nodes that take the step, as values of the specification. */
   readonly #nodes: readonly Value[];
 
   constructor(
@@ -71,46 +88,50 @@ export class StepSearch {
   run(): Outcome {
     const { patience, isGreedy } = this.#options;
     const search = new ActionSearch<Step>(this.#problem(), this.#starts, expansionsMax);
-    // An exact explanation removes the event's message from the specification's network. The
-    // explanations in `leaving` leave it there.
     const exact: Reached<Step>[] = [];
     const leaving: Reached<Step>[] = [];
-    let isCut = false;
+    let hasSkippedState = false;
     for (let reached = search.next(); reached !== undefined; reached = search.next()) {
       this.visited.push(reached);
-      const isGoal = this.#isGoal(reached);
-      const isExact = isGoal && this.change.isExact(reached.state);
-      if (isGoal) (isExact ? exact : leaving).push(reached);
-      if (isExact && isGreedy) break;
-      // Whatever else could happen unseen is left to the search for a later step.
-      if (isExact) continue;
-      if (exact.length + leaving.length > 0 && search.expansions >= patience) isCut = true;
+      const isExplanation = this.#isExplanation(reached);
+      if (isExplanation && this.change.isExact(reached.state)) {
+        exact.push(reached);
+        if (isGreedy) break;
+        // Further actions could only change what is hidden. The search for a later step finds them.
+        continue;
+      }
+      if (isExplanation) leaving.push(reached);
+      const isExplained = exact.length + leaving.length > 0;
+      if (isExplained && search.expansions >= patience) hasSkippedState = true;
       else search.expand(reached);
     }
-    const keepsLeaving = this.#mayLeaveMessage(exact.length > 0);
     return {
-      explanations: [...exact, ...(keepsLeaving ? leaving : [])],
-      isCut: isCut || search.isCut,
+      explanations: this.#mayLeaveMessage(exact.length > 0) ? [...exact, ...leaving] : exact,
+      isCut: hasSkippedState || search.isCut,
     };
   }
 
   /**
-   * Whether an explanation counts that leaves the event's message in the specification's network.
-   * `canTake` says that another explanation removes the message.
+   * Whether the explanations count that leave the event's message in the specification's network.
    */
-  #mayLeaveMessage(canTake: boolean): boolean {
+  #mayLeaveMessage(hasExactExplanation: boolean): boolean {
+    // A set has one entry for all copies of a message, and another copy still needs that entry.
     if (this.change.hasOtherCopy()) return true;
-    if (canTake) return mayHaveKept(this.goal);
+    // The node may have buffered the message, and may take the action for it in a later step.
+    if (hasExactExplanation) return mayHaveKept(this.goal);
     return this.#options.mayLeave || this.reaction === undefined || hasStoredMessage(this.goal);
   }
 
-  /** Whether the action changes only variables of the step's node, and those of no node. */
+  /** Whether an action changes only what belongs to the step's node, or to no node at all. */
   isOwn(from: State, to: State): boolean {
-    return this.#correspondence.origins.every(({ kind, nodes }, index) => {
+    return this.#correspondence.origins.every(({ kind, nodes: owners }, index) => {
       const before = from[index] as Value;
       const after = to[index] as Value;
-      if (before === after || nodes.length === 0) return true;
-      if (kind === 'field' || kind === 'record') return this.goal.nodes.includes(nodes[0] ?? '');
+      if (before === after || owners.length === 0) return true;
+      const hasOneOwner = kind === 'field' || kind === 'record';
+      if (hasOneOwner) return this.goal.nodes.includes(owners[0] ?? '');
+      // The variable is a function of nodes, in which only the entries of the step's nodes may
+      // change.
       if (!haveSameDomain(after, before)) return false;
       const oldImages = imagesOf(before as FunctionValue);
       return imagesOf(after).every(
@@ -119,6 +140,7 @@ export class StepSearch {
     });
   }
 
+  /** Whether an action changes a variable that is compared with the code. */
   changesCompared(from: State, to: State): boolean {
     return this.goal.observation.some((code, at) => code !== undefined && from[at] !== to[at]);
   }
@@ -136,7 +158,7 @@ export class StepSearch {
    * The distance adds up the compared places that differ, the messages that the actions have not
    * sent yet, and 1 while the event's message is still in the network.
    */
-  #problem(): ConstructorParameters<typeof ActionSearch<Step>>[0] {
+  #problem(): SearchProblem<Step> {
     const correspondence = this.#correspondence;
     const { observation } = this.goal;
     const start = this.#starts[0] as State;
@@ -162,19 +184,19 @@ export class StepSearch {
       .reduce<number>((sum, to, at) => sum + distanceBetween(state[at] as Value, to), 0);
   }
 
-  /**
-   * Whether the state explains the step. A state that still has the event's message has a distance
-   * of 1 for that alone, and counts too. The order of a queue is not checked after a purge.
-   */
-  #isGoal({ state, by, distance }: Reached<Step>): boolean {
-    if (distance > Number(!this.change.isExact(state))) return false;
+  #isExplanation({ state, by, distance }: Reached<Step>): boolean {
+    // Leaving the event's message adds 1 to the distance, but does not rule an explanation out.
+    const toleratedDistance = this.change.isExact(state) ? 0 : 1;
+    if (distance > toleratedDistance) return false;
+    // A queue that was purged lacks messages of the code, so its order cannot be compared.
     return by?.hasPurged === true || this.change.misordered(state) === undefined;
   }
 
+  /** The actions that the step may include next. This also looks out for a reaction. */
   #successors(reached: Reached<Step>): readonly Step[] {
     const { state: from, by } = reached;
     // A reaction counts only in a state that the code has had, before its step or after it.
-    const mayReact = reached.depth === 0 || this.#isGoal(reached);
+    const isStateOfCode = reached.depth === 0 || this.#isExplanation(reached);
     const { origins } = this.#correspondence;
     const ends = this.#ends();
     const successors: Step[] = [];
@@ -184,7 +206,7 @@ export class StepSearch {
         if (!this.isOwn(from, state) || (isFailure && !this.#mayFail(from, state))) continue;
         if (isForeignDetour(origins, ends, from, step)) continue;
         const purges = this.#purges(from, state);
-        if (mayReact && !purges) this.#noteReaction(from, step);
+        if (isStateOfCode && !purges) this.#noteReaction(from, step);
         if ((purges && !isFailure) || this.#addsUnsent(from, state)) continue;
         successors.push(purges || by?.hasPurged ? { ...step, hasPurged: true } : step);
       }
@@ -192,6 +214,7 @@ export class StepSearch {
     return successors;
   }
 
+  /** The states before and after the step. The hidden variables have their old values in both. */
   #ends(): StepEnds {
     const from = this.#starts[0] as State;
     const to = this.#correspondence.withObserved(this.goal.observation, from);
@@ -231,12 +254,18 @@ export class StepSearch {
     return !this.changesCompared(from, to) && !isPurge;
   }
 
+  /**
+   * The values to try for an argument that Next draws from an infinite set or from a lifted range.
+   */
   #integers(): readonly number[] {
     const isNeeded = this.#correspondence.relation.isInfinite || this.#options.lifted !== undefined;
     return isNeeded ? this.goal.integers() : [];
   }
 
-  /** The failure actions come first, if this step may include them. */
+  /**
+   * The functions that list successors: those of failure actions, if this step may include such
+   * actions, and then those of all other actions.
+   */
   #steppers(): readonly (readonly [Stepper, isFailure: boolean])[] {
     const { relation, failures } = this.#correspondence;
     const { lifted, allowsFailures } = this.#options;

@@ -1,8 +1,15 @@
 /**
- * Tracks the set of spec states that are consistent with a run, for a mapping that hides variables.
- * Each event keeps the successors, under the mapped actions, that match the visible variables. If
- * none is left, the spec cannot explain the run. States that violate an invariant are discarded.
- * Only replay supports hidden variables.
+ * Checks a run against a mapping that hides some variables, and names the actions of each event. A
+ * world then determines only the *visible* variables, so the check keeps *candidates*: all states
+ * of the specification that are consistent with the run so far.
+ *
+ * For example, the action `Choose` sets the hidden variable `secret` to 1 or 2, so two candidates
+ * follow it. The action `Reveal` then copies `secret` to a visible variable. If the code shows 2,
+ * one candidate is left. If the code shows 3, none is left, and the step is refused.
+ *
+ * The hidden choices belong to the specification, so one valid candidate is enough. A candidate
+ * that violates a property is dropped, and the run fails only if it was the last. Only replay
+ * supports hidden variables. For a mapping by name, following/follower.ts does this job.
  */
 
 import type { Applied } from '../../simulation/apply.ts';
@@ -19,47 +26,60 @@ import { brokenProperty, stepsOf } from './named-steps.ts';
 import type { Session } from './session.ts';
 import { isRequired, stutterOf } from './stuttering.ts';
 
-/** The visible value of each variable; undefined for a hidden one. */
+/** The code's value of each variable, by its index. A hidden variable has `undefined`. */
 type VisibleValues = readonly (Value | undefined)[];
 
-/** One path to a state: the actions with all their arguments, and the states in between. */
+/** Some actions with all their arguments, and the states that they pass through. */
 interface Path {
   readonly actions: readonly NamedAction[];
+  /** It begins with a candidate, and has one more state than there are actions. */
   readonly path: readonly State[];
 }
 
-/** With more candidate states than this, the run is no longer checked against the spec. */
-const statesMax = 2_000;
-/** The number of attempted steps listed in a report. */
-const listedMax = 8;
+/** A failed attempt to explain a step from one candidate. */
+interface Attempt {
+  readonly candidate: State;
+  /** The index of the action at fault, and the state in which that action begins. */
+  readonly failing: number;
+  readonly beforeFailing: State;
+  /** The state that the actions lead to. It is the candidate itself if an action is not enabled. */
+  readonly result: State;
+  /** The number of places in which the result differs from the code. */
+  readonly distance: number;
+  readonly text: string;
+}
+
+/** With more candidates than this, the run is no longer checked against the specification. */
+const candidatesMax = 2_000;
+/** The most attempts that a report lists. */
+const listedAttemptsMax = 8;
 
 export class CandidateStates {
   /** The reason why the run can no longer be checked, if any. */
   lost: string | undefined;
   readonly #session: Session;
-  #states: readonly State[] = [];
+  #candidates: readonly State[] = [];
 
   constructor(session: Session) {
     this.#session = session;
   }
 
+  /** The first candidates are the initial states that agree with the initial world. */
   begin(): Finding | undefined {
     const { spec, initial, states } = this.#session;
-    const seen = this.#visibleValues(initial);
-    const all = spec.initialStates().map((state) => states.canonical(state));
-    const fitting = all.filter((state) => agrees(state, seen));
-    if (fitting.length === 0) {
-      const state = completed(seen, all[0] ?? []);
+    const visible = this.#visibleValues(initial);
+    const initialStates = spec.initialStates().map((state) => states.canonical(state));
+    const agreeing = initialStates.filter((state) => agrees(state, visible));
+    if (agreeing.length === 0) {
+      const state = withHiddenValues(visible, initialStates[0] ?? []);
       return { kind: 'initial', name: 'Init', class: 'initial', state };
     }
-    const allowed = fitting.filter((state) => spec.violatedInitially(state) === undefined);
-    return allowed.length > 0 ? this.#keep(allowed) : violatedInitially(spec, fitting[0] as State);
+    const allowed = agreeing.filter((state) => spec.violatedInitially(state) === undefined);
+    if (allowed.length === 0) return violatedInitially(spec, agreeing[0] as State);
+    return this.#replaceCandidates(allowed);
   }
 
-  /**
-   * Advances the candidates by one step. Appends the explanation of the first remaining candidate
-   * to `explained`.
-   */
+  /** Advances the candidates by one step, and appends one explanation of it to `explained`. */
   take(step: Applied, explained: Explained[]): Finding | undefined {
     if (this.lost !== undefined) {
       explained.push({ kind: 'stutter' });
@@ -67,42 +87,45 @@ export class CandidateStates {
     }
     const before = this.#visibleValues(step.before);
     const after = this.#visibleValues(step.after);
-    const looksUnchanged = before.every((value, i) => value === after[i]);
     const readings = this.#session.readingsOf(step);
-    const paths = new Map<State, Path>();
-    const violations = readings.flatMap((actions) => this.#addPaths(actions, after, paths));
-    const required = looksUnchanged ? readings.map((actions) => this.#required(actions)) : readings;
-    if (looksUnchanged && (step.ignored || required.some((actions) => actions.length === 0))) {
-      // The step may be a stutter, so the old candidates stay beside the new ones.
-      const [taken] = paths.values();
-      const named = step.ignored ? [] : (readings.at(-1) as Reading);
-      explained.push(stutterOf(named, step.ignored ? [] : (taken?.actions ?? [])));
-      return this.#keep([...new Set([...this.#states, ...paths.keys()])]);
+    const pathsByEnd = new Map<State, Path>();
+    const [violation] = readings.flatMap((actions) => this.#addPaths(pathsByEnd, actions, after));
+
+    // If no visible variable has changed, some or all of the named actions need not have happened.
+    const looksUnchanged = before.every((value, index) => value === after[index]);
+    const required = looksUnchanged
+      ? readings.map((actions) => this.#requiredWithoutChange(actions))
+      : readings;
+    const mayBeStutter =
+      looksUnchanged && (step.ignored || required.some((actions) => actions.length === 0));
+    if (mayBeStutter) {
+      explained.push(explainStutter(step, readings, pathsByEnd));
+      return this.#replaceCandidates([...new Set([...this.#candidates, ...pathsByEnd.keys()])]);
     }
-    // The step may also consist of the required actions alone.
-    for (const [index, actions] of required.entries())
-      if (actions.length !== readings[index]?.length) this.#addPaths(actions, after, paths);
-    const [first] = paths.values();
-    const [violation] = violations;
-    if (first === undefined && violation !== undefined) {
-      explained.push(violation);
-      return forbiddenStep(this.#session.spec, violation);
+    for (const [index, actions] of required.entries()) {
+      const omitsSomeAction = actions.length !== readings[index]?.length;
+      if (omitsSomeAction) this.#addPaths(pathsByEnd, actions, after);
     }
-    if (first === undefined) return this.#refuse(required, after, explained);
-    const { actions, path } = first;
-    explained.push({ kind: 'actions', actions, path });
-    return this.#keep([...paths.keys()]);
+
+    const [firstPath] = pathsByEnd.values();
+    if (firstPath !== undefined) {
+      explained.push({ kind: 'actions', actions: firstPath.actions, path: firstPath.path });
+      return this.#replaceCandidates([...pathsByEnd.keys()]);
+    }
+    if (violation === undefined) return this.#refuse(required[0] ?? [], after, explained);
+    explained.push(violation);
+    return forbiddenStep(this.#session.spec, violation);
   }
 
   /**
    * The actions that must have happened although no visible variable has changed. If the actions
    * write only hidden variables, then no change was to be expected, so they are required too.
    */
-  #required(actions: Reading): Reading {
+  #requiredWithoutChange(actions: Reading): Reading {
     const { spec, mapping } = this.#session;
     const written = actions.flatMap(({ name }) => spec.actions.get(name)?.writes() ?? []);
-    const writesOnlyHidden = written.every((i) =>
-      mapping.hidden?.includes(spec.variables[i] as string),
+    const writesOnlyHidden = written.every((index) =>
+      mapping.hidden?.includes(spec.variables[index] as string),
     );
     return actions.filter(
       (action) => (writesOnlyHidden && !action.mayStutter) || isRequired(this.#session, action),
@@ -110,143 +133,57 @@ export class CandidateStates {
   }
 
   /**
-   * Adds the paths that match the visible state. Returns those that match but violate an action
-   * property.
+   * Takes the actions from every candidate, and adds each path that ends with the code's visible
+   * values to `pathsByEnd`. A path that violates an action property is returned instead.
    */
-  #addPaths(
-    actions: readonly NamedAction[],
-    after: VisibleValues,
-    paths: Map<State, Path>,
-  ): Forbidden[] {
+  #addPaths(pathsByEnd: Map<State, Path>, actions: Reading, after: VisibleValues): Forbidden[] {
     if (actions.length === 0) return [];
+    let paths: readonly Path[] = this.#candidates.map(emptyPathFrom);
+    for (const action of actions) paths = this.#extendAll(paths, action);
     const violations: Forbidden[] = [];
-    let frontier: readonly Path[] = this.#states.map((state) => ({ actions: [], path: [state] }));
-    for (const action of actions) frontier = this.#extended(frontier, action);
-    for (const candidate of frontier) {
-      const state = candidate.path.at(-1) as State;
-      if (!agrees(state, after) || paths.has(state)) continue;
-      const violation = brokenProperty(this.#session.spec, candidate);
-      if (violation === undefined) paths.set(state, candidate);
+    for (const path of paths) {
+      const end = endOf(path);
+      if (!agrees(end, after) || pathsByEnd.has(end)) continue;
+      const violation = brokenProperty(this.#session.spec, path);
+      if (violation === undefined) pathsByEnd.set(end, path);
       else violations.push(violation);
     }
     return violations;
   }
 
   /**
-   * Extends the paths by one action. Keeps one path for each state, preferring one that violates no
-   * action property.
+   * Extends the paths by one action, in every possible way. One path is kept for each resulting
+   * state, preferably a path that violates no action property.
    */
-  #extended(frontier: readonly Path[], action: NamedAction): readonly Path[] {
+  #extendAll(paths: readonly Path[], action: NamedAction): readonly Path[] {
     const { spec, states } = this.#session;
-    const next = new Map<State, Path>();
-    for (const { actions, path } of frontier) {
-      for (const step of stepsOf(spec, action, path.at(-1) as State)) {
-        const state = states.canonical(step.state);
-        const known = next.get(state);
-        if (known !== undefined && brokenProperty(spec, known) === undefined) continue;
-        next.set(state, { actions: [...actions, step.action], path: [...path, state] });
+    const pathsByEnd = new Map<State, Path>();
+    for (const earlier of paths) {
+      for (const step of stepsOf(spec, action, endOf(earlier))) {
+        const end = states.canonical(step.state);
+        const rival = pathsByEnd.get(end);
+        if (rival !== undefined && brokenProperty(spec, rival) === undefined) continue;
+        pathsByEnd.set(end, {
+          actions: [...earlier.actions, step.action],
+          path: [...earlier.path, end],
+        });
       }
     }
-    return [...next.values()];
+    return [...pathsByEnd.values()];
   }
 
-  /** Keeps the states that satisfy the invariants. Returns a finding only if no state does. */
-  #keep(states: readonly State[]): Finding | undefined {
-    const sound = states.filter((state) => this.#session.violatedInvariant(state) === undefined);
-    const [broken] = states;
-    if (sound.length === 0 && broken !== undefined) {
-      const name = this.#session.violatedInvariant(broken) as string;
-      return violatedInvariant(this.#session.spec, name, broken);
+  /** The states that satisfy the invariants become the candidates. If none does, the run fails. */
+  #replaceCandidates(states: readonly State[]): Finding | undefined {
+    const valid = states.filter((state) => this.#session.violatedInvariant(state) === undefined);
+    const [firstState] = states;
+    if (valid.length === 0 && firstState !== undefined) {
+      const name = this.#session.violatedInvariant(firstState) as string;
+      return violatedInvariant(this.#session.spec, name, firstState);
     }
-    if (sound.length > statesMax)
-      this.lost = `more than ${statesMax} states of the specification are consistent with the run: the mapping hides too many variables`;
-    this.#states = sound;
+    if (valid.length > candidatesMax)
+      this.lost = `more than ${candidatesMax} states of the specification are consistent with the run: the mapping hides too many variables`;
+    this.#candidates = valid;
     return undefined;
-  }
-
-  /**
-   * Reports the forbidden step from the closest candidate, and lists the attempts from the others.
-   */
-  #refuse(
-    readings: readonly (readonly NamedAction[])[],
-    after: VisibleValues,
-    explained: Explained[],
-  ): Finding {
-    const { spec } = this.#session;
-    const [actions = []] = readings;
-    const attempts = this.#states.flatMap((from) => this.#attempts(from, actions, after));
-    attempts.sort((a, b) => a.distance - b.distance);
-    const [best] = attempts;
-    const from = best?.from ?? (this.#states[0] as State);
-    const to = completed(after, best?.to ?? from);
-    const failing = best?.failing ?? 0;
-    const forbidden = {
-      kind: 'forbidden' as const,
-      actions,
-      failing,
-      from: best?.at ?? from,
-      before: from,
-      after: to,
-    };
-    explained.push(forbidden);
-    const found = forbiddenStep(spec, forbidden);
-    const tried = [...new Set(attempts.map(({ text }) => text))];
-    const more = tried.length > listedMax ? [`and ${tried.length - listedMax} more`] : [];
-    return {
-      ...found,
-      tried: { states: this.#states.length, attempts: [...tried.slice(0, listedMax), ...more] },
-    } as Finding;
-  }
-
-  /**
-   * Takes the actions from one candidate, and describes how each outcome misses the code's state.
-   */
-  #attempts(
-    from: State,
-    actions: readonly NamedAction[],
-    after: VisibleValues,
-  ): readonly Attempt[] {
-    let frontier: readonly Path[] = [{ actions: [], path: [from] }];
-    const prefix = this.#hiddenValuesText(from);
-    for (const [failing, action] of actions.entries()) {
-      const next = this.#extended(frontier, action);
-      const at = frontier[0]?.path.at(-1) as State;
-      if (next.length === 0) {
-        const text = `${prefix}${showAction(action)} is not enabled`;
-        return [{ from, at, to: from, failing, distance: Number.POSITIVE_INFINITY, text }];
-      }
-      frontier = next;
-    }
-    return frontier.map((candidate) => this.#describeMiss(candidate, prefix, after));
-  }
-
-  #describeMiss({ actions, path }: Path, prefix: string, after: VisibleValues): Attempt {
-    const to = path.at(-1) as State;
-    const places = differences(this.#session.spec, [to, completed(after, to)]);
-    const words = places.map(
-      ({ path: place, values: [spec, code] }) => `${place} ${spec}, not ${code}`,
-    );
-    const by = actions.map(showAction).join(', then ') || 'a stutter';
-    const from = path[0] as State;
-    const at = path[Math.max(0, path.length - 2)] as State;
-    const failing = Math.max(0, actions.length - 1);
-    return {
-      from,
-      at,
-      to,
-      failing,
-      distance: places.length,
-      text: `${prefix}${by} makes ${words.join('; ')}`,
-    };
-  }
-
-  /** The beginning of an attempt's text, such as `with secret = 2: `. */
-  #hiddenValuesText(state: State): string {
-    const { spec, mapping } = this.#session;
-    const values = (mapping.hidden ?? []).map(
-      (name) => `${name} = ${show(state[spec.variables.indexOf(name)] as Value)}`,
-    );
-    return values.length === 0 ? '' : `with ${values.join(', ')}: `;
   }
 
   #visibleValues(world: World): VisibleValues {
@@ -264,24 +201,103 @@ export class CandidateStates {
       }
     });
   }
+
+  // The report of a refused step.
+
+  /** Reports the step from the candidate that comes closest, and lists the other attempts. */
+  #refuse(actions: Reading, after: VisibleValues, explained: Explained[]): Finding {
+    const attempts = this.#candidates.flatMap((state) => this.#attemptsFrom(state, actions, after));
+    attempts.sort((a, b) => a.distance - b.distance);
+    const [closest] = attempts;
+    const before = closest?.candidate ?? (this.#candidates[0] as State);
+    const forbidden: Forbidden = {
+      kind: 'forbidden',
+      actions,
+      failing: closest?.failing ?? 0,
+      from: closest?.beforeFailing ?? before,
+      before,
+      after: withHiddenValues(after, closest?.result ?? before),
+    };
+    explained.push(forbidden);
+    const tried = { states: this.#candidates.length, attempts: listAttempts(attempts) };
+    return { ...forbiddenStep(this.#session.spec, forbidden), tried } as Finding;
+  }
+
+  /**
+   * Takes the actions from one candidate, and describes how each result misses the code's state.
+   */
+  #attemptsFrom(candidate: State, actions: Reading, after: VisibleValues): readonly Attempt[] {
+    const prefix = this.#hiddenValuesText(candidate);
+    let paths: readonly Path[] = [emptyPathFrom(candidate)];
+    for (const [failing, action] of actions.entries()) {
+      const beforeFailing = endOf(paths[0] as Path);
+      paths = this.#extendAll(paths, action);
+      if (paths.length > 0) continue;
+      const text = `${prefix}${showAction(action)} is not enabled`;
+      return [{ candidate, failing, beforeFailing, result: candidate, distance: Infinity, text }];
+    }
+    return paths.map((path) => this.#wrongResult(path, prefix, after));
+  }
+
+  /** All actions of the path were enabled, so the last one is blamed for the wrong result. */
+  #wrongResult({ actions, path }: Path, prefix: string, after: VisibleValues): Attempt {
+    const result = path.at(-1) as State;
+    const wrongPlaces = differences(this.#session.spec, [result, withHiddenValues(after, result)]);
+    const clauses = wrongPlaces.map(
+      ({ path: place, values: [bySpec, byCode] }) => `${place} ${bySpec}, not ${byCode}`,
+    );
+    const sequence = actions.map(showAction).join(', then ') || 'a stutter';
+    const failing = Math.max(0, actions.length - 1);
+    return {
+      candidate: path[0] as State,
+      failing,
+      beforeFailing: path[failing] as State,
+      result,
+      distance: wrongPlaces.length,
+      text: `${prefix}${sequence} makes ${clauses.join('; ')}`,
+    };
+  }
+
+  /** The beginning of an attempt's text, such as `with secret = 2: `. */
+  #hiddenValuesText(state: State): string {
+    const { spec, mapping } = this.#session;
+    const values = (mapping.hidden ?? []).map(
+      (name) => `${name} = ${show(state[spec.variables.indexOf(name)] as Value)}`,
+    );
+    return values.length === 0 ? '' : `with ${values.join(', ')}: `;
+  }
 }
 
-/** A failed attempt to explain a step from one candidate state. */
-interface Attempt {
-  readonly from: State;
-  /** Where the action at fault begins. */
-  readonly at: State;
-  readonly to: State;
-  readonly failing: number;
-  readonly distance: number;
-  readonly text: string;
+/** The named actions count as checked if some candidate could take them, and the node has acted. */
+function explainStutter(
+  step: Applied,
+  readings: readonly Reading[],
+  pathsByEnd: ReadonlyMap<State, Path>,
+): Explained {
+  if (step.ignored) return stutterOf([], []);
+  const [firstPath] = pathsByEnd.values();
+  return stutterOf(readings.at(-1) as Reading, firstPath?.actions ?? []);
 }
 
-function agrees(state: State, seen: VisibleValues): boolean {
-  return seen.every((value, i) => value === undefined || value === state[i]);
+function listAttempts(attempts: readonly Attempt[]): readonly string[] {
+  const texts = [...new Set(attempts.map(({ text }) => text))];
+  const unlisted = texts.length - listedAttemptsMax;
+  return unlisted > 0 ? [...texts.slice(0, listedAttemptsMax), `and ${unlisted} more`] : texts;
 }
 
-/** Fills the hidden variables with their values from `source`. */
-function completed(seen: VisibleValues, source: State): State {
-  return seen.map((value, i) => value ?? (source[i] as Value));
+function emptyPathFrom(state: State): Path {
+  return { actions: [], path: [state] };
+}
+
+function endOf({ path }: Path): State {
+  return path.at(-1) as State;
+}
+
+function agrees(state: State, visible: VisibleValues): boolean {
+  return visible.every((value, index) => value === undefined || value === state[index]);
+}
+
+/** A whole state: the code's visible values, with the hidden values of `source`. */
+function withHiddenValues(visible: VisibleValues, source: State): State {
+  return visible.map((value, index) => value ?? (source[index] as Value));
 }

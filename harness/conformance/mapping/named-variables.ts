@@ -29,17 +29,19 @@ export function withModule(spec: Spec, mapping: Mapping): Mapping {
 /** The mapping with its abstraction. Throws MappingError with all variables that match nothing. */
 export function withNamedVariables(spec: Spec, mapping: Mapping, initial: World): Mapping {
   if (mapping.byName === undefined) return mapping;
-  const bound = (origins: readonly Origin[]): Mapping => ({
+  const withOrigins = (origins: readonly Origin[]): Mapping => ({
     ...mapping,
     origins,
     abstraction: abstractionBy(spec, mapping, origins),
   });
   const origins = originsIn(spec, mapping, initial);
-  if (origins.every(({ kind }) => kind !== 'field')) return bound(origins);
-  const plain = abstractionOf(bound(origins), initial);
-  return bound(withShapesOfInit(spec, origins, plain));
+  const hasFieldOfSingleNode = origins.some(({ kind }) => kind === 'field');
+  if (!hasFieldOfSingleNode) return withOrigins(origins);
+  const initialValues = abstractionOf(withOrigins(origins), initial);
+  return withOrigins(withShapesOfInit(spec, origins, initialValues));
 }
 
+/** Finds out where each variable comes from: the model's `variables`, the network, or a field. */
 function originsIn(spec: Spec, { module, byName }: Mapping, initial: World): readonly Origin[] {
   const given = Object.keys(byName?.variables ?? {});
   const owners = ownersOfFields(initial);
@@ -67,6 +69,7 @@ function originsIn(spec: Spec, { module, byName }: Mapping, initial: World): rea
   );
 }
 
+/** For each field, the nodes whose state has that field. */
 export function ownersOfFields({ nodes }: World): ReadonlyMap<string, readonly NodeId[]> {
   const owners = new Map<string, readonly NodeId[]>();
   for (const [node, { state }] of nodes) {
@@ -76,6 +79,10 @@ export function ownersOfFields({ nodes }: World): ReadonlyMap<string, readonly N
   return owners;
 }
 
+/**
+ * The problem with a variable that matches no field. `unused` are the fields that it may have
+ * meant.
+ */
 export function unmatched(spec: Spec, variable: string, unused: readonly string[]): string {
   const span = spec.spanOfVariable(variable);
   const where = span === undefined ? '' : ` (${span.file}:${span.line}:${span.column})`;
@@ -85,33 +92,35 @@ export function unmatched(spec: Spec, variable: string, unused: readonly string[
 }
 
 /**
- * The field of a single node is either the variable itself or its value at that node. It is the
- * latter if Init makes the variable a function of just that node, and refuses the field's value.
+ * If only one node has a field, the variable may be that field, or a function of that one node:
+ * `count = 0` or `count = [n \in {server} |-> 0]`. The first is assumed. If the code's
+ * `initialValues` then violate Init, each variable that Init makes such a function gets the second
+ * form.
  */
 function withShapesOfInit(
   spec: Spec,
   origins: readonly Origin[],
-  plain: Fields,
+  initialValues: Fields,
 ): readonly Origin[] {
-  let first: ReturnType<Spec['toState']>;
+  let codeState: ReturnType<Spec['toState']>;
   try {
-    first = spec.toState(plain);
+    codeState = spec.toState(initialValues);
   } catch (error) {
     // The first use of the abstraction reports a value that TLA+ lacks.
     if (error instanceof TypeError) return origins;
     throw error;
   }
-  if (orError(() => spec.isInitial(first)) === true) return origins;
+  if (orError(() => spec.isInitial(codeState)) === true) return origins;
   const initials = orError(() => spec.initialStates());
   if (initials instanceof EvaluationError) return origins;
   return origins.map((origin, index) => {
     if (origin.kind !== 'field') return origin;
     const node = spec.toValue(origin.nodes[0]);
-    const isIndexed = initials.every(({ [index]: value }) => {
-      if (value === undefined || value === first[index] || !isFunction(value)) return false;
+    const isFunctionOfNode = initials.every(({ [index]: value }) => {
+      if (value === undefined || value === codeState[index] || !isFunction(value)) return false;
       return imagesOf(value).length === 1 && argumentAt(value, 0) === node;
     });
-    return isIndexed ? { ...origin, kind: 'fields' } : origin;
+    return isFunctionOfNode ? { ...origin, kind: 'fields' } : origin;
   });
 }
 
@@ -163,7 +172,10 @@ function withUnsentMessages(world: World): World {
   return { ...world, network };
 }
 
-/** Throws ProgramError if a program cannot start from its records. */
+/**
+ * The world in which each node that is down has the state with which it would restart. Throws
+ * ProgramError if a program cannot start from its records.
+ */
 export function withRecoveredStates(world: World, byName: Mapping['byName']): World {
   const nodes = new Map<NodeId, NodeWorld>();
   for (const [node, nodeWorld] of world.nodes) {
@@ -184,7 +196,7 @@ export function withRecoveredStates(world: World, byName: Mapping['byName']): Wo
   return nodes.size === 0 ? world : { ...world, nodes: new Map([...world.nodes, ...nodes]) };
 }
 
-/** Other values for `null`, and for the names of some nodes. */
+/** How a specification with its own conventions writes `null`, and the names of some nodes. */
 interface Renaming {
   readonly nothing?: string;
   readonly nodes?: ReadonlyMap<NodeId, unknown>;
@@ -200,6 +212,7 @@ export function converterFor(
 ): (plain: unknown) => unknown {
   const cache = new WeakMap<object, unknown>();
   const isModelValue = (name: string): boolean => spec.toValue(name) instanceof ModelValue;
+  // If the specification numbers its nodes, a key such as '2' is taken for a number too.
   const isNumber = (key: string): boolean =>
     Boolean(nodes?.size) && /^\d+$/.test(key) && !nodes?.has(key);
   const isIndex = (key: string): boolean => nodes?.has(key) || isNumber(key) || isModelValue(key);
@@ -210,8 +223,8 @@ export function converterFor(
       return new Map([...plain].map(([key, part]) => [convert(key), convert(part)]));
     if (![Object.prototype, null].includes(Object.getPrototypeOf(plain))) return plain;
     const entries = Object.entries(plain).map(([key, part]) => [key, convert(part)] as const);
-    const isFunction = entries.length > 0 && entries.every(([key]) => isIndex(key));
-    if (!isFunction) return Object.fromEntries(entries);
+    const hasOnlyIndexes = entries.length > 0 && entries.every(([key]) => isIndex(key));
+    if (!hasOnlyIndexes) return Object.fromEntries(entries);
     return new Map(
       entries.map(([key, part]) => [isNumber(key) ? Number(key) : convert(key), part]),
     );
@@ -244,7 +257,10 @@ export function originTexts({ origins }: Mapping): Readonly<Record<string, strin
   return origins && Object.fromEntries(origins.map((origin) => [origin.variable, textOf(origin)]));
 }
 
-/** The same as lines of a report. Empty for a mapping that the model has written out. */
+/**
+ * The result of `originTexts` as lines of a report. Empty for a mapping that the model has written
+ * out.
+ */
 export function originLines(
   texts: Readonly<Record<string, string>> | undefined,
 ): readonly string[] {

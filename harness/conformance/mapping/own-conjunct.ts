@@ -13,9 +13,10 @@ import { placesApart, withoutCommon } from './difference.ts';
 const valueMax = 30;
 
 /**
- * The conjunct of `action` that is false, if it is the call of a definition:
- * `DecisionSent(rm2, "aborted")`. If a guard is false, the actions that `action` is composed of are
- * looked into.
+ * The false conjunct as `action` itself states it, if that is the call of a definition, such as
+ * `DecisionSent(rm2, "aborted")`. `falsehood.path` has the calls that lead to the innermost false
+ * formula, outermost first. For a false guard, calls of other actions are skipped, because
+ * "`Commit` is false" would not say which guard is meant.
  */
 export function ownConjunct(spec: Spec, falsehood: Falsehood, action: string): string | undefined {
   const { path, inNext } = falsehood;
@@ -34,48 +35,78 @@ function isUpdate({ text, left }: Falsehood): boolean {
   return left !== undefined && /^(UNCHANGED\b|\w+'\s*=)/.test(text);
 }
 
-/**
- * The values that make the conjunct false, one on each line. `state` gives the unprimed variables.
- * With `isInside`, the conjunct itself is not shown, so only what it reads from the state is
- * listed.
- */
+interface Situation {
+  /** The values of the unprimed variables. */
+  readonly state: State;
+  /**
+   * Whether the report shows an enclosing call in place of the conjunct. The conjunct's parameters
+   * then mean nothing to the reader, so only what it reads from the state is listed.
+   */
+  readonly isInside: boolean;
+}
+
+/** The values that make the conjunct false, one on each line. */
 export function valueLines(
   spec: Spec,
   falsehood: Falsehood,
-  { state, isInside }: { readonly state: State; readonly isInside: boolean },
+  situation: Situation,
 ): readonly string[] {
-  const { text, left, right, bindings } = falsehood;
+  const { left, right } = falsehood;
   if (left !== undefined && right !== undefined && isUpdate(falsehood)) {
+    // In `x' = e`, the left side has the code's value, and the right side has the specification's.
     return placesApart(right.value, left.value, withoutCommon).flatMap(
-      ({ path, values: [wanted, got] }) =>
+      ({ path, values: [bySpec, byCode] }) =>
         comparedLines(`${left.text}${path}`, [
-          ['in the specification', wanted as string],
-          ['in the code', got as string],
+          ['in the specification', bySpec as string],
+          ['in the code', byCode as string],
         ]),
     );
   }
-  const bound = new Map(bindings.map(({ name, value }) => [name, show(value)]));
-  const sides = [left, right].filter((side) => side !== undefined);
-  const reads = (formula: string): boolean =>
+  const lines = linesOfSides(spec, falsehood, situation);
+  return lines.length > 0 ? lines : linesOfNames(spec, falsehood, situation);
+}
+
+/** The value of each side of a comparison, such as `phase[rm2] = "working"`. */
+function linesOfSides(
+  spec: Spec,
+  falsehood: Falsehood,
+  { isInside }: Situation,
+): readonly string[] {
+  const parameters = parameterTexts(falsehood);
+  const readsState = (formula: string): boolean =>
     namesIn(formula).some((name) => spec.variables.includes(name));
-  // A side that is a literal would read `3 = 3`, so it is left out.
-  const ofSides = sides
-    .filter((side) => !isInside || reads(side.text))
-    .map((side) => [withValues(side.text, bound), show(side.value), side.text] as const)
-    .filter(([, value, written]) => value !== oneLine(written))
-    .map(([name, value, written]) => `${name === value ? oneLine(written) : name} = ${value}`);
-  if (ofSides.length > 0) return ofSides;
-  // No side has a value to show, so the parameters and variables of the conjunct are listed.
-  const names = namesIn(text);
-  const parameters = names.filter((name) => !isInside && bound.has(name));
-  return [
-    ...(parameters.length === 0
-      ? []
-      : [parameters.map((name) => `${name} = ${bound.get(name)}`).join(', ')]),
-    ...spec.variables.flatMap((name, i) =>
-      names.includes(name) ? [`${name} = ${show(state[i] as Value)}`] : [],
-    ),
-  ];
+  return [falsehood.left, falsehood.right].flatMap((side) => {
+    if (side === undefined || (isInside && !readsState(side.text))) return [];
+    const written = oneLine(side.text);
+    const value = show(side.value);
+    // A side that is a literal would read `3 = 3`, so it is left out.
+    if (written === value) return [];
+    // A side that is just a parameter keeps its name, or it would read `rm2 = rm2`.
+    const substituted = withValues(side.text, parameters);
+    return [`${substituted === value ? written : substituted} = ${value}`];
+  });
+}
+
+/** For a conjunct without a side to show: the parameters on one line, and then each variable. */
+function linesOfNames(
+  spec: Spec,
+  falsehood: Falsehood,
+  { state, isInside }: Situation,
+): readonly string[] {
+  const names = namesIn(falsehood.text);
+  const parameters = parameterTexts(falsehood);
+  const ofParameters = names
+    .filter((name) => !isInside && parameters.has(name))
+    .map((name) => `${name} = ${parameters.get(name)}`);
+  const ofVariables = spec.variables.flatMap((name, index) =>
+    names.includes(name) ? [`${name} = ${show(state[index] as Value)}`] : [],
+  );
+  return ofParameters.length === 0 ? ofVariables : [ofParameters.join(', '), ...ofVariables];
+}
+
+/** The printed value of each parameter and bound name that is in scope at the conjunct. */
+function parameterTexts({ bindings }: Falsehood): ReadonlyMap<string, string> {
+  return new Map(bindings.map(({ name, value }) => [name, show(value)]));
 }
 
 /** Matches a string, or else a name that is not the field of a record. */
@@ -85,10 +116,13 @@ function namesIn(formula: string): readonly string[] {
   return [...new Set(formula.match(namePattern))];
 }
 
-/** `phase[rm2]` for `phase[rm]`. A name with a compound value stays. */
-function withValues(formula: string, bound: ReadonlyMap<string, string>): string {
+/**
+ * Puts values in place of parameters, as in `phase[rm2]` for `phase[rm]`. Compound values are left
+ * out.
+ */
+function withValues(formula: string, parameters: ReadonlyMap<string, string>): string {
   return oneLine(formula).replace(namePattern, (name) => {
-    const value = bound.get(name);
+    const value = parameters.get(name);
     return value !== undefined && /^[\w"-]+$/.test(value) ? value : name;
   });
 }

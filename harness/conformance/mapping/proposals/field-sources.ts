@@ -1,6 +1,12 @@
 /**
  * Finds the field of the code's messages that holds a field of the specification's under another
- * name. It compares sampled values, and names a source only if no other field fits nearly as well.
+ * name. For example, the specification's `Vote` has `mterm`, and the code's `Vote` has `term` and
+ * `index`. Both are *candidates*, because both hold numbers.
+ *
+ * An *assignment* gives each missing field one of its candidates. Its score is the number of
+ * sampled messages of the code that then equal a sampled message of the specification. A candidate
+ * becomes the *source* only if no assignment without it scores nearly as well. The result is only
+ * advice.
  */
 import type { Envelope } from '../../../../impl/protocol.ts';
 import { EvaluationError } from '../../../tla/diagnostic.ts';
@@ -9,7 +15,9 @@ import { Aligner, type Conventions, nameOfValue } from '../following/alignment.t
 import type { Entry, Network } from '../following/network.ts';
 import { envelopePartOf, fieldsOf } from '../network-shape.ts';
 
-/** Some messages of the code by their type, and the nodes that exchange them. */
+/**
+ * Some messages of the code by their type, and the means to compare them with the specification's.
+ */
 export interface Evidence {
   readonly network: Network;
   readonly conventions: Conventions;
@@ -17,6 +25,7 @@ export interface Evidence {
 }
 
 export interface FieldSource {
+  /** A field of the specification's message that the code's message lacks. */
   readonly field: string;
   /** The fields of the code that could hold it. The code lacks the field if there are none. */
   readonly candidates: readonly string[];
@@ -30,7 +39,12 @@ const assignmentsMax = 500;
 const valueAt = (entry: Entry, field: string): Value | undefined =>
   fieldsOf(entry.message)?.get(field);
 
-/** The fields that `message` lacks of the entries of one variable that are most like it. */
+/** One value that happens to be equal proves nothing, so this many examples must fit. */
+const fittingExamplesMin = 3;
+
+/**
+ * The fields that `message` lacks. `entries` are messages of the specification, from one variable.
+ */
 export function fieldSources(
   evidence: Evidence,
   message: Envelope,
@@ -41,25 +55,30 @@ export function fieldSources(
       .mismatches(message, entry)
       .flatMap(({ kind, field }) => (kind === 'missing' ? field : []));
   if (entries.some((entry) => missingIn(entry).length === 0)) return [];
-  // The specification may keep the type in a field with an unusual name, which is called the tag.
-  const types = [message.type, ...evidence.messages.keys()];
-  const isType = (entry: Entry, field: string): boolean =>
-    entry.type === undefined && types.includes(nameOfValue(valueAt(entry, field)) as string);
-  const [tag] = entries.flatMap((entry) =>
-    missingIn(entry).filter((field) => isType(entry, field)),
+
+  // The specification may keep the type in a field with an unusual name, such as `op`.
+  const codeTypes = [message.type, ...evidence.messages.keys()];
+  const holdsType = (entry: Entry, field: string): boolean =>
+    entry.type === undefined && codeTypes.includes(nameOfValue(valueAt(entry, field)) as string);
+  const [typeField] = entries.flatMap((entry) =>
+    missingIn(entry).filter((field) => holdsType(entry, field)),
   );
-  const ofType = entries.filter(
-    (entry) => tag === undefined || nameOfValue(valueAt(entry, tag)) === message.type,
+  const ofSameType = entries.filter(
+    (entry) => typeField === undefined || nameOfValue(valueAt(entry, typeField)) === message.type,
   );
-  const [missing = []] = ofType.map(missingIn).sort((a, b) => a.length - b.length);
-  const alike = ofType.filter((entry) => String(missingIn(entry)) === String(missing));
-  const others = missing.filter((field) => field !== tag);
-  return [
-    ...(tag === undefined ? [] : [{ field: tag, candidates: ['type'], source: 'type' }]),
-    ...new Matcher(evidence, message, alike).sources(others, tag !== undefined),
-  ];
+
+  // The entries may have several sets of fields. The set that is closest to the message counts.
+  const [missing = []] = ofSameType.map(missingIn).sort((a, b) => a.length - b.length);
+  const closestEntries = ofSameType.filter((entry) => String(missingIn(entry)) === String(missing));
+  const sources = new Matcher(evidence, message, closestEntries).sources(
+    missing.filter((field) => field !== typeField),
+    typeField !== undefined,
+  );
+  if (typeField === undefined) return sources;
+  return [{ field: typeField, candidates: ['type'], source: 'type' }, ...sources];
 }
 
+/** Compares the code's examples of one type with entries that all have the same fields. */
 class Matcher {
   readonly #evidence: Evidence;
   readonly #aligner: Aligner;
@@ -76,57 +95,79 @@ class Matcher {
     this.#examples = betweenNodes.length > 0 ? betweenNodes : examples;
   }
 
-  /** `hasType` says that the code's `type` is already the source of a tag. */
-  sources(missing: readonly string[], hasType: boolean): readonly FieldSource[] {
+  /** `isTypeTaken` says that the code's `type` is already the source of another field. */
+  sources(missing: readonly string[], isTypeTaken: boolean): readonly FieldSource[] {
     if (missing.length === 0) return [];
-    const compared = [...(fieldsOf((this.#entries[0] as Entry).message)?.keys() ?? [])];
-    const taken = [...compared, ...compared.map(envelopePartOf), hasType && 'type'];
-    const free = Object.keys(this.#examples[0] as Envelope).filter((name) => !taken.includes(name));
+    const unmatched = this.#unmatchedCodeFields(isTypeTaken);
     const fields = missing.map((field) => ({
       field,
-      candidates: free.filter((name) => this.#couldHold(name, field)),
+      candidates: unmatched.filter((codeField) => this.#couldHold(codeField, field)),
     }));
-    const assignable = fields.filter(({ candidates }) => candidates.length > 0);
-    const scored = assignmentsOf(assignable).map((assignment) => ({
-      assignment,
-      score: this.#score(assignment),
-    }));
-    const best = Math.max(0, ...scored.map(({ score }) => score));
-    // A source is named only if all assignments with at least half of the best score agree on it.
-    const rivals = scored.filter(({ score }) => 2 * score >= best);
-    // One value that happens to be equal proves nothing.
-    const isSupported = best >= Math.min(this.#examples.length, 3);
+    const plausible = this.#plausibleAssignments(
+      fields.filter(({ candidates }) => candidates.length > 0),
+    );
     return fields.map(({ field, candidates }) => {
-      const [source, rivalSource] = new Set(rivals.map(({ assignment }) => assignment.get(field)));
-      return {
-        field,
-        candidates,
-        source: isSupported && rivalSource === undefined ? source : undefined,
-      };
+      const [source, rivalSource] = new Set(plausible.map((assignment) => assignment.get(field)));
+      return { field, candidates, source: rivalSource === undefined ? source : undefined };
     });
   }
 
-  /** Whether the code's field `name` has the same sort of values as the specification's `field`. */
-  #couldHold(name: string, field: string): boolean {
-    const values = this.#entries.map((entry) => valueAt(entry, field) as Value);
-    const all = [...this.#evidence.messages.values(), this.#examples].flat();
-    const nodes = new Set(all.flatMap((m) => [this.#read(m, 'source'), this.#read(m, 'dest')]));
-    const hasNodes = values.some((value) => nodes.has(value));
-    if (name === 'source' || name === 'dest') return hasNodes;
-    if (name === 'type' && hasNodes) return false;
-    const sorts = new Set(values.map(sortOf));
-    return this.#examples.some((example) => sorts.has(sortOf(this.#read(example, name))));
+  /** The fields of the code's message that no field of the specification is compared with yet. */
+  #unmatchedCodeFields(isTypeTaken: boolean): readonly string[] {
+    const specFields = [...(fieldsOf((this.#entries[0] as Entry).message)?.keys() ?? [])];
+    const taken = [
+      ...specFields,
+      ...specFields.map(envelopePartOf),
+      ...(isTypeTaken ? ['type'] : []),
+    ];
+    return Object.keys(this.#examples[0] as Envelope).filter((name) => !taken.includes(name));
+  }
+
+  /**
+   * The assignments with at least half of the best score. Empty if even the best proves nothing.
+   */
+  #plausibleAssignments(fields: readonly Omit<FieldSource, 'source'>[]): readonly Assignment[] {
+    const scored = assignmentsOf(fields).map((assignment) => ({
+      assignment,
+      score: this.#score(assignment),
+    }));
+    const bestScore = Math.max(0, ...scored.map(({ score }) => score));
+    if (bestScore < Math.min(this.#examples.length, fittingExamplesMin)) return [];
+    return scored.filter(({ score }) => 2 * score >= bestScore).map(({ assignment }) => assignment);
+  }
+
+  /** Whether the two fields have the same sort of values: nodes, numbers, names and so on. */
+  #couldHold(codeField: string, specField: string): boolean {
+    const specValues = this.#entries.map((entry) => valueAt(entry, specField) as Value);
+    const messages = [...this.#evidence.messages.values(), this.#examples].flat();
+    const nodes = new Set(
+      messages.flatMap((message) => [this.#read(message, 'source'), this.#read(message, 'dest')]),
+    );
+    const holdsNodes = specValues.some((value) => nodes.has(value));
+    if (codeField === 'source' || codeField === 'dest') return holdsNodes;
+    if (codeField === 'type' && holdsNodes) return false;
+    const sorts = new Set(specValues.map(sortOf));
+    return this.#examples.some((example) => sorts.has(sortOf(this.#read(example, codeField))));
   }
 
   /** The number of examples that equal an entry when they are translated in this way. */
   #score(assignment: Assignment): number {
-    const fits = (example: Envelope, entry: Entry): boolean =>
-      [...assignment].every(([field, name]) => {
-        const code = this.#read(example, name);
-        const value = valueAt(entry, field) as Value;
-        return code !== undefined && this.#aligner.align(code, value) === value;
-      }) && this.#evidence.network.mismatches(example, entry).every((m) => m.kind === 'missing');
-    return this.#examples.filter((example) => this.#entries.some((e) => fits(example, e))).length;
+    const equalsSomeEntry = (example: Envelope): boolean =>
+      this.#entries.some((entry) => this.#isEqualUnder(assignment, example, entry));
+    return this.#examples.filter(equalsSomeEntry).length;
+  }
+
+  #isEqualUnder(assignment: Assignment, example: Envelope, entry: Entry): boolean {
+    for (const [specField, codeField] of assignment) {
+      const codeValue = this.#read(example, codeField);
+      const specValue = valueAt(entry, specField) as Value;
+      if (codeValue === undefined || this.#aligner.align(codeValue, specValue) !== specValue)
+        return false;
+    }
+    // The fields that both sides have under the same name must be equal too.
+    return this.#evidence.network
+      .mismatches(example, entry)
+      .every(({ kind }) => kind === 'missing');
   }
 
   /** Undefined for a field that is absent, or has no value in TLA+. */

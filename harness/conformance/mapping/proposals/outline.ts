@@ -1,4 +1,18 @@
-/** Proposes the nodes, the network and the hidden variables of a new model for a specification. */
+/**
+ * Proposes the outline of a new model for a specification that has no code yet: its nodes and their
+ * fields, its network, and its hidden variables. A specification does not declare which node keeps
+ * a variable, so that is guessed from sampled steps. For example:
+ *
+ * | variable                          | proposal                                      |
+ * | --------------------------------- | --------------------------------------------- |
+ * | `vote`, a function of `r1`, `r2`  | the nodes `r1` and `r2`, with a field `vote`  |
+ * | `decision`, a single value        | a field of the only node that changes it      |
+ * | `msgs`, a set of messages         | the network                                   |
+ * | `log`, on which no guard depends  | a hidden variable                             |
+ *
+ * Whatever the samples do not decide becomes a *doubt*, which is a sentence for the user. In this
+ * file, a variable is given by its index in `spec.variables`.
+ */
 import type { Spec, State } from '../../../tla/spec.ts';
 import { Tag, type Value } from '../../../tla/values/value.ts';
 import { entriesOf, nameOfValue } from '../following/alignment.ts';
@@ -8,17 +22,19 @@ import { envelopeOf, fieldsOf, messagesIn } from '../network-shape.ts';
 import { doubtAbout, type Survey, surveyVariables } from './variable-kinds.ts';
 import { Actors, nodeName, nodesOf } from './variable-uses.ts';
 
-/** Some nodes with the same fields, and the source text of each field's value at the first node. */
+/** Some nodes that have the same fields. */
 export interface Role {
   readonly nodes: readonly string[];
+  /** For each field, its initial value at the first node, as TypeScript source text. */
   readonly fields: ReadonlyMap<string, string>;
 }
 
 export interface ModelOutline {
   readonly roles: readonly Role[];
   readonly hidden: readonly string[];
-  /** The source text of `network`, and of the `options` that its queues need. */
+  /** The source text of the option `network`. */
   readonly network: string | undefined;
+  /** The source text of the `options` that make links ordered, if the network has queues. */
   readonly link: string | undefined;
   /** Whether two messages were seen on one link of a network that does not order them. */
   readonly canReorder: boolean;
@@ -26,48 +42,63 @@ export interface ModelOutline {
   readonly doubts: readonly string[];
 }
 
+/** What is proposed for one variable: the nodes that keep it, a doubt about it, both or neither. */
+interface Placement {
+  readonly role?: Role;
+  readonly doubt?: string | undefined;
+}
+
 /** The node that gets the variables whose node the specification does not name. */
-const unnamed = 'main';
+const placeholderNode = 'main';
 
 /** Undefined if the initial states cannot be listed. */
 export function outlineModel(spec: Spec): ModelOutline | undefined {
   const states = sampleStates(spec);
   if (states.length === 0) return undefined;
   const survey = surveyVariables(spec);
-  const network = describeVariables(spec, survey.network, states);
+  const networkVariables = describeVariables(spec, survey.network, states);
   const placer = new Placer(spec, survey);
-  const placed = spec.variables.map((_, index) => placer.place(index));
-  const roles = placed.flatMap(({ role }) => role ?? []);
-  const guessed = roles.flatMap(({ nodes, fields }) =>
-    nodes[0] === unnamed ? [...fields.keys()] : [],
-  );
-  const doubts = placed.flatMap(({ doubt }) => doubt ?? []);
-  if (guessed.length > 0)
-    doubts.push(
-      `The specification does not show which node keeps ${guessed.join(', ')}. The node ${unnamed} is a placeholder.`,
-    );
-  const text = network.length === 0 ? undefined : networkText(network, new Map());
-  if (text?.startsWith('{'))
-    doubts.push('The types and fields in `network` are placeholders for those of your messages.');
+  const placements = spec.variables.map((_, variable) => placer.place(variable));
+  const roles = placements.flatMap(({ role }) => role ?? []);
+  const network =
+    networkVariables.length === 0 ? undefined : networkText(networkVariables, new Map());
   return {
-    roles: roles.length > 0 ? roles : [{ nodes: [unnamed], fields: new Map() }],
-    hidden: spec.variables.filter((_, index) => survey.kinds[index] === 'history'),
-    network: text,
-    link: linkText(network, false),
-    canReorder: states.some((state) => sharesLink(spec, survey, state)),
-    doubts,
+    roles: roles.length > 0 ? roles : [{ nodes: [placeholderNode], fields: new Map() }],
+    hidden: spec.variables.filter((_, variable) => survey.kinds[variable] === 'history'),
+    network,
+    link: linkText(networkVariables, false),
+    canReorder: states.some((state) => hasUnorderedPair(spec, survey, state)),
+    doubts: [
+      ...placements.flatMap(({ doubt }) => doubt ?? []),
+      ...doubtsAboutPlaceholders(roles, network),
+    ],
   };
 }
 
-function sharesLink(spec: Spec, { network }: Survey, state: State): boolean {
+function doubtsAboutPlaceholders(roles: readonly Role[], network: string | undefined): string[] {
+  const doubts: string[] = [];
+  const ownerless = roles
+    .filter(({ nodes }) => nodes[0] === placeholderNode)
+    .flatMap(({ fields }) => [...fields.keys()]);
+  if (ownerless.length > 0)
+    doubts.push(
+      `The specification does not show which node keeps ${ownerless.join(', ')}. The node ${placeholderNode} is a placeholder.`,
+    );
+  // The text is either the name of one variable, or an object that refers to the code's messages.
+  if (network?.startsWith('{'))
+    doubts.push('The types and fields in `network` are placeholders for those of your messages.');
+  return doubts;
+}
+
+/** Whether the state has two messages on the same link, in a network without queues. */
+function hasUnorderedPair(spec: Spec, { network }: Survey, state: State): boolean {
   if ([...network.values()].some(({ container }) => container === 'queue')) return false;
+  const nameOf = (node: Value | undefined): string => (node === undefined ? '' : nodeName(node));
   const links = [...network]
     .flatMap(([name, shape]) => messagesIn(shape, state[spec.variables.indexOf(name)] as Value))
     .map(envelopeOf)
-    .map(({ source, dest }) =>
-      [source, dest].map((end) => (end === undefined ? '' : nodeName(end))),
-    )
-    .filter((ends) => ends.some((end) => end !== ''));
+    .map(({ source, dest }) => [nameOf(source), nameOf(dest)])
+    .filter(([source, dest]) => source !== '' || dest !== '');
   return new Set(links.map(String)).size < links.length;
 }
 
@@ -75,102 +106,147 @@ function sharesLink(spec: Spec, { network }: Survey, state: State): boolean {
 class Placer {
   readonly #spec: Spec;
   readonly #survey: Survey;
+  readonly #states: readonly State[];
   readonly #actors: Actors;
-  readonly #groupNames: ReadonlyMap<unknown, string>;
+  /** The name for the node that each group of variables stands for. See `Actors` for groups. */
+  readonly #nodesByGroup: ReadonlyMap<number | undefined, string>;
 
   constructor(spec: Spec, survey: Survey) {
     this.#spec = spec;
     this.#survey = survey;
-    const local = survey.kinds.flatMap((kind, i) => (['state', 'output'].includes(kind) ? i : []));
-    this.#actors = new Actors(spec, survey.uses, local);
-    this.#groupNames = this.#namesOfGroups();
+    this.#states = sampleStates(spec);
+    const keptByNodes = survey.kinds.flatMap((kind, variable) =>
+      kind === 'state' || kind === 'output' ? variable : [],
+    );
+    this.#actors = new Actors(spec, survey.uses, keptByNodes);
+    this.#nodesByGroup = this.#nameGroups();
   }
 
-  /** The role that keeps the variable, and what the user must decide about the variable. */
-  place(index: number): { readonly role?: Role; readonly doubt?: string | undefined } {
-    const name = this.#spec.variables[index] as string;
-    const kind = this.#survey.kinds[index];
-    const nodes = nodesOf(this.#spec, index);
-    const owner = this.#groupNames.get(this.#actors.groupOf(index));
+  place(variable: number): Placement {
+    const name = this.#spec.variables[variable] as string;
+    const kind = this.#survey.kinds[variable];
+    const nodes = nodesOf(this.#spec, variable);
+    const nodeOfGroup = this.#nodesByGroup.get(this.#actors.groupOf(variable));
     const isPlusCalControl = ['pc', 'stack'].includes(name) && this.#spec.variables.includes('pc');
-    if (!isPlusCalControl && (kind === 'state' || (kind === 'output' && owner !== undefined)))
-      return this.#placeState(index, nodes, owner);
+    const isKeptByNode = kind === 'state' || (kind === 'output' && nodeOfGroup !== undefined);
+    if (isKeptByNode && !isPlusCalControl)
+      return nodes.length > 0
+        ? this.#placeFunctionOfNodes(variable, nodes)
+        : this.#placeSingleValue(variable, nodeOfGroup ?? placeholderNode);
     const doubt = doubtAbout(name, kind);
     // The variable becomes no field, but its keys may still show which nodes exist.
-    const hasNodes = nodes.length > 0 && kind !== 'shared';
-    return hasNodes ? { role: { nodes, fields: new Map() }, doubt } : { doubt };
-  }
-
-  #placeState(
-    index: number,
-    nodes: readonly string[],
-    owner = unnamed,
-  ): ReturnType<Placer['place']> {
-    const name = this.#spec.variables[index] as string;
-    const value = sampleStates(this.#spec)[0]?.[index] as Value;
-    const writes = this.#survey.uses.filter((use) => use.writes.includes(index));
-    const writers = [...new Set(writes.map((use) => this.#actors.nodeOf(use)))];
-    const [soleWriter] = writers.length === 1 ? writers : [];
-    if (nodes.length > 0) {
-      // A leader's table of its followers is indexed by nodes, but only the leader writes it.
-      if (soleWriter === undefined || nodes.includes(soleWriter))
-        return { role: this.#roleOf(nodes, index) };
-      const table = new Map([[name, mapSource(value)]]);
-      return { role: { nodes: [soleWriter], fields: table } };
-    }
-    const choice = 'Give it to a node, compute it in `variables`, or hide it if the code lacks it.';
-    if (writers.filter((node) => node !== undefined).length > 1)
-      return { doubt: `${name} changes with the state of several nodes. ${choice}` };
-    if (writes.length === 0 && sampleStates(this.#spec).some((state) => state[index] !== value))
-      return { doubt: `Init chooses ${name}, and no sampled step changes it. ${choice}` };
-    return { role: this.#roleOf([soleWriter ?? owner], index) };
-  }
-
-  /** A record is split into fields, unless its fields vary or their names are taken. */
-  #roleOf(nodes: readonly string[], index: number): Role {
-    const { variables } = this.#spec;
-    const states = sampleStates(this.#spec);
-    const initial = states[0] as State;
-    const isPerNode = variables.map((_, at) => nodesOf(this.#spec, at).length > 0);
-    const valueAtFirstNode = (state: State, at: number): Value =>
-      (isPerNode[at] ? entriesOf(state[at] as Value)[0]?.[1] : state[at]) ?? false;
-    const fieldNamesOf = (state: State, at: number): readonly string[] => [
-      ...(fieldsOf(valueAtFirstNode(state, at))?.keys() ?? []),
-    ];
-    const names = fieldNamesOf(initial, index);
-    const taken = variables.flatMap((name, at) =>
-      at === index ? [] : [name, ...fieldNamesOf(initial, at)],
-    );
-    const isSplit =
-      !names.some((name) => taken.includes(name)) &&
-      states.every((state) => String(fieldNamesOf(state, index)) === String(names));
-    const value = valueAtFirstNode(initial, index);
-    const parts = [
-      ...((isSplit && fieldsOf(value)) || [[variables[index] as string, value] as const]),
-    ];
-    return { nodes, fields: new Map(parts.map(([field, part]) => [field, sourceOf(part)])) };
+    const showsNodes = nodes.length > 0 && kind !== 'shared';
+    return showsNodes ? { role: { nodes, fields: new Map() }, doubt } : { doubt };
   }
 
   /**
-   * Names the groups of variables that use the network. A group is named after the prefix that its
-   * variables share, such as `client` in `clientSeq`. The names count only if at least two differ.
+   * Usually each of the nodes keeps its own entry. The exception is a table that one other node
+   * writes, such as a coordinator's table of its participants. That node keeps the whole table.
    */
-  #namesOfGroups(): ReadonlyMap<unknown, string> {
+  #placeFunctionOfNodes(variable: number, nodes: readonly string[]): Placement {
+    const writers = this.#writersOf(variable);
+    const soleWriter = writers.length === 1 ? writers[0] : undefined;
+    if (soleWriter === undefined || nodes.includes(soleWriter))
+      return { role: { nodes, fields: this.#fieldsFor(variable) } };
+    const name = this.#spec.variables[variable] as string;
+    const fields = new Map([[name, mapSource(this.#initialValue(variable))]]);
+    return { role: { nodes: [soleWriter], fields } };
+  }
+
+  /** A single value belongs to the only node that changes it, or else to `defaultNode`. */
+  #placeSingleValue(variable: number, defaultNode: string): Placement {
+    const name = this.#spec.variables[variable] as string;
+    const writers = this.#writersOf(variable);
+    const advice = 'Give it to a node, compute it in `variables`, or hide it if the code lacks it.';
+    if (writers.filter((node) => node !== undefined).length > 1)
+      return { doubt: `${name} changes with the state of several nodes. ${advice}` };
+    const initialValue = this.#initialValue(variable);
+    if (writers.length === 0 && this.#states.some((state) => state[variable] !== initialValue))
+      return { doubt: `Init chooses ${name}, and no sampled step changes it. ${advice}` };
+    const soleWriter = writers.length === 1 ? writers[0] : undefined;
+    return { role: { nodes: [soleWriter ?? defaultNode], fields: this.#fieldsFor(variable) } };
+  }
+
+  /** The nodes whose steps change the variable. `undefined` stands for steps of no evident node. */
+  #writersOf(variable: number): readonly (string | undefined)[] {
+    const writingSteps = this.#survey.uses.filter(({ writes }) => writes.includes(variable));
+    return [...new Set(writingSteps.map((use) => this.#actors.nodeOf(use)))];
+  }
+
+  #initialValue(variable: number): Value {
+    return this.#states[0]?.[variable] as Value;
+  }
+
+  /** A variable becomes one field of its own name. A record becomes its fields, if it can. */
+  #fieldsFor(variable: number): Role['fields'] {
+    const name = this.#spec.variables[variable] as string;
+    const [value] = this.#valuesAtFirstNode(variable) as [Value];
+    const recordFields = this.#canSplit(variable) ? fieldsOf(value) : undefined;
+    const fields = recordFields ?? new Map([[name, value]]);
+    return new Map([...fields].map(([field, part]) => [field, sourceOf(part)]));
+  }
+
+  /**
+   * A record can be split if it always has the same fields, and no other variable uses their names.
+   */
+  #canSplit(variable: number): boolean {
+    const values = this.#valuesAtFirstNode(variable);
+    const names = fieldNamesOf(values[0] as Value);
+    const takenNames = this.#spec.variables.flatMap((name, other) =>
+      other === variable
+        ? []
+        : [name, ...fieldNamesOf(this.#valuesAtFirstNode(other, 1)[0] as Value)],
+    );
+    if (names.some((name) => takenNames.includes(name))) return false;
+    return values.every((value) => String(fieldNamesOf(value)) === String(names));
+  }
+
+  /**
+   * The variable's value in the first `count` sampled states, beginning with an initial state. Of a
+   * function of nodes, only the first node's entry is taken. FALSE stands for a missing entry.
+   */
+  #valuesAtFirstNode(variable: number, count = this.#states.length): readonly Value[] {
+    const values = this.#states.slice(0, count).map((state) => state[variable] as Value);
+    const isFunctionOfNodes = nodesOf(this.#spec, variable).length > 0;
+    return isFunctionOfNodes ? values.map((value) => entriesOf(value)[0]?.[1] ?? false) : values;
+  }
+
+  /**
+   * Finds nodes that the specification does not name. A group of variables whose steps use the
+   * network is probably a node, and is named after their common prefix: `clientSeq` and
+   * `clientDone` give `client`. A single prefix tells no nodes apart, so the names count only if at
+   * least two differ.
+   */
+  #nameGroups(): ReadonlyMap<number, string> {
     const { kinds, uses } = this.#survey;
-    const communicating = uses
-      .filter(({ writes, needs }) => [...writes, ...needs].some((i) => kinds[i] === 'network'))
-      .map((use) => this.#actors.actorOf(use));
-    const named = [...new Set(communicating)].flatMap((group) => {
-      if (typeof group !== 'number') return [];
-      const prefixes = this.#spec.variables
-        .filter((_, index) => this.#actors.groupOf(index) === group)
-        .flatMap((name) => /^([A-Z]?[a-z]+|[A-Z])(?=[_A-Z])/.exec(name)?.[0] ?? []);
-      return new Set(prefixes).size === 1 ? [[group, prefixes[0] as string] as const] : [];
-    });
-    return new Map(new Set(named.map(([, name]) => name)).size > 1 ? named : []);
+    const isNetwork = (variable: number): boolean => kinds[variable] === 'network';
+    const communicatingGroups = uses
+      .filter(({ writes, needs }) => writes.some(isNetwork) || needs.some(isNetwork))
+      .map((use) => this.#actors.actorOf(use))
+      .filter((actor) => typeof actor === 'number');
+    const names = new Map<number, string>();
+    for (const group of new Set(communicatingGroups)) {
+      const members = this.#spec.variables.filter(
+        (_, variable) => this.#actors.groupOf(variable) === group,
+      );
+      const [prefix, otherPrefix] = new Set(members.flatMap((name) => prefixOf(name) ?? []));
+      if (prefix !== undefined && otherPrefix === undefined) names.set(group, prefix);
+    }
+    return new Set(names.values()).size > 1 ? names : new Map();
   }
 }
 
+/** The first word of a name with several words: `client` in `clientSeq`, and `S` in `S_seq`. */
+function prefixOf(name: string): string | undefined {
+  return /^([A-Z]?[a-z]+|[A-Z])(?=[_A-Z])/.exec(name)?.[0];
+}
+
+/** Empty for a value that is no record. */
+function fieldNamesOf(value: Value): readonly string[] {
+  return [...(fieldsOf(value)?.keys() ?? [])];
+}
+
+/** The value as TypeScript source text. */
 function sourceOf(value: Value): string {
   if (typeof value !== 'object') return String(value);
   const name = nameOfValue(value);
@@ -182,6 +258,7 @@ function sourceOf(value: Value): string {
   return `{ ${pairs.join(', ')} }`;
 }
 
+/** A function as the source text of a Map. */
 function mapSource(value: Value): string {
   const pairs = entriesOf(value).map((pair) => `[${pair.map(sourceOf).join(', ')}]`);
   return `new Map([${pairs.join(', ')}])`;

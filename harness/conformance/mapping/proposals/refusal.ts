@@ -1,7 +1,11 @@
-/** Refuses a mapping by name with all its problems, and with the line that would solve them. */
+/**
+ * Builds the error for a mapping by name that cannot be bound. The message has three parts: all
+ * problems, remarks on the variables that match no field, and the options of `mapByName` that would
+ * solve the problems, ready to paste.
+ */
 import type { Envelope } from '../../../../impl/protocol.ts';
 import type { Spec } from '../../../tla/spec.ts';
-import type { Mapping } from '../../model/mapping.ts';
+import type { ByName, Mapping } from '../../model/mapping.ts';
 import type { Scope } from '../../model/model.ts';
 import { meantBy } from '../../model/validation/rule.ts';
 import { MappingError } from '../dictionary.ts';
@@ -15,6 +19,7 @@ interface Refused {
   readonly spec: Spec;
   readonly mapping: Mapping;
   readonly scope: Scope;
+  /** Examples of the code's messages, by their type. */
   readonly messages: ReadonlyMap<string, readonly Envelope[]>;
 }
 
@@ -32,6 +37,7 @@ export function refusal(refused: Refused, origins: Origins): MappingError {
 function adviceLines(refused: Refused, { problems, unused }: Origins): readonly string[] {
   const { spec, mapping, messages } = refused;
   const { byName = {} } = mapping;
+  // These are whole variables, fields such as `Vote.mlog`, and types of messages.
   const hideable = [...new Set(problems.flatMap((problem) => problem.hides ?? []))];
   const unmatched = hideable.filter((name) => spec.variables.includes(name));
   const advice = unmatched.length === 0 ? undefined : variableAdvice(refused, unmatched, unused);
@@ -41,34 +47,45 @@ function adviceLines(refused: Refused, { problems, unused }: Origins): readonly 
   );
   const renamed = problems.flatMap((problem) => problem.renames ?? []);
   const network = advice?.network ?? translationText(byName, renamed, [...messages.keys()]);
+  const lines = [...(advice?.lines ?? []), ...proposalLines(byName, network, newlyHidden)];
+  if (advice?.link !== undefined)
+    lines.push('A queue needs ordered links, so add to `replay`:', `  ${advice.link},`);
+  return lines;
+}
+
+/** The options to paste. A model that has other options already gets only the new ones. */
+function proposalLines(
+  byName: ByName,
+  network: string | undefined,
+  newlyHidden: readonly string[],
+): readonly string[] {
+  const hidesMore = newlyHidden.length > 0;
   const hidden = [...(byName.hidden ?? []), ...newlyHidden].map((name) => `'${name}'`);
-  const fields = [
+  const options = [
     ...(network === undefined ? [] : [`network: ${network}`]),
-    ...(newlyHidden.length > 0 ? [`hidden: [${hidden.join(', ')}]`] : []),
+    ...(hidesMore ? [`hidden: [${hidden.join(', ')}]`] : []),
   ].join(', ');
+  if (options === '') return [];
+  const warning = hidesMore
+    ? 'Hide only what the code does not have, because nothing hidden is compared. '
+    : '';
   const hasOtherOptions = Object.keys(byName).some((key) => key !== 'hidden');
-  const warning = 'Hide only what the code does not have, because nothing hidden is compared. ';
-  const proposal = [
-    `${newlyHidden.length > 0 ? warning : ''}${hasOtherOptions ? 'Write in `mapByName`' : 'Give the model'}:`,
-    hasOtherOptions ? `  ${fields},` : `  mapping: mapByName({ ${fields} }),`,
-  ];
-  const link = advice?.link;
-  return [
-    ...(advice?.lines ?? []),
-    ...(fields === '' ? [] : proposal),
-    ...(link === undefined
-      ? []
-      : ['A queue needs ordered links, so add to `replay`:', `  ${link},`]),
-  ];
+  return hasOtherOptions
+    ? [`${warning}Write in \`mapByName\`:`, `  ${options},`]
+    : [`${warning}Give the model:`, `  mapping: mapByName({ ${options} }),`];
 }
 
 interface VariableAdvice {
   readonly lines: readonly string[];
+  /** The variables that can be hidden without a doubt. */
   readonly hidden: readonly string[];
+  /** The source text of the option `network`. */
   readonly network: string | undefined;
+  /** The source text of the `options` that make links ordered. */
   readonly link: string | undefined;
 }
 
+/** `unmatched` are the variables without a field, and `unused` the fields without a variable. */
 function variableAdvice(
   { spec, mapping, scope, messages }: Refused,
   unmatched: readonly string[],
@@ -101,7 +118,10 @@ function variableAdvice(
   };
 }
 
-/** Why the code may have this variable. `fields` are those of the code without a variable. */
+/**
+ * A reason not to hide this variable, because the code may have it in another form. `fields` are
+ * the code's fields without a variable.
+ */
 function doubtOfHiding(
   spec: Spec,
   { kinds, guarding }: Survey,

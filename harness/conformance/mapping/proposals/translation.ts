@@ -1,4 +1,9 @@
-/** Writes the functions of `network` that give fields of the code the specification's names. */
+/**
+ * Proposes a value of `network` whose functions give fields of the code the specification's names.
+ * If the code's `Vote` has `term` where `msgs` has `mterm`, the proposal is:
+ *
+ *     { msgs: (m) => ({ ...m, mterm: m.term }) }
+ */
 import type { ByName, MessageForm } from '../../model/mapping.ts';
 import { keyText } from '../following/proposal.ts';
 import type { Problem } from '../following/variable-origins.ts';
@@ -16,30 +21,35 @@ export function translationText(
 ): string | undefined {
   const forms: [string, MessageForm | undefined][] =
     typeof network === 'string' ? [[network, undefined]] : Object.entries(network);
-  const fields = forms.map(([variable, form]) => {
-    if (form !== undefined && typeof form !== 'string' && !Array.isArray(form)) return undefined;
-    const chosen: readonly string[] | undefined = form === undefined ? undefined : [form].flat();
+  const entries = forms.map(([variable, form]) => {
+    const hasFunction = form !== undefined && typeof form !== 'string' && !Array.isArray(form);
+    if (hasFunction) return undefined;
     const ofVariable = renamings.filter((renaming) => renaming.variable === variable);
     if (ofVariable.length === 0) return `${keyText(variable)}: ${JSON.stringify(form)}`;
-    const record = recordText(ofVariable, chosen ?? types);
-    const result = chosen === undefined ? record : `${typeTest(chosen)} ? ${record} : undefined`;
-    return `${keyText(variable)}: (m) => (${result})`;
+    if (form === undefined)
+      return `${keyText(variable)}: (m) => (${recordText(ofVariable, types)})`;
+    // The model puts only some types in this variable, and the function must keep to them.
+    const listedTypes: readonly string[] = [form].flat();
+    const record = recordText(ofVariable, listedTypes);
+    return `${keyText(variable)}: (m) => (${typeTest(listedTypes)} ? ${record} : undefined)`;
   });
-  if (renamings.length === 0 || fields.includes(undefined)) return undefined;
-  return `{ ${fields.join(', ')} }`;
+  if (renamings.length === 0 || entries.includes(undefined)) return undefined;
+  return `{ ${entries.join(', ')} }`;
 }
 
-/** A renaming applies only to the types for which the values have shown it. */
+/**
+ * The translated message. A renaming that was found for only some of the `types` gets a condition.
+ */
 function recordText(renamings: readonly Renaming[], types: readonly string[]): string {
-  const typesOf = new Map<string, Set<string>>();
+  const typesByProperty = new Map<string, Set<string>>();
   for (const { field, source, type } of renamings) {
-    const text = `${keyText(field)}: m.${source}`;
-    typesOf.set(text, (typesOf.get(text) ?? new Set<string>()).add(type));
+    const property = `${keyText(field)}: m.${source}`;
+    typesByProperty.set(property, (typesByProperty.get(property) ?? new Set<string>()).add(type));
   }
-  const parts = [...typesOf].map(([text, shown]) =>
-    types.every((type) => shown.has(type))
-      ? text
-      : `...(${typeTest([...shown])} ? { ${text} } : {})`,
+  const parts = [...typesByProperty].map(([property, renamedTypes]) =>
+    types.every((type) => renamedTypes.has(type))
+      ? property
+      : `...(${typeTest([...renamedTypes])} ? { ${property} } : {})`,
   );
   return `{ ...m, ${parts.join(', ')} }`;
 }

@@ -1,7 +1,11 @@
 /**
- * Tells the network and the histories of a specification from the state of its nodes. One step puts
- * a message into a network, and a step of another node needs it there. No guard depends on a
- * history. A name counts only where the steps do not show which nodes take them.
+ * Guesses what each variable of a specification is for, from sampled steps (variable-uses.ts). The
+ * guess only serves to propose a model.
+ *
+ * A *container* is a variable that holds a set, a bag or a queue, or one of those for each channel.
+ * A container is a network if its content *crosses* between nodes: one step puts a message in, and
+ * a step of another node needs it there. A container on which no guard depends only records the
+ * past, and is a history. The name of a variable counts only where the steps do not decide.
  */
 import { influentialNames } from '../../../tla/influence.ts';
 import type { Spec, State } from '../../../tla/spec.ts';
@@ -25,6 +29,7 @@ import { Actors, nodeName, type Use, usesOf } from './variable-uses.ts';
  * - `shared`: may be a network, but the evidence does not decide.
  * - `history`: a collection without an index, on which no guard depends.
  * - `output`: a history that only receiving steps write, so the code may well have it.
+ * - `state`: any other variable, which some node probably keeps.
  */
 export type VariableKind = 'network' | 'slots' | 'shared' | 'history' | 'output' | 'state';
 
@@ -34,6 +39,7 @@ export interface Survey {
   readonly network: ReadonlyMap<string, NetworkShape>;
   /** The variables on which a guard depends. */
   readonly guarding: ReadonlySet<string>;
+  /** The sampled steps. */
   readonly uses: readonly Use[];
 }
 
@@ -51,27 +57,34 @@ export function surveyVariables(spec: Spec): Survey {
   const uses = usesOf(spec);
   const guarding = influentialNames(spec, []);
   const containers = spec.variables.flatMap((_, index) => containerOf(spec, uses, index) ?? []);
-  const kinds = spec.variables.map((name, index): VariableKind => {
-    const isContainer = containers.some((container) => container.index === index);
-    return !isContainer && hasSlots(name, index, uses) ? 'slots' : 'state';
-  });
-  const local = kinds.flatMap((kind, index) =>
-    kind === 'state' && containers.every((container) => container.index !== index) ? index : [],
+  const containerAt = (index: number): Container | undefined =>
+    containers.find((container) => container.index === index);
+  const slots = spec.variables.filter(
+    (name, index) => !containerAt(index) && hasSlots(name, index, uses),
   );
-  const { network, doubtful } = findNetwork(containers, new Actors(spec, uses, local));
+  // The other variables certainly belong to nodes, so they show which node takes a step.
+  const plainState = spec.variables.flatMap((name, index) =>
+    containerAt(index) || slots.includes(name) ? [] : index,
+  );
+  const { network, doubtful } = findNetwork(containers, new Actors(spec, uses, plainState));
+
   const receives = (use: Use): boolean => network.some(({ index }) => use.needs.includes(index));
-  const receiving = new Set(uses.filter(receives).map(({ action }) => action));
-  const kindOf = (container: Container): VariableKind => {
-    const { name, shape, puts } = container;
+  const receivingActions = new Set(uses.filter(receives).map(({ action }) => action));
+  const kinds = spec.variables.map((name, index): VariableKind => {
+    const container = containerAt(index);
+    if (container === undefined) return slots.includes(name) ? 'slots' : 'state';
     if (network.includes(container)) return 'network';
     if (doubtful.includes(container)) return 'shared';
-    if (guarding.has(name) || shape.depth > 0 || puts.length === 0) return 'state';
-    return puts.every(({ use }) => receiving.has(use.action)) ? 'output' : 'history';
-  };
-  for (const container of containers) kinds[container.index] = kindOf(container);
-  return { kinds, guarding, uses, network: new Map(network.map((c) => [c.name, c.shape])) };
+    const { puts } = container;
+    const onlyRecordsPast = !guarding.has(name) && isUnindexed(container) && puts.length > 0;
+    if (!onlyRecordsPast) return 'state';
+    return puts.every(({ use }) => receivingActions.has(use.action)) ? 'output' : 'history';
+  });
+  const shapes = new Map(network.map(({ name, shape }) => [name, shape]));
+  return { kinds, guarding, uses, network: shapes };
 }
 
+/** Undefined if the variable with this index is no container. */
 function containerOf(spec: Spec, uses: readonly Use[], index: number): Container | undefined {
   const values = [...new Set(sampleStates(spec).map((state) => state[index] as Value))];
   const shape = networkShapeOf(values);
@@ -86,24 +99,29 @@ function containerOf(spec: Spec, uses: readonly Use[], index: number): Container
   return { index, name: spec.variables[index] as string, shape, puts, readers };
 }
 
-/** A number for each node looks like a bag, and a function of `1..N` looks like a queue. */
+/**
+ * Whether the variable is a table that merely looks like a container. A number for each node looks
+ * like a bag, and a function of `1..N` looks like a queue. But a table never changes its size, and
+ * its keys are simple values.
+ */
 function isTable({ container, depth }: NetworkShape, values: readonly Value[]): boolean {
   if (container === 'set') return false;
   let parts = values;
   for (let level = 0; level < depth; level++)
     parts = [...new Set(parts.flatMap((part) => entriesOf(part).map(([, image]) => image)))];
   const [first = [], ...others] = parts.map(entriesOf);
-  const isFixed = first.length > 0 && others.every(({ length }) => length === first.length);
-  return isFixed && !first.some(([key]) => isComposite(key));
+  const hasFixedSize = first.length > 0 && others.every(({ length }) => length === first.length);
+  return hasFixedSize && !first.some(([key]) => isComposite(key));
 }
 
+/** The copies of messages that `after` has beyond those of `before`. */
 function added(before: readonly PlacedMessage[], after: readonly PlacedMessage[]): PlacedMessage[] {
-  const left = [...before];
+  const unmatched = [...before];
   return after.filter(({ channel, message }) => {
-    const at = left.findIndex(
+    const at = unmatched.findIndex(
       (old) => old.message === message && old.channel.every((key, i) => key === channel[i]),
     );
-    if (at >= 0) left.splice(at, 1);
+    if (at >= 0) unmatched.splice(at, 1);
     return at < 0;
   });
 }
@@ -124,38 +142,48 @@ function hasSlots(name: string, index: number, uses: readonly Use[]): boolean {
   return looksLikeChannel(name) && uses.some(empties);
 }
 
+/** The images of a function. Any other value is a single cell. */
 function cellsIn(value: Value): readonly Value[] {
   const entries = entriesOf(value);
   return entries.length === 0 ? [value] : entries.map(([, image]) => image);
 }
 
+/** Besides the usual names of networks, it accepts `a_to_b`, `clientToServer` and `AtoB`. */
 function looksLikeChannel(name: string): boolean {
   return isNetworkName(name) || /\w_to_\w|[a-z]To[A-Z]|^[A-Z]to[A-Z]/.test(name);
 }
 
 /**
- * The network consists of the likely containers. If none is likely, it is the only container that
- * has both the name and the messages of a network, or else the only possible container.
+ * The network consists of the containers that pass the first of these tests that any passes:
+ *
+ * 1. Its content crosses between nodes, or may do so, and it looks like a network.
+ * 2. It is the only container with both the name and the addressed messages of a network.
+ * 3. It is the only container of records whose content may cross.
+ *
+ * A container that is not chosen is doubtful if its content crosses, or is records that may cross.
  */
 function findNetwork(
   containers: readonly Container[],
   actors: Actors,
 ): Readonly<Record<'network' | 'doubtful', readonly Container[]>> {
   const used = containers.filter(({ puts, readers }) => puts.length > 0 && readers.length > 0);
-  const crossing = used.filter((container) => crosses(container, actors) === true);
-  const undecided = used.filter(
-    (container) => crosses(container, actors) === undefined && !isBuffer(container, used),
+  const crossing = used.filter((container) => flowOf(container, actors) === 'crosses');
+  const maybeCrossing = used.filter(
+    (container) => flowOf(container, actors) === 'unknown' && !isBuffer(container, used),
   );
-  const likely = [...crossing.filter(isMoreThanShared), ...undecided.filter(looksLikeNetwork)];
-  const possible = undecided.filter((container) => isUnindexed(container) && hasRecords(container));
-  const evident = containers.filter(
+  const likely = [...crossing.filter(isMoreThanShared), ...maybeCrossing.filter(looksLikeNetwork)];
+  const namedAndAddressed = containers.filter(
     (container) => isUnindexed(container) && hasChannelName(container) && isAddressed(container),
   );
-  const sole = [evident, possible].find(({ length }) => length === 1) ?? [];
-  const chosen = likely.length > 0 ? likely : sole;
-  const network = containers.filter((container) => chosen.includes(container));
-  const doubtful = [...crossing, ...possible].filter((container) => !network.includes(container));
-  return { network, doubtful };
+  const possible = maybeCrossing.filter(
+    (container) => isUnindexed(container) && hasRecords(container),
+  );
+  const soleCandidate = [namedAndAddressed, possible].find(({ length }) => length === 1) ?? [];
+  const chosen = likely.length > 0 ? likely : soleCandidate;
+  return {
+    network: containers.filter((container) => chosen.includes(container)),
+    doubtful: [...crossing, ...possible].filter((container) => !chosen.includes(container)),
+  };
 }
 
 /** A set of plain values that several nodes use is as often a shared variable as a network. */
@@ -187,41 +215,47 @@ function isUnindexed({ shape }: Container): boolean {
   return shape.depth === 0;
 }
 
-/** Whether the content passes from one node to another. Undefined if the steps do not show it. */
-function crosses({ shape, puts, readers }: Container, actors: Actors): boolean | undefined {
-  if (shape.depth > 0) {
-    const areAtWritersIndex = puts.flatMap(({ use, channel }) => {
-      const node = actors.nodeOf(use);
-      return node === undefined ? [] : nodeName(channel[0] as Value) === node;
-    });
-    if (areAtWritersIndex.includes(false)) return true;
-    // The sender may be the first of two indexes, and an inbox may be filled by an unnamed node.
-    return areAtWritersIndex.length === puts.length && puts[0]?.channel.length === 1
-      ? false
-      : undefined;
+/** Whether the content of a container passes from one node to another, as far as the steps show. */
+type Flow = 'crosses' | 'stays' | 'unknown';
+
+function flowOf(container: Container, actors: Actors): Flow {
+  return isUnindexed(container) ? flowByReaders(container, actors) : flowByIndex(container, actors);
+}
+
+/** The content crosses if a node writes at the index of another node, as into its inbox. */
+function flowByIndex({ puts }: Container, actors: Actors): Flow {
+  let hasUnknownWriter = false;
+  for (const { use, channel } of puts) {
+    const writer = actors.nodeOf(use);
+    if (writer === undefined) hasUnknownWriter = true;
+    else if (writer !== nodeName(channel[0] as Value)) return 'crosses';
   }
+  // With two indexes, a node's own index may be that of the sender, as in `chan[self][dest]`.
+  const hasOneIndex = puts[0]?.channel.length === 1;
+  return hasOneIndex && !hasUnknownWriter ? 'stays' : 'unknown';
+}
+
+/** The content crosses if one node writes it and another needs it. */
+function flowByReaders({ puts, readers }: Container, actors: Actors): Flow {
   const writers = puts.map(({ use }) => actors.actorOf(use));
   const readingActors = readers.map((use) => actors.actorOf(use));
   const hasOtherReader = (writer: unknown): boolean =>
     writer !== undefined &&
     readingActors.some((reader) => reader !== undefined && reader !== writer);
-  if (writers.some(hasOtherReader)) return true;
+  if (writers.some(hasOtherReader)) return 'crosses';
   // The content stays at one node only if that node has a name. A group of variables proves
   // nothing, because one counter that every step updates would make all nodes look like one group.
-  const isKnown = ![...writers, ...readingActors].includes(undefined);
-  return isKnown && !puts.some(hasAddressField) && typeof writers[0] === 'string'
-    ? false
-    : undefined;
+  const areAllKnown = ![...writers, ...readingActors].includes(undefined);
+  const isNamedNode = typeof writers[0] === 'string';
+  return areAllKnown && isNamedNode && !puts.some(hasAddressField) ? 'stays' : 'unknown';
 }
 
-/** A node's buffer holds messages too, but only after they have been in the network. */
+/** A node's buffer holds messages too, but only after they have been in another container. */
 function isBuffer(container: Container, all: readonly Container[]): boolean {
+  const holds = ({ shape, index }: Container, state: State, message: Value): boolean =>
+    messagesIn(shape, state[index] as Value).some((placed) => placed.message === message);
   return container.puts.every(({ use, message }) =>
-    all.some(
-      (other) =>
-        other !== container &&
-        messagesIn(other.shape, use.from[other.index] as Value).some((m) => m.message === message),
-    ),
+    all.some((other) => other !== container && holds(other, use.from, message)),
   );
 }
 

@@ -6,14 +6,14 @@
 import { EvaluationError, orError } from '../../../tla/diagnostic.ts';
 import type { LoadedSpec } from '../../../tla/engine.ts';
 import { openRelation } from '../../../tla/open-relation.ts';
-import type { Spec } from '../../../tla/spec.ts';
+import type { Spec, State } from '../../../tla/spec.ts';
 import { show } from '../../../tla/values/print.ts';
 import type { Value } from '../../../tla/values/value.ts';
 import { entriesOf, nameOfValue } from '../following/alignment.ts';
 import { type SampledStep, sampleStates, sampleSteps } from '../following/samples.ts';
 import { fieldsOf } from '../network-shape.ts';
 
-/** Variables are given by their index. */
+/** A sampled step, with the indexes of the variables that it changes and that it needs. */
 export interface Use extends SampledStep {
   readonly writes: readonly number[];
   readonly needs: readonly number[];
@@ -23,6 +23,7 @@ export interface Use extends SampledStep {
 const stepsMax = 6;
 const successorsMax = 2000;
 
+/** Steps count as one kind if they have the same action, and change the same variables. */
 export function usesOf(spec: Spec): readonly Use[] {
   const indexes = spec.variables.map((_, index) => index);
   const usesByKind = new Map<string, Use[]>();
@@ -45,14 +46,13 @@ export function usesOf(spec: Spec): readonly Use[] {
 function needs(spec: Spec, use: Use, variable: number): boolean {
   const initial = use.initial[variable] as Value;
   if (use.from[variable] === initial) return false;
-  const without = use.from.map((value, index) => (index === variable ? initial : value));
-  const steps = orError(() => openRelation(spec).stepper()(without, [0, 1, 2], successorsMax));
+  const afterReset = use.from.map((value, index) => (index === variable ? initial : value));
+  const steps = orError(() => openRelation(spec).stepper()(afterReset, [0, 1, 2], successorsMax));
+  // An incomplete list of steps cannot show that this step is missing.
   if (steps instanceof EvaluationError || steps.length >= successorsMax) return false;
-  return !steps.some(
-    ({ action, state }) =>
-      action === use.action &&
-      state.every((value, index) => index === variable || value === use.state[index]),
-  );
+  const hasSameEffect = (state: State): boolean =>
+    state.every((value, index) => index === variable || value === use.state[index]);
+  return !steps.some(({ action, state }) => action === use.action && hasSameEffect(state));
 }
 
 export function nodeName(key: Value): string {
@@ -70,6 +70,7 @@ export function nodesOf(spec: Spec, variable: number): readonly string[] {
 /** A function of strings equals a record, so only the text can tell nodes from fields. */
 function isWrittenAsRecord(spec: Spec, value: Value): boolean {
   const texts = [...(spec as LoadedSpec).specification.texts.values()];
+  // This finds `term` in `[term |-> 0]` and in `[term : Nat]`.
   const labels = texts.flatMap((text) => text.match(/(?<=[[,]\s*)\w+(?=\s*(\|->|↦|:))/g) ?? []);
   return [...(fieldsOf(value)?.keys() ?? [])].some((field) => labels.includes(field));
 }
@@ -82,20 +83,27 @@ export function changedKeys({ from, state }: SampledStep, variable: number): rea
   );
 }
 
-/** Tells which node takes a step, from the variables that are known to be the state of nodes. */
+/**
+ * Tells which node takes a step. Usually the step changes one entry of a function of nodes, such as
+ * `vote[r1]`, and that names the node.
+ *
+ * A specification may also have nodes without a name, such as a coordinator that consists of the
+ * variables `decision` and `prepared`. So the variables that are no functions of nodes are put into
+ * *groups*: two variables are in one group if some step uses both. Each group may be one such node.
+ */
 export class Actors {
+  /** The variables that are functions of nodes. */
   readonly #perNode: readonly number[];
+  /** The index of PlusCal's `pc`, or -1. */
   readonly #pc: number;
-  /**
-   * Puts the variables that are no functions of nodes into groups, which may be unnamed nodes. Two
-   * variables are in one group if some step uses both. A group is named by its least index.
-   */
+  /** The group of each other variable. A group is named by the least index of its variables. */
   readonly #groups = new Map<number, number>();
 
-  constructor(spec: Spec, uses: readonly Use[], local: readonly number[]) {
-    this.#perNode = local.filter((index) => nodesOf(spec, index).length > 0);
+  /** `ofNodes` are the variables that are known to be the state of nodes, unlike the network. */
+  constructor(spec: Spec, uses: readonly Use[], ofNodes: readonly number[]) {
+    this.#perNode = ofNodes.filter((index) => nodesOf(spec, index).length > 0);
     this.#pc = spec.variables.indexOf('pc');
-    for (const index of local) if (!this.#perNode.includes(index)) this.#groups.set(index, index);
+    for (const index of ofNodes) if (!this.#perNode.includes(index)) this.#groups.set(index, index);
     for (const use of uses) {
       const joined = this.#groupsOf(use);
       for (const [index, group] of this.#groups)

@@ -18,25 +18,23 @@ export interface StateTable {
 
 export function createStateTable(): StateTable {
   const states: State[] = [];
-  /**
-   * A chained hash table: `latest` gives a hash's newest state, `earlier` a state's predecessor or
-   * -1.
-   */
-  const latest = new Map<number, number>();
-  const earlier: number[] = [];
+  // The states with one hash form a linked list of IDs, from the newest to the oldest.
+  const newestByHash = new Map<number, number>();
+  const olderWithSameHash: number[] = [];
+  const endOfList = -1;
   // Canonical objects are looked up repeatedly, so they skip the hash.
-  const known = new Map<State, number>();
+  const idsOfCanonical = new Map<State, number>();
   const idOf = (state: State): number => {
-    const quick = known.get(state);
-    if (quick !== undefined) return quick;
+    const knownId = idsOfCanonical.get(state);
+    if (knownId !== undefined) return knownId;
     const hash = hashOf(state);
-    const first = latest.get(hash) ?? -1;
-    for (let id = first; id >= 0; id = earlier[id] as number)
+    const newest = newestByHash.get(hash) ?? endOfList;
+    for (let id = newest; id !== endOfList; id = olderWithSameHash[id] as number)
       if (isSame(states[id] as State, state)) return id;
     const id = states.push(state) - 1;
-    earlier.push(first);
-    latest.set(hash, id);
-    known.set(state, id);
+    olderWithSameHash.push(newest);
+    newestByHash.set(hash, id);
+    idsOfCanonical.set(state, id);
     return id;
   };
   return {
@@ -50,6 +48,7 @@ export function createStateTable(): StateTable {
 function hashOf(state: State): number {
   let hash = 0;
   for (let i = 0; i < state.length; i++) hash = mix(hash + codeOf(state[i] as Value));
+  // The result has 30 bits, so that V8 stores it as a small integer.
   return hash >> 2;
 }
 

@@ -1,6 +1,14 @@
 /**
  * Checks a step that leaves the abstract state unchanged. TLA+ always allows such a step, but the
- * action that the mapping names for it is a claim, such as "this read returned the current value".
+ * action that the mapping names for it may be a claim, such as "this read returned the current
+ * value". So a named action is either *required* or not:
+ *
+ * - An action that writes no variable, such as `Read(value)`, is required. Nothing else would catch
+ *   a stale read.
+ * - Any other action need not have happened, because a rule may name `Vote` for every request, and
+ *   the code may refuse one. A `strict` mapping requires it anyway, unless the rule says
+ *   `orStutter`.
+ *
  * A rule is not asked about an event that its node ignored, because the code then did nothing.
  */
 import type { Applied } from '../../simulation/apply.ts';
@@ -28,16 +36,19 @@ export function isRequired({ spec, mapping }: Bound, action: NamedAction): boole
  * confirmed those in `checked`.
  */
 export function stutterOf(named: Reading, checked: Reading): Stutter {
-  const others = named.filter(({ key }) => !checked.some((action) => action.key === key));
+  const unchecked = named.filter(({ key }) => !checked.some((action) => action.key === key));
   return {
     kind: 'stutter',
     checked,
-    optional: others.filter(({ mayStutter }) => mayStutter).map(({ name }) => name),
-    excused: others.filter(({ mayStutter }) => !mayStutter).map(({ name }) => name),
+    optional: unchecked.filter(({ mayStutter }) => mayStutter).map(({ name }) => name),
+    excused: unchecked.filter(({ mayStutter }) => !mayStutter).map(({ name }) => name),
   };
 }
 
-/** `check` compares the step with the first of the readings that the specification allows. */
+/**
+ * `check` asks the specification whether it allows the step as one of some sequences of actions.
+ * There is more than one such reading only if a crash has interrupted the step.
+ */
 export function checkStuttering(
   bound: Bound & { readonly dictionary: Dictionary },
   step: Applied,
@@ -58,15 +69,18 @@ export function checkStuttering(
   if (mayBeNothing && named.every(({ mayStutter }) => mayStutter)) return stutterOf(named, []);
   // All named actions are tried first, so that they count as checked. If the specification refuses
   // them, only the required actions must hold.
-  const whole = orError(() => check(readings));
-  if (!(whole instanceof EvaluationError) && whole.kind === 'actions')
-    return { kind: 'stutter', checked: whole.actions };
+  const withAllActions = orError(() => check(readings));
+  if (!(withAllActions instanceof EvaluationError) && withAllActions.kind === 'actions')
+    return { kind: 'stutter', checked: withAllActions.actions };
   if (mayBeNothing) return stutterOf(named, []);
-  const answer = check(required);
-  return answer.kind === 'actions' ? stutterOf(named, answer.actions) : answer;
+  const withRequired = check(required);
+  return withRequired.kind === 'actions' ? stutterOf(named, withRequired.actions) : withRequired;
 }
 
-/** Empty if the step may be no action at all. An event without a rule names none. */
+/**
+ * The readings of a step that changes nothing, or none if it may be no action at all. Unlike other
+ * steps, such a step needs no rule for its event.
+ */
 function stutteringReadings(
   { mapping, dictionary }: { readonly mapping: Mapping; readonly dictionary: Dictionary },
   step: Applied,

@@ -1,6 +1,10 @@
 /**
- * Under `--twice`, compares the previews and workloads of a history with new ones. It does so some
- * steps later, because a module-level set or maximum gives the same result in two successive calls.
+ * The lookahead caches previews of steps, and a run caches the events that the workload offers.
+ * That is right only if handlers and workloads are pure functions. Under `--twice`, this lookahead
+ * tests that: it computes each result again, and compares.
+ *
+ * It does so some steps later. A handler that keeps a set or a maximum in its module would give the
+ * same result in two successive calls.
  */
 import type { Event } from '../../simulation/event.ts';
 import { sameData } from '../../simulation/same.ts';
@@ -15,7 +19,9 @@ const batchSize = 256;
 
 export class CheckedLookahead extends Lookahead {
   readonly #scope: Scope;
+  /** What the workload has offered in each world of the history. */
   readonly #offered = new Map<World, readonly Event[]>();
+  /** The previews that have not been computed again yet. */
   readonly #previews: (readonly [World, Event, Preview])[] = [];
   #unstable: Unstable | undefined;
 
@@ -32,7 +38,7 @@ export class CheckedLookahead extends Lookahead {
     return preview;
   }
 
-  /** Call this when the history is over. */
+  /** The first function that has given two results, if any. Call this when the history is over. */
   firstDifference(): Unstable | undefined {
     this.#comparePreviews();
     for (const [world, events] of this.#offered)

@@ -1,8 +1,14 @@
 /**
- * Turns the integers of a plan into enabled events. Each integer selects among all enabled events,
- * weighted by the base weight (event-weights.ts) times novelty: a step unlike any taken so far is
- * hundreds of times as likely as a common one. Zero selects the simplest event, the delivery of the
- * oldest message.
+ * Turns the integers of a plan (plan.ts) into the events of a random history. Each integer, called
+ * a *choice*, selects among all enabled events by their weights. Zero selects the simplest event,
+ * the delivery of the oldest message, so that shrinking a plan simplifies its history.
+ *
+ * An event's weight is the product of two factors:
+ *
+ * - Its *base weight* depends only on its kind (event-weights.ts).
+ * - Its *novelty* favours steps unlike those taken so far. The step is previewed (lookahead.ts) and
+ *   described by *features* (features.ts). The coverage counts how often each feature has occurred,
+ *   which gives its *rarity*. A new step is hundreds of times as likely as a common one.
  */
 import type { Effect, Envelope, NodeId } from '../../../impl/protocol.ts';
 import { type Applied, applyDetailed } from '../../simulation/apply.ts';
@@ -29,11 +35,9 @@ import { choiceLimit, type Plan, type Weights } from './plan.ts';
 const commonWeight = 0.005;
 /** A feature with a higher rarity was seen at most twice. */
 const rarityMin = 0.02;
-/**
- * Weight factors for a step that does nothing, and for a crash that comes earlier than its share of
- * the history.
- */
+/** The factor on the weight of a step that does nothing. */
 const idleWeight = 0.1;
+/** The factor on the weight of a crash that is not yet due. See `#isCrashDue`. */
 const earlyCrashWeight = 0.02;
 /** A history on a clock ends after this many choices at which only faults could happen. */
 const standstillsMax = 8;
@@ -96,10 +100,12 @@ export function* chosenSteps(
 interface Candidate {
   /** The whole step, even if `crashAfter` interrupts it. */
   readonly event: Event;
+  /** If set, the node crashes after this many effects of the step. */
   readonly crashAfter: number | undefined;
   readonly preview: Preview;
-  /** The features of the step itself, and those of its context. */
+  /** The features of the step itself. */
   readonly features: readonly Feature[];
+  /** The features of the situation in which it is taken. See `#contextFeatures`. */
   readonly context: readonly Feature[];
   readonly weight: number;
 }
@@ -163,11 +169,7 @@ class Chooser {
     const choice = this.#plan.choices[index] as number;
     this.#delays.prepare(world, choice);
     const candidates = this.#candidates(world, index);
-    const isStandstill =
-      world.clock !== undefined &&
-      candidates.every(
-        ({ event, preview }) => preview.outcome === 'fault' && event.type !== 'heal',
-      );
+    const isStandstill = world.clock !== undefined && candidates.every(isNewFault);
     if (isStandstill && ++this.#standstills > standstillsMax) return undefined;
     // The choice is a position on a line on which each candidate takes up its weight.
     const totalWeight = candidates.reduce((sum, { weight }) => sum + weight, 0);
@@ -197,6 +199,7 @@ class Chooser {
   #candidates(world: World, index: number): readonly Candidate[] {
     const weights = this.#isCrashDue(world, index) ? this.#weights.due : this.#weights.early;
     const weighted = this.#weightedEvents(world, weights);
+    // Larger numbers count as one situation, so that the number of features stays small.
     const openCalls = Math.min(3, openOperations(world).length);
     const candidates: Candidate[] = [];
     const isInterruptible = new Map<NodeId, boolean>();
@@ -254,6 +257,8 @@ class Chooser {
     const crashPoints = crashPlacesOf(world, event, preview.effects);
     for (let index = 0; index < crashPoints.length; index++) {
       const crashAfter = crashPoints[index] as number;
+      // The first crash points of a step have a feature each, and the later ones share one. The
+      // number is negative, so that it differs from those of the context features.
       const features = [mix(preview.shape, -1 - Math.min(index, 4))];
       const rarity = this.#coverage.rarity(features);
       const usualShare = (cutWeight / crashPoints.length) * novelty(rarity);
@@ -264,6 +269,7 @@ class Chooser {
     }
   }
 
+  /** The enabled events with their base weights. On a clock, only the events that are due count. */
   #weightedEvents(world: World, weights: Weights): readonly WeightedEvent[] {
     const isIdle = (event: Event): boolean => this.#isIdle(world, event);
     if (world.clock === undefined) {
@@ -305,6 +311,11 @@ class Chooser {
   }
 }
 
+/** A heal runs no handler either, but it lets the system go on. */
+function isNewFault({ event, preview }: Candidate): boolean {
+  return preview.outcome === 'fault' && event.type !== 'heal';
+}
+
 function novelty(rarity: number): number {
   return Math.sqrt(rarity) + commonWeight;
 }
@@ -314,10 +325,10 @@ function novelty(rarity: number): number {
  * wrong order of effects show.
  */
 function isBetweenEffects(effects: readonly Effect[], place: number): boolean {
-  const isSent = (effect?: Effect): boolean =>
+  const isOutput = (effect?: Effect): boolean =>
     effect?.kind === 'send' || effect?.kind === 'complete';
   const before = effects
     .slice(0, place)
     .findLast(({ kind }) => kind !== 'setTimer' && kind !== 'cancelTimer');
-  return before !== undefined && !(isSent(before) && isSent(effects[place]));
+  return before !== undefined && !(isOutput(before) && isOutput(effects[place]));
 }

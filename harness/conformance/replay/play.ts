@@ -9,19 +9,22 @@ import { chosenEvents } from './choices.ts';
 import type { Coverage } from './coverage.ts';
 import type { Plan } from './plan.ts';
 
-/** `refused` has the workload events that the program refused. */
 export interface Played extends Run {
+  /** The events of the workload that a program has refused. */
   readonly refused: readonly Event[];
+  /** Set if `twice` has found a handler or a workload that is not a pure function. */
   readonly unstable?: Unstable | undefined;
 }
 
+/** How the events of the history are chosen. See choices.ts. */
 interface Choosing {
   readonly plan: Plan;
   readonly coverage: Coverage;
-  /** Compute again what is cached for the choice of events. */
+  /** Whether the results that are cached for the choice are computed again, and compared. */
   readonly twice?: boolean | undefined;
 }
 
+/** With `settles`, the faults stop after the plan's last event, and the run goes on to its end. */
 export function play(
   session: Session,
   checks: Checks,
@@ -30,14 +33,21 @@ export function play(
 ): Played {
   const run = startRun(session, checks);
   const refused: Event[] = [];
-  // The nodes that are to stay down, or to restart at the end, need their share of the crashes.
-  const { down = [], restartSetting } = checks.model.replay.variation ?? {};
-  const reserved = (restartSetting === undefined ? down : session.scope.protocol.nodes).length;
-  const crashesMax = Math.max(0, session.scope.crashesMax - reserved);
-  const scope = reserved === 0 ? session.scope : { ...session.scope, crashesMax };
+  const scope = withCrashesReserved(session.scope, checks);
   const checked = twice ? new CheckedLookahead(scope) : undefined;
   for (const event of chosenEvents(scope, plan, run, coverage, checked)) {
     if (!run.take(event)) refused.push(event);
   }
   return { ...run.finish(settles), refused, unstable: checked?.firstDifference() };
+}
+
+/**
+ * A variation may crash nodes at the end of the run, either for good or to restart them all. The
+ * random events must leave enough of the crash budget for that.
+ */
+function withCrashesReserved(scope: Session['scope'], { model }: Checks): Session['scope'] {
+  const { down = [], restartSetting } = model.replay.variation ?? {};
+  const crashingAtEnd = restartSetting === undefined ? down : scope.protocol.nodes;
+  if (crashingAtEnd.length === 0) return scope;
+  return { ...scope, crashesMax: Math.max(0, scope.crashesMax - crashingAtEnd.length) };
 }

@@ -1,7 +1,13 @@
 /**
- * The histories that run in a variation (variation.ts). They follow those of the fixed scope and
- * are drawn from a random stream of their own, so giving a model settings changes none of its other
- * histories.
+ * The histories of replay that run in a *variation* of the model (variation.ts). There are three
+ * kinds:
+ *
+ * - a history in a drawn *setting*, such as another cluster size or other options;
+ * - a history after which some nodes stay down, while the others must still answer;
+ * - a history in which the nodes restart with the options of a second setting.
+ *
+ * They follow the histories of the fixed scope, and are drawn from a random stream of their own. So
+ * giving a model settings changes none of its other histories.
  */
 import fc from 'fast-check';
 import { sameData } from '../../simulation/same.ts';
@@ -30,6 +36,7 @@ export function variedCount(model: Model, fixed: number): number {
   const { settings, histories } = model.replay;
   if (!varies(model)) return 0;
   if (settings === undefined) return Math.ceil(fixed / 4);
+  // The model gives both numbers for a whole replay. A shorter or longer one keeps their ratio.
   const count = Math.ceil((fixed * (settings.histories ?? histories)) / Math.max(1, histories));
   return count + (hasChangeableOptions(model) ? Math.ceil(count / historiesPerRestart) : 0);
 }
@@ -47,6 +54,7 @@ function hasChangeableOptions({ replay: { settings, protocol, faults } }: Model)
   return settings !== undefined && names.length > 0 && faults.includes('crash');
 }
 
+/** The drawn setting with a second one for restarts, which takes some options from another draw. */
 function restartVariation(model: Model, draw: Draw): Variation | undefined {
   const setting = asJson(draw.setting);
   const donors = fc.sample(drawsOf(model), { seed: draw.planSeed, numRuns: otherSettingsMax });
@@ -60,7 +68,9 @@ function restartVariation(model: Model, draw: Draw): Variation | undefined {
 /** The random decisions of one varied history, other than its plan, which depends on the scope. */
 interface Draw {
   readonly setting: unknown;
-  /** Selects the nodes that stay down, if any. */
+  /**
+   * Decides whether nodes stay down, by its remainder modulo 3, and which ones, by its quotient.
+   */
   readonly down: number;
   readonly planSeed: number;
 }
@@ -81,9 +91,7 @@ export function drawSetting(model: Model, seed: number): unknown {
   return setting === undefined ? undefined : asJson(setting);
 }
 
-/**
- * With settings, one history in three keeps nodes down. Without them, that is the only variation.
- */
+/** Without settings, every varied history keeps nodes down. With settings, one in three does. */
 function variationFor(model: Model, draw: Draw): Variation {
   const setting = draw.setting === undefined ? undefined : asJson(draw.setting);
   const { survives = [], protocol } = inVariation(model, { setting }).replay;
@@ -126,7 +134,7 @@ export interface VariedOptions {
   readonly only?: number | undefined;
   /** Yield only the histories in these variations. */
   readonly accepts?: (variation: Variation) => boolean;
-  /** Without it, the histories are only executed. */
+  /** Whether the histories are checked. Otherwise they are only executed. */
   readonly judged: boolean;
   readonly twice?: boolean | undefined;
   readonly cache?: SessionCache | undefined;
@@ -159,7 +167,8 @@ export function* variedHistories(
   for (const [index, draw] of draws.slice(0, only).entries()) {
     const coverage = beforeHistory(sharedCoverage);
     if (coverage === undefined) continue;
-    const variation = (index < count - restarts ? variationFor : restartVariation)(model, draw);
+    const isRestart = index >= count - restarts;
+    const variation = isRestart ? restartVariation(model, draw) : variationFor(model, draw);
     if (variation === undefined || !accepts(variation)) continue;
     const varied = inVariation(model, variation);
     // The histories before `only` must still be played, because they build up the coverage.
@@ -173,8 +182,8 @@ export function* variedHistories(
 }
 
 /**
- * A stage for runs that are only executed. It saves loading the specification with the setting's
- * constants.
+ * A stage for runs that are only executed. They never ask the specification, so the fixed session
+ * can stand in, which saves loading the specification with the setting's constants.
  */
 function uncheckedStage(varied: Model, fixed: Session): Stage {
   const scope = strict(varied.replay);
@@ -248,11 +257,11 @@ function sameFailure(model: Model, spec: Spec, attempt: Attempt): Staged | undef
     const varied = inVariation(model, variation());
     const { session, checks } = stageOf(varied, spec, cache);
     const coverage = new Coverage();
-    for (let seed = 0; seed <= historiesPerSetting && !isOver(); seed++) {
+    for (let round = 0; round <= historiesPerSetting && !isOver(); round++) {
       const run =
-        seed === 0
+        round === 0
           ? runEvents(session, checks, eventListOf(known))
-          : play(session, checks, { plan: planOf(varied, seed), coverage }, true);
+          : play(session, checks, { plan: planOf(varied, round), coverage }, true);
       if (run.found?.class === known.found?.class) return { session, checks, run };
     }
   } catch (error) {

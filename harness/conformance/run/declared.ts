@@ -1,4 +1,8 @@
-/** What a model declares: the names of its requirements, faults and variations, by kind. */
+/**
+ * Lists what a model declares: its requirements, faults and variations. The ledger (ledger.ts)
+ * opens an account for each of these items, and counts how often the runs exercise it. That is how
+ * a check notices, for example, an invariant that never applied to any node.
+ */
 import { type Fault, usualFaults } from '../../simulation/fault.ts';
 import { moduleLabel } from '../model/by-name.ts';
 import type { Model } from '../model/model.ts';
@@ -6,15 +10,22 @@ import { hasSpecification } from '../model/no-specification.ts';
 import { stressClaims } from '../model/stress-scope.ts';
 import type { AccountKind } from '../result/accounts.ts';
 
-/** `soakModel` accepts a model with only the fields that it needs. */
+/**
+ * The parts of a model that are read here. A model that is only soaked lacks most of the others.
+ */
 export type Declaring = Partial<Omit<Model, 'replay'>> & {
   readonly replay: Partial<Model['replay']> & Pick<Model['replay'], 'protocol' | 'faults'>;
 };
 
 const namesOf = (items: readonly { readonly name: string }[] = []): readonly string[] =>
   items.map(({ name }) => name);
-const oneIf = (given: unknown): readonly string[] => (given ? [''] : []);
+/** An item of which a model has at most one, such as its `object`, has the empty name. */
+const unnamedIf = (isDeclared: unknown): readonly string[] => (isDeclared ? [''] : []);
 
+/** For a kind whose items cannot be read from the model. Their accounts are opened later. */
+const foundLater = (): readonly string[] => [];
+
+/** For each kind of account, the names of the model's items of that kind. */
 export const declared: Record<AccountKind, (model: Declaring) => readonly string[]> = {
   configs: ({ configs = [], ...model }) =>
     configs.length === 0 ? onlyReplayed(model) : configs.map(({ file }) => file),
@@ -22,35 +33,36 @@ export const declared: Record<AccountKind, (model: Declaring) => readonly string
     refine && hasSpecification(refine)
       ? [refine, ...refineAlso].map(({ config }) => config)
       : onlyReplayed({ refine, replay }),
-  // Only a loaded configuration has them. See `Ledger.declareFormulas`.
-  formulas: () => [],
+  // Formulas are known once the configuration is loaded. See `Ledger.declareFormulas`.
+  formulas: foundLater,
   specification: moduleNames,
-  // Only a checked run has them.
-  uncompared: () => [],
+  // A checked run reports what it has not compared.
+  uncompared: foundLater,
   // An action gets its account when a rule names it. See `Ledger.addActions`.
-  actions: () => [],
-  object: ({ object }) => oneIf(object),
+  actions: foundLater,
+  object: ({ object }) => unnamedIf(object),
   condition: ({ condition }) => namesOf(condition && [condition]),
   invariants: ({ invariants }) => distinctNames(invariants),
   stepProperties: ({ stepProperties }) => distinctNames(stepProperties),
   timed: ({ timed }) => namesOf(timed),
-  // Only checked runs count these.
-  timerBounds: () => [],
-  // An audit opens these.
-  requirements: () => [],
-  outputs: () => [],
-  updates: () => [],
-  results: () => [],
-  answers: () => [],
-  fields: () => [],
-  modules: () => [],
-  settled: ({ replay }) => oneIf(replay.settled ?? replay.protocol.clients.length),
+  // A checked run opens an account for each timer that a step property bounds.
+  timerBounds: foundLater,
+  // The audit of the model opens the next seven kinds. See unchecked/audit.ts.
+  requirements: foundLater,
+  outputs: foundLater,
+  updates: foundLater,
+  results: foundLater,
+  answers: foundLater,
+  fields: foundLater,
+  modules: foundLater,
+  // Without a condition of the model, a settled run must have answered all clients.
+  settled: ({ replay }) => unnamedIf(replay.settled ?? replay.protocol.clients.length),
   sometimes: ({ sometimes = {} }) => Object.keys(sometimes).filter((name) => sometimes[name]),
   scenarios: ({ scenarios }) => namesOf(scenarios),
-  fairness: ({ fairness }) => oneIf(fairness),
+  fairness: ({ fairness }) => unnamedIf(fairness),
   messageChecks: ({ messageChecks }) => (messageChecks ? ['duplicates', 'retries'] : []),
   compaction: ({ compaction, replay: { protocol } }) =>
-    oneIf(compaction ?? protocol.nodes.some((node) => protocol.program(node).compacted)),
+    unnamedIf(compaction ?? protocol.nodes.some((node) => protocol.program(node).compacted)),
   'soak.checks': ({ soak }) => namesOf(soak?.checks),
   'soak.bounds': ({ soak }) =>
     Object.entries(soak?.bounds ?? {}).flatMap(([name, bound]) =>
@@ -59,12 +71,15 @@ export const declared: Record<AccountKind, (model: Declaring) => readonly string
   'soak.stress': ({ soak }) =>
     stressClaims.flatMap(([claim]) => (soak?.stress?.[claim] ? [claim] : [])),
   faults: ({ replay }) => replay.faults,
-  settings: ({ replay }) => oneIf(replay.settings),
+  settings: ({ replay }) => unnamedIf(replay.settings),
   survives: ({ replay }) => (replay.survives ?? []).map((nodes) => survivorName(replay, nodes)),
-  clock: ({ replay }) => oneIf(replay.clock?.share),
+  clock: ({ replay }) => unnamedIf(replay.clock?.share),
 };
 
-/** The configuration of a model that has a specification and no scope for refine. */
+/**
+ * The configuration of replay, if the model has a specification but no scope for refine. Its
+ * account then stays at zero, which shows in the report that this configuration is only replayed.
+ */
 function onlyReplayed({
   refine,
   replay: { config },
@@ -86,7 +101,10 @@ function distinctNames(properties: readonly { readonly name: string }[] = []): r
   });
 }
 
-/** Each set of `survives` has its own account, unless settings vary the nodes. */
+/**
+ * The name of the account for a set of `survives`. Settings may change the nodes, so with settings
+ * all sets share one account.
+ */
 export function survivorName({ settings }: Declaring['replay'], nodes: readonly string[]): string {
   return settings === undefined ? nodes.join(' and ') : '';
 }
@@ -102,13 +120,11 @@ function moduleNames({ mapping, mappings = [], replay }: Declaring): readonly st
   return names;
 }
 
-/**
- * Whether the random runs of the replay scope must reach this item. The others belong to another
- * check, or may not apply.
- */
+/** Whether the random runs of replay are vacuous if they never exercise this item. */
 export function isRequiredOfRuns(model: Declaring, kind: AccountKind, name: string): boolean {
   const { faults, clock } = model.replay;
   switch (kind) {
+    // Other checks are responsible for these kinds.
     case 'configs':
     case 'refine':
     case 'scenarios':
@@ -117,12 +133,16 @@ export function isRequiredOfRuns(model: Declaring, kind: AccountKind, name: stri
     case 'soak.stress':
       return false;
     case 'timed':
+      // If replay has no clock, timed properties are left to the soak.
       return clock !== undefined || model.soak === undefined;
     case 'messageChecks':
+      // Duplicates are checked only in a network that can duplicate.
       return name === 'retries' || faults.includes('duplication');
     case 'compaction':
+      // A program that can compact gets an account too, but the model has not asked for it.
       return model.compaction !== undefined;
     case 'faults':
+      // A default fault may be impossible in this protocol. See `Ledger.#requirePossibleFaults`.
       return !defaultFaults(faults).includes(name as Fault);
     default:
       return true;

@@ -29,6 +29,7 @@ import { faultCountsOf, timedCountsOf } from './run-counts.ts';
 import { reachedIn } from './sometimes.ts';
 import { unlessThrown } from './what-if.ts';
 
+/** An account whose counts can still change. */
 type Entry = { -readonly [Key in keyof Account]: Account[Key] };
 
 /** Looks for mistakes in the test itself. See unchecked/audit.ts. */
@@ -74,7 +75,10 @@ export class Ledger {
         this.#open(kind, name, isRequiredOfRuns(model, kind, name));
   }
 
-  /** Adds what a configuration requires, but no single step can show, such as liveness. */
+  /**
+   * Adds what a configuration requires, but no single step can show, such as liveness. These
+   * accounts stay at zero and are not required, so the report lists them as not checked.
+   */
   declareFormulas(names: readonly string[]): void {
     for (const name of names) this.#open('formulas', name, false);
   }
@@ -105,7 +109,12 @@ export class Ledger {
     return (this.#entry('actions', action)?.count ?? 0) > 0;
   }
 
-  /** Names an action that is inferred for crashes and for other steps, where it may hide a bug. */
+  /**
+   * Notes two signs that an inferred action may hide a bug, for the remarks beside an `ok`. A
+   * handler that loses state passes if a failure action explains its step. So the report names an
+   * action that explains both crashes and ordinary steps, and an ordinary step that only actions
+   * with names such as `Restart` explain.
+   */
   addInferred(step: Applied, answer: Explained, prefix = ''): void {
     if (answer.kind !== 'actions' || answer.equivalents === undefined) return;
     const isCrash = step.event.type === 'crash';
@@ -118,7 +127,6 @@ export class Ledger {
         this.declareFormulas([`${name} (it explains both crashes and other steps)`]);
     }
     if (isCrash || !actsOn(step.event, 'step')) return;
-    // If only actions that are named like failures explain an ordinary step, the report says so.
     for (const equivalents of answer.equivalents)
       if (equivalents.every(({ name }) => isFailureName(name)))
         this.#open('uncompared', `failure ${prefix}${equivalents[0]?.name}`, false);
@@ -184,6 +192,7 @@ export class Ledger {
       this.#requirePossibleFaults(run, model.replay);
   }
 
+  /** Whether some required account is still at zero, other than those of the kind `except`. */
   hasShortfalls(except?: AccountKind): boolean {
     const entries = [...this.#entries.values()].filter(({ kind }) => kind !== except);
     return accountShortfalls(entries).length > 0;
@@ -223,6 +232,7 @@ export class Ledger {
       entry.named = (entry.named ?? 0) + 1;
     }
     for (const [index, name] of declared.specification(model).entries()) {
+      // The main mapping has the index 0, and the run itself has its verdicts.
       const { explained = [] } = [run, ...further][index] ?? {};
       this.add('specification', name, explained.filter(({ kind }) => kind === 'actions').length);
       const prefix = index === 0 ? '' : `${name}!`;
@@ -238,7 +248,10 @@ export class Ledger {
     }
   }
 
-  /** One property bounds several timers, and a misspelt one must not hide behind the others. */
+  /**
+   * Counts how often each timer is set that a step property bounds. One property bounds several
+   * timers, so without these accounts a misspelt timer would hide behind the others.
+   */
   #addTimers({ steps }: Run, { stepProperties = [] }: Model): void {
     const bounded = stepProperties.flatMap(({ timers = [] }) => timers);
     if (bounded.length === 0) return;

@@ -1,8 +1,11 @@
 /**
- * Detects nondeterminism by running the same events again from a new initial world. The events must
- * determine the run. If the worlds differ, the code depends on something outside its state: a
- * module-level variable, a clock, random numbers, or the order of a Set of objects. Under
- * `--twice`, the second run also tests the caches of the first.
+ * Detects nondeterminism by running the same events again from a new initial world. Shrinking and
+ * replaying a failure work only if the events determine the run. There are two kinds of failure:
+ *
+ * - `nondeterminism`: the worlds differ, so the code depends on something outside its state, such
+ *   as a module-level variable, a clock, random numbers, or the order of a Set of objects.
+ * - `inconsistent check`: the worlds are equal, but the model's mapping or workload gives another
+ *   result. Under `--twice`, the second check uses no caches, which would hide that.
  */
 import { type Applied, applyDetailed } from '../../simulation/apply.ts';
 import { describeEvent } from '../../simulation/describe.ts';
@@ -43,23 +46,25 @@ export function runAgain({ session, checks }: Stage, run: Run): Failure | undefi
   // Equal worlds must also be mapped to equal states, by every mapping.
   const compareMappings = (index: number, secondWorld: World): Failure | undefined => {
     const firstWorld = (steps[index] as Applied).after;
-    for (const mapped of sessions) {
-      const mismatch = abstractionDifference(mapped, firstWorld, secondWorld);
+    for (const mappingSession of sessions) {
+      const mismatch = abstractionDifference(mappingSession, firstWorld, secondWorld);
       if (mismatch !== undefined) return inconsistency(steps.slice(0, index + 1), mismatch);
     }
     return undefined;
   };
-  let failure = hiddenNondeterminism(scope, session.initial, steps, compareMappings);
-  for (const mapped of sessions) {
+  const divergence = hiddenNondeterminism(scope, session.initial, steps, compareMappings);
+  if (divergence !== undefined) return divergence;
+  for (const mappingSession of sessions) {
     // Only the main mapping is checked for fair actions at rest.
-    const rest = mapped === session && run.wasAtRest ? run.rest : undefined;
-    failure ??=
-      changedAtStart(mapped) ??
-      withUncachedCopy(mapped.spec, (spec) =>
-        checkAgain({ session: uncachedSession(mapped, spec), checks }, steps, rest),
+    const rest = mappingSession === session && run.wasAtRest ? run.rest : undefined;
+    const failure =
+      changedAtStart(mappingSession) ??
+      withUncachedCopy(mappingSession.spec, (spec) =>
+        checkAgain({ session: uncachedSession(mappingSession, spec), checks }, steps, rest),
       );
+    if (failure !== undefined) return failure;
   }
-  return failure;
+  return undefined;
 }
 
 /**
@@ -81,7 +86,10 @@ function checkAgain(
   );
 }
 
-/** No code of the model runs here, so a difference is a bug in the harness, and not a verdict. */
+/**
+ * Settling finds a cycle by short keys of worlds, and this confirms it with the full keys. No code
+ * of the model runs here, so a difference is a bug in the harness, and not a verdict.
+ */
 export function checkCycles({ settlings = [] }: Run): void {
   for (const settled of settlings)
     if (plainCycleOf(settled) !== settled.cycle)
@@ -102,7 +110,7 @@ export function unstableFailure(run: Run, { steps: count, event: next }: Unstabl
     );
   const events = [...steps.map(({ event }) => event), next];
   const when = `event ${steps.length}, ${describeEvent(next)}`;
-  return failureOf(events, when, 'the same input led to two different steps');
+  return nondeterminism(events, when, 'the same input led to two different steps');
 }
 
 /**
@@ -111,9 +119,13 @@ export function unstableFailure(run: Run, { steps: count, event: next }: Unstabl
  */
 export function statefulMapping(main: Session, { found, further = [] }: Run): Failure | undefined {
   if (found?.kind !== 'step' && found?.kind !== 'invariant') return undefined;
-  return changedAtStart(further[found.further?.index ?? -1]?.session ?? main);
+  const furtherMapping = found.further && further[found.further.index];
+  return changedAtStart(furtherMapping?.session ?? main);
 }
 
+/**
+ * Maps the initial world again, and compares the result with the state that the session has cached.
+ */
 function changedAtStart(session: Session): Failure | undefined {
   const what = abstractionDifference(session, session.initial, session.initial);
   return what === undefined ? undefined : inconsistency([], what);
@@ -129,7 +141,7 @@ export function hiddenNondeterminism(
   try {
     let world = createWorld(protocol, options);
     const atStart = difference(initial, world);
-    if (atStart !== undefined) return failureOf([], 'startup', atStart);
+    if (atStart !== undefined) return nondeterminism([], 'startup', atStart);
     for (const [index, step] of steps.entries()) {
       const { event } = step;
       const again = applyDetailed(world, event);
@@ -137,7 +149,7 @@ export function hiddenNondeterminism(
       if (again === undefined || mismatch !== undefined) {
         const events = steps.slice(0, index + 1).map((step) => step.event);
         const when = `event ${index}, ${describeEvent(event)}`;
-        return failureOf(events, when, mismatch ?? 'the event is not enabled');
+        return nondeterminism(events, when, mismatch ?? 'the event is not enabled');
       }
       const failure = afterStep?.(index, again.after);
       if (failure !== undefined) return failure;
@@ -147,7 +159,7 @@ export function hiddenNondeterminism(
   } catch (error) {
     if (!(error instanceof ProgramError)) throw error;
     const events = steps.map(({ event }) => event);
-    return failureOf(events, 'some step', `the program throws: ${error.message}`);
+    return nondeterminism(events, 'some step', `the program throws: ${error.message}`);
   }
 }
 
@@ -169,7 +181,7 @@ function difference(first: World, second: World): string | undefined {
     : `node ${node[0]} is in a different state`;
 }
 
-function failureOf(events: readonly Event[], when: string, what: string): Failure {
+function nondeterminism(events: readonly Event[], when: string, what: string): Failure {
   const summary = `the code is not deterministic: a second run of the same events diverged: at ${when}, ${what}`;
   const advice = 'Look for a module-level variable, a clock or random numbers';
   return codeFailure(summary, reportOf(summary, advice, events), events);

@@ -3,6 +3,14 @@
  * become arrays, maps become objects, and tags are ignored. A value that JavaScript cannot
  * represent (a ratio, a Java object, a map with a vector key) becomes `Unread`. Only unbalanced
  * brackets, unterminated strings and incomplete maps stop the reader.
+ *
+ * The reader is a recursive descent, with one method for each kind of *form*, which is EDN's word
+ * for a value. Histories can be very large, which shapes it in two ways:
+ *
+ * - It gets the text in *pieces*, and keeps only the current one. If a form runs into the end of a
+ *   piece, more text is appended, and the form is read again from its start.
+ * - It has fast paths for what Jepsen usually prints: whole events (edn-events.ts), short keywords
+ *   (edn-keywords.ts) and natural numbers. They give the same values as the general methods.
  */
 import { characterNamed, meaningOf, unescaped } from './edn-atoms.ts';
 import { EventScanner } from './edn-events.ts';
@@ -92,25 +100,29 @@ const closeBrace = code('}');
 const openBracket = code('[');
 const openParenthesis = code('(');
 
-/**
- * Character classes by code. A non-ASCII character is whitespace if \s matches it, and otherwise
- * part of a token.
- */
-const space = 2;
+// Each character has one of three classes. In EDN, a comma counts as white space.
+const inToken = 0;
 const delimiter = 1;
-const classes = Uint8Array.from({ length: 128 }, (_, at) => classOfAny(at));
-const classOf = (at: number): number => (at < 128 ? classes[at]! : classOfAny(at));
-const endsToken = (at: number): boolean => classOf(at) !== 0;
+const space = 2;
+/** The class of each ASCII character, by its code. */
+const classes = Uint8Array.from({ length: 128 }, (_, charCode) => classOfAny(charCode));
+const classOf = (charCode: number): number =>
+  charCode < 128 ? classes[charCode]! : classOfAny(charCode);
+const endsToken = (charCode: number): boolean => classOf(charCode) !== 0;
 
-function classOfAny(at: number): number {
-  const character = String.fromCharCode(at);
-  return /[\s,]/.test(character) ? space : /[;"()[\]{}]/.test(character) ? delimiter : 0;
+function classOfAny(charCode: number): number {
+  const character = String.fromCharCode(charCode);
+  if (/[\s,]/.test(character)) return space;
+  return /[;"()[\]{}]/.test(character) ? delimiter : inToken;
 }
 
 class Reader {
+  /** The current piece of the text. */
   #text: string;
   readonly #pieces: Iterator<string> | undefined;
+  /** The position of the next character in `#text`. */
   #at = 0;
+  /** The number of collections that are open. It is limited, so that the stack cannot overflow. */
   #depth = 0;
   readonly #keywords = new KeywordCache();
   #scanner: EventScanner | undefined;
@@ -141,7 +153,10 @@ class Reader {
     this.#at++;
   }
 
-  /** Like `form`, for a form that may continue in later pieces. */
+  /**
+   * Reads one record of a history, which may continue in later pieces. Its keys are learnt, so that
+   * the next record with the same keys takes the fast path.
+   */
   wholeForm(): unknown {
     this.#scanner ??= new EventScanner();
     const event = this.#scanner.scan(this.#text, this.#at);
@@ -170,17 +185,21 @@ class Reader {
   }
 
   /**
-   * Drops the text that was read, and at least doubles the rest, so that repeated reads take linear
-   * time.
+   * Drops the text that was read, and appends further pieces. The unread text at least doubles, so
+   * that reading a long form again and again takes linear time. Returns false if no piece is left.
    */
   #extend(): boolean {
-    const parts = [this.#text.slice(this.#at)];
-    for (let added = 0; added <= parts[0]!.length; added += parts.at(-1)!.length) {
+    const unread = this.#text.slice(this.#at);
+    const parts = [unread];
+    let addedLength = 0;
+    while (addedLength <= unread.length) {
       const next = this.#pieces?.next();
       if (next === undefined || next.done === true) break;
       parts.push(next.value);
+      addedLength += next.value.length;
     }
-    [this.#text, this.#at] = [parts.join(''), 0];
+    this.#text = parts.join('');
+    this.#at = 0;
     return parts.length > 1;
   }
 
@@ -206,6 +225,7 @@ class Reader {
     return false;
   }
 
+  /** Reads the form that begins at the current position. */
   form(): unknown {
     const first = this.#text.charCodeAt(this.#at);
     if (first === colon) return this.#keyword();
@@ -275,7 +295,7 @@ class Reader {
     return isPlain ? record : new Unread('a map', 'map keys must be names or numbers');
   }
 
-  /** Packs a short keyword into two integers while it scans, with seven bits per character. */
+  /** Packs a short keyword into two integers while it scans, for the cache in edn-keywords.ts. */
   #keyword(): string {
     const text = this.#text;
     const table = classes;
@@ -285,11 +305,13 @@ class Reader {
     let high = 0;
     for (; end < text.length; end++) {
       const character = text.charCodeAt(end);
+      // A keyword that cannot be packed is read again, as an ordinary token.
       if (character === 0 || character > 127 || end - start > packedLengthMax) {
         this.#at = start;
         return this.#token();
       }
       if (table[character] !== 0) break;
+      // The oldest of the four characters in `low` moves on to `high`.
       high = (high << 7) | (low >> 21);
       low = ((low & 0x1fffff) << 7) | character;
     }
@@ -389,12 +411,14 @@ class Reader {
     return undefined;
   }
 
+  /** Reads the characters up to the next delimiter or white space. */
   #token(): string {
     const start = this.#at;
     while (this.#at < this.#text.length && !endsToken(this.#text.charCodeAt(this.#at))) this.#at++;
     return this.#text.slice(start, this.#at);
   }
 
+  /** Skips `#_` and the form after it, which is EDN's way to comment a form out. */
   #discard(): void {
     this.#at += 2;
     this.#prefixed('#_ has nothing to discard');

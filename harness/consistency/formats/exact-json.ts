@@ -2,12 +2,18 @@
  * JSON parsing without silent rounding. JavaScript rounds long numbers, so two nanosecond
  * timestamps or two ids could become equal, and an invalid history could pass. Such a number is
  * parsed as `Unread`.
+ *
+ * `JSON.parse` has rounded a number before its caller sees it. So each inexact number in the text
+ * is first replaced by a marked string, which becomes an `Unread` after parsing.
  */
 import { parseJson } from '../../json.ts';
 import { Unread } from './unread.ts';
 
-/** Only numbers that match this can be too long or too large. */
+/**
+ * A text without a match has no number with 16 digits or a three-digit exponent, so all are exact.
+ */
 const suspicious = /\d[\d.]{15}|\d[eE][-+]?\d{3}/;
+/** Strings are matched too, so that the digits inside them are skipped. */
 const textOrNumber = /"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g;
 
 /** The prefix of the placeholder string that stands for such a number during parsing. */
@@ -27,10 +33,12 @@ export function parseExactJson(text: string): unknown {
     return unmarked(parseJson(marked));
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
-    return parseJson(text); // throws with the error position
+    // The marks have moved the position of the error, so the original text is parsed to throw it.
+    return parseJson(text);
   }
 }
 
+/** Replaces each marked string within the value by an `Unread`, in place. */
 function unmarked(value: unknown): unknown {
   if (typeof value === 'string') {
     if (!value.startsWith(mark)) return value;
@@ -40,6 +48,7 @@ function unmarked(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
   for (const [name, part] of Object.entries(value)) {
     const plain = unmarked(part);
+    // An assignment would replace the prototype if the name is `__proto__`.
     if (plain !== part) Object.defineProperty(value, name, { value: plain });
   }
   return value;
@@ -56,23 +65,24 @@ export function inexactMessage(token: string): string {
  */
 export function isExact(token: string): boolean {
   const parsed = Number(token);
-  const written = String(parsed);
-  if (written === token) return true;
+  const shortest = String(parsed);
+  if (shortest === token) return true;
   // Two integers without exponents are equal only if their texts are.
-  const isWhole = /^-?[1-9]\d*$/.test(token) && !written.includes('e');
-  if (isWhole || !Number.isFinite(parsed)) return false;
-  const a = decimal(token);
-  const b = decimal(written);
-  return a.digits === b.digits && (a.digits === '' || a.exponent === b.exponent);
+  const areBothIntegers = /^-?[1-9]\d*$/.test(token) && !shortest.includes('e');
+  if (areBothIntegers || !Number.isFinite(parsed)) return false;
+  // The texts may differ in their notation alone, as `1.50` and `1.5` do.
+  const ofToken = normalised(token);
+  const ofDouble = normalised(shortest);
+  const isZero = ofToken.digits === '';
+  return ofToken.digits === ofDouble.digits && (isZero || ofToken.exponent === ofDouble.exponent);
 }
 
-/**
- * A number's significant digits, without sign or leading and trailing zeros, and its power of ten.
- */
-function decimal(token: string): { digits: string; exponent: number } {
+/** A number as its significant digits and a power of ten: `-0.0150` is 15 and -3. */
+function normalised(token: string): { digits: string; exponent: number } {
   const [mantissa, power = '0'] = token.toLowerCase().replace(/^[-+]/, '').split('e');
   const [whole, fraction = ''] = mantissa!.split('.');
-  const all = `${whole}${fraction}`.replace(/^0+/, '');
-  const digits = all.replace(/0+$/, '');
-  return { digits, exponent: Number(power) - fraction.length + (all.length - digits.length) };
+  const withTrailingZeros = `${whole}${fraction}`.replace(/^0+/, '');
+  const digits = withTrailingZeros.replace(/0+$/, '');
+  const trailingZeros = withTrailingZeros.length - digits.length;
+  return { digits, exponent: Number(power) - fraction.length + trailingZeros };
 }

@@ -1,34 +1,57 @@
 /**
  * Recognises event files written by Lockstep's first release. It wrote a compare-and-set that
  * returned false as `:fail`, which in Jepsen means that nothing happened. Such files keep their
- * meaning, and are recognised by their shape: exactly these fields in this order, named instead of
- * numbered processes, no nemesis, every invocation completed, and an `:info` only when its process
- * continues or the history ends.
+ * meaning. They have no mark of their version, so they are recognised by their shape:
+ *
+ *     {:process "c1", :type :fail, :f :cas, :key "x", :value [1 2]}
+ *
+ * - Every line has exactly these fields in this order, in EDN or JSON. Only the key is optional.
+ * - Processes have names instead of numbers, and there is no nemesis.
+ * - Every invocation is completed.
+ * - An `:info` comes just before the next event of its process, or at the end of the history.
  */
 import type { HistoryEvent } from './events.ts';
 
-/** A scalar, a list of scalars or a bank's balances, followed by the end of the event. */
-const value = String.raw`(nil|null|true|false|-?\d[^ ,\]}]*|"(?:[^"\\]|\\.)*"|\[[^[\]]*\]|\{[^{}]*\})\}$`;
-const text = String.raw`"(?:[^"\\]|\\.)*"`;
-const key = String.raw`(\d+|${text})`;
-const edn = new RegExp(
-  `^\\{:process ${text}, :type :\\w+, :f :[a-z-]+, (:key ${key}, )?:value ${value}`,
+// The parts of the two patterns for a line.
+const string = String.raw`"(?:[^"\\]|\\.)*"`;
+const number = String.raw`-?\d[^ ,\]}]*`;
+const flatList = String.raw`\[[^[\]]*\]`;
+/** The balances of a bank. */
+const flatMap = String.raw`\{[^{}]*\}`;
+const key = String.raw`(\d+|${string})`;
+const value = `(nil|null|true|false|${number}|${string}|${flatList}|${flatMap})`;
+
+const ednLine = new RegExp(
+  `^\\{:process ${string}, :type :\\w+, :f :[a-z-]+, (:key ${key}, )?:value ${value}\\}$`,
 );
-const json = new RegExp(
-  `^\\{"process":${text},"type":"\\w+","f":"[a-z-]+",("key":${key},)?"value":${value}`,
+const jsonLine = new RegExp(
+  `^\\{"process":${string},"type":"\\w+","f":"[a-z-]+",("key":${key},)?"value":${value}\\}$`,
 );
 
+/** `events` are the client events that were read from `text`. */
 export function isOfFirstRelease(text: string, events: readonly HistoryEvent[]): boolean {
-  const shape = text.startsWith('{:') ? edn : json;
+  const shape = text.startsWith('{:') ? ednLine : jsonLine;
   const lines = text.trimEnd().split(/\r?\n/);
-  if (lines.length !== events.length || !lines.every((line) => shape.test(line))) return false;
-  const open = new Set<string>();
-  for (const [at, { type, process }] of events.entries()) {
-    if (type === 'invoke') open.add(process);
-    else open.delete(process);
-    const next = events[at + 1];
-    const isExpected = next === undefined || next.type === 'info' || next.process === process;
-    if (type === 'info' && !isExpected) return false;
+  const hasOnlyClientEvents = lines.length === events.length;
+  if (!hasOnlyClientEvents || !lines.every((line) => shape.test(line))) return false;
+  return (
+    areAllCompleted(events) && events.every((event, at) => isPlacedAsWritten(event, events[at + 1]))
+  );
+}
+
+function areAllCompleted(events: readonly HistoryEvent[]): boolean {
+  const waitingProcesses = new Set<string>();
+  for (const { type, process } of events) {
+    if (type === 'invoke') waitingProcesses.add(process);
+    else waitingProcesses.delete(process);
   }
-  return open.size === 0;
+  return waitingProcesses.size === 0;
+}
+
+/** The `:info` events at the end of a history follow each other. */
+function isPlacedAsWritten(
+  { type, process }: HistoryEvent,
+  next: HistoryEvent | undefined,
+): boolean {
+  return type !== 'info' || next === undefined || next.type === 'info' || next.process === process;
 }

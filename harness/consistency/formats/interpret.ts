@@ -1,7 +1,16 @@
 /**
- * Translates events and recorded operations into an object's operations, using its vocabulary. Any
- * object may be instantiated once per key (jepsen.independent): the input then has a `key`, and the
- * history is checked key by key.
+ * Translates the events of a history into the operations of an object, by the object's vocabulary
+ * (vocabulary.ts). For a register, these two events become the input `{ type: 'read' }` with the
+ * output 3:
+ *
+ *     {:process 0, :type :invoke, :f :read, :value nil}
+ *     {:process 0, :type :ok,     :f :read, :value 3}
+ *
+ * Any object may be instantiated once per key (jepsen.independent). An event then has a :key, or
+ * its :value is `[key value]`. The input gets a `key`, and the history is checked key by key.
+ *
+ * A history in ndjson has operations already, which `acceptor` only validates. In this file, a
+ * function that returns a string in place of its result reports a problem with the history.
  */
 import type { History, Operation } from '../history.ts';
 import { contentKey, sameContent } from '../plain.ts';
@@ -26,16 +35,14 @@ export interface Reading {
   readonly hasPairs?: boolean;
 }
 
-/**
- * Returns an interpreter for the events of one history. In this file, a function that returns a
- * string in place of its result reports a problem with the events.
- */
+/** Returns an interpreter for the events of one history. */
 export function interpreter(
   { words, keyed }: Vocabulary,
   { format, notes, hasPairs }: Reading,
 ): Interpret {
-  const types = new Map<string, string>();
-  for (const [type, { f }] of Object.entries(words)) for (const name of f) types.set(name, type);
+  const typesByFunction = new Map<string, string>();
+  for (const [type, { f }] of Object.entries(words))
+    for (const name of f) typesByFunction.set(name, type);
   const keys = new Keys();
   const emptyMeansAbsent = format === 'porcupine-kv';
   // Unless the object always has keys, the first operation decides whether the history has them.
@@ -77,9 +84,10 @@ export function interpreter(
   }
 
   return (invocation, completion) => {
-    const type = types.get(invocation.f);
+    const type = typesByFunction.get(invocation.f);
     if (type === undefined) {
-      if (hasBegun || !isSetup(invocation, completion)) return unknownOperation(invocation, types);
+      if (hasBegun || !isSetup(invocation, completion))
+        return unknownOperation(invocation, typesByFunction);
       notes.add(
         'init',
         invocation.line,
@@ -97,8 +105,8 @@ export function interpreter(
 
 /**
  * Checks an invocation in a history without keys. A key is an error there, because it would be
- * dropped. A pair is taken as one value, with a note, because it may have been meant as [key
- * value].
+ * dropped. A pair is taken as one value, but gets a note, because it may have been meant as a key
+ * and a value.
  */
 function strayKeyProblem(invocation: HistoryEvent, word: Word, notes: Notes): string | undefined {
   const { f, key, line } = invocation;
@@ -125,14 +133,17 @@ function eventWithArguments(
   completion: HistoryEvent | undefined,
   notes: Notes,
 ): HistoryEvent | string {
-  if (word.fields.length === 0 || word.answer === 'value' || completion?.type !== 'ok')
-    return invocation;
+  // The completion of an operation that returns a value holds that value, and never arguments.
+  const isUpdate = word.fields.length > 0 && word.answer !== 'value';
+  if (!isUpdate || completion?.type !== 'ok') return invocation;
   const { f, line, value = null } = completion;
   const invoked = invocation.value ?? null;
   if (value === null || sameContent(value, invoked)) return invocation;
-  if (value === false && word.answer === 'nothing' && word.reply === undefined)
+  const hasNoResult = word.answer === 'nothing';
+  if (value === false && hasNoResult && word.reply === undefined)
     return `${f} returned false; an operation that was refused ends in :fail`;
-  if (typeof value === 'boolean' && word.answer !== 'nothing') return invocation;
+  // The boolean is the result of an operation such as a compare-and-set.
+  if (typeof value === 'boolean' && !hasNoResult) return invocation;
   const change = (): string =>
     `${f} was invoked with ${shown(invoked)} and completed with ${shown(value)}`;
   if (isReply(word, invoked, value) || !hasValidArguments(completion, word)) {
@@ -147,11 +158,14 @@ function hasValidArguments(event: HistoryEvent, word: Word): boolean {
   return addFields({}, event, word) === undefined;
 }
 
-function unknownOperation({ f, value }: HistoryEvent, types: ReadonlyMap<string, string>): string {
+function unknownOperation(
+  { f, value }: HistoryEvent,
+  typesByFunction: ReadonlyMap<string, string>,
+): string {
   const isTransaction = Array.isArray(value) && Array.isArray(value[0]);
   const hint = isTransaction
     ? 'transactions are checked without --object'
-    : `:f is one of ${[...types.keys()].join(', ')}`;
+    : `:f is one of ${[...typesByFunction.keys()].join(', ')}`;
   return `there is no operation ${f}; ${hint}`;
 }
 
@@ -162,11 +176,13 @@ function unknownOperation({ f, value }: HistoryEvent, types: ReadonlyMap<string,
 function isKeyed({ key, value }: HistoryEvent, { fields }: Word): boolean {
   if (key !== undefined) return true;
   if (!Array.isArray(value) || value.length !== 2 || !isScalar(value[0])) return false;
-  const [first, inner] = value as [unknown, unknown];
-  const isEmpty = inner === null || (Array.isArray(inner) && inner.every((part) => part === null));
-  // A read is invoked as [key nil], and a compare-and-set as [key [from to]].
-  if (fields.length === 0) return first !== null && isEmpty;
-  return fields.length === 1 || !isScalar(inner);
+  const [first, second] = value as [unknown, unknown];
+  // An operation without arguments, such as a read, is invoked as [key nil] or [key [nil nil]].
+  const isBlank =
+    second === null || (Array.isArray(second) && second.every((part) => part === null));
+  if (fields.length === 0) return first !== null && isBlank;
+  // A compare-and-set is [from to] without a key, and [key [from to]] with one.
+  return fields.length === 1 || !isScalar(second);
 }
 
 const numerals: Readonly<Record<number, string>> = { 2: 'two', 3: 'three' };

@@ -2,6 +2,12 @@
  * Reads Jepsen histories: one map per event, with :process, :type (:invoke, :ok, :fail, :info), :f,
  * :value, and :key for keyed stores. Events are EDN or JSON, in sequence or in one vector. They are
  * ordered by :index, or else as in the file. Several files are merged by :index or :time.
+ *
+ * A *form* is one parsed value of the file, with its line. Each form is the event of a client, or
+ * of a *nemesis*, which is Jepsen's name for a process that injects faults.
+ *
+ * A history may have millions of events, so they are *streamed* to the caller while the file is
+ * parsed. Only if that turns out to be impossible is the whole file read first, and then sorted.
  */
 import type { NemesisEvent } from '../faults.ts';
 import { PlainEvent } from './edn-events.ts';
@@ -47,6 +53,7 @@ export function readJepsenEvents<T>(source: Source, consume: Consume<T>): Parsed
   }
 }
 
+/** Gives `consume` the client events of a file that has been read whole. */
 export function consumed<T>(read: Parsed<Recorded>, consume: Consume<T>): Parsed<Consumed<T>> {
   if (!read.ok) return read;
   return { ok: true, value: { result: consume(read.value.events), nemesis: read.value.nemesis } };
@@ -127,19 +134,18 @@ export function recorded(all: readonly (HistoryEvent | FormatProblem)[]): Parsed
   for (const event of all)
     if ('process' in event && provesClient(event) && !isNumber(event.process))
       namedClients.add(event.process);
+  const isOfClient = ({ process }: HistoryEvent): boolean =>
+    isNumber(process) || (namedClients.has(process) && !isNemesis(process));
   for (const event of all) {
     if (!('process' in event)) problems.push(event);
-    else if (
-      isNumber(event.process) ||
-      (namedClients.has(event.process) && !isNemesis(event.process))
-    )
-      events.push(event);
+    else if (isOfClient(event)) events.push(event);
     else nemesis.push(nemesisEvent(event, events.length - 1));
   }
   if (problems.length > 0) return { ok: false, problems: problems.slice(0, problemsMax) };
   return { ok: true, value: { events, nemesis } };
 }
 
+/** `after` is the position of the last client event before it. */
 const nemesisEvent = ({ f, value, time }: HistoryEvent, after: number): NemesisEvent => ({
   after,
   f,
@@ -152,7 +158,9 @@ const nemesisEvent = ({ f, value, time }: HistoryEvent, after: number): NemesisE
  * only :info events, and runs no transactions.
  */
 const provesClient = ({ type, f }: HistoryEvent) => type !== 'info' || f === 'txn';
-/** Only the first character is tested, because this runs for every event. */
+/**
+ * Whether the name begins with a digit. The rest is not tested, because this runs for every event.
+ */
 const isNumber = (process: string) => process.charCodeAt(0) <= 57 && process.charCodeAt(0) >= 48;
 const isNemesis = (process: string) => /^:?nemesis\b/.test(process);
 
@@ -167,32 +175,48 @@ function inOrder(forms: readonly Form[]): readonly Form[] {
     forms.every((form) => typeof indexOf(form) === 'number') &&
     new Set(forms.map(indexOf)).size === forms.length;
   if (isIndexed) return forms.toSorted((a, b) => Number(indexOf(a)) - Number(indexOf(b)));
-  return fileIndexOf(forms[0]!.line) === fileIndexOf(forms.at(-1)!.line) ? forms : byTime(forms);
+  const isOneFile = fileIndexOf(forms[0]!.line) === fileIndexOf(forms.at(-1)!.line);
+  return isOneFile ? forms : mergedByTime(forms);
+}
+
+interface TimedForm {
+  readonly form: Form;
+  /** A time with too many digits for a number is a BigInt. Only `<` and `>` compare the two. */
+  readonly time: number | bigint;
+  readonly file: number;
 }
 
 /**
  * A guess at the order of two events could cause a wrong verdict, so equal times in different files
  * are refused.
  */
-function byTime(forms: readonly Form[]): readonly Form[] {
-  const refuse = ({ line }: Form, why: string): never => {
-    const message = `events in several files need distinct :index numbers, or else a :time from one clock; ${why}`;
-    throw new HistoryFormatError([{ line, message }]);
-  };
-  const timed = forms.map((form) => {
-    const time = asWritten((form.value as { time?: unknown } | null)?.time);
-    if (typeof time === 'number') return { form, time, file: fileIndexOf(form.line) };
-    if (!/^\d+$/.test(time ?? '')) refuse(form, 'this one has no numeric :time');
-    return { form, time: BigInt(time!), file: fileIndexOf(form.line) };
-  });
-  for (const [at, { form, time, file }] of timed.entries())
-    if (timed[at - 1]?.file === file && time < timed[at - 1]!.time)
-      refuse(form, 'here the time runs backwards');
+function mergedByTime(forms: readonly Form[]): readonly Form[] {
+  const timed = forms.map(withTime);
+  for (const [at, { form, time, file }] of timed.entries()) {
+    const previous = timed[at - 1];
+    if (previous?.file === file && time < previous.time)
+      refuseMerge(form, 'here the time runs backwards');
+  }
   timed.sort((a, b) => (a.time < b.time ? -1 : a.time > b.time ? 1 : 0));
-  for (const [at, { form, time, file }] of timed.entries())
-    if (at > 0 && timed[at - 1]!.file !== file && !(timed[at - 1]!.time < time))
-      refuse(form, 'this one has the same :time as an event of another file');
+  for (const [at, { form, time, file }] of timed.entries()) {
+    const previous = timed[at - 1];
+    if (previous === undefined || previous.file === file || previous.time < time) continue;
+    refuseMerge(form, 'this one has the same :time as an event of another file');
+  }
   return timed.map(({ form }) => form);
+}
+
+function withTime(form: Form): TimedForm {
+  const time = asWritten((form.value as { time?: unknown } | null)?.time);
+  const file = fileIndexOf(form.line);
+  if (typeof time === 'number') return { form, time, file };
+  if (time === undefined || !/^\d+$/.test(time)) refuseMerge(form, 'this one has no numeric :time');
+  return { form, time: BigInt(time), file };
+}
+
+function refuseMerge({ line }: Form, why: string): never {
+  const message = `events in several files need distinct :index numbers, or else a :time from one clock; ${why}`;
+  throw new HistoryFormatError([{ line, message }]);
 }
 
 /** JSON histories write a type with or without the colon of an EDN keyword. */
@@ -222,10 +246,11 @@ function toEvent({ value: form, line }: Form, notes: Notes): HistoryEvent | Form
     return { line, message: 'an event must be a map' };
   const { process, type, f = '', value, key, time } = form as Record<string, unknown>;
   const name = process === undefined ? '' : String(process);
+  // The events of a nemesis are only shown in reports, so they may hold anything.
   if (!isNumber(name) && isNemesis(name))
     return { line, time: asWritten(time), process: name, type: 'info', f: functionName(f), value };
-  const kind = types.get(type);
-  if (kind === undefined)
+  const eventType = types.get(type);
+  if (eventType === undefined)
     return { line, message: type === undefined ? notAnEvent(form) : noType(type) };
   if (typeof f !== 'string') return { line, message: 'f is not a name' };
   const unread = unreadIn(value) ?? unreadIn(process) ?? unreadIn(key);
@@ -236,7 +261,7 @@ function toEvent({ value: form, line }: Form, notes: Notes): HistoryEvent | Form
     line,
     time: asWritten(time),
     process: name,
-    type: kind,
+    type: eventType,
     f: functionName(f),
     value,
   };

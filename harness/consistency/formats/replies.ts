@@ -11,12 +11,12 @@ import { type FormatProblem, type Parsed, problemsMax } from './format-problem.t
 import { type Vocabulary, type Word, wordFor } from './vocabulary.ts';
 
 /**
- * A reply that is invalid for its operation is a parse error. Replies that are ignored get one
- * note.
+ * A reply that is invalid for its operation is a parse error. If the object expects no result, the
+ * reply is ignored, with one note for each type of operation.
  */
 export function withPlainReplies(history: History, vocabulary: Vocabulary): Parsed<History> {
   const problems: FormatProblem[] = [];
-  const notes = new Map<string, string>();
+  const notesByType = new Map<string, string>();
   const value = history.map((operation): Operation => {
     const { input, outcome, output = null, file, line = 1 } = operation;
     if (outcome !== 'ok') return operation;
@@ -24,24 +24,22 @@ export function withPlainReplies(history: History, vocabulary: Vocabulary): Pars
     const { type } = input as { readonly type: string };
     const reply = plainReply(word, output);
     if (reply === output) return operation;
-    const description = () => `${type} returned ${shortened(contentKey(output))}`;
-    if (reply === undefined && problems.length < problemsMax)
-      problems.push({
-        line,
-        ...(file !== undefined && { file }),
-        message: `${description()}${expectations[word.reply ?? 'none']}`,
-      });
+    const description = (): string => `${type} returned ${shortened(contentKey(output))}`;
+    const isInvalid = reply === undefined;
+    if (isInvalid && problems.length < problemsMax) {
+      const message = `${description()}${expectations[word.reply ?? 'none']}`;
+      problems.push({ line, ...(file !== undefined && { file }), message });
+    }
     const isIgnored = reply === null && word.answer === 'nothing';
-    if (isIgnored && !notes.has(type))
-      notes.set(
-        type,
-        `${lineText({ line, ...operation })}: ${description()}; the replies to ${type} are not checked`,
-      );
+    if (isIgnored && !notesByType.has(type)) {
+      const place = lineText({ line, ...operation });
+      notesByType.set(type, `${place}: ${description()}; the replies to ${type} are not checked`);
+    }
     return { ...operation, output: reply };
   });
   return problems.length > 0
     ? { ok: false, problems }
-    : { ok: true, value, notes: [...notes.values()] };
+    : { ok: true, value, notes: [...notesByType.values()] };
 }
 
 /** The end of the message for an invalid reply, by the kind of reply that was expected. */
@@ -53,7 +51,7 @@ const expectations = {
   token: ', not a whole number, or null for a refusal',
 };
 
-/** Returns `undefined` if the reply is invalid. */
+/** The output that the object expects for this reply, or `undefined` if the reply is invalid. */
 function plainReply({ answer, reply }: Word, output: unknown): unknown {
   switch (reply) {
     case 'ignored':
@@ -61,6 +59,7 @@ function plainReply({ answer, reply }: Word, output: unknown): unknown {
     case 'flag':
       if (output === 0 || output === 1) return output === 1;
       if (typeof output === 'boolean') return output;
+      // The flag is optional for an operation such as `add`, whose other replies are ignored.
       return answer === 'nothing' ? null : undefined;
     case 'count':
       // A counter that was never added to is an absent key.
@@ -69,6 +68,7 @@ function plainReply({ answer, reply }: Word, output: unknown): unknown {
       return output === null || output === false ? null : wholeNumber(output);
     default:
       if (answer !== 'nothing') return output;
+      // A write that returns false was probably refused, so that reply must not be ignored.
       return output === false ? undefined : null;
   }
 }

@@ -1,7 +1,9 @@
 /**
- * The text of a history: one string, or files that are read in pieces. While several files are
- * parsed, a line number also identifies its file. `located` and `locatedProblems` separate the two
- * again.
+ * The text of a history: one string, or files that are read in pieces.
+ *
+ * The parsers pass only a line number around, for millions of events. With several files, that
+ * number also encodes the file: line 7 of the third file is `2 * linesPerFile + 7`. When parsing is
+ * done, `located` and `locatedProblems` turn it into a file name and a real line.
  */
 import type { Origin } from '../history.ts';
 import { EdnError, ednRecords } from './edn.ts';
@@ -32,7 +34,7 @@ export function startOf(source: Source): string {
   return filesOf(source).find(({ start }) => /\S/.test(start))?.start ?? '';
 }
 
-/** More than any file has. */
+/** More lines than any file has. */
 const linesPerFile = 2 ** 32;
 
 export const fileIndexOf = (line: number): number => Math.floor(line / linesPerFile);
@@ -42,23 +44,25 @@ export function* formsOf(source: Source, isJson = false): Generator<Form> {
   for (const batch of batchesOf(source, isJson)) yield* batch;
 }
 
-/** Like `formsOf`, a few at a time. */
+/** Like `formsOf`, but a few at a time, because resuming a generator for each record is slow. */
 export function* batchesOf(source: Source, isJson = false): Generator<readonly Form[]> {
   for (const [index, file] of filesOf(source).entries()) {
     const offset = index * linesPerFile;
-    const moved = <T extends { readonly line: number }>(one: T): T =>
-      offset === 0 ? one : { ...one, line: one.line + offset };
-    if (isJson || /^\s*\[?\s*\{\s*"/.test(file.start)) {
+    const withOffset = <T extends { readonly line: number }>(item: T): T =>
+      offset === 0 ? item : { ...item, line: item.line + offset };
+    const beginsWithJsonObject = /^\s*\[?\s*\{\s*"/.test(file.start);
+    if (isJson || beginsWithJsonObject) {
       const { forms, problems } = readJsonForms(file.text());
-      yield forms.map(moved);
-      if (problems.length > 0) throw new HistoryFormatError(problems.map(moved));
+      yield forms.map(withOffset);
+      if (problems.length > 0) throw new HistoryFormatError(problems.map(withOffset));
       continue;
     }
     try {
-      for (const batch of ednRecords(file.pieces())) yield offset === 0 ? batch : batch.map(moved);
+      for (const batch of ednRecords(file.pieces()))
+        yield offset === 0 ? batch : batch.map(withOffset);
     } catch (error) {
       if (!(error instanceof EdnError)) throw error;
-      throw new HistoryFormatError([moved({ line: error.line, message: error.message })]);
+      throw new HistoryFormatError([withOffset({ line: error.line, message: error.message })]);
     }
   }
 }

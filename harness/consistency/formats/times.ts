@@ -1,15 +1,23 @@
 /**
- * Normalises timestamps. Nanoseconds since 1970 have more digits than a double holds, so they are
- * made relative to the first one. Only the order of positions and their distances matter.
+ * Turns the timestamps of ndjson into numbers. Nanoseconds since 1970 have more digits than a
+ * double holds, so the parser keeps such a *long* time as text. Only the order of times and their
+ * distances matter. So if a history has a long time, the earliest time is subtracted from all of
+ * them:
+ *
+ *     1700000000000000001, 1700000000000000250    become    0, 249
+ *
+ * The subtraction is exact, because it uses BigInts. Times with a fraction are first scaled to
+ * integers.
  */
 import type { Form } from './json-forms.ts';
 import { Unread } from './unread.ts';
 
+/** The fields that hold a time, in an operation and in a fault. */
 const timeFields = ['invoke', 'return', 'from', 'to'] as const;
-const decimal = /^-?\d+(\.\d+)?$/;
+const decimalNumber = /^-?\d+(\.\d+)?$/;
 
-/** A long time has too many digits for a double, so the parser has kept it as text. */
-const isLong = (time: unknown): time is Unread => time instanceof Unread && decimal.test(time.text);
+const isLong = (time: unknown): time is Unread =>
+  time instanceof Unread && decimalNumber.test(time.text);
 
 /**
  * A double holds the distance of two times exactly, with room to spare, if it is less than this.
@@ -18,32 +26,35 @@ const spanMax = 2n ** 50n;
 
 /** The same forms with numeric times, or an error message. */
 export function inNumbers(forms: readonly Form[]): readonly Form[] | string {
-  const longTimes = forms.filter(hasLong).flatMap(({ value }) => timesOf(value).filter(isLong));
+  const longTimes = forms.filter(hasLongTime).flatMap(({ value }) => timesOf(value).filter(isLong));
   if (longTimes.length === 0) return forms;
+  // The set keeps the list of arguments short, however many times there are.
   const decimals = Math.max(0, ...new Set(longTimes.map(({ text }) => fractionOf(text).length)));
-  let first = scaled(longTimes[0], decimals)!;
-  let last = first;
+  let earliest = scaled(longTimes[0], decimals)!;
+  let latest = earliest;
   for (const { value } of forms)
     for (const time of timesOf(value)) {
       const exact = scaled(time, decimals);
-      if (exact !== undefined && exact < first) first = exact;
-      if (exact !== undefined && exact > last) last = exact;
+      if (exact === undefined) continue;
+      if (exact < earliest) earliest = exact;
+      if (exact > latest) latest = exact;
     }
-  if (last - first >= spanMax)
-    return `its times lie between ${first} and ${last}: are all of them in one unit?`;
-  const sinceFirst = (time: unknown) => {
+  if (latest - earliest >= spanMax)
+    return `its times lie between ${earliest} and ${latest}: are all of them in one unit?`;
+  const sinceEarliest = (time: unknown): unknown => {
     const exact = scaled(time, decimals);
-    return exact === undefined ? time : Number(exact - first) / 10 ** decimals;
+    return exact === undefined ? time : Number(exact - earliest) / 10 ** decimals;
   };
-  return forms.map(({ value, line }) => ({ line, value: withTimes(value, sinceFirst) }));
+  return forms.map(({ value, line }) => ({ line, value: withTimes(value, sinceEarliest) }));
 }
 
 /** The time multiplied by 10 ** decimals, or `undefined` if that is not an integer. */
 function scaled(time: unknown, decimals: number): bigint | undefined {
+  // This is the usual case, which needs none of the work on strings below.
   if (decimals === 0 && isLong(time)) return BigInt(time.text);
   if (!isLong(time) && typeof time !== 'number') return undefined;
   const text = typeof time === 'number' ? String(time) : time.text;
-  if (!decimal.test(text) || fractionOf(text).length > decimals) return undefined;
+  if (!decimalNumber.test(text) || fractionOf(text).length > decimals) return undefined;
   return BigInt(`${text.split('.')[0]}${fractionOf(text).padEnd(decimals, '0')}`);
 }
 
@@ -56,12 +67,14 @@ export function asWritten(time: unknown): number | string | undefined {
   return isLong(time) ? time.text : undefined;
 }
 
-function hasLong({ value }: Form): boolean {
+/** This runs for every operation of every history, so it names the fields and builds no list. */
+function hasLongTime({ value }: Form): boolean {
   if (typeof value !== 'object' || value === null) return false;
   const { invoke, return: returned, from, to } = value as Record<string, unknown>;
   return isLong(invoke) || isLong(returned) || isLong(from) || isLong(to);
 }
 
+/** The digits after the decimal point. */
 const fractionOf = (text: string) => text.split('.')[1] ?? '';
 
 function timesOf(value: unknown): unknown[] {

@@ -1,7 +1,11 @@
 /**
- * For each object, the :f names of its operations in Jepsen's and Porcupine's histories, and the
- * meaning of :value. The table is used in both directions: interpret.ts reads with it, and
- * write-events.ts writes with it.
+ * Says how the operations of each built-in object appear in the events of Jepsen and Porcupine. An
+ * object has a *vocabulary*, with one *word* for each of its operations. For example, the word
+ *
+ *     cas: { f: ['cas'], fields: ['from', 'to'], answer: 'took place or failed' }
+ *
+ * makes the event `{:f :cas, :value [1 2]}` the input `{ type: 'cas', from: 1, to: 2 }`. The table
+ * is used in both directions: interpret.ts reads with it, and write-events.ts writes with it.
  */
 import type { Operation } from '../history.ts';
 import { contentKey } from '../plain.ts';
@@ -10,24 +14,28 @@ export interface Word {
   /** The values of :f. The first is written; all are accepted when reading. */
   readonly f: readonly string[];
   /**
-   * Fields of the input that the invocation's :value holds: none, the value itself, or several in a
-   * vector (or a map).
+   * The fields of the input that come from the invocation's :value. A single field is that value
+   * itself. Several fields are the items of a vector, or the entries of a map.
    */
   readonly fields: readonly string[];
   /**
-   * The form of the result: the completion's :value (`members`: a list in any order), always `null`
-   * (`nothing`), or a success flag (`took place`). With `took place or failed`, event formats that
-   * can express a false result do so by :fail.
+   * Where the output of the operation comes from:
+   *
+   * - `value`: it is the completion's :value.
+   * - `members`: it is the completion's :value, which is a list in any order.
+   * - `nothing`: it is always `null`.
+   * - `took place`: it is true, unless the completion's :value is false.
+   * - `took place or failed`: the same, but some formats write the output false as :fail.
    */
   readonly answer: 'value' | 'members' | 'nothing' | 'took place' | 'took place or failed';
   /** Other forms in which real systems return the result (replies.ts). */
   readonly reply?: 'flag' | 'count' | 'token' | 'ignored';
   /**
-   * The event expands to several operations of this type: one per value in the result, and one that
-   * found nothing.
+   * Set for a drain. Its event stands for several operations of this type: one for each value in
+   * the result, and a last one that finds nothing.
    */
   readonly each?: string;
-  /** The input's `owner` is the process. */
+  /** The input has a field `owner`, which is the process of the event. */
   readonly owned?: true;
   /** The fields may be lists and maps too. */
   readonly isCompound?: true;
@@ -35,6 +43,7 @@ export interface Word {
   readonly kinds?: Readonly<Record<string, keyof typeof kindsOfFields>>;
 }
 
+/** The names are shown in messages. A `value` is any scalar but `null`. */
 const kindsOfFields = {
   number: (value: unknown) => typeof value === 'number',
   'whole number': (value: unknown) => Number.isSafeInteger(value),
@@ -52,19 +61,20 @@ export interface Vocabulary {
   readonly keyed?: true;
 }
 
+// The words that several objects share, and functions that build a word from its :f.
 const read: Word = { f: ['read'], fields: [], answer: 'value' };
 const write: Word = { f: ['write'], fields: ['value'], answer: 'nothing' };
 const cas: Word = { f: ['cas'], fields: ['from', 'to'], answer: 'took place or failed' };
 const compound = (word: Word): Word => ({ ...word, isCompound: true });
-const put = (f: string): Word => ({ f: [f], fields: ['value'], answer: 'nothing' });
-/** An insertion into a collection in which `null` means empty. */
-const fill = (f: string): Word => ({ ...put(f), kinds: { value: 'value' } });
-const take = (f: string): Word => ({ f: [f], fields: [], answer: 'value' });
+const takingValue = (f: string): Word => ({ f: [f], fields: ['value'], answer: 'nothing' });
+/** An insertion into a collection. It cannot insert `null`, which a read returns for "empty". */
+const insertion = (f: string): Word => ({ ...takingValue(f), kinds: { value: 'value' } });
+const returningValue = (f: string): Word => ({ f: [f], fields: [], answer: 'value' });
 const contains: Word = { f: ['contains'], fields: ['value'], answer: 'value', reply: 'flag' };
 const members: Word = { f: ['read', 'members'], fields: [], answer: 'members' };
 const ofSets: Vocabulary['words'] = {
-  add: { ...put('add'), f: ['add', 'broadcast'], reply: 'flag' },
-  remove: { ...put('remove'), reply: 'flag' },
+  add: { ...takingValue('add'), f: ['add', 'broadcast'], reply: 'flag' },
+  remove: { ...takingValue('remove'), reply: 'flag' },
   contains,
   members,
 };
@@ -78,7 +88,7 @@ export const vocabularies: Readonly<Record<string, Vocabulary>> = {
     words: {
       get: { ...read, f: ['get', 'read'] },
       put: { ...write, f: ['put', 'write'] },
-      append: fill('append'),
+      append: insertion('append'),
       delete: { f: ['delete'], fields: [], answer: 'nothing', reply: 'ignored' },
       cas,
     },
@@ -100,12 +110,12 @@ export const vocabularies: Readonly<Record<string, Vocabulary>> = {
   },
   queue: {
     words: {
-      enqueue: fill('enqueue'),
-      dequeue: take('dequeue'),
+      enqueue: insertion('enqueue'),
+      dequeue: returningValue('dequeue'),
       drain: { f: ['drain'], fields: [], answer: 'members', each: 'dequeue' },
     },
   },
-  stack: { words: { push: fill('push'), pop: take('pop') } },
+  stack: { words: { push: insertion('push'), pop: returningValue('pop') } },
   'priority-queue': {
     words: {
       insert: {
@@ -114,7 +124,7 @@ export const vocabularies: Readonly<Record<string, Vocabulary>> = {
         answer: 'nothing',
         kinds: { priority: 'number' },
       },
-      removeMin: take('remove-min'),
+      removeMin: returningValue('remove-min'),
     },
   },
   lock: {
@@ -150,7 +160,7 @@ export const vocabularies: Readonly<Record<string, Vocabulary>> = {
   },
   log: {
     words: {
-      append: { ...fill('append'), answer: 'value' },
+      append: { ...insertion('append'), answer: 'value' },
       read: {
         f: ['read'],
         fields: ['position'],
@@ -160,8 +170,8 @@ export const vocabularies: Readonly<Record<string, Vocabulary>> = {
       length: { f: ['length'], fields: [], answer: 'value' },
     },
   },
-  'unique-ids': { words: { generate: take('generate') } },
-  echo: { words: { echo: { ...put('echo'), answer: 'value' } } },
+  'unique-ids': { words: { generate: returningValue('generate') } },
+  echo: { words: { echo: { ...takingValue('echo'), answer: 'value' } } },
   bank: {
     words: {
       balances: { ...read, f: ['read'] },
@@ -201,6 +211,7 @@ const namesOf = (words: Vocabulary['words']) =>
     .filter((type) => words[type]!.each === undefined)
     .join(', ');
 
+/** Returns why a field of the input lacks its stricter type, or `undefined` if all have theirs. */
 export function kindProblem({ kinds }: Word, input: Record<string, unknown>): string | undefined {
   if (kinds === undefined) return undefined;
   for (const [field, kind] of Object.entries(kinds))

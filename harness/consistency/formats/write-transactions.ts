@@ -1,6 +1,7 @@
 /**
  * Writes transactions as Jepsen's events (EDN, JSON or history.txt), or converts them to operations
- * for ndjson.
+ * for ndjson. In Jepsen's terms, each read or write of a transaction is a *micro-operation*, such
+ * as `[:append 3 1]`. See jepsen-transactions.ts for the format.
  */
 import type { History } from '../history.ts';
 import type { Access, Transaction, TransactionalHistory } from '../transactions/transactions.ts';
@@ -14,10 +15,15 @@ export function formatJepsenTransactions(
   const write = writers[format];
   const events = transactions.flatMap((transaction) => {
     const { invoke, return: end, outcome } = transaction;
-    const begin = { at: invoke, text: write(transaction, isUntimed ? outcome : 'invoke') };
-    if (isUntimed) return [begin];
-    // The process may continue at once, and needs a completion event before it does.
-    return [begin, { at: outcome === 'info' ? invoke : end, text: write(transaction, outcome) }];
+    // A history without times has only completions.
+    if (isUntimed) return [{ at: invoke, text: write(transaction, outcome) }];
+    // An indeterminate transaction never returns. But its process may continue at once, and needs a
+    // completion before it does.
+    const completedAt = outcome === 'info' ? invoke : end;
+    return [
+      { at: invoke, text: write(transaction, 'invoke') },
+      { at: completedAt, text: write(transaction, outcome) },
+    ];
   });
   return events
     .sort((a, b) => a.at - b.at)
@@ -35,11 +41,14 @@ export function asOperations({ transactions, isUntimed }: TransactionalHistory):
   }));
 }
 
-function microOperations(accesses: readonly Access[], event: string): unknown[] {
-  return accesses.map((one) => [names[one.type], one.key, knownValue(one, event) ?? null]);
+type EventType = 'invoke' | Transaction['outcome'];
+
+/** The accesses as `[name, key, value]`, as an event of this type shows them. */
+function microOperations(accesses: readonly Access[], type: EventType): unknown[] {
+  return accesses.map((access) => [microNames[access.type], access.key, valueIn(type, access)]);
 }
 
-type Write = (transaction: Transaction, type: 'invoke' | Transaction['outcome']) => string;
+type Write = (transaction: Transaction, type: EventType) => string;
 
 const writers: Readonly<Record<TransactionFormat, Write>> = {
   'jepsen-edn': (transaction, type) =>
@@ -58,23 +67,25 @@ const writers: Readonly<Record<TransactionFormat, Write>> = {
   },
 };
 
-const names = { read: 'r', write: 'w', append: 'append' } as const;
+const microNames = { read: 'r', write: 'w', append: 'append' } as const;
 const isNumber = (process: string) => /^(0|[1-9]\d{0,14})$/.test(process);
 const processText = ({ process }: Transaction) =>
   isNumber(process) ? process : JSON.stringify(process);
 
-/** A read's value is known only in an `ok` completion. */
-function knownValue({ type, value }: Access, event: string): Access['value'] {
-  return type === 'read' && event !== 'ok' ? undefined : value;
+/** A read's value is known only in an `ok` completion, and is nil in any other event. */
+function valueIn(type: EventType, access: Access): Access['value'] {
+  return access.type === 'read' && type !== 'ok' ? null : (access.value ?? null);
 }
 
-function ednText({ accesses }: Transaction, event: string): string {
-  const each = accesses.map((access) => {
-    const value = knownValue(access, event) ?? null;
-    const text = Array.isArray(value)
-      ? `[${value.map((one) => JSON.stringify(one)).join(' ')}]`
-      : JSON.stringify(value).replace(/^null$/, 'nil');
-    return `[:${names[access.type]} ${JSON.stringify(access.key)} ${text}]`;
-  });
-  return `[${each.join(' ')}]`;
+function ednText({ accesses }: Transaction, type: EventType): string {
+  const texts = accesses.map(
+    (access) =>
+      `[:${microNames[access.type]} ${JSON.stringify(access.key)} ${ednValue(valueIn(type, access))}]`,
+  );
+  return `[${texts.join(' ')}]`;
+}
+
+function ednValue(value: Access['value']): string {
+  if (Array.isArray(value)) return `[${value.map((item) => JSON.stringify(item)).join(' ')}]`;
+  return JSON.stringify(value).replace(/^null$/, 'nil');
 }

@@ -1,11 +1,13 @@
 /**
- * Numbers that must not decrease in real time: tokens, the count of a counter that only grows, the
- * length of a log.
+ * Checks numbers that must not decrease in real time, such as fencing tokens, the count of a
+ * counter that only grows, or the length of a log. An *inversion* is a pair of operations that
+ * shows a decrease: one read returns 5, and a read that begins after that returns 3.
  */
 import type { History, Operation } from '../history.ts';
 
 /** An operation with its number. */
 export interface Measured {
+  /** The operation's index in the history. */
   readonly index: number;
   readonly amount: number;
 }
@@ -36,21 +38,22 @@ export function firstInversion<Input, Output>(
     (a, b) => operationOf(a).invoke - operationOf(b).invoke,
   );
   // Of the operations that returned before `later` began, `earlier` has the largest number.
+  // Both lists are sorted, so one pass over each is enough.
   let earlier: Measured | undefined;
-  let next = 0;
+  let returnedCount = 0;
   for (const later of byInvocation) {
-    for (
-      ;
-      next < byReturn.length && operationOf(byReturn[next]!).return < operationOf(later).invoke;
-      next++
-    )
-      if (earlier === undefined || byReturn[next]!.amount > earlier.amount)
-        earlier = byReturn[next];
+    const { invoke } = operationOf(later);
+    for (; returnedCount < byReturn.length; returnedCount++) {
+      const candidate = byReturn[returnedCount]!;
+      if (operationOf(candidate).return >= invoke) break;
+      if (earlier === undefined || candidate.amount > earlier.amount) earlier = candidate;
+    }
     if (earlier !== undefined && earlier.amount > later.amount) return { earlier, later };
   }
   return undefined;
 }
 
+/** The successful operations that have a number. */
 function measured<Input, Output>(
   history: History<Input, Output>,
   measure: Measure<Input, Output>,

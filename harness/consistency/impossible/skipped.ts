@@ -1,7 +1,14 @@
 /**
- * Finds elements that a queue or stack skipped: it returned empty while it held one, or a queue
- * returned a newer one first. Only values inserted exactly once are reported. Each indeterminate
- * removal may have taken one element.
+ * Finds elements that a queue or a stack has skipped. In these examples, each operation returns
+ * before the next one begins, and the element 1 is skipped:
+ *
+ *     enqueue 1, dequeue finds the queue empty
+ *     enqueue 1, enqueue 2, dequeue returns 2
+ *
+ * Such a removal has a *horizon*: every element that was inserted before that time must be gone
+ * when the removal returns. An element is skipped if no removal of it had begun by then. Each
+ * indeterminate removal may have taken one element. Only values that were inserted exactly once are
+ * examined, because the copies of other values cannot be told apart.
  */
 import type { CollectionAccess, CollectionHint, History, Impossible } from '../history.ts';
 import { text } from '../objects/value.ts';
@@ -113,6 +120,7 @@ function elementsOf(
   initial: readonly unknown[],
 ): Map<unknown, Element> {
   const elements = new Map<unknown, Element>();
+  // An initial element that is inserted again has two copies too.
   const repeated = new Set(initial.map(mapKey));
   for (const [insert, access] of accesses.entries()) {
     if (access?.type !== 'insert') continue;
@@ -139,6 +147,8 @@ function firstSkip(
 ): Skip | undefined {
   const indeterminateStarts = Float64Array.from(indeterminate).sort();
   acknowledged.sort((a, b) => a.insertedBy - b.insertedBy);
+  // Of the elements that must be gone, these two keep those that no removal returns, and the one
+  // whose removal begins last.
   const neverRemoved: Element[] = [];
   let removedLast: Element | undefined;
   let next = 0;

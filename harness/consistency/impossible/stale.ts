@@ -1,7 +1,15 @@
 /**
- * Names the common register anomalies: stale reads, non-monotonic reads and lost updates. A value
- * may be written many times, so an output is reported only if every write that could have supplied
- * it was certainly overwritten.
+ * Names the common anomalies of a register, without a search for a linearization. In these
+ * examples, each operation returns before the next one begins:
+ *
+ *     a stale read            write 1, write 2, read 1
+ *     a non-monotonic read    write 1, read 2, read 1, while a write of 2 is still open
+ *     a lost update           write 1, cas 1 -> 2 succeeds, cas 1 -> 3 succeeds
+ *
+ * The *source* of a read is the write that supplied its value. A value may be written many times,
+ * so a read is reported only if every possible source was certainly overwritten. It is enough to
+ * examine the source that returns last. The evidence that it was overwritten is a *sighting* of
+ * another value (sightings.ts).
  */
 import type { History, Impossible, Operation } from '../history.ts';
 import { text } from '../objects/value.ts';
@@ -10,6 +18,7 @@ import { type Sighting, Sightings } from './sightings.ts';
 import type { Sources } from './sources.ts';
 import { countUpTo } from './sums.ts';
 
+/** `brings` gives the values that an operation writes, and `needs` those that it has found. */
 export interface Register<Input, Output>
   extends Pick<Sources<Input, Output>, 'brings' | 'needs' | 'isInitial'> {
   describe(input: Input, output: Output | undefined, outcome: Operation['outcome']): string;
@@ -17,7 +26,9 @@ export interface Register<Input, Output>
 
 /** The operations that may have written one value, in the order of their invocations. */
 interface Writes {
+  /** Their indexes in the history. */
   readonly indices: number[];
+  /** The times of their invocations. */
   invokes: Float64Array;
   /** For each prefix of `indices`, the write that returns last. */
   readonly lastToReturn: number[];
@@ -78,6 +89,7 @@ class ReadChecker<Input, Output> {
     this.#completedReads = new Sightings(reads);
   }
 
+  /** Checks that the operation can have found this value, and remembers it for the later reads. */
   check(operation: number, value: unknown): Impossible | undefined {
     const read = this.#withSource(operation, value);
     // A value that nothing can have supplied is reported by sources.ts.

@@ -1,14 +1,17 @@
 /**
- * Bounds on a sum at the time of an operation. Additions that returned before it began certainly
- * count. Additions invoked before it returned may count, even if they are indeterminate. An output
- * outside the bounds is impossible in every order.
+ * Bounds on a sum at the time of an operation. Additions that returned before it began are
+ * *certain* to count. Additions that were invoked before it returned are *possible*, even if they
+ * are indeterminate. For example, if `add 5` has returned, and `add 2` and `add -1` overlap a read,
+ * that read lies between 4 and 7. An output outside the bounds is impossible in every order.
  */
 import type { History, Operation } from '../history.ts';
 
-/** Prefix sums by position, separately for positive and negative amounts. */
+/** Some additions in the order of their positions, which are times in the history. */
 interface PrefixSums {
   readonly positions: Float64Array;
+  /** At the index n, the sum of the positive amounts among the first n additions. */
   readonly positive: Float64Array;
+  /** The same for the negative amounts. */
   readonly negative: Float64Array;
 }
 
@@ -34,21 +37,17 @@ export class Sums<Input, Output> {
   /** Bounds on the sum of all other operations when this one takes effect. */
   around(operation: number): { readonly least: number; readonly most: number } {
     const { invoke, return: returned } = this.#history[operation]!;
-    const certain = countUpTo(this.#certain.positions, invoke, false);
-    const possible = countUpTo(this.#possible.positions, returned, true);
-    // The sum is least if only the certain increases and all possible decreases have happened, and
-    // most in the opposite case. The operation is itself among the possible additions, so its
-    // amount is taken out again.
+    const certainCount = countUpTo(this.#certain.positions, invoke, false);
+    const possibleCount = countUpTo(this.#possible.positions, returned, true);
+    const certainIncrease = this.#certain.positive[certainCount]!;
+    const certainDecrease = this.#certain.negative[certainCount]!;
+    const possibleIncrease = this.#possible.positive[possibleCount]!;
+    const possibleDecrease = this.#possible.negative[possibleCount]!;
+    // The operation is itself among the possible additions, so its amount is taken out again.
     const ownAmount = this.#amounts[operation]!;
     return {
-      least:
-        this.#certain.positive[certain]! +
-        this.#possible.negative[possible]! -
-        Math.min(ownAmount, 0),
-      most:
-        this.#certain.negative[certain]! +
-        this.#possible.positive[possible]! -
-        Math.max(ownAmount, 0),
+      least: certainIncrease + possibleDecrease - Math.min(ownAmount, 0),
+      most: certainDecrease + possibleIncrease - Math.max(ownAmount, 0),
     };
   }
 
@@ -77,7 +76,10 @@ export function lastInvoked<Input, Output>(
   return last;
 }
 
-/** How many of the ascending positions lie before this one, or at it. */
+/**
+ * How many of the ascending positions lie before this one. With `withEqual`, an equal one counts
+ * too.
+ */
 export function countUpTo(positions: Float64Array, position: number, withEqual: boolean): number {
   let low = 0;
   let high = positions.length;

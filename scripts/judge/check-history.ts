@@ -38,38 +38,48 @@ export async function checkHistory(
   return judgeObjectFile(source, object, options);
 }
 
-/** Throws CommandError unless the history has transactions. */
+/** Returns the source, or throws CommandError if it has no transactions and so needs `--object`. */
 export function ofTransactions(source: HistorySource): HistorySource {
   if (isTransactional(startOf(source.files))) return source;
   const message = `${source.name} contains no transactions, so --object must name the type of object`;
-  const used = operationNames(source);
-  const fitting = Object.entries(vocabularies).filter(([, { words }]) => {
-    const known = Object.entries(words).flatMap(([type, { f }]) => [type, ...f]);
-    return used.length > 0 && used.every((name) => known.includes(name));
-  });
-  const names = fitting.map(([name]) => name).join(', ');
-  const hint = names === '' ? objectHint() : `Objects with ${used.join(', ')}: ${names}`;
-  throw new CommandError(exitCodes.usage, message, hint);
+  throw new CommandError(exitCodes.usage, message, suggestObjects(source));
 }
 
+/** Names the objects that have all operations of the history, or else all objects. */
+function suggestObjects(source: HistorySource): string {
+  const operations = operationNames(source);
+  const fitting = Object.entries(vocabularies).flatMap(([object, { words }]) => {
+    const known = Object.entries(words).flatMap(([type, { f }]) => [type, ...f]);
+    return operations.every((name) => known.includes(name)) ? [object] : [];
+  });
+  if (operations.length === 0 || fitting.length === 0) return objectHint();
+  return `Objects with ${operations.join(', ')}: ${fitting.join(', ')}`;
+}
+
+/** The history is not parsed yet, so patterns are matched against this many characters of it. */
+const sampleLength = 1 << 16;
+
+function sampleOf({ files }: HistorySource): string {
+  return startOf(files).slice(0, sampleLength);
+}
+
+/** The start of a list such as `[[:send "key" 1]]` or `[[:poll]]`, in EDN or JSON. */
+const kafkaOperations = /\[\[(:|":?)(send"?[ ,]+"|poll\b)/;
+
+/** Such a history looks like transactions, and would otherwise get a misleading parse error. */
 function refuseKafka(source: HistorySource): void {
-  const start = startOf(source.files).slice(0, sampleLength);
-  if (!/\[\[(:|":?)(send"?[ ,]+"|poll\b)/.test(start)) return;
+  if (!kafkaOperations.test(sampleOf(source))) return;
   const message = `${source.name} is a history of the kafka workload (send and poll), which Lockstep cannot check`;
   throw new CommandError(exitCodes.usage, message);
 }
 
-const sampleLength = 1 << 16;
+/** Finds `read` in `:f :read`, in `"f":"read"`, and in `"input":{"type":"read"` or `"Input"...`. */
+const operationName = /(?::f\s+:|"f"\s*:\s*":?|nput"\s*:\s*\{\s*"type"\s*:\s*")([\w-]+)[",\s}]/;
 
 /** The operations that clients invoke at the start of the history. */
-function operationNames({ files }: HistorySource): readonly string[] {
-  const names = startOf(files)
-    .slice(0, sampleLength)
+function operationNames(source: HistorySource): readonly string[] {
+  const invocations = sampleOf(source)
     .split('\n')
-    .filter((line) => /invoke|"Call"/.test(line))
-    .map(
-      (line) =>
-        /(?::f\s+:|"f"\s*:\s*":?|nput"\s*:\s*\{\s*"type"\s*:\s*")([\w-]+)[",\s}]/.exec(line)?.[1],
-    );
-  return [...new Set(names)].filter((name) => name !== undefined);
+    .filter((line) => /invoke|"Call"/.test(line));
+  return [...new Set(invocations.flatMap((line) => operationName.exec(line)?.[1] ?? []))];
 }

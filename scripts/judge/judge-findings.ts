@@ -1,6 +1,7 @@
 /**
  * The checks of `lockstep judge` that need no search: eventual consistency of sets and counters,
- * unique identifiers and echoes.
+ * unique identifiers and echoes. Each of these checkers returns a plain `Finding`, which `reportOf`
+ * turns into a report. judge-amounts.ts and judge-collections.ts use that function too.
  */
 import {
   type AnyObject,
@@ -24,13 +25,17 @@ import type { HistorySource } from './history-source.ts';
 import { parsedInitial } from './initial-objects.ts';
 import type { LevelOptions } from './level-options.ts';
 
-/** By the value of `--object`. */
+/** The objects that have the level `eventual`, by the value of `--object`. */
 export const convergentTypes: ReadonlyMap<string, 'set' | 'counter'> = new Map([
   ['set', 'set'],
   ['snapshot-set', 'set'],
   ['counter', 'counter'],
 ] as const);
 
+/**
+ * Checks that the *final reads*, which follow all updates, have every acknowledged update. A
+ * history may mark those reads. If it does not, the checker guesses them, and the report says so.
+ */
 export function judgeConvergence(
   name: string,
   { history, object, faults }: Recording & { readonly object: AnyObject },
@@ -43,12 +48,13 @@ export function judgeConvergence(
   const finding = check(history);
   const guessesFinalReads =
     finding.verdict !== 'unknown' && !history.some(({ isFinal }) => isFinal);
-  const plain = reportOf(finding, { name, level: 'eventual', history, begin }, options);
+  const bareReport = reportOf(finding, { name, level: 'eventual', history, begin }, options);
   const report = withElementCounts(
-    withRemarks(plain, guessesFinalReads ? [guessedFinalReads] : []),
+    withRemarks(bareReport, guessesFinalReads ? [guessedFinalReads] : []),
     finding,
   );
-  // A violation must not rest on the guess. It is withdrawn if the very last reads pass.
+  // A violation must not rest on the guess, because a process's last read may have been early and
+  // merely stale. So the violation is withdrawn if the very last reads of the history pass.
   const mayBeStale =
     guessesFinalReads &&
     finding.verdict === 'violation' &&

@@ -56,12 +56,14 @@ export function judgeRegisterLevels(
   const { judgement, result } = checkRequirement(requirement, subject, options, millisLeft);
   const seconds = (performance.now() - begin) / 1000;
   const answer = withContradiction(result, subject, millisLeft());
-  const { compiled, levels } = judgement;
-  const lost = compiled && levels.linearizable.verdict !== 'ok' ? lostWrites(compiled) : undefined;
   const { verdict } = answer;
+  // The weaker levels are checked on `compiled`, which has each operation as a transaction.
+  const { compiled, levels } = judgement;
+  const mayHaveLostWrites = levels.linearizable.verdict !== 'ok';
+  const losses = compiled && mayHaveLostWrites ? lostWrites(compiled) : undefined;
   // If a weak level holds, a final read that lacks a write is only stale, so the text does not call
   // the write lost. `eventual` is the exception: it lets any write win, and so hides real losses.
-  const showsLost = verdict === 'violation' || level === 'eventual' || options.all === true;
+  const showsLosses = verdict === 'violation' || level === 'eventual' || options.all === true;
   const report: HistoryReport = {
     verdict,
     data: () => ({
@@ -70,19 +72,20 @@ export function judgeRegisterLevels(
       object: object.name,
       level,
       ...jsonOf(answer, judgement, level),
-      lostWrites: lost && { lost: lost.lost, acknowledged: lost.acknowledged },
+      lostWrites: losses && { lost: losses.lost, acknowledged: losses.acknowledged },
     }),
     explanation: () => [
       ...(options.all === true ? [levelTable(judgement)] : []),
       ...reportLines(answer, judgement),
-      ...(showsLost && lost && compiled
-        ? [lostWritesText(lost, compiled.transactions, subject.faults)]
+      ...(showsLosses && losses && compiled
+        ? [lostWritesText(losses, compiled.transactions, subject.faults)]
         : []),
     ],
     summary: `${level}: ${plural(history.length, 'operation')} on a ${object.name} in ${duration(seconds)}`,
     page: () => pageOf(answer, judgement, { ...subject, level }),
     flags: ['--object', name, ...flagsOf(options, ['format', 'initial']), '--level', level],
   };
+  // The vacuity check falsifies some results of the history, and expects a violation from this.
   const check = (spoiled: History): RegisterVerdict =>
     checkRequirement(requirement, { ...subject, history: spoiled }, options, () => Infinity).result;
   return withAccounts(report, history, () => new VacuityCheck().add(history, { object, check }));
@@ -97,6 +100,7 @@ function checkRequirement(
 ): { judgement: RegisterJudgement; result: RegisterVerdict } {
   const { history, object, faults } = subject;
   const limits = { ...limitsOf(options), faults: () => faults };
+  // A bound on staleness weakens linearizability, so that level is checked first.
   const wanted = 'level' in requirement ? requirement.level : 'linearizable';
   const judgement = judgeRegisters(history, object, { ...limits, wanted });
   if ('level' in requirement) return { judgement, result: judgement.levels[requirement.level] };
@@ -109,7 +113,11 @@ function checkRequirement(
 
 type Explained = RegisterVerdict & { readonly contradiction?: Contradiction };
 
-/** A violation of linearizability is explained by its smallest contradiction. */
+/**
+ * A violation has `unordered` if the search found no linearization. Its explanation is then
+ * replaced by a small set of operations that contradict each other. Other violations name their
+ * operations already, in `shown`.
+ */
 function withContradiction(
   answer: RegisterVerdict,
   { history, object, faults }: Subject,
@@ -129,13 +137,14 @@ function pageOf(
 ): string | undefined {
   if (answer.verdict !== 'violation') return undefined;
   const { unordered, shown, words, by, contradiction } = answer;
-  // A search that finds no order is drawn on a timeline. Other violations name their operations.
+  // A contradiction is drawn on a timeline. Any other violation is drawn from its own operations.
   if (unordered !== undefined && contradiction !== undefined)
     return drawViolation(history, object, unordered, { contradiction, faults });
   if (shown === undefined || compiled === undefined) return undefined;
   return drawShown(compiled, { ...shown, title: `${by ?? level} is violated`, words }, faults);
 }
 
+/** The `witness` of `--json`. `by` is the weaker level whose violation implies this one, if any. */
 function witnessOf(answer: RegisterVerdict, { index }: RegisterJudgement, level: string) {
   if (answer.verdict !== 'violation') return null;
   const { words, by = level, shown, unordered } = answer;
@@ -193,6 +202,7 @@ function levelTable({ levels }: RegisterJudgement): string {
   return table([{ title: 'level' }, { title: 'verdict' }, { title: 'because' }], rows.reverse());
 }
 
+/** The table's column `because`. */
 function cause(result: RegisterVerdict): string {
   if (result.verdict === 'ok') return '';
   if (result.verdict === 'unknown') return result.reason;

@@ -161,7 +161,7 @@ export function changesOf(before: Snapshot, after: Snapshot): string {
     const previous = before[name];
     if (value === previous) return [];
     if (!types.isMap(value) || !types.isMap(previous)) return [text(name, value)];
-    const entries = [...value].filter(([key, entry]) => entry !== previous.get(key));
+    const entries = [...value].filter(([key, entry]) => entry !== entryOf(previous, key));
     return entries.length === 0
       ? [text(name, value)]
       : entries.map(([key, entry]) => text(`${name}[${show(key)}]`, entry));

@@ -20,7 +20,7 @@ import { repeat, repeatAll } from './search/repeat.ts';
 import { Sampler } from './search/sampler.ts';
 import { fromToken } from './search/token.ts';
 import { notRepeatable, type Trial } from './search/trial.ts';
-import { Variations, variedChooser } from './search/variations.ts';
+import { remarkOnRun, Variations, variedChooser } from './search/variations.ts';
 import { type SearchSetting, TrialRunner } from './trial-runner.ts';
 
 /** How many of the first passing runs are repeated later, to detect state that survives runs. */
@@ -67,6 +67,11 @@ export class SearchLoop {
   #longestRunSteps = 0;
   /** The first reason why the runs that passed prove too little. */
   #doubt: Doubt | undefined;
+  /**
+   * The first doubt of a run that goes beyond a scenario's enumeration. The verdict is about the
+   * enumerated schedules, so this doubt is only a remark.
+   */
+  #remarkOnExtraRun: string | undefined;
 
   constructor(setting: SearchSetting) {
     const { test } = setting;
@@ -252,7 +257,14 @@ export class SearchLoop {
     if (trial.finding !== undefined) return trial;
     // A known failure that was skipped has become a doubt, which must rule out `ok`.
     if (this.#test.knownFailures) this.#doubt ??= trial.recording.doubt;
+    this.#noteExtraRun(trial);
     return undefined;
+  }
+
+  #noteExtraRun(trial: Trial): void {
+    const { doubt } = trial.recording;
+    if (doubt !== undefined)
+      this.#remarkOnExtraRun ??= remarkOnRun({ ...trial, finding: doubt }, 'in a random schedule');
   }
 
   /**
@@ -273,6 +285,7 @@ export class SearchLoop {
       const variedTrial = await attempt({ ...program, variation }, chooser);
       const trial = await this.#variations.judged(variedTrial, attempt);
       if (trial.finding !== undefined) return trial;
+      this.#noteExtraRun(trial);
     }
     return undefined;
   }
@@ -311,6 +324,7 @@ export class SearchLoop {
       ...this.#budget.remarks,
       ...this.#inference.remarks(counts.accounts),
       ...(await this.#variations.remarks(this.runner.attempt)),
+      ...(this.#remarkOnExtraRun === undefined ? [] : [this.#remarkOnExtraRun]),
       ...this.#accounts.remarks(),
       ...this.runner.remarks,
     ];

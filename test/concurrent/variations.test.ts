@@ -187,3 +187,49 @@ describe('a class that reads the clock', () => {
     expect((await check(testOf(millis))).kind).toBe('not linearizable');
   });
 });
+
+describe('a doubt that only a run beyond the enumeration of a scenario has is a remark', () => {
+  const scenario = [[{ type: 'act' }], [{ type: 'act' }]] as const;
+  /** A synchronous method of a nested object cannot be scheduled, which raises a doubt. */
+  const databaseOf = (env: Env) => env.wrap('db', { ping: async () => {}, cache: { peek() {} } });
+
+  async function expectRemarkOnDoubt(
+    create: Options<{ act(): unknown }>['create'],
+    condition: string,
+  ) {
+    const options = { create, scenario };
+    const result = await check(options);
+    expect(summary(result)).toBe('[ok]');
+    const remark = result.remarks?.find((text) => text.includes('db.cache.peek is not scheduled'));
+    expect(remark).toContain(`The test is undecided ${condition}`);
+    const [, replay = ''] = /replay: '(.*?)'/.exec(remark!) ?? [];
+    expect((await check({ ...options, replay })).reasonCode).toBe('not-scheduled');
+  }
+
+  test('in a variation', () =>
+    expectRemarkOnDoubt((env) => {
+      const db = databaseOf(env);
+      let isStarting = false;
+      const act = (): Promise<void> => {
+        if (isStarting) db.cache.peek();
+        isStarting = true;
+        queueMicrotask(() => (isStarting = false));
+        return db.ping();
+      };
+      return { act };
+    }, 'if calls share a turn'));
+
+  test('in a random schedule, whose steps take time', () =>
+    expectRemarkOnDoubt(async (env) => {
+      await env.host('api', () => {});
+      const db = databaseOf(env);
+      const act = async (): Promise<void> => {
+        const began = Date.now();
+        await db.ping();
+        await env.work();
+        // Longer times are left to the variation with a delay.
+        if (Date.now() > began && Date.now() < began + 10) db.cache.peek();
+      };
+      return { act };
+    }, 'in a random schedule'));
+});

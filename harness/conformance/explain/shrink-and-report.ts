@@ -1,6 +1,6 @@
 /** Turns a failing run of any search into a shrunk, explained failure. */
 import type { Event } from '../../simulation/event.ts';
-import { isInterrupted } from '../mapping/dictionary.ts';
+import { describeThrow, isInterrupted } from '../mapping/dictionary.ts';
 import type { Finding } from '../mapping/finding.ts';
 import type { Session } from '../mapping/session.ts';
 import { lacksClock } from '../model/timed/clock-scope.ts';
@@ -45,12 +45,16 @@ export function shrinkAndReport(
   }
   if (first === undefined) return reportUnrepeatable(session, failing, options);
   const triesMax = options.shrinkTriesMax ?? eventTriesMax;
-  const { events } = shrink(first, rejectingErrors(again), shrinkersOf(session), triesMax, isOver);
+  let shrinkingError: string | undefined;
+  const tryCandidate = rejectingErrors(again, (error) => {
+    shrinkingError ??= describeThrow('Shrinking skipped a run that', error);
+  });
+  const { events } = shrink(first, tryCandidate, shrinkersOf(session), triesMax, isOver);
   const run = runOnce(session, checks, events, settles);
   const { found } = run;
   if (found === undefined) return reportUnrepeatable(session, failing, options);
   const shrunk = withStorability({ session, checks }, { ...run, found }, options);
-  const failure = reportRun(session, checks, shrunk, options);
+  const failure = reportRun(session, checks, { ...shrunk, shrinkingError }, options);
   const { investigation } = options;
   if (investigation?.hasStopped('events') !== true) return failure;
   return { ...failure, unshrunk: investigation.seconds === 0 ? 'skipped' : 'unfinished' };
@@ -58,13 +62,15 @@ export function shrinkAndReport(
 
 /**
  * A candidate may reach a world that the search never did, in which a function of the model throws.
- * That error must not replace the failure that has been found, so the candidate is rejected.
+ * That error must not replace the failure that has been found, so the candidate is rejected. The
+ * error could also be a bug in the harness, so `onError` gets it for the report.
  */
-function rejectingErrors(again: Try): Try {
+function rejectingErrors(again: Try, onError: (error: unknown) => void): Try {
   return (events) => {
     try {
       return again(events);
-    } catch {
+    } catch (error) {
+      onError(error);
       return undefined;
     }
   };

@@ -87,10 +87,16 @@ export function wrapped(
   Wrapper: typeof MappingError = ModelError,
 ): unknown {
   if (!(error instanceof Error) || error instanceof InvalidModelError) return error;
+  return new Wrapper(describeThrow(what, error), { cause: error });
+}
+
+/** `the workload threw TypeError at models/raft/model.ts:21:24: x is not a function` */
+export function describeThrow(what: string, error: unknown): string {
+  if (!(error instanceof Error)) return `${what} threw ${String(error)}`;
   const [place] = placesIn(error);
   // A place in the bundled program would mean nothing to the reader.
   const where = place === undefined || place.includes('/lockstep.cjs:') ? '' : ` at ${place}`;
-  return new Wrapper(`${what} threw ${error.name}${where}: ${error.message}`, { cause: error });
+  return `${what} threw ${error.name}${where}: ${error.message}`;
 }
 
 /** `Prepare(rm1)`, as TLA+ writes it. */

@@ -34,5 +34,32 @@ test('a failure is reported although the workload throws in a shorter run', () =
   const replay = { ...model.replay, workload, faults: ['crash'] as const };
   const fragile = defineModel({ ...model, replay });
   const events: Event[] = [{ type: 'crash', node: 'a' }, { type: 'restart', node: 'a' }, wrong];
-  expect(replayEvents(fragile, spec, events, { shrinks: true })?.kind).toBe('step');
+  const failure = replayEvents(fragile, spec, events, { shrinks: true });
+  expect(failure?.kind).toBe('step');
+  expect(failure?.story).toMatch(
+    /Shrinking skipped a run that threw Error at .*: a has not crashed/,
+  );
+});
+
+test('a failure is reported although the search for the side at fault throws, and says so', () => {
+  const { model, spec } = loadSystem({
+    text: "VARIABLE count\nInit == count = 0\nNext == count' = 1",
+    programs: { a: { state: { count: 0 }, input: (_, count) => [{ count }] } },
+    inputs: [['a', 2]],
+    byName: {},
+  });
+  const withConfig = defineModel({
+    ...model,
+    configs: [
+      { file: 'Small.cfg', expect: { verdict: 'ok', distinct: 2, generated: 3, depth: 2 } },
+    ],
+  });
+  const check = (): never => {
+    throw new RangeError('a bug in the search');
+  };
+  const failure = replayEvents(withConfig, spec, [{ type: 'input', node: 'a', input: 2 }], {
+    check,
+  });
+  expect(failure).toMatchObject({ kind: 'step', guilty: { party: 'undecided' } });
+  expect(failure?.story).toMatch(/side at fault threw RangeError at .*: a bug in the search/);
 });

@@ -18,6 +18,7 @@ import { type ConsistencyRow, consistencyCases, measureConsistency } from './con
 import { benchDisk, diskCases } from './disk.ts';
 import { benchFuzz } from './fuzz/fuzz.ts';
 import { growthRatioMax, growthStores, measureGrowth, smallKeys } from './growth.ts';
+import { benchGuards } from './guards/guards.ts';
 import { exerciseLargeStore } from './large-store.ts';
 import { benchLsp } from './lsp.ts';
 import { benchNeverRan } from './never-ran.ts';
@@ -48,6 +49,7 @@ interface Options {
   readonly seed: number;
   readonly seconds?: number;
   readonly guided: boolean;
+  readonly rerun?: string;
 }
 
 const asked = scriptCommand('bench', 'measure time and memory')
@@ -68,7 +70,7 @@ const asked = scriptCommand('bench', 'measure time and memory')
   .option('--events <n>', 'histories (default: 4000), fuzz: events per bug and seed', positive)
   .option(
     '--seed <n>',
-    'histories, fuzz, observe: the first of the seeds, one for each run',
+    'histories, fuzz, observe: the first of the seeds, one for each run; guards: the seed',
     positive,
     1,
   )
@@ -80,6 +82,10 @@ const asked = scriptCommand('bench', 'measure time and memory')
   .option(
     '--no-guided',
     'fuzz: use only the random histories of replay; observe: the default strategy',
+  )
+  .option(
+    '--rerun <which>',
+    'guards: keep the last results, except for `survivors`, `unlisted` or the mutants in this action or function',
   )
   .parse();
 const names = asked.args;
@@ -352,7 +358,14 @@ const suites: Readonly<Record<string, (selected: (name: string) => boolean) => P
   },
 };
 
-for (const [suite, run] of Object.entries(suites)) {
-  const isWhole = names.length === 0 || names.includes(suite);
-  await run((name) => isWhole || names.some((part) => name.includes(part)));
+// This suite takes minutes for each protocol, so it runs only by name, and alone.
+if (names.includes('guards')) {
+  const seed = asked.getOptionValueSource('seed') === 'cli' ? options.seed : undefined;
+  const protocols = names.filter((name) => name !== 'guards');
+  if (!(await benchGuards(protocols, { seed, rerun: options.rerun }))) process.exitCode = 4;
+} else {
+  for (const [suite, run] of Object.entries(suites)) {
+    const isWhole = names.length === 0 || names.includes(suite);
+    await run((name) => isWhole || names.some((part) => name.includes(part)));
+  }
 }

@@ -71,7 +71,7 @@ function onlyThrows(statement: ts.Statement, compiler: Compiler): boolean {
 /**
  * The name of a function, method, class or top-level constant, which locates a mutant in its key.
  */
-function ownerName(node: ts.Node, compiler: Compiler): string | undefined {
+export function ownerName(node: ts.Node, compiler: Compiler): string | undefined {
   const isOwner =
     compiler.isFunctionDeclaration(node) ||
     compiler.isMethodDeclaration(node) ||

@@ -34,12 +34,15 @@ export function applyEdit(text: string, { start, end, replacement }: Edit): stri
  * Gives each edit its key, in source order. Drops edits that change nothing or duplicate another
  * edit's result.
  */
-export function named(text: string, edits: readonly Edit[]): readonly NamedEdit[] {
+export function named<E extends Edit>(
+  text: string,
+  edits: readonly E[],
+): readonly (E & NamedEdit)[] {
   const sorted = [...edits].sort((a, b) => a.start - b.start || a.end - b.end);
   const results = new Set<string>([text]);
   const counts = new Map<string, number>();
   const lineAt = lineFinder(text);
-  const found: NamedEdit[] = [];
+  const found: (E & NamedEdit)[] = [];
   for (const edit of sorted) {
     const original = text.slice(edit.start, edit.end);
     const base = `${fileName(edit.file)} ${describe(edit, original)}`;

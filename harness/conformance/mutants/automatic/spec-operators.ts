@@ -40,7 +40,7 @@ export function specEdits(file: string, text: string): readonly Edit[] {
   return edits;
 }
 
-function contextOf(text: string, module: Module): Context {
+export function contextOf(text: string, module: Module): Context {
   const lines = [0];
   for (let i = 0; i < text.length; i++) if (text[i] === '\n') lines.push(i + 1);
   const startOf: Context['startOf'] = ({ span }) => (lines[span.line - 1] ?? 0) + span.column - 1;
@@ -59,19 +59,16 @@ function contextOf(text: string, module: Module): Context {
 /** Every expression inside, the node itself first. */
 function visit(node: Expression, look: (node: Expression) => void): void {
   look(node);
-  const descend = (value: unknown): void => {
-    if (typeof value !== 'object' || value === null) return;
-    if (Array.isArray(value)) {
-      for (const item of value) descend(item);
-      return;
-    }
-    if ('kind' in value && 'span' in value && !isNoExpression(value.kind)) {
-      visit(value as Expression, look);
-      return;
-    }
-    for (const [name, item] of Object.entries(value)) if (name !== 'span') descend(item);
-  };
-  for (const [name, value] of Object.entries(node)) if (name !== 'span') descend(value);
+  for (const child of childrenOf(node)) visit(child, look);
+}
+
+/** The expressions directly inside a node. */
+export function childrenOf(node: object): readonly Expression[] {
+  return Object.entries(node).flatMap(([name, value]: [string, unknown]): readonly Expression[] => {
+    if (name === 'span' || typeof value !== 'object' || value === null) return [];
+    const isExpression = 'kind' in value && 'span' in value && !isNoExpression(value.kind);
+    return isExpression ? [value as Expression] : childrenOf(value);
+  });
 }
 
 /** Definitions inside LET are traversed. Patterns and parameters are not mutated. */

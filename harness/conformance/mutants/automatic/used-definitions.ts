@@ -42,7 +42,7 @@ function isAlwaysUsed({ kind }: Unit): boolean {
 }
 
 /** Every name and operator symbol in a syntax tree. */
-function namesIn(node: unknown): readonly string[] {
+export function namesIn(node: unknown): readonly string[] {
   if (typeof node !== 'object' || node === null) return [];
   return Object.entries(node).flatMap(([field, value]) =>
     field === 'name' && typeof value === 'string' ? [value] : namesIn(value),

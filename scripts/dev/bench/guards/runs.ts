@@ -87,7 +87,9 @@ export async function createRuns(
     let iterations = 0;
     const probed = await load(
       [...files]
-        .filter(([file]) => file.endsWith('.ts'))
+        .filter(([file]) =>
+          mutants.some((mutant) => mutant.side === 'code' && mutant.file === file),
+        )
         .map(([file, text]) => [file, withProbes(file, text, mutants)]),
       (mark) => (mark === undefined ? iterations++ : sightings.add(mark)),
     );

@@ -7,18 +7,18 @@ import type { GuardMutant } from './mutants.ts';
 
 /** What the probes have seen, as indices of mutants. */
 export class Sightings {
-  /** An operand has another type than the change needs. */
+  /** The operands had the type that the change needs, or another one. Both can happen. */
+  readonly typed = new Set<number>();
   readonly mistyped = new Set<number>();
-  readonly agrees = new Set<number>();
   readonly differs = new Set<number>();
 
   /** Takes the mark with which a probe calls `step`. */
   add(mark: number): void {
-    [this.mistyped, this.agrees, this.differs][mark % 3]?.add(Math.floor(mark / 3));
+    [this.typed, this.mistyped, this.differs][mark % 3]?.add(Math.floor(mark / 3));
   }
 
   isInapplicable(index: number): boolean {
-    return this.mistyped.has(index) && !this.agrees.has(index) && !this.differs.has(index);
+    return this.mistyped.has(index) && !this.typed.has(index);
   }
 }
 
@@ -26,7 +26,8 @@ export class Sightings {
 const probe = `
 function __probe(index, applies, original, mutated) {
   try {
-    ${stepName}(3 * index + (applies() ? 1 + Number(original() !== mutated()) : 0));
+    ${stepName}(3 * index + Number(!applies()));
+    if (original() !== mutated()) ${stepName}(3 * index + 2);
   } catch {
     ${stepName}(3 * index + 2);
   }

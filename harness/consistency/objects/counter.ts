@@ -59,7 +59,8 @@ function outOfReach(
     const before = output - amountOf(input);
     const { least, most } = sums.around(index);
     if (before >= initial + least && before <= initial + most) continue;
-    const found = `process ${history[index]!.process} ${input.type === 'read' ? 'read' : 'added to'} ${before}`;
+    const verb = input.type === 'read' ? 'read' : 'found the count at';
+    const found = `process ${history[index]!.process} ${verb} ${before}`;
     if (before > initial + most) {
       const why = `${found}, though the count was at most ${initial + most} by then`;
       const initially = { what: 'the counter had another initial value', value: before - most };

@@ -4,7 +4,15 @@
  * runs it. old-programs.test.ts is the quick part. After a release, add its commit here.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import {
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -25,6 +33,12 @@ const busyHangs = [
   'scheduling.test.ts: a retry loop that never ends is a hang, with a table of bounded length',
 ];
 
+/** These compare the text of a report or of the manual, which 3414ba1d changed. */
+const reworded = [
+  'hosts.test.ts: the HTTP example has the report that the manual shows, and its fix passes',
+  'hosts.test.ts: a check in which only the final calls succeed is vacuous',
+];
+
 /**
  * For each release that has `lockstep/concurrent`: the tests whose expectation was corrected since.
  */
@@ -43,6 +57,7 @@ const releases: Readonly<Record<string, readonly string[]>> = {
   '67767b68bdb9606be264352fcd5868264835e22b': [
     // A crash closes an idle connection, as that of a real process does.
     'hosts.test.ts: a crash stops timers and work, ends calls, and resets and refuses connections',
+    ...reworded,
     ...busyHangs,
     layout,
   ],
@@ -53,9 +68,19 @@ const releases: Readonly<Record<string, readonly string[]>> = {
     'real-network.test.ts: Listening on b gives unknown',
     // MySQL was not supported. Now this test would connect to its default port.
     'correct-code.test.ts: what is not supported is unknown, with advice that applies',
+    // The remark on when the state is observed has other words. The verdicts are the same.
+    'observe.test.ts: an ok names liveness, hidden variables and the actions that no run took',
+    'observe.test.ts: passes, and takes every action',
+    ...reworded,
     layout,
   ],
+  '3414ba1d67a752a2f8dba9ba4a0786b0d3bf5611': [layout],
 };
+
+/** Internal modules that a release's tests import from, and whose declarations have moved since. */
+const moved = [
+  { test: 'requirements.test.ts', from: 'check-options.ts', to: 'fault-tables.ts' },
+] as const;
 
 /**
  * The examples that the async tests do not use: a command, and its exit code in every release that
@@ -84,6 +109,10 @@ function unpack(commit: string, folder: string): void {
     cwd: root,
   });
   execFileSync('tar', ['-xf', archive], { cwd: folder });
+  for (const { test, from, to } of moved) {
+    const file = join(folder, 'test/concurrent', test);
+    if (existsSync(file)) writeFileSync(file, readFileSync(file, 'utf8').replace(from, to));
+  }
   for (const parent of ['', 'test'])
     for (const name of readdirSync(join(root, parent)))
       if (name !== '.git' && !existsSync(join(folder, parent, name)))
@@ -111,7 +140,10 @@ describe.runIf(isNightly).each(Object.entries(releases))('the release %s', (comm
       maxBuffer: 1 << 28,
     });
     expect(existsSync(results), String(stderr)).toBe(true);
-    const { testResults }: JsonTestResults = JSON.parse(readFileSync(results, 'utf8'));
+    const { testResults, numPassedTests }: JsonTestResults = JSON.parse(
+      readFileSync(results, 'utf8'),
+    );
+    expect(numPassedTests).toBeGreaterThan(testResults.length);
     const failures = testResults.flatMap(({ name, message, assertionResults }) => [
       ...(message ? [{ test: basename(name), message }] : []),
       ...assertionResults

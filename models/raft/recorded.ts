@@ -42,6 +42,9 @@ export const recorded = {
     "MCTextbookRaftTwoEntries.cfg": [2435, 38778, 26],
     "MCTextbookRaftTwoFollowers.cfg": [4881, 75257, 25],
     "MCTextbookRaftReelection.cfg": [1670, 20163, 30],
+    "MCTextbookRaftAnyLogs.cfg": [8913, 114883, 20],
+    "MCTextbookRaftThreeServers.cfg": [20646, 278105, 20],
+    "MCTextbookRaftTwoServers.cfg": [28910, 305052, 25],
   },
   costs: {
     "messagesPerOperation": 27.2,

@@ -17,12 +17,14 @@ import {
   type Scenario,
   type SequentialObject,
   scenario,
+  type TypesOf,
   timer,
   usualFaults,
   type World,
   work,
 } from 'lockstep/model';
 import { type Append, textbookRaft } from '../../impl/raft/textbook.ts';
+import { inputs, withInputs } from './textbook-inputs.ts';
 import { lesson } from './textbook-lesson.ts';
 
 const server = role(textbookRaft, 'role');
@@ -172,8 +174,15 @@ const mutants: readonly Mutant[] = [
 /** With one entry in each message, a follower's log can reach beyond what a message confirms. */
 const settings = defineSettings({
   draw: (fc) => fc.record({ entriesPerMessage: fc.constantFrom(1, 1, 1, commands.length) }),
-  scope: ({ entriesPerMessage }) => ({ protocol: textbookRaft(servers, entriesPerMessage) }),
-  histories: 200,
+  scope: ({ entriesPerMessage }) => ({
+    protocol: withInputs(servers, entriesPerMessage),
+    workload: (world: World<TypesOf<typeof textbookRaft>>) => [
+      ...workload(world),
+      ...inputs(world),
+    ],
+    eventsMax: 200,
+  }),
+  histories: 150,
 });
 
 export const model = defineModel({

@@ -4,7 +4,7 @@
 (* MCTextbookRaftBroken*.cfg substitute. Every set of messages is a state  *)
 (* of its own, so each configuration allows only some of the runs.         *)
 (***************************************************************************)
-EXTENDS TextbookRaft
+EXTENDS TextbookRaft, TLC
 
 CONSTANTS
   s1, s2, s3,
@@ -59,6 +59,11 @@ FewHeartbeats ==
 
 NoRefusedVotes == \A m \in Sent : m.type = "RequestVoteReply" => m.voteGranted
 
+\* This bound favours no server and no kind of message.
+FewMessages == Cardinality(messages) <= 8
+
+Symmetry == Permutations(Server)
+
 \* The view: no server reads the variables of a role that it does not have.
 Relevant ==
   <<durable, role, progress, messages,
@@ -66,6 +71,45 @@ Relevant ==
                         [] role[s] = "Leader"
                            -> <<nextIndex[s], matchIndex[s]>>
                         [] OTHER -> << >>]>>
+
+(***************************************************************************)
+(* Logs that differ in several entries take many steps to build. So a      *)
+(* search may also begin after two terms, with any logs that they can      *)
+(* leave behind.                                                           *)
+(***************************************************************************)
+EarlierLogs ==
+  {entries \in UNION {[1 .. n -> [term : 1 .. 2, command : Command]]
+                        : n \in 0 .. MaxLog} :
+     \A i \in 2 .. Len(entries) : entries[i - 1].term <= entries[i].term}
+
+\* The entries of one term, and all before them, come from one leader's log.
+OneLeaderPerTerm ==
+  \A s, t \in Server : \A i \in 1 .. Len(log[s]), j \in 1 .. Len(log[t]) :
+    TermAt(s, i) = TermAt(t, j) => AgreeUpTo(s, t, Min(i, j))
+
+\* The entry is on a majority, and the leaders of later terms had it too.
+MayBeCommitted(s, index) ==
+  /\ IsMajority({t \in Server : AgreeUpTo(s, t, index)})
+  /\ \A t \in Server : LastTerm(t) > TermAt(s, index) => AgreeUpTo(s, t, index)
+
+LastCommitted(s) ==
+  CHOOSE index \in 0 .. Len(log[s]) :
+    /\ MayBeCommitted(s, index)
+    /\ \A later \in index + 1 .. Len(log[s]) : ~MayBeCommitted(s, later)
+
+\* The second server has restarted, so it has yet to learn what is committed.
+AfterTwoTerms ==
+  /\ currentTerm = PerServer(2)
+  /\ votedFor = PerServer(None)
+  /\ log \in [Server -> EarlierLogs]
+  /\ OneLeaderPerTerm
+  /\ role = PerServer("Follower")
+  /\ commitIndex = [s \in Server |-> IF s = s2 THEN 0 ELSE LastCommitted(s)]
+  /\ lastApplied = PerServer(0)
+  /\ votes = PerServer({})
+  /\ nextIndex = PerServer(PerServer(1))
+  /\ matchIndex = PerServer(PerServer(0))
+  /\ messages = {}
 
 (***************************************************************************)
 (* Faulty definitions.                                                     *)

@@ -28,7 +28,10 @@ interface Write extends Envelope {
   readonly value: string;
 }
 
-/** The storage's reply repeats the write, so that the client knows which one is meant. */
+/**
+ * The storage's reply repeats the write, so that the client knows which one is meant. So a client
+ * must not write the same value twice under one lease.
+ */
 interface Reply extends Envelope {
   readonly type: 'Accepted' | 'Rejected';
   readonly token: number;

@@ -8,6 +8,7 @@ import {
   type FinishedRun,
   freeClients,
   type Mutant,
+  openOperations,
   patch,
   type RecordedOperation,
   stepProperty,
@@ -29,16 +30,23 @@ type Lease = TypesOf<typeof textbookLease>;
 const clients = ['alice', 'bob'];
 const callsMax = 6;
 
-/** Each write has a value of its own. */
 const values = clients.flatMap((client) =>
   Array.from({ length: callsMax }, (_, index) => `${client} ${index}`),
 );
 
+/**
+ * Each write of a lease has a value of its own, by which the client recognizes the reply. The first
+ * write may repeat a value of an earlier lease, so that only the tokens tell those two apart.
+ */
 function workload(world: World<Lease>): readonly Event[] {
-  return freeClients(world, callsMax).map((client) => {
-    const { leads } = recoveredState<Client>(world, client);
-    const value = `${client} ${callsOf(world, client)}`;
-    return call(client, leads ? { type: 'write', value } : { type: 'acquire' });
+  return freeClients(world, callsMax).flatMap((client) => {
+    if (!recoveredState<Client>(world, client).leads) return call(client, { type: 'acquire' });
+    const fresh = call(client, { type: 'write', value: `${client} ${callsOf(world, client)}` });
+    const own = world.history.filter(({ process }) => process === client);
+    const lastWrite = own.findLast(({ operation }) => operation.type === 'write');
+    if (lastWrite !== undefined && lastWrite !== own.at(-1))
+      return [fresh, call(client, lastWrite.operation)];
+    return fresh;
   });
 }
 
@@ -69,6 +77,16 @@ const condition = {
   },
 };
 
+/** A client without a timer would believe for ever that it leads, and never ask for a new lease. */
+function settled(world: World<Lease>): true | string {
+  if (openOperations(world).length > 0) return 'a call was never answered';
+  const stuck = clients.find(
+    (client) =>
+      recoveredState<Client>(world, client).leads && world.nodes.get(client)?.timers.size === 0,
+  );
+  return stuck === undefined || `${stuck} never steps down`;
+}
+
 /**
  * The specification lets a lease expire at any moment, so it would take this for Expire and Grant.
  */
@@ -77,6 +95,27 @@ const leaseIsKept = stepProperty<Store>(
   ({ node, event, before }) =>
     node === 'store' && event.type === 'deliver' && before.holder !== null,
   ({ before, after }) => after.issued === before.issued && after.holder === before.holder,
+);
+
+/** The specification has no step for the arrival of a reply, so it cannot require this. */
+const resultIsTrue = stepProperty<Client, Lease>(
+  'a write returns what the storage has answered to that write',
+  ({ node, before, after }) =>
+    clients.includes(node) && before.request?.type === 'Write' && after.request === null,
+  ({ before: { request }, effects, world }) => {
+    const outcome = effects.find((effect) => effect.kind === 'complete')?.outcome;
+    if (outcome?.type !== 'ok' || request?.type !== 'Write') return true;
+    const answer = outcome.output === true ? 'Accepted' : 'Rejected';
+    return world.network.everSent
+      .filter(({ type }) => type === answer)
+      .some(
+        (reply) =>
+          'token' in reply &&
+          'value' in reply &&
+          reply.token === request.token &&
+          reply.value === request.value,
+      );
+  },
 );
 
 const file = 'impl/leader-lease/textbook.ts';
@@ -118,11 +157,12 @@ export const model = defineModel({
     protocol: textbookLease(clients),
     workload,
     faults: usualFaults,
-    histories: 60,
+    histories: 400,
     eventsMax: 60,
+    settled,
   },
   condition,
-  stepProperties: [leaseIsKept],
+  stepProperties: [leaseIsKept, resultIsTrue],
   scenarios: lessonScenarios,
   mutants,
   lesson,

@@ -159,9 +159,16 @@ FairSpec == Spec /\ WF_vars(Expire)
 \* overwritten it.
 FencedInv == \A m \in Sent("Accepted") : m.token <= fence
 
+\* Only a leader that has been replaced is rejected.
+RejectedInv == \A m \in Sent("Rejected") : m.token < issued
+
 \* Two clients never get the same token, or the fence could not tell them apart.
 TokenUniqueInv ==
-  \A m, n \in Sent("Granted") : m.token = n.token => m.dest = n.dest
+  /\ \A m, n \in Sent("Granted") : m.token = n.token => m.dest = n.dest
+  /\ \A c, d \in Client : token[c] = token[d] /\ token[c] > 0 => c = d
+
+\* No client takes the lock away from another one.
+LeaseKeptProp == [][holder # None => holder' \in {holder, None}]_holder
 
 \* The lock becomes free again, even if its holder is dead.
 LeaseEndsProp == holder # None ~> holder = None

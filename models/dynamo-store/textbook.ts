@@ -4,6 +4,7 @@ import {
   brokenSpec,
   call,
   defineModel,
+  defineSettings,
   type Event,
   type FinishedRun,
   freeClients,
@@ -197,6 +198,16 @@ const mutants: readonly Mutant[] = [
   },
 ];
 
+/** Where R and W differ, a put must not end with the quorum of a get, nor the reverse. */
+const settings = defineSettings({
+  draw: (fc) => fc.constantFrom({ R: 1, W: 3 }, { R: 3, W: 1 }),
+  scope: (quorums) => ({
+    protocol: textbookDynamo({ replicas, clients, ...quorums }),
+    constants: quorums,
+  }),
+  histories: 10,
+});
+
 export const model = defineModel({
   name: 'dynamo-store/textbook',
   mapping,
@@ -207,6 +218,7 @@ export const model = defineModel({
     faults: usualFaults,
     crashable: replicas,
     isRare: () => true,
+    settings,
     histories: 20,
     eventsMax: 80,
     // Anti-entropy never ends.

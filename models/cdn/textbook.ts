@@ -60,13 +60,14 @@ const file = 'impl/cdn/textbook.ts';
 const mutants: readonly Mutant[] = [
   {
     name: 'requests are not collapsed',
-    source: 'the thundering herd, against which nginx has proxy_cache_lock',
+    source: 'the naive design: a thundering herd, against which nginx has proxy_cache_lock',
     harm: 'When a popular page expires, the origin gets a request for every reader.',
     code: [
       patch(file, 'miss', 'if (cache.waiting.size > 0) return undefined;', ''),
       patch(file, 'miss', '[request]', '[...cache.waiting, request]'),
     ],
     spec: brokenSpec('MCTextbookCdnBrokenNoCollapse.cfg', 'OneFillInv'),
+    demonstration: 'a burst of misses at two edges costs the origin one request',
   },
   {
     name: 'a late response ends a later fill',

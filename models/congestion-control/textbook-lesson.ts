@@ -33,6 +33,10 @@ function picture(world: World): readonly Widget[] {
 
 export const lesson: Lesson = {
   picture,
+  costs: {
+    'Packets sent straight after the loss': ({ event, effects }) =>
+      event.type === 'timer' && effects.filter(({ kind }) => kind === 'send').length,
+  },
   operationText: () => 'transfer',
   messageText: ({ type, id }: { type: string; id: number }) => `${type} ${id}`,
 };

@@ -43,10 +43,11 @@ const file = 'impl/congestion-control/textbook.ts';
 const mutants: readonly Mutant[] = [
   {
     name: 'a loss does not decrease the window',
-    source: 'Jacobson 1988: the congestion collapse of October 1986',
+    source: 'the naive design, which led to the congestion collapse of 1986: Jacobson 1988',
     harm: 'A network that has just dropped packets gets the same load again.',
     code: [patch(file, 'decrease', 'Math.floor(sender.cwnd / 2)', 'sender.cwnd')],
     spec: brokenSpec('MCTextbookCongestionControlBrokenNoDecrease.cfg', 'HalveOnceProp'),
+    demonstration: 'a whole window is lost, and the window is halved once',
   },
   {
     name: 'slow start never ends',

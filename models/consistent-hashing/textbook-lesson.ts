@@ -76,4 +76,8 @@ export const lessonScenarios: readonly Scenario[] = [
     .play(get('news'), get('help'), call('alice', { type: 'join', server: 'cache3' }))
     .play(get('help'), get('news'))
     .expect(lastTwo, 'miss at cache3, hit at cache4'),
+  scenario('a third server joins, and a cached key stays where it is')
+    .from('Karger et al. 1997')
+    .play(get('news'), get('news'), call('alice', { type: 'join', server: 'cache1' }), get('news'))
+    .expect(lastTwo, 'ok, hit at cache4'),
 ];

@@ -79,17 +79,18 @@ const file = 'impl/consistent-hashing/textbook.ts';
 const mutants: readonly Mutant[] = [
   {
     name: 'a key is hashed modulo the number of servers',
-    source: 'Karger et al. 1997, introduction: the ordinary hash table',
+    source: 'the naive design: the ordinary hash table of Karger et al. 1997, introduction',
     harm: 'When one server joins, most keys move and miss.',
     code: [
       patch(
         file,
-        'get',
-        'owner(key, client.view)',
-        '[...client.view].sort()[hash(key) % client.view.size]',
+        'owner',
+        'return [...servers]',
+        'return [...servers].sort().reverse()[hash(key) % servers.size] ?? [...servers]',
       ),
     ],
     spec: brokenSpec('MCTextbookRingBrokenModulo.cfg', 'MinimalMovementProp'),
+    demonstration: 'a third server joins, and a cached key stays where it is',
   },
   {
     name: "a server's position comes from its place in the client's list",

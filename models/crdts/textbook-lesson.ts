@@ -80,4 +80,8 @@ export const lessonScenarios: readonly Scenario[] = [
     .play(edit('a'), edit('b'), timer('a', 'broadcast'), tell('b', 'a'), arrive('State a b'))
     .play(edit('a'), tell('a', 'b'), read('b'))
     .expect(lastRead, 'by a, 3 edits'),
+  scenario('one replica counts two edits, and another counts one')
+    .from(paper)
+    .play(edit('a'), edit('a'), edit('b'), tell('a', 'b'), tell('b', 'a'), read('a'))
+    .expect(lastRead, 'by a, 3 edits'),
 ];

@@ -83,9 +83,10 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'all replicas count in one entry',
-    source: `${paper}: the reason for a vector of counts`,
+    source: `the naive design: one number, where ${paper} has a vector of counts`,
     harm: 'Two concurrent edits are counted as one.',
     code: [patch(file, 'edit', 'replica.edits, replica.self', `replica.edits, 'a'`)],
+    demonstration: 'one replica counts two edits, and another counts one',
   },
   {
     name: 'a tie between two writes is not broken',

@@ -40,9 +40,10 @@ const file = 'impl/dns-resolution/textbook.ts';
 const mutants: readonly Mutant[] = [
   {
     name: 'a cached address does not expire',
-    source: 'the JVM with networkaddress.cache.ttl = -1',
+    source: 'the naive design, as in the JVM with networkaddress.cache.ttl = -1',
     harm: 'Clients keep the old address for ever.',
     code: [patch(file, 'hit', ' || now >= address.expires', '')],
+    demonstration: 'a replaced address is used until its TTL ends',
   },
   {
     name: 'a response is not matched with its query',

@@ -1,7 +1,7 @@
 /** The picture of the textbook version. */
-import type { Cell, Lesson, Widget, World } from 'lockstep/model';
+import { type Cell, type Lesson, sameData, type Widget, type World } from 'lockstep/model';
 import type { Call, Client, Message, Replica, Version } from '../../impl/dynamo-store/textbook.ts';
-import { nodesWith, rowOf } from '../lib/picture.ts';
+import { nodesWith, rowOf, withOutput } from '../lib/picture.ts';
 
 function cellOf({ value, clock }: Version): Cell {
   const counts = Object.entries(clock).filter(([, puts]) => puts > 0);
@@ -36,6 +36,8 @@ function picture(world: World): readonly Widget[] {
 
 export const lesson: Lesson = {
   picture,
+  contradicts: (later, earlier) =>
+    (earlier.operation as Call).type === 'put' && sameData(withOutput(later).output, []),
   messageText: ({ type, versions }: Message) =>
     [type, ...versions.map(({ value }) => value)].join(' '),
   operationText: (operation: Call) => Object.values(operation).join(' '),

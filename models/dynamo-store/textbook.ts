@@ -163,7 +163,7 @@ const file = 'impl/dynamo-store/textbook.ts';
 const mutants: readonly Mutant[] = [
   {
     name: 'a get waits for one replica',
-    source: `${paper}, section 4.5: R + W must be more than N`,
+    source: `the naive design: read from any replica, against ${paper}, section 4.5`,
     harm: 'A get misses a confirmed put.',
     code: [patch(file, 'endGet', 'heard.size < cluster.R', 'heard.size < 1')],
     spec: brokenSpec('MCTextbookDynamoBrokenQuorums.cfg', 'FreshReadInv'),

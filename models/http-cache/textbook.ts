@@ -33,6 +33,13 @@ const file = 'impl/http-cache/textbook.ts';
 
 const mutants: readonly Mutant[] = [
   {
+    name: 'a stored page is reused for ever',
+    source: 'the naive design: a cache without the lifetimes of RFC 9111, section 4.2',
+    harm: 'The user never gets the new version of the page.',
+    code: [patch(file, 'hit', 'now - stored.at >= maxAgeTicks', 'false')],
+    demonstration: 'a replaced page is shown until it is stale',
+  },
+  {
     name: 'a page is fresh for one tick too long',
     source: 'RFC 9111, section 4.2: the lifetime must be greater than the age',
     harm: 'The user gets a page that is older than the origin allows.',

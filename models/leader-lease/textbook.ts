@@ -123,10 +123,11 @@ const file = 'impl/leader-lease/textbook.ts';
 const mutants: readonly Mutant[] = [
   {
     name: 'the storage has no fence',
-    source: 'Kleppmann, How to do distributed locking, 2016: a lock with a timeout alone',
+    source: 'the naive design, a lock with a timeout: Kleppmann, How to do distributed locking',
     harm: "A paused leader overwrites its successor's data.",
     code: [patch(file, 'accept', 'if (request.token < fence) return undefined;', '')],
     spec: brokenSpec('MCTextbookLeaseBrokenNoFence.cfg', 'FencedInv'),
+    demonstration: 'Bob takes over, and the write of Alice arrives after his',
   },
   {
     name: 'the lock does not expire',

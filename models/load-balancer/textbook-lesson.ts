@@ -3,6 +3,7 @@ import {
   arrive,
   type Cell,
   call,
+  type Envelope,
   type FinishedRun,
   input,
   type Lesson,
@@ -22,6 +23,7 @@ import {
 } from '../../impl/load-balancer/textbook.ts';
 import { nodesWith, rowOf } from '../lib/picture.ts';
 import { recoveredState } from '../lib/recovered-state.ts';
+import { messagesIn } from '../lib/step-io.ts';
 
 function picture(world: World): readonly Widget[] {
   const balancer = recoveredState<Balancer>(world, 'balancer');
@@ -34,8 +36,16 @@ function picture(world: World): readonly Widget[] {
   return [{ kind: 'nodes', title: 'Dashed: an open request.', rows }];
 }
 
+/** Whether the balancer sends a request to a backend that already has one open. */
+const queuesRequest: NonNullable<Lesson['costs']>[string] = ({ effects, before }) =>
+  messagesIn<Envelope>(effects).some(
+    ({ type, dest }) =>
+      type === 'Request' && recoveredState<Balancer>(before, 'balancer').open.get(dest)?.size,
+  );
+
 export const lesson: Lesson = {
   picture,
+  costs: { 'Requests that wait at a busy backend': queuesRequest },
   upperNodes: ['alice', 'bob', 'carol', 'balancer'],
   operationText: () => 'request',
 };
@@ -52,6 +62,11 @@ const lostCheck = [timer('balancer', 'b1'), ...lose('Check')];
 function backendsUsed({ world }: FinishedRun): string {
   const outputs = world.history.map(({ outcome }) => outcome?.type === 'ok' && outcome.output);
   return `${new Set(outputs).size} backends`;
+}
+
+function busyBackends({ world }: FinishedRun): string {
+  const { open } = recoveredState<Balancer>(world, 'balancer');
+  return `${[...open.values()].filter(({ size }) => size > 0).length} busy`;
 }
 
 function failures({ world }: FinishedRun): string {
@@ -80,4 +95,9 @@ export const lessonScenarios: readonly Scenario[] = [
     .play(repeated(missesMax - 1, lostCheck), check, repeated(missesMax - 1, lostCheck))
     .play(timer('balancer', 'b1'))
     .expect(firstBackend, 'in the pool'),
+  scenario('three requests draw the same backend first')
+    .from('Mitzenmacher 2001')
+    .play(request('alice'), request('bob'), call('carol', { type: 'request', draws: [0, 1] }))
+    .play(arrive('Call alice', 'Call bob', 'Call carol'))
+    .expect(busyBackends, '3 busy'),
 ];

@@ -86,10 +86,11 @@ const file = 'impl/load-balancer/textbook.ts';
 const mutants: readonly Mutant[] = [
   {
     name: 'the balancer draws only one backend',
-    source: 'Mitzenmacher 2001: one random choice against two',
+    source: 'the naive design: one random choice, which Mitzenmacher 2001 compares with two',
     harm: 'Requests queue at one backend while the others are idle.',
     code: [patch(file, 'betterOfTwo', 'load(second) < load(first)', 'false')],
     spec: brokenSpec('MCTextbookLoadBalancerBrokenOneChoice.cfg', 'NeverBusiestProp'),
+    demonstration: 'three requests draw the same backend first',
   },
   {
     name: 'an ejected backend does not return',

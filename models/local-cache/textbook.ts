@@ -42,9 +42,10 @@ const file = 'impl/local-cache/textbook.ts';
 const mutants: readonly Mutant[] = [
   {
     name: 'misses are not coalesced',
-    source: 'Nishtala et al. 2013, section 3.2.1: thundering herds',
+    source: 'the naive design, with the thundering herds of Nishtala et al. 2013, section 3.2.1',
     harm: 'When a popular key expires, the database gets a load for every reader.',
     code: [patch(file, 'coalesce', 'each.key === key', 'false')],
+    demonstration: 'two misses and a hit cost one load',
   },
   {
     name: 'a hit extends the life of an entry',

@@ -18,6 +18,7 @@ import {
   type SpecAction,
   scenario,
   type TypesOf,
+  timer,
   type World,
   work,
 } from 'lockstep/model';
@@ -105,6 +106,12 @@ const scenarios: readonly Scenario[] = [
     .play(begin('t1', 'read', 'a', 'b'), arrive('Read b'))
     .settle()
     .expect(lastRead, 'a t2, b t2'),
+  scenario('a read on a slow clock begins one tick after a write has its timestamp')
+    .from(`${paper}, section 4.1.2`)
+    .play(skewedClocks, begin('t1', 'write', 'a'), work('t1', 'a'))
+    .play({ type: 'elapse', ticks: 1 }, timer('t1', 'commit wait'), work('t1', 'a'))
+    .play(begin('t2', 'read', 'a', 'b'), work('t2', 'a', 'b'))
+    .check(({ world }) => world.history[0]?.outcome === undefined || 't1 has not waited'),
 ];
 
 const file = 'impl/newsql/textbook.ts';
@@ -112,13 +119,13 @@ const file = 'impl/newsql/textbook.ts';
 const mutants: readonly Mutant[] = [
   {
     name: 'a commit does not wait for its timestamp',
-    source: `${paper}, section 4.1.2: commit wait`,
+    source: `the naive design, without the commit wait of ${paper}, section 4.1.2`,
     harm: 'A read on a slower clock misses a commit that has finished.',
     code: [
       patch(file, 'commit', 'if (coordinator.timestamp >= now.earliest) return undefined;', ''),
     ],
     spec: brokenSpec('MCTextbookSpannerBrokenNoCommitWait.cfg', 'ExternalConsistencyInv'),
-    demonstration: 'a read on a slow clock sees a commit from a fast one',
+    demonstration: 'a read on a slow clock begins one tick after a write has its timestamp',
   },
   {
     name: 'a node trusts its clock',

@@ -67,6 +67,10 @@ const scenarios: readonly Scenario[] = [
     .play(firstIsChosen, loseAll, reboot('a2'), propose('p2', 'v2'))
     .play(prepare('p2', 'a2', 'a3'), accept('p2', 'a2', 'a3'))
     .expect(answers, 'p1 v1, p2 v1'),
+  scenario('each of two proposers reaches only one acceptor')
+    .from(`${simple}, section 2.2`)
+    .play(propose('p1', 'v1'), work('p1', 'a1'), propose('p2', 'v2'), work('p2', 'a3'))
+    .expect(answers, 'p1 waits, p2 waits'),
 ];
 
 const proposer = 'impl/paxos/single-decree/proposer.ts';
@@ -85,6 +89,7 @@ const mutants: readonly Mutant[] = [
         'open.replies.size < 1',
       ),
     ],
+    demonstration: 'each of two proposers reaches only one acceptor',
   },
   {
     name: 'a proposer keeps its own value although a vote was reported',

@@ -3,6 +3,7 @@ import {
   arrive,
   brokenSpec,
   call,
+  crash,
   defineModel,
   defineSettings,
   type Event,
@@ -98,6 +99,11 @@ const scenarios: readonly Scenario[] = [
     // (d): the log of s2 ends in the later term, so s2 wins and replaces that entry.
     .play(elect('s2', 's3'), append('s2', 'c'), replicate('s2', 's3'), replicate('s2', 's3'))
     .expect(answers, 'bc'),
+  scenario('the leader crashes with the only copy of a command')
+    .from(`${paper}, section 5.3`)
+    .play(elect('s1', 's2'), loseAll, append('s1', 'a'), crash('s1'))
+    .play(elect('s2', 's3'), append('s2', 'b'), replicate('s2', 's3'))
+    .expect(answers, 'b'),
 ];
 
 const file = 'impl/raft/textbook.ts';
@@ -111,6 +117,7 @@ const mutants: readonly Mutant[] = [
       patch(file, 'advanceCommitIndex', 'isMajority(copies, server.servers.length)', 'copies > 0'),
     ],
     spec: brokenSpec('MCTextbookRaftBrokenMinority.cfg', 'StateMachineSafetyInv'),
+    demonstration: 'the leader crashes with the only copy of a command',
   },
   {
     name: 'a server votes twice in a term',

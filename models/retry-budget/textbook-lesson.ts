@@ -5,6 +5,8 @@ import {
   type FinishedRun,
   type Lesson,
   lose,
+  loseAll,
+  type Move,
   type Moves,
   type Scenario,
   scenario,
@@ -64,12 +66,24 @@ export const lesson: Lesson = {
 const begin = call('client', { type: 'call', isIdempotent: true });
 const timesOut: Moves = [...lose('Request'), timer('client', 'timeout')];
 
+const fireTimers: Move = ({ nodes }) =>
+  [...(nodes.get('client')?.timers.keys() ?? [])].map((name) => timer('client', name));
+/** Three timeouts and the two backoffs between them, as far as the client goes on. */
+const failsEveryAttempt: Moves = Array.from({ length: 5 }, () => [loseAll, fireTimers]).flat();
+
 const requests = ({ world }: FinishedRun<Retry>): string =>
   requestsIn(world).map(requestText).join('; ');
+
+const retriesAtMostOnce = ({ world }: FinishedRun<Retry>): true | string =>
+  requestsIn(world).length <= 3 || 'two calls have paid for a second retry';
 
 export const lessonScenarios: readonly Scenario[] = [
   scenario('in an outage, two calls pay for one retry')
     .from('the token bucket of a retry budget')
     .play(begin, timesOut, begin, timesOut, timer('client', 'backoff'), timesOut)
     .expect(requests, 'call 1; call 2; call 2, retry'),
+  scenario('the server answers neither of two calls')
+    .from('the token bucket of a retry budget')
+    .play(begin, failsEveryAttempt, begin, failsEveryAttempt)
+    .check(retriesAtMostOnce),
 ];

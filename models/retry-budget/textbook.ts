@@ -60,13 +60,15 @@ const file = 'impl/retry-budget/textbook.ts';
 const mutants: readonly Mutant[] = [
   {
     name: 'retries have no budget',
-    source: 'Site Reliability Engineering, chapter 22: retries cause cascading failures',
+    source:
+      'the naive design, which causes cascading failures: Site Reliability Engineering, ch. 22',
     harm: 'An overloaded server gets three times the load.',
     code: [
       patch(file, 'mayRetry', 'client.tokens >= client.policy.retryCost', 'true'),
       patch(file, 'retry', ' - client.policy.retryCost', ''),
     ],
     spec: brokenSpec('MCTextbookRetryBrokenNoBudget.cfg', 'AmplificationInv'),
+    demonstration: 'the server answers neither of two calls',
   },
   {
     name: 'any call is retried after a timeout',

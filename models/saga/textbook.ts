@@ -51,10 +51,11 @@ const file = 'impl/saga/textbook.ts';
 const mutants: readonly Mutant[] = [
   {
     name: 'the saga stops at a refusal, and compensates nothing',
-    source: 'Garcia-Molina and Salem 1987: a partial execution must be compensated',
+    source: 'the naive design: call one service after the other, and stop at an error',
     harm: 'A seat stays taken for a trip that was refused.',
     code: [patch(file, 'retreat', 'saga.step === 1', 'saga.step > 0')],
     spec: brokenSpec('MCTextbookSagaBrokenNoCompensation.cfg', 'AllOrNothingInv'),
+    demonstration: 'the card is declined, and the steps are compensated in reverse order',
   },
   {
     name: 'a participant is not idempotent',

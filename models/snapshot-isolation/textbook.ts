@@ -12,7 +12,7 @@ const paper = 'Berenson et al. 1995';
 const mutants: readonly Mutant[] = [
   {
     name: 'a read returns the latest committed value',
-    source: `${paper}, anomaly A5A: read skew, which read committed allows`,
+    source: `the naive design, read committed: ${paper}, anomaly A5A (read skew)`,
     harm: 'A reader sees half of another transaction.',
     code: [patch(file, 'visible', 'store.snapshot.get(tx)!', 'store.clock')],
     spec: brokenSpec('MCTextbookSnapshotIsolationBrokenLatest.cfg', 'SnapshotReadInv'),

@@ -114,6 +114,7 @@ const mutants: readonly Mutant[] = [
     harm: 'Bytes are read twice, or out of order.',
     code: [patch(file, 'receiveData', 'seq === server.rcvNxt', 'seq > 0')],
     spec: brokenSpec('MCTextbookTcpBrokenAnyNumber.cfg', 'InOrderInv'),
+    demonstration: 'a byte that overtakes another is dropped, and sent again',
   },
   {
     name: 'a lost byte is not sent again',

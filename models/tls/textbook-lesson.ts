@@ -54,4 +54,8 @@ export const lessonScenarios: readonly Scenario[] = [
     .from('RFC 9525: the client compares the name in the certificate')
     .play(connect, input('mallory', forgedServerHello('alice', 'mallory')), arrive('ServerHello'))
     .expect(progress, 'aborted, 0 confirmed'),
+  scenario('Mallory answers with a copy of the certificate of the shop')
+    .from('RFC 8446, section 4.4.3: the client verifies the signature')
+    .play(connect, input('mallory', forgedServerHello('alice', 'shop')), arrive('ServerHello'))
+    .expect(progress, 'aborted, 0 confirmed'),
 ];

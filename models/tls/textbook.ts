@@ -57,9 +57,10 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'the signature is not verified',
-    source: "Apple's goto fail, CVE-2014-1266",
+    source: "the naive design, an unauthenticated key exchange, as after Apple's CVE-2014-1266",
     harm: "The attacker presents the shop's certificate with her own share.",
     code: [patch(file, 'connect', 'hello.signature.signer !== hello.certificate', 'false')],
+    demonstration: 'Mallory answers with a copy of the certificate of the shop',
   },
   {
     name: 'the signature does not cover the shares',

@@ -11,6 +11,7 @@ import {
   timer,
   type Widget,
   type World,
+  work,
 } from 'lockstep/model';
 import type { Coordinator, Operation, Participant } from '../../impl/two-phase-commit/textbook.ts';
 import { nodesWith, rowOf, withOutput } from '../lib/picture.ts';
@@ -79,4 +80,8 @@ export const lessonScenarios: readonly Scenario[] = [
     .play(allPrepare, arrive('Yes', 'Yes'), crash('tm'), ask('rm2', 'refuse'))
     .play(restart('tm'), timer('tm', 'deadline'), arrive('Abort', 'Abort', 'Abort'))
     .expect(phases, 'aborted aborted aborted'),
+  scenario('the coordinator decides before any vote has arrived')
+    .from(paper)
+    .play(ask('rm2', 'refuse'), timer('tm', 'deadline'), work('tm', 'rm1'), ask('rm1', 'read'))
+    .expect(phases, 'aborted aborted working'),
 ];

@@ -50,7 +50,7 @@ export const lessonScenarios: readonly Scenario[] = [
   scenario('a writer waits for a reader')
     .from(book)
     .play(run('t1', 'read x, read y'), steps('t1', 'Begin', 'Read'))
-    .play(run('t2', 'write x, write y'), steps('t2', 'Begin', 'Write'))
+    .play(run('t2', 'write x, write y'), steps('t2', 'Begin', 'Write', 'Write', 'Commit'))
     .play(steps('t1', 'Read', 'Commit'))
     .settle()
     .check(someCommit),

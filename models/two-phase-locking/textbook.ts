@@ -13,10 +13,11 @@ const book = 'Bernstein, Hadzilacos and Goodman 1987';
 const mutants: readonly Mutant[] = [
   {
     name: 'a writer does not wait for readers',
-    source: `${book}, section 3.2: a write lock conflicts with a read lock`,
+    source: `the naive design, which ignores read locks: ${book}, section 3.2`,
     harm: 'A reader sees half of another transaction.',
     code: [patch(file, 'blockers', `? 'exclusive' : 'shared'`, `? 'exclusive' : 'exclusive'`)],
     spec: brokenSpec('MCTextbookTwoPhaseLockingBrokenWriter.cfg', 'SerializableInv'),
+    demonstration: 'a writer waits for a reader',
   },
   {
     name: 'a shared lock is released after the read',

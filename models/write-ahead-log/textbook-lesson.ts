@@ -9,6 +9,7 @@ import {
   timer,
   type Widget,
   type World,
+  work,
 } from 'lockstep/model';
 import type { LogRecord, Store } from '../../impl/write-ahead-log/textbook.ts';
 import { nodesWith, rowOf, toneOf, valueText } from '../lib/picture.ts';
@@ -71,4 +72,9 @@ export const lessonScenarios: readonly Scenario[] = [
     .play(due('sync'), reboot('store'), run('t2', 'read p'))
     .settle()
     .expect(outcomes, 't1 aborted', 't2 read –'),
+  scenario('the power fails between the two pages of a commit')
+    .from(book)
+    .play(firstWrite, steps('t1', 'Write', 'Commit'), due('sync'), work('t1', 'store'))
+    .play(due('p'), crashAndRead)
+    .expect(outcomes, 't1 committed', 't2 read t1 t1'),
 ];

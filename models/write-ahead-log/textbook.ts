@@ -35,6 +35,13 @@ const book = 'Bernstein, Hadzilacos and Goodman 1987, section 6.3';
 
 const mutants: readonly Mutant[] = [
   {
+    name: 'the store does not log its updates',
+    source: 'the naive design: write each page in place, some time after the commit',
+    harm: 'Half of an acknowledged transaction survives a crash.',
+    code: [patch(file, 'update', '[...store.buffer, record]', 'store.buffer')],
+    demonstration: 'the power fails between the two pages of a commit',
+  },
+  {
     name: 'a commit is acknowledged before the log is synced',
     source: `${book}: the redo rule`,
     harm: 'A crash loses an acknowledged transaction.',

@@ -97,7 +97,7 @@ function testLesson(site: Site, page: () => Page): void {
   });
 
   test('waits for a data script that is still being built', async () => {
-    const file = join(site.folder, 'two-phase-commit.js');
+    const file = join(site.folder, 'two-phase-commit-textbook.js');
     renameSync(file, `${file}.away`);
     const early = await site.open('two-phase-commit.html');
     try {

@@ -12,6 +12,7 @@ import { isWhole } from '../effort.ts';
 import { selectedProtocols } from '../selected-protocols.ts';
 
 const figurePattern = /<!-- textbook (scenario|bug): (.*) -->\n```mermaid\n([^`]*)```/g;
+const harmKinds = ['invariant', 'clients', 'cost'];
 
 describe.runIf(isWhole).each(selectedProtocols.flatMap(textbookOf))('the lesson of %s', (name) => {
   test('explains its rules with runs of the textbook version, and lists it afterwards', async () => {
@@ -20,6 +21,19 @@ describe.runIf(isWhole).each(selectedProtocols.flatMap(textbookOf))('the lesson 
     const [, rules = ''] = /^## Rule 1(.*?)^## What production adds/ms.exec(readme) ?? [];
     expect(rules).not.toMatch(/<!-- (scenario|bug):/);
     expect(readme).not.toMatch(/<!-- textbook(:| -->).*^## Rule 1/ms);
+  });
+
+  test('opens with a run of the textbook version without the protocol', async () => {
+    const model = await locateModel(name);
+    const { readme } = sourcesOf(model, model.project);
+    const [introduction = ''] = readme.split(/^## /m);
+    expect(introduction).not.toMatch(/<!-- (scenario|bug):/);
+    const [, kind, title] = [...introduction.matchAll(figurePattern)][0] ?? [];
+    expect(kind).toBe('bug');
+    const mutant = model.mutants.find((each) => each.name === title);
+    expect(mutant?.source).toMatch(/^the naive design/);
+    // Without a demonstration, the figure would play a random run that its notes do not describe.
+    expect(model.scenarios?.map((each) => each.name)).toContain(mutant?.demonstration);
   });
 
   test('has a step for each row of those figures, and a harm at the end of each bug', async () => {
@@ -39,7 +53,7 @@ describe.runIf(isWhole).each(selectedProtocols.flatMap(textbookOf))('the lesson 
       const { unmatched, frame, length } = figureOf(readSequence(diagram)!, play, bug?.harm);
       expect.soft(unmatched, title).toEqual([]);
       const { verdicts, picture } = frame(length - 1);
-      const harms = verdicts.filter((each) => ['invariant', 'clients'].includes(each.kind));
+      const harms = verdicts.filter((each) => harmKinds.includes(each.kind));
       expect.soft(harms.length > 0, title).toBe(kind === 'bug');
       expect
         .soft(JSON.stringify(picture), title)

@@ -10,10 +10,11 @@ import {
   type Mutant,
   patch,
   role,
+  stepProperty,
   usualFaults,
   type World,
 } from 'lockstep/model';
-import { textbookSaga } from '../../impl/saga/textbook.ts';
+import { type Participant, textbookSaga } from '../../impl/saga/textbook.ts';
 import { lesson, lessonScenarios } from './textbook-lesson.ts';
 
 const plan = ['airline', 'hotel', 'bank'];
@@ -45,6 +46,16 @@ const condition = {
     return true;
   },
 };
+
+/**
+ * A record stands for a local transaction, such as a refund. The specification has only the status,
+ * which a second refund would not change.
+ */
+const runsOnce = stepProperty<Participant>(
+  'a participant runs its transaction and its compensation at most once each',
+  ({ node, effects }) => plan.includes(node) && effects.some(({ kind }) => kind === 'persist'),
+  ({ before, after }) => after.status !== before.status || `it is ${after.status} a second time`,
+);
 
 const file = 'impl/saga/textbook.ts';
 
@@ -103,6 +114,7 @@ export const model = defineModel({
     worldsMax: 10_000,
   },
   condition,
+  stepProperties: [runsOnce],
   scenarios: lessonScenarios,
   mutants,
   lesson,

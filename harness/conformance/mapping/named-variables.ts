@@ -16,6 +16,7 @@ import { columns, indent } from '../lib/text.ts';
 import type { Mapping, Origin } from '../model/mapping.ts';
 import { meantBy } from '../model/validation/rule.ts';
 import { abstractionOf, MappingError } from './dictionary.ts';
+import { isFailureName, isRestartName } from './following/failure-actions.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -55,6 +56,8 @@ function originsIn(spec: Spec, { module, byName }: Mapping, initial: World): rea
     if (variable === 'messages' && nodes.length > 0)
       problems.push(`messages could be the messages sent, or the field of ${nodes.join(', ')}`);
     if (variable === 'messages') return { variable, kind: 'messages', nodes: [] };
+    if (nodes.length === 0 && byName?.includesRestartMessages && namesDownNodes(spec, variable))
+      return { variable, kind: 'downNodes', nodes };
     if (nodes.length === 0) problems.push(unmatched(spec, variable, unused));
     return { variable, kind: nodes.length === 1 ? 'field' : 'fields', nodes };
   });
@@ -67,6 +70,21 @@ function originsIn(spec: Spec, { module, byName }: Mapping, initial: World): rea
       'Rename one side, or give the model `mapping: mapByName({ variables: { name: (world) => value } })`.',
     ].join('\n'),
   );
+}
+
+/**
+ * Whether only a crash and a restart change the variable. If the two are compared as one step, it
+ * has its initial value before and after every step.
+ */
+function namesDownNodes(spec: Spec, variable: string): boolean {
+  const writers = writersOf(spec, spec.variables.indexOf(variable));
+  const others = writers.filter((name) => !isRestartName(name));
+  return others.length > 0 && others.length < writers.length && others.every(isFailureName);
+}
+
+/** The actions of Next that may change the variable with this index. */
+export function writersOf(spec: Spec, index: number): readonly string[] {
+  return spec.steps.filter((name) => spec.actions.get(name)?.writes().includes(index));
 }
 
 /** For each field, the nodes whose state has that field. */
@@ -130,12 +148,15 @@ function abstractionBy(
   origins: readonly Origin[],
 ): Mapping['abstraction'] {
   const convert = converterFor(spec);
+  const [initial] = origins.some(({ kind }) => kind === 'downNodes') ? spec.initialStates() : [];
   const read = ({ variable, kind, nodes }: Origin, world: World): unknown => {
     const field = (node: NodeId): unknown =>
       convert((world.nodes.get(node)?.state as Fields | undefined)?.[variable]);
     switch (kind) {
       case 'model':
         return convert(byName?.variables?.[variable]?.(world));
+      case 'downNodes':
+        return initial?.[spec.variables.indexOf(variable)];
       case 'messages':
         refuseFifoLinks(world);
         return new Set(world.network.everSent.map(convert));
@@ -246,6 +267,7 @@ export function originTexts({ origins }: Mapping): Readonly<Record<string, strin
   const textOf = ({ kind, nodes }: Origin): string =>
     ({
       model: '`variables` of the model',
+      downNodes: 'its value in Init, because a crash is compared together with its restart',
       messages: 'all messages sent',
       network: 'the messages of the code',
       hidden: 'hidden, so it is inferred and not compared',

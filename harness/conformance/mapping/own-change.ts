@@ -39,6 +39,12 @@ export function isOwnChange(
   if (kind === 'model') return from !== to;
   // The set of messages only grows, so it can have nothing that it lacks at the end.
   if (kind === 'messages') return itemsOf(value).every((item) => itemsOf(to).includes(item));
+  // A set of the nodes that are up or down may lose or gain only this node. A flag names no node.
+  if (kind === 'downNodes' && !isFunction(value)) {
+    const [now, before] = [itemsOf(value), itemsOf(from)];
+    const isKept = (item: Value): boolean => now.includes(item) && before.includes(item);
+    return [...now, ...before].every((item) => item === node || isKept(item));
+  }
   // Any other variable is a function from nodes, in which only this node's entry may differ.
   if (!isFunction(value) || !isFunction(from)) return false;
   return imagesOf(value).every(

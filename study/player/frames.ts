@@ -32,8 +32,8 @@ import type { Words } from './words.ts';
 
 /**
  * The steps in which the specification moves, something fails, or a client or the network sees
- * something. The steps before the specification first moves, such as the syncs of a starting node,
- * are left out. Without a specification, the code's steps count.
+ * something. The steps before the first action or crash, such as the syncs of a starting node, are
+ * left out. Without a specification, the code's steps count.
  */
 export function keySteps({
   run,
@@ -48,7 +48,7 @@ export function keySteps({
   const all = [...run.steps.keys()];
   if (!hasSpecification(model.replay))
     return all.filter((i) => i === all.length - 1 || !isUndeliverable(run.steps[i] as Applied));
-  const first = all.find(moves) ?? 0;
+  const first = all.find((i) => moves(i) || run.steps[i]?.event.type === 'crash') ?? 0;
   const failing = new Set(findings.map(({ index }) => index));
   const key = all.filter(
     (i) => failing.has(i) || moves(i) || (i >= first && isVisible(run.steps[i] as Applied)),

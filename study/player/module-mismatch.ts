@@ -1,7 +1,6 @@
 /** Says where a learner's code and the learner's module differ. */
 import { MappingError } from '../../harness/conformance/mapping/dictionary.ts';
 import type { Model } from '../../harness/conformance/model/model.ts';
-import type { Failure } from '../../harness/conformance/result/result.ts';
 import { stageOf } from '../../harness/conformance/run/stage.ts';
 import { orError } from '../../harness/tla/diagnostic.ts';
 import type { Spec } from '../../harness/tla/spec.ts';
@@ -31,14 +30,18 @@ export function firstStateProblem(model: Model, configured: Spec): string | unde
   }
 }
 
+const adviceByEvent: Readonly<Record<string, string>> = {
+  crash:
+    'A crash takes the fields back to the last save. Save the lost change earlier, or give your module an action that forgets it.',
+  restart:
+    'This step runs onRestart. Change that method, or give your module an action that makes these changes and sends these messages.',
+};
+
 /** What the code did in the refused step, and how to go on. */
-export function adviceOn(
-  { words, recording }: Outcome,
-  { events }: Failure,
-): Pick<Outcome, 'words' | 'detail'> {
-  const advice = /crash|restart/.test(events.at(-1)?.type ?? '')
-    ? 'This step takes the fields back to the last save, and then runs onRestart. If it loses a change, save that earlier. Otherwise give your module an action for this step.'
-    : 'Change the code, or the module if the step is right.';
+export function adviceOn({ words, recording }: Outcome): Pick<Outcome, 'words' | 'detail'> {
+  const last = recording?.timeline.kind === 'diagram' ? recording.timeline.rows.at(-1) : undefined;
+  const advice =
+    adviceByEvent[last?.type ?? ''] ?? 'Change the code, or the module if the step is right.';
   const changes =
     recording?.frames.at(-1)?.changes.flatMap(({ spec }) => spec.map(plainText)) ?? [];
   const detail = ['In this step, your code has made these changes:', ...changes].join('\n');

@@ -1,0 +1,177 @@
+/** A module may describe a crash and its restart as two actions, or as one. */
+import { beforeAll, describe, expect, test } from 'vitest';
+import { grammarFiles } from '../../harness/files.ts';
+import { loadGrammar } from '../../harness/tla/syntax/grammar.ts';
+import { labFolder } from '../../scripts/new/lab-files.ts';
+import type { CheckResult } from '../../study/player/check-edits.ts';
+import { plainText } from '../../study/player/words.ts';
+import { type Edit, edited } from './lab-answers.ts';
+import { draft, grade, indexOf, withModule } from './lab-grade.ts';
+
+beforeAll(() => loadGrammar(grammarFiles));
+
+/** The coordinator forgets the votes, and announces its restart if it has not decided. */
+const code = edited(draft('commit-code'), [
+  [
+    "if (this.decision === 'none') this.decide('aborted');\n    else this.onTimeout();",
+    `this.yes = new Set();
+    if (this.decision === 'none') this.send(databases, 'Back');
+    this.onTimeout();`,
+  ],
+  ['  onPrepare(', '  onBack(): void {}\n$&'],
+]);
+
+const forget = `yes' = IF n = "coordinator" THEN {} ELSE yes`;
+const announce = `IF n = "coordinator" /\\ decision = "none" THEN ToAll("Back") ELSE UNCHANGED messages`;
+
+function moduleWith(
+  actions: Readonly<Record<string, readonly string[]>>,
+  text = draft('commit-module'),
+) {
+  const definitions = Object.entries(actions).map(
+    ([name, lines]) => `${name}(n) ==\n${lines.map((line) => `  /\\ ${line}\n`).join('')}\n`,
+  );
+  const calls = Object.keys(actions).map((name) => `${name}(n)`);
+  const choice = `\\E n \\in Database \\cup {"coordinator"} : ${calls.join(' \\/ ')}`;
+  return edited(text, [['Next ==\n', `${definitions.join('')}Next ==\n  \\/ ${choice}\n`]]);
+}
+
+/** The module has one more variable, which its other actions leave unchanged. */
+const withVariable = (name: string, initial: string): string =>
+  edited(draft('commit-module'), [
+    ['VARIABLES ', `$&${name}, `],
+    ['Init ==\n', `$&  /\\ ${name} = ${initial}\n`],
+    [/^ {2}\/\\ UNCHANGED <</gm, `$&${name}, `],
+  ]);
+
+const crash = [forget, 'UNCHANGED <<status, answer, decision, messages>>'];
+const restart = [announce, 'UNCHANGED <<status, answer, decision, yes>>'];
+
+/** Each style has its module, and the actions that a run shows for a crash and for a restart. */
+const styles = {
+  'two actions': [moduleWith({ Crash: crash, Restart: restart }), 'Crash', 'Restart'],
+  'two actions, and a function up': [
+    moduleWith(
+      {
+        Crash: ['up[n]', "up' = [up EXCEPT ![n] = FALSE]", ...crash],
+        Restart: ['~up[n]', "up' = [up EXCEPT ![n] = TRUE]", ...restart],
+      },
+      withVariable('up', '[n \\in Database \\cup {"coordinator"} |-> TRUE]'),
+    ),
+    'Crash',
+    'Restart',
+  ],
+  'two actions, and a set of crashed nodes': [
+    moduleWith(
+      {
+        Crash: ['n \\notin crashed', "crashed' = crashed \\cup {n}", ...crash],
+        Recover: ['n \\in crashed', "crashed' = crashed \\ {n}", ...restart],
+      },
+      withVariable('crashed', '{}'),
+    ),
+    'Crash',
+    'Recover',
+  ],
+  'one action': [
+    moduleWith({ Reboot: [forget, announce, 'UNCHANGED <<status, answer, decision>>'] }),
+    undefined,
+    'Reboot',
+  ],
+} as const;
+
+function graded(module: string, ...edits: Edit[]): Promise<CheckResult> {
+  const lab = withModule(labFolder('lab-commit'), module);
+  return grade(lab, edited(code, edits), { stage: 3, module: 'passed', events: 100 });
+}
+
+/** The steps of the run that the page plays. */
+function stepsOf({ recording }: CheckResult) {
+  return (recording?.frames ?? []).map(({ sentence, pairs, changes }) => ({
+    sentence: plainText(sentence),
+    actions: pairs.map(({ action }) => action.replace(/\(.*/, '')),
+    changes: changes.flatMap(({ spec }) => spec.map(plainText)).join('\n'),
+  }));
+}
+
+describe.each(Object.entries(styles))('a module with %s', (_, [module, ofCrash, ofRestart]) => {
+  test('passes as a module', async () => {
+    const lab = labFolder('lab-commit');
+    const { verdict, words } = await grade(lab, module, { stage: indexOf(lab, 'module') });
+    expect(verdict, words).toBe('ok');
+  });
+
+  test('passes code that sends messages when it restarts', async () => {
+    const { verdict, words } = await graded(module);
+    expect(verdict, words).toBe('ok');
+  });
+
+  test('refuses the restart if it sends a message that the module does not allow', async () => {
+    const result = await graded(module, ["'Back'", "'Back', { again: true }"]);
+    expect(result.words).toMatch(/refuses this step.*runs onRestart/s);
+    expect(stepsOf(result).at(-1)).toMatchObject({
+      sentence: 'coordinator restarts from its disk',
+      changes: expect.stringContaining('again'),
+    });
+  });
+
+  test('refuses the crash if it loses a change that was not saved', async () => {
+    const lossy = edited(module, [[forget, 'UNCHANGED yes']]);
+    const result = await graded(lossy, ['else this.save();', ''], ['this.yes = new Set();', '']);
+    expect(result.words).toMatch(/refuses this step.*Save the lost change earlier/s);
+    expect(stepsOf(result).at(-1)).toMatchObject({
+      sentence: 'coordinator crashes',
+      changes: expect.stringMatching(/^yes − "db\d"$/),
+    });
+  });
+
+  test('shows the messages of a restart at that step, in a run that fails later', async () => {
+    const wrong: Edit = [
+      'onBack(): void {}',
+      "onBack(): void { this.send('db1', 'Hi'); } onHi() {}",
+    ];
+    const steps = stepsOf(await graded(module, wrong));
+    const crashed = steps.find(({ sentence }) => sentence === 'coordinator crashes');
+    const restarted = steps.find(({ sentence }) => sentence.startsWith('coordinator restarts'));
+    expect(crashed?.changes).not.toContain('Back');
+    expect(crashed?.actions).toEqual(ofCrash === undefined ? [] : [ofCrash]);
+    expect(restarted).toMatchObject({
+      actions: [ofRestart],
+      changes: expect.stringContaining('Back'),
+    });
+  });
+});
+
+test('a variable without a field is refused if another action changes it too', async () => {
+  const [module] = styles['two actions, and a function up'];
+  const { words } = await graded(module.replaceAll('Restart', 'Greet'));
+  expect(words).toMatch(/no node has as a field: up/);
+});
+
+describe('a crash that has not happened excuses no step', () => {
+  const [, withUp, withSet] = Object.values(styles).map(([module]) => module);
+
+  test.each([withUp!, withSet!])('such as a handler that forgets the votes, %#', async (module) => {
+    const { words } = await graded(module, [
+      'onNo(): void {',
+      'onNo(): void { this.yes = new Set();',
+    ]);
+    expect(words).toMatch(/refuses this step.*Change the code/s);
+  });
+
+  test('such as a restart that takes another node to be down', async () => {
+    const suspect = `Suspect ==
+  /\\ "db1" \\in crashed
+  /\\ ToAll("Suspect")
+  /\\ UNCHANGED <<crashed, status, answer, decision, yes>>
+
+Next ==
+  \\/ Suspect
+`;
+    const { words } = await graded(
+      edited(withSet!, [['Next ==\n', suspect]]),
+      ['this.yes = new Set();', "$& this.send(databases, 'Suspect');"],
+      ['  onPrepare(', '  onSuspect(): void {}\n$&'],
+    );
+    expect(words).toMatch(/refuses this step.*runs onRestart/s);
+  });
+});

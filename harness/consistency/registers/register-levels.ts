@@ -37,7 +37,7 @@ export const registerLevels = {
   },
   'causal-consistency': {
     implies: ['read-your-writes'],
-    promise: 'every read is explained by some order of its causal past (CC)',
+    promise: 'each read returns the last write in some causal order of the writes before it (CC)',
     source: 'Bouajjani et al. 2017',
   },
   'causal-convergence': {

@@ -12,6 +12,7 @@ export const recorded = {
     "MCLocalCacheRefinesTextbook.cfg": [3608, 24376, 11],
     "MCTextbookLocalCache.cfg": [1710, 13460, 14],
     "MCTextbookLocalCacheEviction.cfg": [877, 12395, 12],
+    "MCTextbookLocalCacheTwoKeys.cfg": [844, 8949, 12],
   },
   costs: {
     "messagesPerOperation": 3.87,

@@ -57,16 +57,20 @@ const mapping = mapByName({
 });
 
 const condition = {
-  name: 'a call is answered by a backend that got its request',
+  name: 'a call returns the response of a backend that got its request',
   judge({ world }: FinishedRun): true | string {
-    const requests = world.network.everSent.filter(({ type }) => type === 'Request');
-    for (const { process, outcome } of world.history) {
+    const wasSent = (fields: object): boolean =>
+      world.network.everSent.some((sent) =>
+        Object.entries(fields).every(([name, value]) => Reflect.get(sent, name) === value),
+      );
+    for (const { process: client, outcome } of world.history) {
       if (outcome === undefined) continue;
-      const backend = outcome.type === 'ok' ? outcome.output : outcome.reason;
-      if (
-        !requests.some((sent) => sent.dest === backend && Reflect.get(sent, 'client') === process)
-      )
-        return `${backend} got no request of ${process}`;
+      const isOk = outcome.type === 'ok';
+      const backend = isOk ? outcome.output : outcome.reason;
+      if (!wasSent({ type: 'Request', dest: backend, client }))
+        return `${backend} got no request of ${client}`;
+      if (!wasSent({ type: 'Response', source: backend, client, isOk }))
+        return `${backend} has not ${isOk ? 'served' : 'failed'} a request of ${client}`;
     }
     return true;
   },

@@ -179,6 +179,12 @@ OnPathInv == \A m \in Sent("Query") : m.dest \in Path(m.name)
 \* An address comes only from a server at a leaf, never from the root or a TLD.
 AuthoritativeInv == \A m \in Sent("Answer") : m.source \in Name
 
+\* A lookup begins at the root, or at a zone whose referral has not expired. The
+\* resolver cannot ask any other zone, because it does not know the server.
+ReferredProp ==
+  [][query = None /\ query' # None /\ query'.zone # Root =>
+       now < referrals[query'.zone]]_vars
+
 \* Each further query of a lookup goes one level down, so their number is at
 \* most the depth of the tree.
 DescendsProp ==

@@ -19,9 +19,12 @@ import { lesson, lessonScenarios } from './textbook-lesson.ts';
 
 const clients = ['alice', 'bob'];
 
-/** The attacker waits for the first ClientHello, or most connections would be hers. */
+/**
+ * A client also tries a second call, which must not begin another handshake with the same share.
+ * The attacker waits for the first ClientHello, or most connections would be hers.
+ */
 function workload(world: World<Tls>): readonly Event[] {
-  const calls = freeClients(world, 1).map((client) => call(client, { type: 'connect' }));
+  const calls = freeClients(world, 2).map((client) => call(client, { type: 'connect' }));
   if (world.history.length === 0) return calls;
   const forged = clients.flatMap((client) => forgeries(world, client));
   return [...calls, ...forged.map((message) => input('mallory', message))];

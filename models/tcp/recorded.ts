@@ -12,6 +12,7 @@ export const recorded = {
     "MCTextbookTcp.cfg": [1019, 7336, 27],
     "MCTextbookTcpWindow.cfg": [271, 2292, 21],
     "MCTextbookTcpLiveness.cfg": [201, 1339, 19],
+    "MCTextbookTcpClosingLiveness.cfg": [374, 1735, 21],
   },
   costs: {
     "messagesPerOperation": 71,

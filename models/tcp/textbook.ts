@@ -40,12 +40,16 @@ const read = call('server', { type: 'read' });
 const clientOf = (world: World): Client => client.state(world, 'client')!;
 const serverOf = (world: World): Server => server.state(world, 'server')!;
 
-/** The client writes eight different bytes, over as many connections as it likes. */
+/**
+ * The client writes eight different bytes, over as many connections as it likes. Now and then it
+ * tries any call, and must be refused if the call comes at the wrong time.
+ */
 function workload(world: World): readonly Event[] {
   const { clientPhase, written, queue } = clientOf(world);
   const byte = bytes[written.length];
   const reads = serverOf(world).buffer.length > 0 ? [read] : [];
   if (byte === undefined || !isFree(world, 'client')) return reads;
+  if (world.time % 4 === 0) return [connect, write(byte), close, ...reads];
   if (clientPhase === 'CLOSED') return [connect, ...reads];
   return [write(byte), ...(queue.length === 0 ? [close] : []), ...reads];
 }

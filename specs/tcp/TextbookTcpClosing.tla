@@ -41,4 +41,15 @@ ClosingNext ==
   \/ \E m \in messages : ReceiveFin(m) \/ ReceiveFinAck(m)
 
 ClosingSpec == Init /\ [][ClosingNext]_vars
+
+\* SF says that an action which is enabled again and again is eventually taken.
+\* A FIN needs that, because old SYNs can keep taking the server out of LISTEN.
+LossyClosingSpec ==
+  /\ Init /\ [][ClosingNext \/ Lose]_vars
+  /\ WF_vars(Work) /\ WF_vars(Retransmit)
+  /\ SF_vars(\E m \in messages : ReceiveFin(m))
+  /\ WF_vars(\E m \in messages : ReceiveFinAck(m))
+
+\* If from some time on there is no loss, the client does not stay in FIN-WAIT.
+ClosesProp == <>[][~Lose]_vars => []<>(clientPhase # "FIN-WAIT")
 =============================================================================

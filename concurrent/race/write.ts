@@ -57,16 +57,36 @@ export function mentions(text: string, table: string): boolean {
   return new RegExp(`(?<!\\w)${name}(?!\\w)`, 'i').test(text);
 }
 
+/** The usual words in the names of columns that end in "id", and are no ids. */
+const ordinaryWord =
+  /^((un|pre|post|re|is|amount|total)?paid|(in|is)?valid|void|bid|grid|hybrid)$/i;
+
 /**
- * The values in the changed rows that look like ids: the first column of the first row, which is
- * usually its key, and every column whose name ends in "id".
+ * `id`, `user_id`, `userId` and `uuid`. PostgreSQL folds an unquoted `userId` to `userid`, so the
+ * name's last word need not be "id" itself.
  */
-function idsOf({ changes }: Write): ReadonlySet<string> {
-  const fields = [...changes.values()].flat().flatMap((row) => Object.entries(row as object));
-  const ids = fields.filter(
-    ([name, value], at) => value !== null && (at === 0 || /id$/i.test(name)),
+function namesId(column: string): boolean {
+  const lastWord = column.split(/[^A-Za-z]|(?<=[a-z])(?=[A-Z])/).at(-1)!;
+  return /id$/i.test(column) && !ordinaryWord.test(lastWord);
+}
+
+/**
+ * The values that identify the changed rows, or the rows that those refer to: the primary key of
+ * each row, and every column that is named like an id. The first column stands in for a missing
+ * key.
+ */
+function idsOf({ changes, before }: Write): ReadonlySet<string> {
+  const values = [...changes].flatMap(([table, rows]) => {
+    const key = before.keys?.get(table) ?? [];
+    const isId = ([name]: [string, unknown], at: number): boolean =>
+      namesId(name) || (key.length > 0 ? key.includes(name) : at === 0);
+    return rows.flatMap((row) => Object.entries(row as object).filter(isId));
+  });
+  return new Set(
+    values
+      .filter(([, value]) => value !== null && typeof value !== 'boolean')
+      .map(([, value]) => (typeof value === 'object' ? JSON.stringify(value) : String(value))),
   );
-  return new Set(ids.map(([, value]) => String(value)));
 }
 
 /** Whether one of the statements mentions a table that the write has changed. */

@@ -50,6 +50,8 @@ export interface Wire {
 export interface Saved {
   /** Plain JSON, with times as ISO text. A table that has not changed may share its array. */
   readonly tables: Tables;
+  /** The columns of each table's primary key. MongoDB needs none, as it is always `_id`. */
+  readonly keys?: ReadonlyMap<string, readonly string[]>;
 }
 
 /**

@@ -109,6 +109,7 @@ export class PostgresRows {
       }
       return {
         tables: Object.fromEntries([...this.#known].map(([name, { rows }]) => [name, rows])),
+        keys: new Map(this.#schema.tables.map(({ name, key }) => [name, key])),
         contents: new Map(this.#known),
         layouts,
         sequences: results.flat() as unknown as Sequence[],

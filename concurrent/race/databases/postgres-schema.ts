@@ -9,6 +9,8 @@ interface Table {
   /** Its row type, with the schema, because a built-in type such as `box` may have its name. */
   readonly type: string;
   readonly columns: string | null;
+  /** The columns of its primary key. */
+  readonly key: readonly string[];
 }
 
 /** A trigger, a rule or a constraint that would change or reject the rows of a restore. */
@@ -42,6 +44,8 @@ const tablesWithDefinitions = `select t.*,
     (select format('%s.%I', relnamespace::regnamespace, relname) from pg_class where oid = id) as type,
     (select string_agg(quote_ident(attname), ', ' order by attnum) from pg_attribute
       where attrelid = id and attnum > 0 and not attisdropped and attgenerated = '') as columns,
+    array(select attname::text from pg_constraint join pg_attribute on attrelid = conrelid and attnum = any (conkey)
+      where conrelid = id and contype = 'p') as key,
     (select encode(sha256(convert_to(coalesce(string_agg(line, ';' order by line), ''), 'utf8')), 'hex') from (
       select concat_ws(' ', attname, atttypid, atttypmod) from pg_attribute where attrelid = id and attnum > 0
       union all select concat(pg_get_triggerdef(oid), tgenabled) from pg_trigger where tgrelid = id and not tgisinternal

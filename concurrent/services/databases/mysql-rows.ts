@@ -8,7 +8,7 @@ import { mysqlErrorText } from './error-text.ts';
 import { type Position, positionOf, readSequence, setSequence } from './mariadb-sequences.ts';
 import { MysqlAdmin, quoted, type Rows } from './mysql-admin.ts';
 import { readSchema, type Schema, scratchName, type Table, tableFilter } from './mysql-schema.ts';
-import { tablesOf } from './mysql-tables.ts';
+import { keysOf, tablesOf } from './mysql-tables.ts';
 import { firedTriggers, MysqlTriggers } from './mysql-triggers.ts';
 import {
   checksumQuery,
@@ -29,6 +29,7 @@ interface Summary {
 
 export interface SavedRows extends Summary {
   readonly tables: Tables;
+  readonly keys: ReadonlyMap<string, readonly string[]>;
   readonly rows: ReadonlyMap<string, Rows>;
 }
 
@@ -119,7 +120,7 @@ export class MysqlRows {
         rows.set(name, known.get(key)!);
       }
       this.#known = known;
-      return { ...summary, tables: tablesOf(tables, rows), rows };
+      return { ...summary, tables: tablesOf(tables, rows), keys: keysOf(tables), rows };
     });
   }
 

@@ -8,6 +8,7 @@ export interface Column {
   /** It is generated, and is not stored. */
   readonly isVirtual: boolean;
   readonly isCounter: boolean;
+  readonly isInKey: boolean;
 }
 
 interface ForeignKey {
@@ -67,7 +68,7 @@ function obstacleOf(engine: string, kind: string | undefined): string | undefine
 }
 
 const schemaQueries = `select table_name, engine, table_type from information_schema.tables where ${tableFilter} order by 1;
-  select table_name, column_name, data_type, extra from information_schema.columns
+  select table_name, column_name, data_type, extra, column_key from information_schema.columns
     where table_schema = database() order by ordinal_position;
   select table_name, constraint_name, referenced_table_name, column_name, referenced_column_name
     from information_schema.key_column_usage
@@ -93,13 +94,14 @@ export async function readSchema(admin: MysqlAdmin): Promise<Schema> {
       },
     ]),
   );
-  for (const [table, name = '', type = '', extra] of columns)
+  for (const [table, name = '', type = '', extra, key] of columns)
     tables.get(table)?.columns.push({
       name,
       type,
       isGenerated: /(virtual|stored) generated/i.test(String(extra)),
       isVirtual: /virtual generated/i.test(String(extra)),
       isCounter: /auto_increment/i.test(String(extra)),
+      isInKey: key === 'PRI',
     });
   for (const [own, name = '', table = '', column = '', other = ''] of keys) {
     const foreignKeys = tables.get(own)?.foreignKeys;

@@ -32,3 +32,10 @@ export function tablesOf(schema: readonly Table[], saved: ReadonlyMap<string, Ro
   };
   return Object.fromEntries(schema.map((table) => [table.name, withReferences(table)]));
 }
+
+/** The columns of each table's primary key. */
+export function keysOf(schema: readonly Table[]): ReadonlyMap<string, readonly string[]> {
+  const keyOf = ({ columns }: Table): readonly string[] =>
+    columns.filter(({ isInKey }) => isInKey).map(({ name }) => name);
+  return new Map(schema.map((table) => [table.name, keyOf(table)]));
+}

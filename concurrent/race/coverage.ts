@@ -1,6 +1,7 @@
 /**
  * What has been raced, and what has been skipped. Variants of a pair are counted under one name.
  */
+import { type ScheduleCounts, shallowSchedules } from './budget.ts';
 import { haveOneCause, type Race } from './describe-race.ts';
 import type { BlindSpot } from './protocol.ts';
 import { withoutUrlPassword } from './secrets.ts';
@@ -19,6 +20,8 @@ export interface PairAccount {
   runs: number;
   /** The schedules that were left out, to keep time for other routes. */
   untriedSchedules?: number;
+  /** Set if schedules were left out, and no variant got more than its shallow pass. */
+  isShallow?: boolean;
   seconds: number;
   readonly remarks: string[];
 }
@@ -41,6 +44,8 @@ export class Coverage {
   /** One for each cause, with the accepted ones. */
   readonly races: Race[] = [];
   readonly #accepted: readonly string[];
+  /** The pairs that have had more than a shallow pass. */
+  readonly #deepened = new Set<string>();
 
   constructor(accepted: readonly string[]) {
     this.#accepted = accepted;
@@ -68,9 +73,11 @@ export class Coverage {
     account.seconds += seconds;
   }
 
-  noteUntried(name: string, schedules: number): void {
+  addSchedules(name: string, { tried, untried }: ScheduleCounts): void {
     const account = this.account(name);
-    account.untriedSchedules = (account.untriedSchedules ?? 0) + schedules;
+    if (tried > shallowSchedules) this.#deepened.add(name);
+    if (untried > 0) account.untriedSchedules = (account.untriedSchedules ?? 0) + untried;
+    if (account.untriedSchedules !== undefined) account.isShallow = !this.#deepened.has(name);
   }
 
   remark(name: string, text: string): void {

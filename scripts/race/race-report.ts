@@ -133,10 +133,15 @@ function pairLines({
   runs,
   remarks,
   untriedSchedules,
+  isShallow,
 }: PairAccount): readonly string[] {
-  const untried = untriedSchedules ? `, ${plural(untriedSchedules, 'schedule')} left out` : '';
+  const counts = [
+    plural(runs, 'run'),
+    ...(isShallow ? ['only the shallow pass'] : []),
+    ...(untriedSchedules ? [`${plural(untriedSchedules, 'schedule')} left out`] : []),
+  ];
   const cause = outcome === 'same cause' ? `as ${reason}` : reason;
-  const first = `  ${outcome.padEnd(10)}  ${name}: ${cause ?? plural(runs, 'run') + untried}`;
+  const first = `  ${outcome.padEnd(10)}  ${name}: ${cause ?? counts.join(', ')}`;
   const notes = routes[0] === routes[1] ? [sameRouteNote, ...remarks] : remarks;
   return [first, ...notes.map((note) => `${' '.repeat(16)}${note}`)];
 }

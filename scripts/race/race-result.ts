@@ -1,4 +1,5 @@
 /** The result of `lockstep race`, as `--json` prints it. */
+import { shallowSchedules } from '../../concurrent/race/budget.ts';
 import type { Coverage, Outcome, PairAccount } from '../../concurrent/race/coverage.ts';
 import type { Race } from '../../concurrent/race/describe-race.ts';
 import type { Racer } from '../../concurrent/race/racer.ts';
@@ -52,9 +53,9 @@ export const isRaced = ({ outcome }: PairAccount): boolean => outcome !== 'skipp
 
 /** Pairs are left out before the time is over, unless the user has chosen them. See `Budget`. */
 function lackOfTime({ seconds, only = [] }: RaceOptions): string {
-  const reserve =
-    only.length > 0 ? '' : ', whose last third is kept for routes that have had no race';
-  return `Not all pairs fitted into --seconds ${seconds}${reserve}. Raise --seconds.`;
+  const problem = `Not all pairs fitted into --seconds ${seconds}`;
+  if (only.length > 0) return `${problem}. Raise --seconds, or name fewer pairs.`;
+  return `${problem}, part of which is kept for routes that may still follow. Raise --seconds, or name pairs with --only.`;
 }
 
 function problemsOf(racer: Racer, { ending, options }: Circumstances): readonly string[] {
@@ -91,12 +92,21 @@ function groupRemarks(races: readonly Race[]): readonly string[] {
   });
 }
 
+function depthRemarks(pairs: readonly PairAccount[]): readonly string[] {
+  const unfinished = pairs.filter((pair) => pair.outcome === 'ok' && pair.untriedSchedules);
+  if (unfinished.length === 0) return [];
+  const shallow = unfinished.filter(({ isShallow }) => isShallow).map(({ name }) => name);
+  return [
+    `${plural(unfinished.length, 'pair')} got only some schedules, to keep time for other routes. For the rest, raise --seconds or use --only.`,
+    ...(shallow.length > 0
+      ? [`These got only the shallow pass of ${shallowSchedules} schedules: ${shallow.join(', ')}.`]
+      : []),
+  ];
+}
+
 function remarksOf({ pairs, changedTables }: Coverage, options: RaceOptions): readonly string[] {
   const { accept = [], acceptTable = [] } = options;
   const unused = accept.filter((name) => pairs.get(name)?.outcome !== 'accepted');
-  const shallow = [...pairs.values()].filter(
-    (pair) => pair.outcome === 'ok' && pair.untriedSchedules,
-  );
   const hasOutcome = (outcome: Outcome): boolean =>
     [...pairs.values()].some((pair) => pair.outcome === outcome);
   return [
@@ -108,11 +118,7 @@ function remarksOf({ pairs, changedTables }: Coverage, options: RaceOptions): re
         ? `The table ${table} is accepted, and was not compared.`
         : `The table ${table} is accepted, but no request changed a table of that name.`,
     ),
-    ...(shallow.length > 0
-      ? [
-          `${plural(shallow.length, 'pair')} got only some schedules, to keep time for other routes. For the rest, raise --seconds or use --only.`,
-        ]
-      : []),
+    ...depthRemarks([...pairs.values()]),
   ];
 }
 

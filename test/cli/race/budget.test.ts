@@ -1,36 +1,81 @@
 import { expect, test } from 'vitest';
-import { Budget } from '../../../concurrent/race/budget.ts';
+import { Budget, shallowSchedules } from '../../../concurrent/race/budget.ts';
 
-/** Races routes with 40 schedules of a second each, and returns how many each has got. */
-async function schedulesOf(routes: number, isFocused: boolean): Promise<number[]> {
+interface Suite {
+  readonly routes: number;
+  /** The time of one schedule. */
+  readonly millis: number;
+  readonly seconds?: number;
+  /** The further pairs that each route brings. */
+  readonly partners?: number;
+  readonly isChosen?: boolean;
+}
+
+/** Races pairs that have 40 schedules each, and returns how many each route has got. */
+async function schedulesOf(suite: Suite): Promise<number[]> {
+  const { routes, millis, seconds = 300, partners = 0, isChosen } = suite;
+  const names = Array.from({ length: routes }, (_, at) => `POST /${at}`);
   let now = 0;
-  const budget = new Budget(300, isFocused, () => now);
+  const budget = new Budget(seconds, isChosen ? names : [], () => now);
+  function race(name: string, isFirst: boolean): number {
+    if (!budget.admitsPair(isFirst)) return 0;
+    const mayGoDeeper = budget.beginPair(name, isFirst);
+    let count = 0;
+    for (; count < 40 && budget.millisLeft > 0; count++, now += millis)
+      if (count >= shallowSchedules && !mayGoDeeper()) break;
+    return count;
+  }
   const counts: number[] = [];
-  while (counts.length < routes && budget.admitsPair(true))
-    await budget.spend(async () => {
-      const mayGoDeeper = budget.depthAllowance();
-      let count = 0;
-      for (; count < 40 && (count < 3 || mayGoDeeper()); count++) now += 1000;
+  for (const name of names)
+    await budget.spend(true, async () => {
+      let count = race(name, true);
+      for (let partner = 0; partner < partners; partner++) count += race(`${name} + other`, false);
       counts.push(count);
     });
   return counts;
 }
 
 test('the first routes leave time for a few schedules of each later one', async () => {
-  const counts = await schedulesOf(60, false);
-  expect(counts).toHaveLength(60);
+  const counts = await schedulesOf({ routes: 60, millis: 1000 });
+  expect(Math.min(...counts)).toBe(shallowSchedules);
   expect(counts[0]).toBeGreaterThan(10);
-});
-
-test('a pair that the user has chosen gets all its schedules', async () => {
-  expect(await schedulesOf(3, true)).toEqual([40, 40, 40]);
 });
 
 test('the end of the time is kept for routes that have had no race', async () => {
   let now = 0;
-  const budget = new Budget(300, false, () => now);
-  await budget.spend(async () => {
+  const budget = new Budget(300, [], () => now);
+  await budget.spend(false, async () => {
     now += 250_000;
   });
   expect([budget.admitsPair(true), budget.admitsPair(false)]).toEqual([true, false]);
+});
+
+test('if the time is short, no route gets many schedules, and every route gets a few', async () => {
+  const counts = await schedulesOf({ routes: 45, millis: 200, seconds: 27, partners: 4 });
+  expect(counts).toEqual(Array(45).fill(shallowSchedules));
+});
+
+test('slow routes lose at most a fifth of the time to other work', async () => {
+  const counts = await schedulesOf({ routes: 38, millis: 2000, partners: 4 });
+  expect(Math.min(...counts)).toBe(shallowSchedules);
+});
+
+test('further pairs and schedules leave time for fifty more routes', async () => {
+  const counts = await schedulesOf({ routes: 50, millis: 1500, partners: 4 });
+  expect(Math.min(...counts)).toBe(shallowSchedules);
+});
+
+test('a small suite gets all schedules of all pairs', async () => {
+  expect(await schedulesOf({ routes: 10, millis: 50, partners: 2 })).toEqual(Array(10).fill(120));
+});
+
+test('a small suite of slow routes gets more than the shallow pass', async () => {
+  const [count] = await schedulesOf({ routes: 1, millis: 2000 });
+  expect(count).toBeGreaterThan(3 * shallowSchedules);
+});
+
+test('the pairs that the user has chosen get all of the time, and the last is not left out', async () => {
+  expect(await schedulesOf({ routes: 3, millis: 2000, isChosen: true })).toEqual([40, 40, 40]);
+  const counts = await schedulesOf({ routes: 20, millis: 2000, isChosen: true });
+  expect(Math.min(...counts)).toBeGreaterThanOrEqual(shallowSchedules);
 });

@@ -42,14 +42,6 @@ describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
     expect(refresh!.advice).toMatch(/^The delete of one request changed nothing.*Test the count/);
   });
 
-  test('leaves schedules of an early route out, and says so', async () => {
-    const { stdout } = await race(folder, await newDatabase(), fixture('wide'), '--seconds', '40');
-    expect(stdout).toMatch(
-      /ok +POST \/long: \d+ runs, \d+ schedules left out\n +violation +POST \/add/,
-    );
-    expect(stdout).toContain('1 pair got only some schedules');
-  });
-
   const audited = only('POST /enable', 'POST /archive', 'POST /count');
 
   test('groups the races that differ only in a log', async () => {

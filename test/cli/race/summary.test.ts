@@ -54,7 +54,25 @@ test('more time is not advised for a command that has failed', () => {
 
 test('the summary explains why a run can be out of time before its end', () => {
   const summary = summaryAfter(({ coverage }) => coverage.note('PUT /a', 'skipped', outOfTime));
-  expect(summary).toMatch(/--seconds 60.*last third/);
+  expect(summary).toMatch(/--seconds 60.*kept for routes/);
+});
+
+test('the summary names the pairs that got only the shallow pass', () => {
+  const summary = summaryAfter(({ coverage }) => {
+    for (const [name, tried, untried] of [
+      ['PUT /short', 2, 0],
+      ['PUT /shallow', 3, 9],
+      ['PUT /deeper', 8, 4],
+      ['PUT /deeper', 3, 5],
+    ] as const) {
+      coverage.addSchedules(name, { tried, untried });
+      coverage.note(name, 'ok');
+    }
+  });
+  expect(summary).toMatch(/PUT \/shallow: \d+ runs, only the shallow pass, 9 schedules left out/);
+  expect(summary).toMatch(/PUT \/deeper: \d+ runs, 9 schedules left out/);
+  expect(summary).toContain('2 pairs got only some schedules');
+  expect(summary).toContain('only the shallow pass of 3 schedules: PUT /shallow.');
 });
 
 test('a pair that names one route twice is explained', () => {

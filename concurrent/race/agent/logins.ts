@@ -85,7 +85,12 @@ function postgresLogin(client: Client, target: ConnectOptions): Login {
 /** Every user may open `information_schema`, so it stands in for a missing database. */
 function mysqlLogin({ config }: Client, target: ConnectOptions): Login {
   const database = encodeURIComponent(config.database || 'information_schema');
-  const query = target.path ? `?${new URLSearchParams({ socketPath: target.path })}` : '';
+  const settings = new URLSearchParams({
+    ...(target.path && { socketPath: target.path }),
+    // MySQL's default authentication needs this whenever the server has not cached the login.
+    ...(config.allowPublicKeyRetrieval === true && { allowPublicKeyRetrieval: 'true' }),
+  });
+  const query = settings.size > 0 ? `?${settings}` : '';
   const url = `mysql://${authorityOf(config.user, config.password, target)}/${database}${query}`;
   return { scheme: 'mysql', url, isEncrypted: !!config.ssl };
 }

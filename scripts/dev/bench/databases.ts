@@ -5,9 +5,9 @@
 
 import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
+import { existsSync, realpathSync } from 'node:fs';
 import { connect } from 'node:net';
-import { homedir } from 'node:os';
+import { homedir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { system as postgres } from '../../../examples/systems/postgres.ts';
@@ -27,18 +27,22 @@ export function isInstalled(program: string): boolean {
   return process.platform === 'linux' && spawnSync('sh', ['-c', look]).status === 0;
 }
 
-/**
- * Debian keeps mariadbd outside a user's PATH, and .ci/run installs mongod into the cache folder.
- */
+const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'lockstep');
+/** Debian keeps mariadbd outside a user's PATH, and has neither MongoDB nor MySQL. */
 const serverFolders = [
   ...(process.env.PATH ?? '').split(':'),
   '/usr/sbin',
-  join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'lockstep/mongodb/bin'),
+  join(cache, 'mongodb/bin'),
+  join(cache, 'mysql/bin'),
 ];
 
-export function findServer(program: 'mariadbd' | 'mongod'): string | undefined {
+/** MariaDB installs a link named `mysqld`, which does not count. */
+export function findServer(program: 'mariadbd' | 'mongod' | 'mysqld'): string | undefined {
   if (process.platform !== 'linux') return undefined;
-  return serverFolders.map((folder) => join(folder, program)).find(existsSync);
+  if (program === 'mysqld' && process.env.MYSQLD) return process.env.MYSQLD;
+  const isProgram = (path: string): boolean =>
+    existsSync(path) && (program !== 'mysqld' || !realpathSync(path).endsWith('/mariadbd'));
+  return serverFolders.map((folder) => join(folder, program)).find(isProgram);
 }
 
 /** A server of one node, which is ready when it accepts a connection. */
@@ -104,17 +108,19 @@ export function startMariadb(...flags: readonly string[]): Promise<Database> {
   return start(system, (port) => `mysql://root@127.0.0.1:${port}/mysql`);
 }
 
-/** `mysqld` is that of MySQL 8 or later. The URL's user is `root`, without a password. */
-export function startMysql(mysqld: string): Promise<Database> {
+/** MySQL 8 or later. The URL's user is `root`, without a password. */
+export function startMysql(): Promise<Database> {
   const command = (folder: string): readonly [string, ...string[]] => [
-    mysqld,
+    findServer('mysqld')!,
     '--no-defaults',
     `--datadir=${folder}/data`,
     '--innodb-flush-log-at-trx-commit=0',
+    '--sync-binlog=0',
+    // Another user could not run a server that is installed in root's cache folder.
+    `--user=${userInfo().username}`,
   ];
   const system: System = {
     ...single,
-    refusesRoot: true,
     prepare: (node, site) =>
       site.run(node, [...command(site.folder(node)), '--initialize-insecure']),
     start: (node, site) => [
@@ -127,6 +133,12 @@ export function startMysql(mysqld: string): Promise<Database> {
   };
   return start(system, (port) => `mysql://root@127.0.0.1:${port}/mysql`);
 }
+
+/** The two servers of MySQL's protocol. */
+export const mysqlServers = [
+  { name: 'MariaDB', isPresent: findServer('mariadbd') !== undefined, start: startMariadb },
+  { name: 'MySQL', isPresent: findServer('mysqld') !== undefined, start: startMysql },
+] as const;
 
 /** A replica set of one member, because transactions need one. */
 export function startMongo(): Promise<Database> {

@@ -1,6 +1,6 @@
 /**
  * A restore is exact, or is refused before anything has changed. Each group is skipped without its
- * server. The variable MYSQLD names the `mysqld` of MySQL 8 or later.
+ * server.
  */
 import { MongoClient, Timestamp } from 'mongodb';
 import mysql from 'mysql2/promise';
@@ -125,6 +125,14 @@ describe.runIf(isInstalled('postgres'))('PostgreSQL', () => {
     await expect(undo(database, () => query(database, sql))).rejects.toThrow(/definition of t$/);
   });
 
+  test('a saved state has the primary key of each table', async () => {
+    const database = await create(
+      'create table t (n int, code text primary key); create table u ()',
+    );
+    const { keys } = await open(database).save();
+    expect(Object.fromEntries(keys!)).toEqual({ t: ['code'], u: [] });
+  });
+
   test('dblink counts as another database', () => {
     expect(otherDatabaseOf(open(url), writing('select dblink_exec(?, ?)'))).toMatch(/dblink/);
   });
@@ -136,10 +144,9 @@ describe.runIf(isInstalled('postgres'))('PostgreSQL', () => {
   });
 });
 
-const { MYSQLD } = process.env;
 for (const [name, isPresent, start] of [
   ['MariaDB', findServer('mariadbd'), () => startMariadb('--log-bin', '--server-id=1')],
-  ['MySQL', MYSQLD, () => startMysql(MYSQLD!)],
+  ['MySQL', findServer('mysqld'), startMysql],
 ] as const)
   describe.runIf(isPresent)(`${name} with a binary log`, () => {
     serve(start);
@@ -174,6 +181,11 @@ for (const [name, isPresent, start] of [
     const logged = `create table t (id int auto_increment primary key); create table log (n int); insert into t values ();
       create definer = owner trigger note after insert on t for each row insert into log values (1)`;
     const triggers = 'select trigger_name, action_statement from information_schema.triggers';
+
+    test('a saved state has the primary key of each table', async () => {
+      const database = await create('create table t (n int, code char(9) primary key)');
+      expect(Object.fromEntries((await open(database).save()).keys!)).toEqual({ t: ['code'] });
+    });
 
     test('puts back values that fill most of a packet', async () => {
       const database = await create(`create table t (n int, b longblob, c longtext charset utf8mb4);

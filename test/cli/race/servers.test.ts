@@ -1,72 +1,83 @@
 /** The command on the other servers. Each group is skipped without its server. */
 import mysql from 'mysql2/promise';
 import { afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
-import { findServer, startMariadb, startMongo } from '../../../scripts/dev/bench/databases.ts';
+import { findServer, mysqlServers, startMongo } from '../../../scripts/dev/bench/databases.ts';
 import { serve, url } from '../../concurrent/servers.ts';
 import { fixture, outcomesOf, race, resultOf, workingFolder } from './support.ts';
 
 const folder = workingFolder();
 afterEach(() => vi.unstubAllEnvs());
 
-describe.runIf(findServer('mariadbd'))('lockstep race on MariaDB', () => {
-  serve(startMariadb);
-  async function sql(text: string): Promise<unknown> {
-    const connection = await mysql.createConnection({ uri: url, multipleStatements: true });
-    return (await connection.query(text).finally(() => connection.end()))[0];
-  }
-  async function newDatabase(name: string): Promise<string> {
-    await sql(`create database ${name}; grant all on ${name}.* to owner`);
-    return url.replace('root', 'owner').replace(/mysql$/, name);
-  }
-  async function socketPath(): Promise<string> {
-    return ((await sql('select @@socket as path')) as { path: string }[])[0]!.path;
-  }
-  beforeAll(async () => {
-    await sql(`delete from global_priv where user = ''; flush privileges; create user owner;
+for (const { name: server, isPresent, start } of mysqlServers)
+  describe.runIf(isPresent)(`lockstep race on ${server}`, () => {
+    serve(start);
+    async function sql(text: string): Promise<unknown> {
+      const connection = await mysql.createConnection({ uri: url, multipleStatements: true });
+      return (await connection.query(text).finally(() => connection.end()))[0];
+    }
+    async function newDatabase(name: string): Promise<string> {
+      await sql(`create database ${name}; grant all on ${name}.* to owner`);
+      return url.replace('root', 'owner').replace(/mysql$/, name);
+    }
+    async function socketPath(): Promise<string> {
+      return ((await sql('select @@socket as path')) as { path: string }[])[0]!.path;
+    }
+    beforeAll(async () => {
+      if (server === 'MariaDB') await sql("delete from global_priv where user = ''");
+      await sql(`flush privileges; create user owner;
       create database archive; create table archive.events (n int); grant all on archive.* to owner`);
-  });
+    });
 
-  test.each(['tcp', 'unix'])(
-    'finds a lost update, and skips a write to another database: %s',
-    async (kind) => {
-      const query = kind === 'unix' ? `?socketPath=${await socketPath()}` : '';
-      const database = (await newDatabase(`${kind}_test`)) + query;
-      const flags = ['lossy', 'audited', 'commented', 'locked'].flatMap((one) => [
-        '--only',
-        `POST /${one}`,
-      ]);
-      const result = resultOf(await race(folder, database, fixture('mysql'), '--json', ...flags));
-      expect(result.pairs).toMatchObject([
-        { name: 'POST /lossy', outcome: 'violation' },
-        { name: 'POST /audited', outcome: 'skipped', reason: 'it writes to the database archive' },
-        { name: 'POST /commented', reason: 'it writes to the database archive' },
-        { name: 'POST /locked', outcome: 'ok' },
-      ]);
-      expect(result.races[0]!.steps.map(({ statement }) => statement)).toContain(
-        'update counters set n = ? where id = ?',
-      );
-      expect(result.command.exitCode).toBe(0);
-    },
-  );
-
-  test('needs no URL', async () => {
-    vi.stubEnv('SUITE', JSON.stringify(await newDatabase('found_test')));
-    const result = resultOf(
-      await race(folder, '', fixture('mysql'), '--json', '--only', 'POST /lossy'),
+    test.each(['tcp', 'unix'])(
+      'finds a lost update, and skips a write to another database: %s',
+      async (kind) => {
+        const query = kind === 'unix' ? `?socketPath=${await socketPath()}` : '';
+        const database = (await newDatabase(`${kind}_test`)) + query;
+        const flags = ['lossy', 'audited', 'commented', 'locked'].flatMap((one) => [
+          '--only',
+          `POST /${one}`,
+        ]);
+        const result = resultOf(await race(folder, database, fixture('mysql'), '--json', ...flags));
+        expect(result.pairs).toMatchObject([
+          { name: 'POST /lossy', outcome: 'violation' },
+          {
+            name: 'POST /audited',
+            outcome: 'skipped',
+            reason: 'it writes to the database archive',
+          },
+          { name: 'POST /commented', reason: 'it writes to the database archive' },
+          { name: 'POST /locked', outcome: 'ok' },
+        ]);
+        expect(result.races[0]!.steps.map(({ statement }) => statement)).toContain(
+          'update counters set n = ? where id = ?',
+        );
+        expect(result.command.exitCode).toBe(0);
+      },
     );
-    expect(outcomesOf(result)).toEqual({ 'POST /lossy': 'violation' });
-  });
 
-  test('is vacuous while another program is connected over a Unix socket', async () => {
-    const database = await newDatabase('shared_test');
-    const settings = { socketPath: await socketPath(), user: 'owner', database: 'shared_test' };
-    const other = await mysql.createConnection(settings);
-    const over = `${database}?socketPath=${settings.socketPath}`;
-    const ran = await race(folder, over, fixture('mysql')).finally(() => other.end());
-    expect(ran.stdout).toMatch(/skipped +POST \/lossy: another program is connected/);
-    expect(ran.stdout).toContain('[vacuous]');
+    test('needs no URL', async () => {
+      const database = (await newDatabase('found_test')).replace('owner', 'app:secret');
+      await sql(`create user app identified by 'secret';
+        grant all on found_test.* to app; grant reload on *.* to app`);
+      vi.stubEnv('SUITE', JSON.stringify(`${database}?allowPublicKeyRetrieval=true`));
+      // MySQL then forgets the logins that it has seen, and the next one needs its public key.
+      vi.stubEnv('SETUP', 'flush privileges');
+      const result = resultOf(
+        await race(folder, '', fixture('mysql'), '--json', '--only', 'POST /lossy'),
+      );
+      expect(outcomesOf(result)).toEqual({ 'POST /lossy': 'violation' });
+    });
+
+    test('is vacuous while another program is connected over a Unix socket', async () => {
+      const database = await newDatabase('shared_test');
+      const settings = { socketPath: await socketPath(), user: 'owner', database: 'shared_test' };
+      const other = await mysql.createConnection(settings);
+      const over = `${database}?socketPath=${settings.socketPath}`;
+      const ran = await race(folder, over, fixture('mysql')).finally(() => other.end());
+      expect(ran.stdout).toMatch(/skipped +POST \/lossy: another program is connected/);
+      expect(ran.stdout).toContain('[vacuous]');
+    });
   });
-});
 
 describe.runIf(findServer('mongod'))('lockstep race on MongoDB', () => {
   serve(startMongo);

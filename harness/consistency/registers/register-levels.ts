@@ -37,7 +37,8 @@ export const registerLevels = {
   },
   'causal-consistency': {
     implies: ['read-your-writes'],
-    promise: 'each read returns the last write in some causal order of the writes before it (CC)',
+    promise:
+      'each read returns the last write in some causal order of the writes that causally precede it (CC)',
     source: 'Bouajjani et al. 2017',
   },
   'causal-convergence': {

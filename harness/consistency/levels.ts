@@ -48,12 +48,12 @@ export const transactionalLevels = {
   },
   'monotonic-writes': {
     implies: ['read-committed'],
-    promise: 'whoever sees a write also sees the earlier writes of its session',
+    promise: 'a client that sees a write also sees the earlier writes of its session',
     source: 'Terry et al. 1994; Viotti and Vukolic 2016',
   },
   'writes-follow-reads': {
     implies: ['read-committed'],
-    promise: 'whoever sees a write also sees the writes that its session had read before it',
+    promise: 'a client that sees a write also sees the writes that its session had read before it',
     source: 'Terry et al. 1994; Viotti and Vukolic 2016',
   },
   pram: {
@@ -78,7 +78,7 @@ export const transactionalLevels = {
   },
   causal: {
     implies: ['read-atomic', 'pram', 'writes-follow-reads'],
-    promise: 'whoever sees a write also sees everything that causally precedes it',
+    promise: 'a client that sees a write also sees everything that causally precedes it',
     source: 'Cerone et al. 2015; Biswas and Enea 2019',
   },
   prefix: {

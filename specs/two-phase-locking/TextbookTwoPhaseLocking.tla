@@ -165,4 +165,7 @@ StableProp ==
 
 \* Every transaction eventually (<>) commits or aborts.
 TerminationProp == <>(\A t \in Tx : status[t] # "active")
+
+\* In the end (<>[]), every lock is free.
+LocksReleasedProp == <>[](\A t \in Tx : locks[t] = NoLocks)
 =============================================================================

@@ -151,6 +151,14 @@ FollowsInv ==
   \A s, b \in Server :
     role[s] = "primary" /\ epoch[b] = epoch[s] => IsPrefix(log[b], log[s])
 
+\* A backup really has the writes that a primary has counted for it, unless it
+\* has moved on to a later epoch.
+HeldInv ==
+  \A s, b \in Server :
+    role[s] = "primary" /\ epoch[b] <= epoch[s] =>
+      /\ held[s][b] <= Len(log[s])
+      /\ IsPrefix(SubSeq(log[s], 1, held[s][b]), log[b])
+
 \* A write that its client repeats is applied only once.
 OnceInv ==
   \A s \in Server : \A i, j \in 1 .. Len(log[s]) :

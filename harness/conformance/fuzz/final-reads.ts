@@ -52,6 +52,5 @@ export function read(
 function holdOldMessages(walk: Walk, cut: Cut): void {
   walk.delay();
   walk.repair();
-  // A delayed message would block its connection.
-  walk.isReleased = (message) => walk.isOrdered(message) && !cut(message);
+  walk.resumeConnections(cut);
 }

@@ -14,7 +14,7 @@ import {
   referralTtlTicks,
   textbookDns,
 } from '../../impl/dns-resolution/textbook.ts';
-import { boundedStaleness, callNow, elapse, timeIn } from '../lib/bounded-staleness.ts';
+import { boundedStaleness, callNow, elapse, withTime } from '../lib/bounded-staleness.ts';
 import { lesson, lessonScenarios } from './textbook-lesson.ts';
 
 const names = ['shop.com', 'news.com', 'wiki.org'];
@@ -29,11 +29,6 @@ function workload(world: World): readonly Event[] {
   });
   return [...calls, ...steps.map(elapse)];
 }
-
-const mapping = mapByName({
-  variables: { now: timeIn },
-  actions: { elapse: ({ event }) => ['Elapse', event.ticks] },
-});
 
 const file = 'impl/dns-resolution/textbook.ts';
 
@@ -65,7 +60,7 @@ const mutants: readonly Mutant[] = [
 
 export const model = defineModel({
   name: 'dns-resolution/textbook',
-  mapping,
+  mapping: mapByName(withTime('Elapse')),
   replay: {
     config: 'MCTextbookDns.cfg',
     constants: {

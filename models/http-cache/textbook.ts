@@ -10,7 +10,7 @@ import {
   type World,
 } from 'lockstep/model';
 import { maxAgeTicks, textbookHttpCache } from '../../impl/http-cache/textbook.ts';
-import { boundedStaleness, callNow, elapse, timeIn } from '../lib/bounded-staleness.ts';
+import { boundedStaleness, callNow, elapse, withTime } from '../lib/bounded-staleness.ts';
 import { lesson, lessonScenarios } from './textbook-lesson.ts';
 
 const steps = [1, 2];
@@ -23,11 +23,6 @@ function workload(world: World): readonly Event[] {
   });
   return [...calls, ...steps.map(elapse)];
 }
-
-const mapping = mapByName({
-  variables: { now: timeIn },
-  actions: { elapse: ({ event }) => ['Elapse', event.ticks] },
-});
 
 const file = 'impl/http-cache/textbook.ts';
 
@@ -69,7 +64,7 @@ const mutants: readonly Mutant[] = [
 
 export const model = defineModel({
   name: 'http-cache/textbook',
-  mapping,
+  mapping: mapByName(withTime('Elapse')),
   replay: {
     config: 'MCTextbookHttpCache.cfg',
     constants: { MaxAge: maxAgeTicks, Ticks: new Set([...steps, maxAgeTicks]) },

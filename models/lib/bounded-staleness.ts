@@ -4,6 +4,7 @@
  * of its call, and returns a version of its key. Versions count from 1.
  */
 import {
+  type ByName,
   call,
   type Event,
   type FinishedRun,
@@ -24,6 +25,14 @@ export function timeIn(world: World): number {
 }
 
 export const elapse = (ticks: number): Event => ({ type: 'elapse', ticks });
+
+/** The options of `mapByName` for a module in which `action` advances the variable `now`. */
+export function withTime(action: string, variables: ByName['variables'] = {}): ByName {
+  return {
+    variables: { now: timeIn, ...variables },
+    actions: { elapse: ({ event }) => [action, event.ticks] },
+  };
+}
 
 /** A call that records the present time. */
 export function callNow(node: NodeId, type: TimedOperation['type'], key: string): Move {

@@ -11,7 +11,7 @@ import {
   type World,
 } from 'lockstep/model';
 import { capacity, textbookLocalCache, ttlTicks } from '../../impl/local-cache/textbook.ts';
-import { boundedStaleness, callNow, elapse, timeIn } from '../lib/bounded-staleness.ts';
+import { boundedStaleness, callNow, elapse, withTime } from '../lib/bounded-staleness.ts';
 import { lesson, lessonScenarios } from './textbook-lesson.ts';
 
 const clients = ['alice', 'bob', 'carol'];
@@ -28,14 +28,12 @@ function workload(world: World): readonly Event[] {
   return [...calls, ...evictions, ...steps.map(elapse)];
 }
 
-const mapping = mapByName({
-  variables: {
-    now: timeIn,
+const mapping = mapByName(
+  withTime('Elapse', {
     messages: ({ network }) =>
       new Set(network.everSent.filter(({ source, dest }) => source === 'db' || dest === 'db')),
-  },
-  actions: { elapse: ({ event }) => ['Elapse', event.ticks] },
-});
+  }),
+);
 
 const file = 'impl/local-cache/textbook.ts';
 

@@ -3,7 +3,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { hasOtherClient, Ownership } from '../services/databases/ownership.ts';
 import { Refusal } from '../services/databases/server.ts';
 import type { Adapter } from './databases/adapter.ts';
-import type { DatabaseProxy, Link } from './proxy.ts';
+import type { Link } from './link.ts';
+import type { DatabaseProxy } from './proxy.ts';
 
 /** A server still lists a connection for a moment after its client has closed it. */
 const closingMillis = 300;

@@ -1,18 +1,22 @@
-/** The proxy between the application and its database. It holds statements, and changes none. */
+/**
+ * The proxy between the application and its database servers. It accepts connections, makes a link
+ * of each (link.ts), and lets other code wait for activity on the links. It changes no statement.
+ */
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import net from 'node:net';
 import { setImmediate as turn } from 'node:timers/promises';
 import { Backlog } from '../services/databases/server.ts';
 import type { Address } from '../services/network.ts';
-import type { Adapter, Statement, Wire } from './databases/adapter.ts';
+import type { Adapter } from './databases/adapter.ts';
 import { adapterFor } from './databases/adapters.ts';
 import { framesOf } from './frames.ts';
+import { type Held, Link, type LinkCallbacks } from './link.ts';
 import { type Relay, serverKey } from './protocol.ts';
 
 /** The time that a new connection gets to send its first statement. */
 const loginMillis = 300;
-/** The first frame of a connection to the relay holds only a URL. */
+/** The size limit of a connection's first frame at the relay. That frame holds only a URL. */
 const firstFrameBytesMax = 1 << 16;
 
 /** A server, with a login for it. */
@@ -21,154 +25,24 @@ export interface Endpoint {
   readonly adapter: Adapter;
 }
 
-/** A statement that has reached the proxy. */
-export interface Held {
-  readonly statement: Statement;
-  readonly link: Link;
-  /** See `Frame`. A statement without a request may be given to one. */
-  owner: string;
-  isReleased: boolean;
-  /** Set when the server has answered. */
-  result?: string;
-}
-
-interface Listener {
-  /** Must release the statement, now or later. */
-  onStatement(held: Held): void;
-  onChange(): void;
-}
-
-/** One connection of the application, and the proxy's own to the server. */
-export class Link {
-  readonly wire: Wire;
-  /** See `Endpoint`. The statements of the connection may use another database of that server. */
-  readonly url: string;
-  readonly adapter: Adapter;
-  /** The statements that have not been forwarded, in order. */
-  readonly queue: Held[] = [];
-  /** The statement that was forwarded last. */
-  last: Held | undefined;
-  readonly opened = performance.now();
-  hasStatements = false;
-  readonly #client: net.Socket;
-  readonly #server: net.Socket;
-  #hasEnded = false;
-
-  constructor(
-    client: net.Socket,
-    endpoint: Endpoint & { wire: Wire },
-    listener: Listener,
-    onClose: () => void,
-  ) {
-    const { host, port } = endpoint.adapter.address;
-    const [, number] = /^tcp (\d+)$/.exec(port) ?? [];
-    const backlog = new Backlog();
-    let isRaw = false;
-    this.wire = endpoint.wire;
-    this.url = endpoint.url;
-    this.adapter = endpoint.adapter;
-    this.#client = client;
-    this.#server = net.connect(
-      number ? { host, port: Number(number), noDelay: true } : { path: port },
-    );
-    client.on(
-      'data',
-      this.#orClosing((bytes) => {
-        backlog.add(bytes);
-        for (const frame of framesOf(backlog, isRaw)) {
-          isRaw = frame.owner === '';
-          if (this.wire.isOpaque) this.#server.write(frame.bytes);
-          else
-            for (const one of this.wire.split(frame.bytes)) this.#hold(one, frame.owner, listener);
-        }
-        listener.onChange();
-      }),
-    );
-    this.#server.on(
-      'data',
-      this.#orClosing((bytes) => {
-        const forClient = this.wire.isOpaque ? bytes : this.wire.received(bytes);
-        if (client.writable && !client.write(forClient)) this.#server.pause();
-        if (this.last && !this.wire.isBusy) this.last.result ??= this.wire.result;
-        listener.onChange();
-      }),
-    );
-    this.#server.on('end', () => client.end());
-    client.on('drain', () => this.#server.resume());
-    const end = (): void => {
-      this.#hasEnded = true;
-      this.#forward();
-    };
-    client.on('error', () => {});
-    client.on('end', end).on('close', () => {
-      this.#server.resume();
-      end();
-    });
-    this.#server.on('error', () => client.destroy()).on('close', onClose);
-  }
-
-  release(held: Held): void {
-    held.isReleased = true;
-    this.#forward();
-  }
-
-  /** Sends bytes that the wire has asked for, ahead of the statements that are held. */
-  inject(bytes: Buffer): void {
-    if (this.#server.writable) this.#server.write(bytes);
-  }
-
-  destroy(): void {
-    this.#client.destroy();
-    this.#server.destroy();
-  }
-
-  /** Bytes of another protocol must not end the command, which may have rows to put back. */
-  #orClosing(read: (bytes: Buffer) => void): (bytes: Buffer) => void {
-    return (bytes) => {
-      try {
-        read(bytes);
-      } catch {
-        this.destroy();
-      }
-    };
-  }
-
-  #hold(statement: Statement, owner: string, listener: Listener): void {
-    const held: Held = { statement, link: this, owner, isReleased: false };
-    this.queue.push(held);
-    this.hasStatements ||= statement.text !== undefined;
-    if (statement.text === undefined) this.release(held);
-    else listener.onStatement(held);
-  }
-
-  #forward(): void {
-    while (this.queue[0]?.isReleased) {
-      const held = this.queue.shift()!;
-      // Bytes without a text may belong to the statement before them, such as the data of a COPY.
-      if (held.statement.text !== undefined || !this.wire.isBusy) this.last = held;
-      this.wire.sent(held.statement);
-      this.#server.write(held.statement.bytes);
-    }
-    if (this.#hasEnded && this.queue.length === 0) this.#server.end();
-  }
-}
-
 export class DatabaseProxy {
   readonly links = new Set<Link>();
+  /** Called for each new statement. The callee must release the statement, now or later. */
   onStatement: (held: Held) => void = (held) => held.link.release(held);
   readonly #listeners: net.Server[] = [];
   /** The first adapter of each server. It makes all wires, which share that server's state. */
-  readonly #servers = new Map<string, Adapter>();
-  #waiting: (() => void)[] = [];
+  readonly #firstAdapters = new Map<string, Adapter>();
+  /** The functions that wake the callers of `awaitActivity`. */
+  readonly #wakers: (() => void)[] = [];
 
   /**
-   * Listens for the connections to one server. A server on a Unix socket may trust this user, so
-   * its proxy is at the private `path`.
+   * Listens for the connections to one server, and returns the address for the clients. A server on
+   * a Unix socket may trust this user, so its proxy listens at the private `path`, and not on TCP.
    */
   async listen(endpoint: Endpoint, path: string): Promise<Address> {
     const isTcp = endpoint.adapter.address.port.startsWith('tcp ');
     const port = await this.#serve(
-      (client) => this.#link(client, endpoint),
+      (client) => this.#addLink(client, endpoint),
       isTcp ? undefined : path,
     );
     return { host: '127.0.0.1', port: isTcp ? `tcp ${port}` : path };
@@ -177,29 +51,34 @@ export class DatabaseProxy {
   /** Listens for the connections to any server. See `Relay`. */
   async relay(): Promise<Pick<Relay, 'port' | 'token'>> {
     const token = randomBytes(16).toString('hex');
-    const port = await this.#serve((client) => {
-      const backlog = new Backlog();
-      const read = (bytes: Buffer): void => {
-        backlog.add(bytes);
-        const [first] = framesOf(backlog, false);
-        if (first === undefined && backlog.bytes.length < firstFrameBytesMax) return;
-        client.off('data', read).off('end', abandon);
-        if (first?.owner !== token) return abandon();
-        const url = String(first.bytes);
-        try {
-          this.#link(client, { url, adapter: adapterFor(url) });
-        } catch {
-          // A bad URL must not end the command, which may have rows to put back.
-          return abandon();
-        }
-        if (backlog.bytes.length > 0) client.emit('data', backlog.bytes);
-      };
-      const abandon = (): void => void client.destroy();
-      client.on('data', read).on('end', abandon).on('error', abandon);
-    });
+    const port = await this.#serve((client) => this.#acceptAtRelay(client, token));
     return { port, token };
   }
 
+  /** Reads the client's first frame, and links the client to the server which that frame names. */
+  #acceptAtRelay(client: net.Socket, token: string): void {
+    const backlog = new Backlog();
+    const reject = (): void => void client.destroy();
+    const readFirstFrame = (bytes: Buffer): void => {
+      backlog.add(bytes);
+      const [first] = framesOf(backlog, false);
+      if (first === undefined && backlog.bytes.length < firstFrameBytesMax) return;
+      client.off('data', readFirstFrame).off('end', reject);
+      if (first?.owner !== token) return reject();
+      const url = String(first.bytes);
+      try {
+        this.#addLink(client, { url, adapter: adapterFor(url) });
+      } catch {
+        // A bad URL must not end the command, which may have rows to put back.
+        return reject();
+      }
+      // The bytes that came after the first frame belong to the new link.
+      if (backlog.bytes.length > 0) client.emit('data', backlog.bytes);
+    };
+    client.on('data', readFirstFrame).on('end', reject).on('error', reject);
+  }
+
+  /** Listens at the path of a Unix socket, or else at a free TCP port, which it returns. */
   async #serve(onClient: (client: net.Socket) => void, path?: string): Promise<number> {
     const listener = net.createServer({ noDelay: true, allowHalfOpen: true }, onClient);
     this.#listeners.push(listener);
@@ -207,18 +86,19 @@ export class DatabaseProxy {
     return (listener.address() as net.AddressInfo).port;
   }
 
-  #link(client: net.Socket, endpoint: Endpoint): void {
+  #addLink(client: net.Socket, endpoint: Endpoint): void {
     const key = serverKey(endpoint.adapter.address);
-    if (!this.#servers.has(key)) this.#servers.set(key, endpoint.adapter);
-    const wire = this.#servers.get(key)!.wire();
-    const listener: Listener = {
+    if (!this.#firstAdapters.has(key)) this.#firstAdapters.set(key, endpoint.adapter);
+    const wire = this.#firstAdapters.get(key)!.wire();
+    const callbacks: LinkCallbacks = {
       onStatement: (held) => this.onStatement(held),
-      onChange: () => this.notify(),
+      onActivity: () => this.notify(),
+      onClose: () => {
+        this.links.delete(link);
+        this.notify();
+      },
     };
-    const link = new Link(client, { ...endpoint, wire }, listener, () => {
-      this.links.delete(link);
-      this.notify();
-    });
+    const link = new Link(client, { ...endpoint, wire }, callbacks);
     this.links.add(link);
   }
 
@@ -227,35 +107,43 @@ export class DatabaseProxy {
     return [...this.links].filter((link) => serverKey(link.adapter.address) === serverKey(address));
   }
 
-  /** Resolves with true at the next traffic or `notify`, and with false after this time. */
-  change(millis: number): Promise<boolean> {
+  /** Waits for bytes on any link, or for `notify`. Returns false if the time ran out first. */
+  awaitActivity(millis: number): Promise<boolean> {
     return new Promise((resolve) => {
       const timer = setTimeout(resolve, millis, false);
-      this.#waiting.push(() => {
+      this.#wakers.push(() => {
         clearTimeout(timer);
         resolve(true);
       });
     });
   }
 
+  /** Wakes all waiting callers, so that they test their conditions again. */
   notify(): void {
-    for (const resume of this.#waiting.splice(0)) resume();
+    for (const wake of this.#wakers.splice(0)) wake();
   }
 
-  /** Returns whether the condition came to hold in time. */
+  /** Waits for a condition, which is tested after each activity. Returns whether it holds. */
   async until(holds: () => boolean, millis: number): Promise<boolean> {
     const deadline = performance.now() + millis;
     while (!holds() && performance.now() < deadline)
-      await this.change(deadline - performance.now());
+      await this.awaitActivity(deadline - performance.now());
     return holds();
   }
 
-  /** Reads what has arrived. A statement of this request may also wait for a new connection. */
+  /**
+   * Waits for the new connections that may still bring a statement of this request. A pool that
+   * opens a connection sends the statement only after the login, and until then the request looks
+   * as if it had ended.
+   */
   async awaitLogins(owner: string): Promise<void> {
+    // One turn of the event loop accepts the connections, and reads the bytes, that have arrived.
     await turn();
     const since = performance.now() - loginMillis;
-    const isLoggingIn = ({ opened, hasStatements, last }: Link): boolean =>
-      opened > since && !hasStatements && (last?.owner ?? owner) === owner;
+    const isLoggingIn = ({ openedAt, hasStatements, last }: Link): boolean => {
+      const mayBeOfOwner = last === undefined || last.owner === owner;
+      return openedAt > since && !hasStatements && mayBeOfOwner;
+    };
     await this.until(() => ![...this.links].some(isLoggingIn), loginMillis);
   }
 

@@ -7,6 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Refusal } from '../services/databases/server.ts';
 import type { Adapter, Statement } from './databases/adapter.ts';
 import { otherDatabaseOf } from './databases/undo.ts';
+import type { Held, Link } from './link.ts';
 import {
   type AgentMethods,
   agentOf,
@@ -15,7 +16,7 @@ import {
   type Place,
   type Remote,
 } from './protocol.ts';
-import type { DatabaseProxy, Held, Link } from './proxy.ts';
+import type { DatabaseProxy } from './proxy.ts';
 import type { Schedule, Side } from './schedules.ts';
 import type { Traffic } from './traffic.ts';
 import type { Member, Write } from './write.ts';
@@ -237,7 +238,7 @@ export class Run {
 
   /** A request that stays silent may be waiting for its rival, so the rival is allowed to go on. */
   async #awaitChangeOrStall(busy: readonly Request[]): Promise<void> {
-    if (await this.#stage.proxy.change(this.#plan.stallMillis ?? 0)) return;
+    if (await this.#stage.proxy.awaitActivity(this.#plan.stallMillis ?? 0)) return;
     for (const request of busy) request.isStalled = true;
   }
 
@@ -248,7 +249,7 @@ export class Run {
     for (let busy = this.#busyLinks(); busy.length > 0; busy = this.#busyLinks()) {
       this.#throwIfStopped();
       if (performance.now() > deadline) throw new Refusal('a statement takes more than 10 s');
-      if (await proxy.change(lockMillis)) continue;
+      if (await proxy.awaitActivity(lockMillis)) continue;
       const ids = busy.map(({ wire }) => wire.id);
       if (ids.includes(0) || !(await adapter.areWaiting(ids))) continue;
       if (String(this.#busyLinks().map(({ wire }) => wire.id)) !== String(ids)) continue;
@@ -286,9 +287,9 @@ export class Run {
   async #change(): Promise<void> {
     const { proxy } = this.#stage;
     const { write } = this.#running.member;
-    if (await proxy.change(adoptionMillis)) return;
+    if (await proxy.awaitActivity(adoptionMillis)) return;
     if (write.isLoose && this.#adoptDeferred()) adopting.add(write);
-    else if (!(await proxy.change(silenceMillis - adoptionMillis)))
+    else if (!(await proxy.awaitActivity(silenceMillis - adoptionMillis)))
       throw new Refusal('a repetition gets no answer within 10 s');
   }
 
@@ -316,7 +317,7 @@ export class Run {
       this.#adoptDeferred();
       await proxy.until(isQuiet, silenceMillis / 2);
     }
-    while (await proxy.change(lateMillis)) if (!isQuiet()) break;
+    while (await proxy.awaitActivity(lateMillis)) if (!isQuiet()) break;
     await proxy.until(isQuiet, silenceMillis / 2);
     for (const link of this.#links())
       if (link.wire.isBusy || link.wire.isInTransaction) link.destroy();

@@ -9,8 +9,9 @@ import { type Address, showAddress } from '../services/network.ts';
 import type { Adapter } from './databases/adapter.ts';
 import { adapterFor } from './databases/adapters.ts';
 import { requireOwnDatabase } from './guard.ts';
+import type { Held, Link } from './link.ts';
 import { serverKey } from './protocol.ts';
-import type { Endpoint, Held, Link } from './proxy.ts';
+import type { Endpoint } from './proxy.ts';
 import { withoutUrlPassword } from './secrets.ts';
 import { mentions } from './write.ts';
 

@@ -3,8 +3,9 @@
  * a request's first write, and keeps everybody else out of the database during a race.
  */
 import type { Adapter, Saved } from './databases/adapter.ts';
+import type { Held } from './link.ts';
 import { agentOf, isRepetition, serverKey } from './protocol.ts';
-import type { DatabaseProxy, Held } from './proxy.ts';
+import type { DatabaseProxy } from './proxy.ts';
 import type { SuiteDatabases } from './suite-databases.ts';
 
 /** The time that other requests and transactions get to end before a race. */

@@ -1,13 +1,8 @@
 /** The command's end of the sockets to its agents. */
 import { once } from 'node:events';
 import net from 'node:net';
-import {
-  type AgentMethods,
-  agentOf,
-  type CommandMethods,
-  connectMethods,
-  type Remote,
-} from './protocol.ts';
+import { type AgentMethods, agentOf, type CommandMethods } from './protocol.ts';
+import { connectMethods, type Remote } from './rpc.ts';
 
 export class Agents {
   /** Whether any Node process has loaded the agent. */

@@ -8,15 +8,9 @@ import { Refusal } from '../services/databases/server.ts';
 import type { Adapter, Statement } from './databases/adapter.ts';
 import { otherDatabaseOf } from './databases/undo.ts';
 import type { Held, Link } from './link.ts';
-import {
-  type AgentMethods,
-  agentOf,
-  type Crash,
-  isRepetition,
-  type Place,
-  type Remote,
-} from './protocol.ts';
+import { type AgentMethods, agentOf, type Crash, isRepetition, type Place } from './protocol.ts';
 import type { DatabaseProxy } from './proxy.ts';
+import type { Remote } from './rpc.ts';
 import type { Schedule, Side } from './schedules.ts';
 import type { Traffic } from './traffic.ts';
 import type { Member, Write } from './write.ts';
@@ -202,8 +196,8 @@ export class Run {
     request.isStarted = true;
     ask('repeat', {
       id,
-      of: member.write.id,
-      beside,
+      originalId: member.write.id,
+      triggerId: beside,
       path: member.path,
       isTraced,
       run: this.#number,

@@ -7,11 +7,11 @@ import timers from 'node:timers/promises';
 import {
   type AgentMethods,
   type CommandMethods,
-  connectMethods,
   type Effects,
   type Settings,
   settingsVariable,
 } from '../protocol.ts';
+import { connectMethods } from '../rpc.ts';
 import { watchBlindSpots } from './blind-spots.ts';
 import { followChildren } from './children.ts';
 import { catchCrashes } from './crashes.ts';

@@ -22,26 +22,27 @@ function dropOutputOfRepetitions(): void {
   isOutputPatched = true;
 }
 
-export function repeat({ id, of, beside, path, isTraced, run }: Repetition): Promise<Reply> {
-  const request = recorded.get(of)!;
-  const host = recorded.get(beside)!;
+export function repeat(repetition: Repetition): Promise<Reply> {
+  const { id, originalId, triggerId, path, isTraced, run } = repetition;
+  const request = recorded.get(originalId)!;
+  const trigger = recorded.get(triggerId)!;
   const work = newWork(id, request.work);
   const headers =
     path === undefined
       ? request.headers
       : [
           ...request.headers.filter(([name]) => !isSecretName(name)),
-          ...host.headers.filter(([name]) => isSecretName(name)),
+          ...trigger.headers.filter(([name]) => isSecretName(name)),
         ];
   // Each run comes from a loopback address of its own, and so does not use up the suite's quota.
   const remoteAddress = `127.1.${(run >> 8) & 255}.${run & 255}`;
-  const other = (request.isLimited || host.isLimited) && { remoteAddress, remoteFamily: 'IPv4' };
+  const other = (request.isLimited || trigger.isLimited) && { remoteAddress, remoteFamily: 'IPv4' };
   let hasErrors = false;
-  const socket = memorySocket({ ...host.connection, ...other }, (chunk) => {
+  const socket = memorySocket({ ...trigger.connection, ...other }, (chunk) => {
     hasErrors ||= chunk.includes('"errors":[{');
   });
   dropOutputOfRepetitions();
-  beginRace(host.server);
+  beginRace(trigger.server);
   const endTracing = isTraced ? trace(work) : undefined;
   return new Promise<Reply>((resolve) => {
     work.onCrash = () => resolve({ status: 0, isError: true });
@@ -53,8 +54,8 @@ export function repeat({ id, of, beside, path, isTraced, run }: Repetition): Pro
       });
       return work;
     });
-    host.server.emit(
-      host.server instanceof https.Server ? 'secureConnection' : 'connection',
+    trigger.server.emit(
+      trigger.server instanceof https.Server ? 'secureConnection' : 'connection',
       socket,
     );
     const first = `${request.method} ${path ?? request.url} HTTP/1.1`;

@@ -1,7 +1,7 @@
 /** Records the responses to a request's own HTTP calls, and gives them to its repetitions. */
 import http from 'node:http';
 import { memorySocket } from './memory-socket.ts';
-import { recordedRequests, refusalOf } from './outside-calls.ts';
+import { noteOutsideCall, recordedRequests } from './outside-calls.ts';
 import { callerOf, transport } from './strays.ts';
 import { current, type HttpCall, patch, type Work } from './work.ts';
 
@@ -59,7 +59,7 @@ function record(request: http.ClientRequest, call: HttpCall): void {
 
 function answer(request: http.ClientRequest, work: Work, call: HttpCall): void {
   const response = takeResponse(work, call);
-  const error = response === undefined ? refusalOf(call.host, work) : undefined;
+  const error = response === undefined ? noteOutsideCall(call.host, work) : undefined;
   const socket = memorySocket();
   request.onSocket(socket);
   request.once('socket', () => {
@@ -99,7 +99,7 @@ function patchFetch(): void {
     const call = newCall(init?.method ?? input.method ?? 'GET', url.host, url.pathname);
     if (work.isRepetition) {
       const { status, headers, body } = takeResponse(work, call) ?? {};
-      if (status === undefined) throw refusalOf(call.host, work);
+      if (status === undefined) throw noteOutsideCall(call.host, work);
       const content = statusesWithoutBody.includes(status) ? null : body;
       return new Response(content, { status, headers: headers! });
     }

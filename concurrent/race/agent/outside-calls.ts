@@ -1,6 +1,7 @@
 /**
- * Notes when a request reaches anything but the database, in a way that cannot be recorded. Such a
- * request is not repeated. If only a repetition tries it, the call fails before it leaves.
+ * Watches for outside calls that cannot be recorded: plain sockets, HTTP/2 and child processes. A
+ * request that makes such a call is not repeated. If only a repetition tries one, the call fails
+ * before it leaves the process. http-calls.ts handles the calls that can be recorded.
  */
 import childProcess from 'node:child_process';
 import dgram from 'node:dgram';
@@ -10,11 +11,12 @@ import net from 'node:net';
 import { callerOf, transport } from './strays.ts';
 import { current, type Method, patch, type Work } from './work.ts';
 
-/** The sockets to the database. */
-export const exempt = new WeakSet<object>();
+/** The sockets to the database. Their traffic is not an outside call. */
+export const databaseSockets = new WeakSet<object>();
 /** The HTTP requests whose responses are recorded. */
 export const recordedRequests = new WeakSet<object>();
-const targets = new WeakMap<object, string>();
+/** The target of each other socket: `host:port`, or the path of a Unix socket. */
+const socketTargets = new WeakMap<object, string>();
 
 export interface ConnectOptions {
   readonly host?: string;
@@ -22,96 +24,130 @@ export interface ConnectOptions {
   readonly path?: string;
 }
 
-/** `net.connect` passes its arguments on as one array. */
+/** Reads the arguments of `socket.connect`: options, a path, or a port and a host. */
 export function connectArguments(args: readonly unknown[]): {
   options: ConnectOptions;
   callback: unknown;
 } {
-  const all = args.flat();
-  const [first, host] = all;
-  const callback = all.find((one) => typeof one === 'function');
+  // `net.connect` passes its own arguments on as one array.
+  const flatArgs = args.flat();
+  const [first, host] = flatArgs;
+  const callback = flatArgs.find((arg) => typeof arg === 'function');
   if (typeof first === 'object' && first !== null) return { options: first, callback };
   if (Number.isNaN(Number(first))) return { options: { path: String(first) }, callback };
   return { options: { port: first, ...(typeof host === 'string' && { host }) }, callback };
 }
 
-/** Notes the call. Returns the error with which it must fail, if a repetition makes it. */
-export function refusalOf(target: string, work: Work | undefined): Error | undefined {
+/**
+ * Adds the target to the outside calls of the work. If the work is a repetition, returns the error
+ * with which the call must fail.
+ */
+export function noteOutsideCall(target: string, work: Work | undefined): Error | undefined {
   work?.outside.add(target);
   if (!work?.isRepetition) return undefined;
   return new Error(`lockstep race: a repeated request may not call ${target}`);
 }
 
-function fail(socket: net.Socket, error: Error): void {
+/**
+ * Fails the socket in the next tick, when the caller has added its listeners. They run outside the
+ * repetition. Otherwise a client that reconnects from a listener would be refused for ever.
+ */
+function failSoon(socket: net.Socket, error: Error): void {
   current.run(undefined, () => process.nextTick(() => socket.destroy(error)));
 }
 
-function watchSockets(): void {
+function watchConnects(): void {
   patch(
     net.Socket.prototype,
     'connect',
     (connect) =>
       function (this: net.Socket, ...args) {
-        if (exempt.has(this)) return connect.apply(this, args);
+        if (databaseSockets.has(this)) return connect.apply(this, args);
         const { host = 'localhost', port, path } = connectArguments(args).options;
         const target = path || `${host}:${port}`;
-        targets.set(this, target);
-        const error = refusalOf(target, callerOf(target));
-        if (error === undefined) return connect.apply(this, args);
-        fail(this, error);
+        socketTargets.set(this, target);
+        const refusal = noteOutsideCall(target, callerOf(target));
+        if (refusal === undefined) return connect.apply(this, args);
+        failSoon(this, refusal);
+        // Node buffers the writes to a connecting socket, so they cannot fail with another error.
         return Object.assign(this, { connecting: true });
       },
   );
-  // A client may turn a socket into one with TLS, which then never connects.
-  const targetOf = (socket: net.Socket): string | undefined =>
-    targets.get(socket) ?? targets.get(Reflect.get(socket, '_parent'));
+}
+
+/** The target of a write to this socket, or undefined if the write is not an outside call. */
+function outsideTargetOf(socket: net.Socket): string | undefined {
+  // Node keeps the HTTP request that is using a socket in `_httpMessage`.
+  if (recordedRequests.has(Reflect.get(socket, '_httpMessage'))) return undefined;
+  // A TLS socket that wraps a connected socket never connects itself. `_parent` is the wrapped one.
+  return socketTargets.get(socket) ?? socketTargets.get(Reflect.get(socket, '_parent'));
+}
+
+/** Watches the writes too, because a request may use a connection that was opened before it. */
+function watchWrites(): void {
   const write: Method = net.Socket.prototype.write;
   net.Socket.prototype.write = function (this: net.Socket, ...args: unknown[]) {
-    const target = recordedRequests.has(Reflect.get(this, '_httpMessage')) || targetOf(this);
-    // A write without a request passes, because a client of Redis or a broker polls all the time.
+    const target = outsideTargetOf(this);
+    // Unlike `callerOf`, this lets a write without a request pass, because a client of Redis or of
+    // a broker polls all the time.
     const work = current.getStore();
-    const error =
-      typeof target === 'string' && work !== transport ? refusalOf(target, work) : undefined;
-    if (error === undefined) return write.apply(this, args);
-    fail(this, error);
+    if (target === undefined || work === transport) return write.apply(this, args);
+    const refusal = noteOutsideCall(target, work);
+    if (refusal === undefined) return write.apply(this, args);
+    failSoon(this, refusal);
     return false;
   };
 }
 
-function guarded(targetOf: (args: readonly unknown[]) => string): (original: Method) => Method {
-  return (original) =>
-    function (...args) {
-      const target = targetOf(args);
-      const error = refusalOf(target, callerOf(target));
-      if (error !== undefined) throw error;
-      return original.apply(this, args);
-    };
+/** Makes each call of the method count as an outside call, which throws in a repetition. */
+function watchMethod(object: object, name: string, target: string): void {
+  patch(
+    object,
+    name,
+    (original) =>
+      function (...args) {
+        const refusal = noteOutsideCall(target, callerOf(target));
+        if (refusal !== undefined) throw refusal;
+        return original.apply(this, args);
+      },
+  );
 }
 
-export function watchOutsideCalls(): void {
-  watchSockets();
-  const program = guarded(() => 'another program');
-  patch(childProcess.ChildProcess.prototype, 'spawn', program);
-  for (const name of ['spawnSync', 'execSync', 'execFileSync']) patch(childProcess, name, program);
+function watchChildProcesses(): void {
+  const target = 'another program';
+  watchMethod(childProcess.ChildProcess.prototype, 'spawn', target);
+  for (const name of ['spawnSync', 'execSync', 'execFileSync'])
+    watchMethod(childProcess, name, target);
+}
+
+function watchHttp2(): void {
   patch(http2, 'connect', (connect) => (authority, ...rest) => {
     const session = connect(authority, ...rest);
-    const host = URL.parse(String(authority))?.host ?? 'an HTTP/2 server';
-    patch(
-      session,
-      'request',
-      guarded(() => host),
-    );
+    watchMethod(session, 'request', URL.parse(String(authority))?.host ?? 'an HTTP/2 server');
     return session;
   });
-  // A datagram, such as a metric, may be lost anyway.
+}
+
+/** Drops the datagrams of repetitions. A datagram, such as a metric, may be lost anyway. */
+function dropRepeatedDatagrams(): void {
   patch(
     dgram.Socket.prototype,
     'send',
     (send) =>
       function (...args) {
         if (!current.getStore()?.isRepetition) return send.apply(this, args);
-        if (typeof args.at(-1) === 'function') process.nextTick(args.at(-1), null, 0);
+        const callback = args.at(-1);
+        if (typeof callback === 'function') process.nextTick(callback, null, 0);
       },
   );
+}
+
+export function watchOutsideCalls(): void {
+  watchConnects();
+  watchWrites();
+  watchChildProcesses();
+  watchHttp2();
+  dropRepeatedDatagrams();
+  // Named imports, as in `import { execSync }`, see the patches only after this call.
   syncBuiltinESMExports();
 }

@@ -11,9 +11,10 @@ export class Markup {
   }
 }
 
-type Part = Markup | string | number | false | undefined | readonly Part[];
+/** A value in a template. `false` and `undefined` leave nothing, and a list is concatenated. */
+export type Part = Markup | string | number | false | undefined | readonly Part[];
 
-export function markup(texts: TemplateStringsArray, ...parts: readonly Part[]): Markup {
+export function markup(texts: readonly string[], ...parts: readonly Part[]): Markup {
   return new Markup(texts.map((text, i) => (i === 0 ? '' : render(parts[i - 1])) + text).join(''));
 }
 

@@ -15,17 +15,25 @@ export function wordsMarkup(words: Words): Markup {
   return markup`${parts}`;
 }
 
-/** A value with more characters shows its first lines until it is clicked. */
-const foldedFrom = 110;
+/** The text, in which `mark` has replaced each match. The whole pattern must be one group. */
+export function markMatches(
+  text: string,
+  pattern: RegExp,
+  mark: (match: string) => Markup,
+): Markup {
+  // `split` puts the matches of the group at the odd positions.
+  return markup`${text.split(pattern).map((part, index) => (index % 2 === 1 ? mark(part) : part))}`;
+}
+
+/** The length from which a value shows only its first lines, until it is clicked. */
+const foldedLengthMin = 110;
 
 export function valueMarkup(text: string): Markup {
-  // Browsers would break a line inside these symbols.
-  const parts = text
-    .split(/(\|->|<<|>>)/)
-    .map((part, index) => (index % 2 === 1 ? markup`<b>${part}</b>` : part));
-  return text.length < foldedFrom
-    ? markup`<code class="value">${parts}</code>`
-    : markup`<code class="value long" tabindex="0">${parts}</code>`;
+  // These symbols get an element of their own, because browsers would break a line inside them.
+  const content = markMatches(text, /(\|->|<<|>>)/, (symbol) => markup`<b>${symbol}</b>`);
+  return text.length < foldedLengthMin
+    ? markup`<code class="value">${content}</code>`
+    : markup`<code class="value long" tabindex="0">${content}</code>`;
 }
 
 /** Lets the browser break a long name, such as `HandleVoteRequest`, where a word begins. */
@@ -34,21 +42,22 @@ export function spaced(name: string): Markup {
   return markup`${words.map((word, index) => (index === 0 ? word : markup`<wbr>${word}`))}`;
 }
 
-/** `**strong**` and backquotes, as the READMEs have them. */
+/** Renders the inline Markdown that the READMEs use: `**strong**`, and code in backquotes. */
 export function proseMarkup(text: string): Markup {
-  const parts = text.split(/(\*\*[^*]+\*\*|`[^`]+`)/).map((part, index) => {
-    // `split` puts the text that the pattern matched at the odd positions.
-    if (index % 2 === 0) return part;
-    return part.startsWith('**')
-      ? markup`<b>${part.slice(2, -2)}</b>`
-      : markup`<code>${part.slice(1, -1)}</code>`;
-  });
-  return markup`${parts}`;
+  return markMatches(text, /(\*\*[^*]+\*\*|`[^`]+`)/, (match) =>
+    match.startsWith('**')
+      ? markup`<b>${match.slice(2, -2)}</b>`
+      : markup`<code>${match.slice(1, -1)}</code>`,
+  );
 }
 
-type Token = readonly [pattern: RegExp, name: string];
+/** The CSS class of a token. A `word` is a keyword or an operator, and a `name` an identifier. */
+type TokenKind = 'comment' | 'string' | 'word' | 'name';
 
-const tokens = {
+/** A pattern must have no capturing group. Where two patterns match, the earlier rule wins. */
+type TokenRule = readonly [pattern: RegExp, kind: TokenKind];
+
+const tokenRules = {
   tla: [
     [/\\\*.*$/, 'comment'],
     [/"[^"]*"/, 'string'],
@@ -63,35 +72,38 @@ const tokens = {
       'word',
     ],
   ],
-} as const satisfies Record<string, readonly Token[]>;
+} as const satisfies Record<string, readonly TokenRule[]>;
 
-export type Language = keyof typeof tokens;
+export type Language = keyof typeof tokenRules;
 
 /**
- * One line with its colours. Each operator of TLA+ has its meaning as a tooltip, and each of
- * `names` is a button.
+ * One line of code with its colours. Each operator of TLA+ has its meaning as a tooltip, and each
+ * of `names` is a button.
  */
 export function codeMarkup(
   text: string,
   language: Language,
   names: readonly string[] = [],
 ): Markup {
-  const kinds: readonly Token[] = tokens[language];
-  const whole = new RegExp(kinds.map(([pattern]) => `(${pattern.source})`).join('|'), 'g');
+  const rules: readonly TokenRule[] = tokenRules[language];
+  // Each rule becomes one group, so the group that has matched tells the kind of the token.
+  const anyToken = new RegExp(rules.map(([pattern]) => `(${pattern.source})`).join('|'), 'g');
   const parts: (string | Markup)[] = [];
-  let last = 0;
-  for (const match of text.matchAll(whole)) {
-    const kind = kinds.findIndex((_, index) => match[index + 1] !== undefined);
-    const name = kinds[kind]?.[1] ?? '';
-    if (name === 'name' && !names.includes(match[0])) continue;
-    const meaning = language === 'tla' && name === 'word' && meaningOf(match[0]);
-    parts.push(
-      text.slice(last, match.index),
-      name === 'name'
-        ? markup`<button type="button" data-name="${match[0]}" aria-expanded="false">${match[0]}</button>`
-        : markup`<i class="${name}"${meaning && markup` title="${meaning}"`}>${match[0]}</i>`,
-    );
-    last = match.index + match[0].length;
+  let renderedUpTo = 0;
+  for (const match of text.matchAll(anyToken)) {
+    const [token, ...groups] = match;
+    const [, kind] = rules.find((_, index) => groups[index] !== undefined)!;
+    if (kind === 'name' && !names.includes(token)) continue;
+    parts.push(text.slice(renderedUpTo, match.index), tokenMarkup(token, kind, language));
+    renderedUpTo = match.index + token.length;
   }
-  return markup`${[...parts, text.slice(last)]}`;
+  return markup`${parts}${text.slice(renderedUpTo)}`;
+}
+
+function tokenMarkup(token: string, kind: TokenKind, language: Language): Markup {
+  if (kind === 'name')
+    return markup`<button type="button" data-name="${token}" aria-expanded="false">${token}</button>`;
+  const meaning = language === 'tla' && kind === 'word' && meaningOf(token);
+  const tooltip = meaning && markup` title="${meaning}"`;
+  return markup`<i class="${kind}"${tooltip}>${token}</i>`;
 }

@@ -3,10 +3,11 @@
  * table of contents.
  */
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
-import { book, type Chapter, type Entry, placeInBook, sectionsIn } from './book.ts';
+import { type BookPart, book, type Chapter, type Entry, placeInBook, sectionsIn } from './book.ts';
 import { documentOf } from './document.ts';
 import type { Guide } from './guides.ts';
 import { ideas } from './ideas.ts';
+import { indented } from './indented.ts';
 import type { Lab } from './lab-page.ts';
 import type { Rendered } from './markdown.ts';
 import { proseMarkup } from './text.ts';
@@ -15,7 +16,7 @@ import { proseMarkup } from './text.ts';
  * A path through the protocols, each with the problem that it solves. The first needs no other
  * chapter of the book.
  */
-const path: Readonly<Record<string, string>> = {
+const firstPath: Readonly<Record<string, string>> = {
   'two-phase-commit': 'Commit in two databases, or in neither.',
   tcp: 'Deliver bytes in order over a network that loses them.',
   'retry-budget': 'Retry without making an overload worse.',
@@ -30,72 +31,155 @@ const path: Readonly<Record<string, string>> = {
 
 /** The entries that are on the path, in its order. */
 export function pathThrough(entries: readonly Entry[]): readonly Entry[] {
-  return Object.keys(path).flatMap((name) => entries.find((entry) => entry.name === name) ?? []);
+  return Object.keys(firstPath).flatMap(
+    (name) => entries.find((entry) => entry.name === name) ?? [],
+  );
 }
 
-/** `lessons` are by page. */
+/** `lessons` has the lesson of each protocol, by the name of its page. */
 export function frontPage(
   entries: readonly Entry[],
   { guides, labs }: { readonly guides: readonly Guide[]; readonly labs: readonly Lab[] },
   lessons: ReadonlyMap<string, Rendered>,
 ): string {
-  const stages = pathThrough(entries);
-  const first = stages[0] ?? entries[0];
+  const path = pathThrough(entries);
+  const first = path[0] ?? entries[0];
   const [figure] = lessons.get(first?.name ?? '')?.figures.values() ?? [];
-  const outsideBook = entries.filter((entry) => placeInBook(entry) === undefined);
-  const parts = book.flatMap(({ title, chapters }) => {
-    const views = chapters.flatMap((chapter) => chapterView(chapter, entries) ?? []);
-    return views.length === 0
-      ? []
-      : markup`<section class="part wide"><h2>${title}</h2><div>${views}</div></section>`;
-  });
-  const tile = ({ name, title }: Pick<Entry, 'name' | 'title'>, text = '') =>
-    markup`<li><a href="${name}.html"><b>${title.replace(/:.*/, '')}</b>${text}</a></li>`;
-  const main = markup`<div class="hero prose wide"><h1>Distributed systems, one step at a time</h1>
-<p class="lead">Real code runs on these pages, checked at every step against its TLA+ specification. Crash a node, lose a message or edit a line, and see what clients lose.${figure && first && ` This run is from the lesson on ${inSentence(first.title)}.`}</p>${figure}
-<p class="ways">${first && markup`<a class="button primary" href="${first.name}.html">Begin with ${inSentence(first.title)}</a>`}${guides.map(
-    ({ name, title }) => markup`<a class="button" href="${name}.html">${title}</a>`,
-  )}</p></div>
-<main>${stages.length > 1 && markup`<section class="part wide" id="path"><h2>A first path</h2><ol class="tiles">${stages.map((entry) => tile(entry, path[entry.name]))}</ol></section>`}
-${labs.length > 0 && markup`<section class="part wide" id="labs"><h2>Labs: write it yourself</h2><ol class="tiles">${labs.map((lab) => tile(lab, lab.goal))}</ol></section>`}
-<section class="part wide" id="ideas"><h2>Ideas</h2><ul class="tiles">${ideas.map((idea) => tile(idea, idea.question))}</ul></section>
-${parts}${outsideBook.length > 0 && markup`<section class="part wide"><h2>${parts.length === 0 ? 'Protocols' : 'Your own'}</h2><ul class="cards">${outsideBook.map((entry) => cardView(entry, [], 3))}</ul></section>`}</main>
-${parts.length > 0 && markup`<footer class="wide"><p>The chapters and sections are those of <i>Understanding Distributed Systems</i> by Roberto Vitillo, second edition.</p></footer>`}`;
+  const bookParts = book.flatMap((part) => bookPartView(part, entries) ?? []);
+  const hasBook = bookParts.length > 0;
+  const main = indented`${heroView(first, figure, guides)}\n
+    <main>
+      ${path.length > 1 && pathView(path)}\n
+      ${labs.length > 0 && labsView(labs)}\n
+      ${ideasView()}\n
+      ${bookParts}
+      ${outsideBookView(entries, hasBook ? 'Your own' : 'Protocols')}
+    </main>\n
+    ${hasBook && bookCreditView}`;
   return documentOf(
     { title: 'Lockstep: distributed systems, one step at a time', borrows: figure && first?.name },
     main,
   );
 }
 
-/** Undefined if no protocol covers the chapter. */
+const introduction =
+  'Real code runs on these pages, checked at every step against its TLA+ specification. ' +
+  'Crash a node, lose a message or edit a line, and see what clients lose.';
+
+const bookName = markup`<i>Understanding Distributed Systems</i> by Roberto Vitillo`;
+
+const bookCreditView = indented`
+  <footer class="wide">
+    <p>The chapters and sections are those of ${bookName}, second edition.</p>
+  </footer>`;
+
+/** The top of the page. `figure` is the first figure in the lesson of the `first` protocol. */
+function heroView(
+  first: Entry | undefined,
+  figure: Markup | undefined,
+  guides: readonly Guide[],
+): Markup {
+  const topic = first && inSentence(first.title);
+  const figureCredit = figure && first && ` This run is from the lesson on ${topic}.`;
+  const beginButton =
+    first && markup`<a class="button primary" href="${first.name}.html">Begin with ${topic}</a>`;
+  const guideButtons = guides.map(
+    ({ name, title }) => markup`<a class="button" href="${name}.html">${title}</a>`,
+  );
+  return indented`
+    <div class="hero prose wide">
+      <h1>Distributed systems, one step at a time</h1>\n
+      <p class="lead">${introduction}${figureCredit}</p>
+      ${figure}\n
+      <p class="ways">${beginButton}${guideButtons}</p>
+    </div>`;
+}
+
+function pathView(path: readonly Entry[]): Markup {
+  return indented`
+    <section class="part wide" id="path">
+      <h2>A first path</h2>
+      <ol class="tiles">${path.map((entry) => tileView(entry, firstPath[entry.name]))}</ol>
+    </section>`;
+}
+
+function labsView(labs: readonly Lab[]): Markup {
+  return indented`
+    <section class="part wide" id="labs">
+      <h2>Labs: write it yourself</h2>
+      <ol class="tiles">${labs.map((lab) => tileView(lab, lab.goal))}</ol>
+    </section>`;
+}
+
+function ideasView(): Markup {
+  return indented`
+    <section class="part wide" id="ideas">
+      <h2>Ideas</h2>
+      <ul class="tiles">${ideas.map((idea) => tileView(idea, idea.question))}</ul>
+    </section>`;
+}
+
+/** A link with a page's title, without any subtitle, and a line of text. */
+function tileView({ name, title }: Pick<Entry, 'name' | 'title'>, text = ''): Markup {
+  return markup`<li><a href="${name}.html"><b>${title.replace(/:.*/, '')}</b>${text}</a></li>`;
+}
+
+/** The cards of the protocols that have no place in the book, if there are any. */
+function outsideBookView(entries: readonly Entry[], heading: string): Markup | undefined {
+  const outside = entries.filter((entry) => placeInBook(entry) === undefined);
+  if (outside.length === 0) return undefined;
+  return indented`
+    <section class="part wide">
+      <h2>${heading}</h2>
+      <ul class="cards">${outside.map((entry) => cardView(entry, [], 3))}</ul>
+    </section>`;
+}
+
+/** A part of the book with its chapters, or undefined if no protocol covers any of them. */
+function bookPartView(
+  { title, chapters }: BookPart,
+  entries: readonly Entry[],
+): Markup | undefined {
+  const views = chapters.flatMap((chapter) => chapterView(chapter, entries) ?? []);
+  if (views.length === 0) return undefined;
+  return markup`<section class="part wide"><h2>${title}</h2><div>${views}</div></section>`;
+}
+
+/**
+ * A chapter, or undefined if no protocol covers it. A protocol has a card in its main chapter, and
+ * a link in its other chapters.
+ */
 function chapterView(chapter: Chapter, entries: readonly Entry[]): Markup | undefined {
   const covering = entries.filter((entry) => sectionsIn(entry, chapter).length > 0);
   if (covering.length === 0) return undefined;
-  const here = covering.filter((entry) => placeInBook(entry)?.chapter === chapter);
-  const others = covering.filter((entry) => !here.includes(entry));
-  return markup`<section class="chapter" id="chapter-${chapter.number}"><h3><span>${chapter.number}</span>${chapter.title}</h3>${
-    here.length > 0 &&
-    markup`<ul class="cards">${here.map((entry) => cardView(entry, sectionsIn(entry, chapter), 4))}</ul>`
-  }${
-    others.length > 0 &&
-    markup`<p class="also">${here.length > 0 ? 'See also' : 'See'} ${others.map(
-      (entry, i) =>
-        markup`${i > 0 && ', '}<a href="${entry.name}.html">${entry.title}</a> (${rangeOf(sectionsIn(entry, chapter))})`,
-    )}</p>`
-  }</section>`;
+  const placedHere = covering.filter((entry) => placeInBook(entry)?.chapter === chapter);
+  const placedElsewhere = covering.filter((entry) => !placedHere.includes(entry));
+  const cards = placedHere.map((entry) => cardView(entry, sectionsIn(entry, chapter), 4));
+  const links = placedElsewhere.map((entry, index) => {
+    const sections = sectionList(sectionsIn(entry, chapter));
+    return markup`${index > 0 && ', '}<a href="${entry.name}.html">${entry.title}</a> (${sections})`;
+  });
+  const see = cards.length > 0 ? 'See also' : 'See';
+  return indented`
+    <section class="chapter" id="chapter-${chapter.number}">
+      <h3><span>${chapter.number}</span>${chapter.title}</h3>
+      ${cards.length > 0 && markup`<ul class="cards">${cards}</ul>`}
+      ${links.length > 0 && markup`<p class="also">${see} ${links}</p>`}
+    </section>`;
 }
 
-/** `2.1, 2.2`. The chapter's own number counts only if there is no section. */
-function rangeOf(sections: readonly string[]): string {
+/** The sections as `2.1, 2.2`. The chapter's own number is shown only if there is no section. */
+function sectionList(sections: readonly string[]): string {
   const numbered = sections.filter((section) => section.includes('.'));
   return (numbered.length > 0 ? numbered : sections).join(', ');
 }
 
-/** `Two-phase commit` within a sentence; `CRDTs` and `Raft` are names. */
+/** The title within a sentence: `two-phase commit`. Names such as `Raft` keep their capital. */
 function inSentence(title: string): string {
   return /^[A-Z][a-z-]+ [a-z]/.test(title) ? title.charAt(0).toLowerCase() + title.slice(1) : title;
 }
 
+/** The number of characters from which one sentence is enough for a summary. */
 const summaryMin = 60;
 
 /**
@@ -110,7 +194,13 @@ function summaryOf(promise: string): string {
 function cardView(
   { name, title, promise, guarantee }: Entry,
   sections: readonly string[],
-  level: number,
+  headingLevel: number,
 ): Markup {
-  return markup`<li><a href="${name}.html"><h${level}>${title} <small>${rangeOf(sections)}</small></h${level}><p>${proseMarkup(guarantee ?? summaryOf(promise))}</p></a></li>`;
+  return indented`
+    <li>
+      <a href="${name}.html">
+        <h${headingLevel}>${title} <small>${sectionList(sections)}</small></h${headingLevel}>
+        <p>${proseMarkup(guarantee ?? summaryOf(promise))}</p>
+      </a>
+    </li>`;
 }

@@ -3,35 +3,76 @@ import { type Markup, markup } from '../../harness/conformance/report/markup.ts'
 import { messageChartView } from '../../harness/conformance/report/message-chart-view.ts';
 import type { Choice, Position } from '../player/walk.ts';
 import { plainText } from '../player/words.ts';
+import { indented } from './indented.ts';
 import { changeList } from './step-view.ts';
 import { lampsView, tableView, verdictView } from './stepper-view.ts';
 import { spaced, wordsMarkup } from './text.ts';
 
-/** browser/walker.ts fills the last element with `positionView`. */
-export const walkerView = markup`<section class="walker" aria-label="Step through" aria-busy="true"><div class="bar"><button type="button" data-walk="undo" aria-disabled="true">← Undo</button><button type="button" data-walk="restart" aria-disabled="true">Restart</button><b role="status" tabindex="-1">Evaluating …</b><button type="button" data-walk="stop">Stop</button></div><div class="position"></div></section>`;
+/** The empty walker. browser/walker.ts fills its last element with `positionView`. */
+export const walkerView = indented`
+  <section class="walker" aria-label="Step through" aria-busy="true">
+    <div class="bar">
+      <button type="button" data-walk="undo" aria-disabled="true">← Undo</button>
+      <button type="button" data-walk="restart" aria-disabled="true">Restart</button>
+      <b role="status" tabindex="-1">Evaluating …</b>
+      <button type="button" data-walk="stop">Stop</button>
+    </div>
+    <div class="position"></div>
+  </section>`;
 
-/** `id` is unique on the page. */
+/** `id` names the message chart, and must be unique on the page. */
 export function positionView(position: Position, id: string): Markup {
-  const { taken, chart, choices, disabled, tables, lamps, verdicts, remarks, error } = position;
-  const last = taken.at(-1);
-  const choicesView =
-    choices.length > 0 &&
-    markup`<header>${last ? 'Choose the next step' : 'Choose an initial state'}</header><ul class="choices">${choices.map(choiceView)}</ul>`;
-  const disabledView =
-    disabled.length > 0 &&
-    markup`<details${choices.length === 0 && markup` open`}><summary>Not enabled: ${disabled.length}</summary><ul>${disabled.map(
-      ({ action, why }) => markup`<li><b>${spaced(action)}</b>: ${wordsMarkup(why)}</li>`,
-    )}</ul></details>`;
-  const stateView =
-    last &&
-    markup`<div><header>The state</header>${tables.map(tableView)}<div class="differences">${changeList(last.changes)}</div>${lampsView(lamps)}</div>`;
-  const runView =
-    chart && markup`<div class="taken">${messageChartView(chart, { id, choice: 'back' })}</div>`;
-  return markup`${verdicts.map(verdictView)}${error && markup`<pre class="error">${error}</pre>`}<div class="halves"><div>${choicesView}${remarks.map(
-    (remark) => markup`<p class="hint">${remark}</p>`,
-  )}${disabledView}</div>${stateView}</div>${runView}`;
+  const { chart, verdicts, remarks, error } = position;
+  const hints = remarks.map((remark) => markup`<p class="hint">${remark}</p>`);
+  const runSoFar = chart && messageChartView(chart, { id, choice: 'back' });
+  return indented`
+    ${verdicts.map(verdictView)}
+    ${error && markup`<pre class="error">${error}</pre>`}
+    <div class="halves">
+      <div>${choicesView(position)}${hints}${disabledView(position)}</div>
+      ${stateView(position)}
+    </div>
+    ${runSoFar && markup`<div class="taken">${runSoFar}</div>`}`;
+}
+
+function choicesView({ choices, taken }: Position): Markup | undefined {
+  if (choices.length === 0) return undefined;
+  const heading = taken.length > 0 ? 'Choose the next step' : 'Choose an initial state';
+  return markup`<header>${heading}</header><ul class="choices">${choices.map(choiceView)}</ul>`;
 }
 
 function choiceView({ key, title, changes }: Choice): Markup {
-  return markup`<li><button type="button" data-choice="${key}"><b>${spaced(title)}</b><small>${changes.map(plainText).join('\n')}</small></button></li>`;
+  return indented`
+    <li>
+      <button type="button" data-choice="${key}">
+        <b>${spaced(title)}</b>
+        <small>${changes.map(plainText).join('\n')}</small>
+      </button>
+    </li>`;
+}
+
+/** The actions that are not enabled, with the reasons. The list is open if no step is possible. */
+function disabledView({ disabled, choices }: Position): Markup | undefined {
+  if (disabled.length === 0) return undefined;
+  const items = disabled.map(
+    ({ action, why }) => markup`<li><b>${spaced(action)}</b>: ${wordsMarkup(why)}</li>`,
+  );
+  return indented`
+    <details${choices.length === 0 && ' open'}>
+      <summary>Not enabled: ${disabled.length}</summary>
+      <ul>${items}</ul>
+    </details>`;
+}
+
+/** The current state, or undefined until an initial state has been chosen. */
+function stateView({ taken, tables, lamps }: Position): Markup | undefined {
+  const lastStep = taken.at(-1);
+  if (lastStep === undefined) return undefined;
+  return indented`
+    <div>
+      <header>The state</header>
+      ${tables.map(tableView)}
+      <div class="differences">${changeList(lastStep.changes)}</div>
+      ${lampsView(lamps)}
+    </div>`;
 }

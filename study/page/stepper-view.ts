@@ -7,12 +7,26 @@ import type { Frame, Lamp, Verdict, View } from '../player/playback.ts';
 import type { StateTable } from '../player/state-tables.ts';
 import { clusterView } from './cluster-view.ts';
 import { historyView } from './history-view.ts';
+import { indented } from './indented.ts';
 import { pictureView } from './picture-view.ts';
 import { captionMarkup } from './sequence-view.ts';
 import { changeList, sourcesView } from './step-view.ts';
 import { spaced, valueMarkup, wordsMarkup } from './text.ts';
 
-const controlsView = markup`<fieldset class="bar" disabled><button type="button" class="primary" data-do="play">Play</button><button type="button" data-do="back" aria-label="Previous step">←</button><button type="button" data-do="forth" aria-label="Next step">→</button><input type="range" min="1" max="2" value="1" aria-label="Step"><span class="count"></span><select aria-label="Speed"><option value="0.5">½×</option><option value="1" selected>1×</option><option value="3">3×</option><option value="10">10×</option></select></fieldset>`;
+const controlsView = indented`
+  <fieldset class="bar" disabled>
+    <button type="button" class="primary" data-do="play">Play</button>
+    <button type="button" data-do="back" aria-label="Previous step">←</button>
+    <button type="button" data-do="forth" aria-label="Next step">→</button>
+    <input type="range" min="1" max="2" value="1" aria-label="Step">
+    <span class="count"></span>
+    <select aria-label="Speed">
+      <option value="0.5">½×</option>
+      <option value="1" selected>1×</option>
+      <option value="3">3×</option>
+      <option value="10">10×</option>
+    </select>
+  </fieldset>`;
 
 /**
  * The empty stepper.
@@ -24,48 +38,71 @@ const controlsView = markup`<fieldset class="bar" disabled><button type="button"
  */
 export function stepperView(timeline?: Markup, more?: Markup): Markup {
   const isFigure = timeline !== undefined;
-  const open = more && markup` open`;
+  const open = more && ' open';
   const lamps = markup`<div data-part="lamps"></div>`;
   const steps = markup`<div class="timeline">${timeline}</div>`;
-  const sentence = markup`<div data-part="sentence" aria-live="polite"><p class="waiting">Loading the run …</p></div>`;
-  const pictures = markup`<div class="pictures"><div data-part="cluster"></div><div><div data-part="verdicts"></div><div data-part="picture"></div></div></div>`;
-  const sections = [
-    isFigure &&
-      markup`<details class="steps"><summary>Sequence diagram</summary>${steps}</details>`,
-    isFigure && markup`<details><summary>Properties</summary>${lamps}</details>`,
-    markup`<details class="sources"${open}><summary>Specification and code<span data-part="actions"></span></summary><div data-part="sources"></div></details>`,
-    more,
-    markup`<details class="variables"${open}><summary>Variables of the specification</summary><div data-part="state"></div></details>`,
-  ];
-  return markup`<div class="stepper${more && ' full'}${isFigure && ' told'}">${controlsView}
-${!isFigure && steps}
-<div class="scene">${sentence}${pictures}${!isFigure && lamps}</div>
-<div class="depth">${sections}</div></div>`;
+  const foldedInFigure = indented`
+    <details class="steps"><summary>Sequence diagram</summary>${steps}</details>
+    <details><summary>Properties</summary>${lamps}</details>`;
+  return indented`
+    <div class="stepper${more && ' full'}${isFigure && ' told'}">
+      ${controlsView}\n
+      ${!isFigure && steps}\n
+      <div class="scene">
+        <div data-part="sentence" aria-live="polite"><p class="waiting">Loading the run …</p></div>
+        <div class="pictures">
+          <div data-part="cluster"></div>
+          <div><div data-part="verdicts"></div><div data-part="picture"></div></div>
+        </div>
+        ${!isFigure && lamps}
+      </div>\n
+      <div class="depth">
+        ${isFigure && foldedInFigure}
+        <details class="sources"${open}>
+          <summary>Specification and code<span data-part="actions"></span></summary>
+          <div data-part="sources"></div>
+        </details>
+        ${more}
+        <details class="variables"${open}>
+          <summary>Variables of the specification</summary>
+          <div data-part="state"></div>
+        </details>
+      </div>
+    </div>`;
 }
 
-/** The markup of each part of the stepper. */
+/** The content of each part of the stepper, by the part's `data-part`. */
 export function frameParts(frame: Frame): Readonly<Record<string, Markup | undefined>> {
   const { pairs, verdicts, lamps, tables, picture, correct, cluster } = frame;
-  const legend = picture.find(({ kind }) => kind === 'nodes')?.title;
+  // Without a drawing, the tables of the variables take the place of the picture.
   const isDrawn = picture.length > 0 || correct !== undefined;
+  const tablesView = (): Markup => markup`${tables.map(tableView)}`;
+  const actionNames = pairs.map(({ action }) => action.replace(/\(.*/, ''));
   return {
     sentence: sentenceView(frame),
-    cluster:
-      cluster &&
-      markup`${clusterView(cluster, frame)}<p class="key">${legend} A ring beside a name is a timer, and a dot on a wire is a message. <span role="status">Click a node or a message to continue in Explore without it.</span></p>`,
+    cluster: cluster && markup`${clusterView(cluster, frame)}${clusterKeyView(frame)}`,
     verdicts: markup`${verdicts.map(verdictView)}`,
     picture: isDrawn
       ? worldView(frame)
-      : markup`<div class="tables">${tables.map(tableView)}</div>${historyView(frame.clients)}`,
+      : markup`<div class="tables">${tablesView()}</div>${historyView(frame.clients)}`,
     lamps: lampsView(lamps),
-    actions: markup`${pairs.map(({ action }) => markup`<code>${action.replace(/\(.*/, '')}</code>`)}`,
+    actions: markup`${actionNames.map((name) => markup`<code>${name}</code>`)}`,
     sources: frame.isCodeOnly ? undefined : sourcesView(frame),
-    state: isDrawn && !frame.isCodeOnly ? markup`${tables.map(tableView)}` : undefined,
+    state: isDrawn && !frame.isCodeOnly ? tablesView() : undefined,
   };
 }
 
+/** The text that explains the drawing of the cluster. */
+function clusterKeyView({ picture }: Frame): Markup {
+  const legend = picture.find(({ kind }) => kind === 'nodes')?.title;
+  const symbols = 'A ring beside a name is a timer, and a dot on a wire is a message.';
+  const invitation = 'Click a node or a message to continue in Explore without it.';
+  return markup`<p class="key">${legend} ${symbols} <span role="status">${invitation}</span></p>`;
+}
+
 function sentenceView({ caption, sentence, occasion }: Frame): Markup {
-  const event = markup`${wordsMarkup(sentence)}${occasion && markup` <span class="occasion">${wordsMarkup(occasion)}</span>`}`;
+  const occasionView = occasion && markup` <span class="occasion">${wordsMarkup(occasion)}</span>`;
+  const event = markup`${wordsMarkup(sentence)}${occasionView}`;
   if (caption === undefined) return markup`<p class="now">${event}</p>`;
   return markup`<p class="now">${captionMarkup(caption)}</p><p class="event">${event}</p>`;
 }
@@ -74,11 +111,17 @@ export function verdictView({ kind, title, words }: Verdict): Markup {
   return markup`<div class="verdict" data-kind="${kind}"><b>${title}</b> ${wordsMarkup(words)}</div>`;
 }
 
+/** The properties, each as a lamp that shows whether it holds in the current state. */
 export function lampsView(lamps: readonly Lamp[]): Markup {
-  return markup`<ul class="lamps" aria-label="Properties">${lamps.map(
-    ({ name, words, isBroken }) =>
-      markup`<li${isBroken && markup` class="broken"`} title="${words.replace(/[`*]/g, '')}">${name}<span class="sr">${isBroken ? ': violated' : ': holds'}</span></li>`,
-  )}</ul>`;
+  return markup`<ul class="lamps" aria-label="Properties">${lamps.map(lampView)}</ul>`;
+}
+
+function lampView({ name, words, isBroken }: Lamp): Markup {
+  const tooltip = words.replace(/[`*]/g, '');
+  return indented`
+    <li${isBroken && markup` class="broken"`} title="${tooltip}">
+      ${name}<span class="sr">${isBroken ? ': violated' : ': holds'}</span>
+    </li>`;
 }
 
 /** The picture and the client history. A run with a bug is compared with the correct code's run. */
@@ -87,11 +130,14 @@ function worldView(frame: Frame): Markup {
   if (correct === undefined) return widgetsView(frame, previous);
   // If the pictures do not show what the bug has done, the variables of the specification may.
   const hidesBug = frame.picture.length === 0 || appearanceOf(frame) === appearanceOf(correct);
-  const differences =
-    hidesBug &&
-    correct.differences.length > 0 &&
-    markup`<section class="widget"><header>The state without the bug → with it</header><div class="differences">${changeList(correct.differences)}</div></section>`;
-  return markup`${comparisonView(frame, correct)}${differences}`;
+  const comparison = comparisonView(frame, correct);
+  if (!hidesBug || correct.differences.length === 0) return comparison;
+  return indented`
+    ${comparison}
+    <section class="widget">
+      <header>The state without the bug → with it</header>
+      <div class="differences">${changeList(correct.differences)}</div>
+    </section>`;
 }
 
 /** Cells that differ from `previous` are lit, and so are outcomes that differ from `compared`. */
@@ -100,7 +146,11 @@ function widgetsView(
   previous: View['picture'],
   compared?: View,
 ): Markup {
-  return markup`<div class="widgets">${pictureView(picture, previous)}${historyView(clients, compared?.clients)}</div>`;
+  return indented`
+    <div class="widgets">
+      ${pictureView(picture, previous)}
+      ${historyView(clients, compared?.clients)}
+    </div>`;
 }
 
 /** A text that is equal for two views if a reader would see no difference between them. */
@@ -121,22 +171,28 @@ function comparisonView(faulty: View, correct: NonNullable<Frame['correct']>): M
   const withBug = sideView(faulty, correct);
   const withoutBug = sideView(correct, faulty);
   const events = correct.hasRunOn ? 'continued without faults' : 'same events';
-  const sides =
-    withBug.text === withoutBug.text
-      ? withBug
-      : markup`<section><header class="with">With the bug</header>${withBug}</section><section><header class="without">Correct code, ${events}</header>${withoutBug}</section>`;
-  return markup`${shared}<div class="beside">${sides}</div>`;
+  const bothSides = indented`
+    <section><header class="with">With the bug</header>${withBug}</section>
+    <section><header class="without">Correct code, ${events}</header>${withoutBug}</section>`;
+  const looksAlike = withBug.text === withoutBug.text;
+  return markup`${shared}<div class="beside">${looksAlike ? withBug : bothSides}</div>`;
 }
 
 export function tableView({ columns, rows }: StateTable): Markup {
-  return markup`<div class="state" tabindex="0"><table>${
-    columns.length > 0 &&
-    markup`<thead><tr><td></td>${columns.map((node) => markup`<th scope="col">${node}</th>`)}</tr></thead>`
-  }<tbody>${rows.map(
-    ({ name, cells }) =>
-      markup`<tr><th scope="row">${spaced(name)}</th>${cells.map(
-        ({ text, isChanged }) =>
-          markup`<td${isChanged && markup` class="lit"`}>${valueMarkup(text)}</td>`,
-      )}</tr>`,
-  )}</tbody></table></div>`;
+  const headings = columns.map((node) => markup`<th scope="col">${node}</th>`);
+  return indented`
+    <div class="state" tabindex="0">
+      <table>
+        ${headings.length > 0 && markup`<thead><tr><td></td>${headings}</tr></thead>`}
+        <tbody>${rows.map(tableRowView)}</tbody>
+      </table>
+    </div>`;
+}
+
+function tableRowView({ name, cells }: StateTable['rows'][number]): Markup {
+  const cellViews = cells.map(({ text, isChanged }) => {
+    const highlight = isChanged && markup` class="lit"`;
+    return markup`<td${highlight}>${valueMarkup(text)}</td>`;
+  });
+  return markup`<tr><th scope="row">${spaced(name)}</th>${cellViews}</tr>`;
 }

@@ -13,41 +13,61 @@ export interface BookPart {
   readonly chapters: readonly Chapter[];
 }
 
-const chapters = (first: number, titles: string): readonly Chapter[] =>
-  titles.split(', ').map((title, index) => ({ number: first + index, title }));
+const numberedFrom = (first: number, titles: readonly string[]): readonly Chapter[] =>
+  titles.map((title, index) => ({ number: first + index, title }));
 
 export const book: readonly BookPart[] = [
   {
     title: 'Communication',
-    chapters: chapters(2, 'Reliable links, Secure links, Discovery, APIs'),
+    chapters: numberedFrom(2, ['Reliable links', 'Secure links', 'Discovery', 'APIs']),
   },
   {
     title: 'Coordination',
-    chapters: chapters(
-      6,
-      'System models, Failure detection, Time, Leader election, Replication, Coordination avoidance, Transactions, Asynchronous transactions',
-    ),
+    chapters: numberedFrom(6, [
+      'System models',
+      'Failure detection',
+      'Time',
+      'Leader election',
+      'Replication',
+      'Coordination avoidance',
+      'Transactions',
+      'Asynchronous transactions',
+    ]),
   },
   {
     title: 'Scalability',
-    chapters: chapters(
-      14,
-      'HTTP caching, Content delivery networks, Partitioning, File storage, Network load balancing, Data storage, Caching, Microservices, Control planes and data planes, Messaging',
-    ),
+    chapters: numberedFrom(14, [
+      'HTTP caching',
+      'Content delivery networks',
+      'Partitioning',
+      'File storage',
+      'Network load balancing',
+      'Data storage',
+      'Caching',
+      'Microservices',
+      'Control planes and data planes',
+      'Messaging',
+    ]),
   },
   {
     title: 'Resiliency',
-    chapters: chapters(
-      24,
-      'Common failure causes, Redundancy, Fault isolation, Downstream resiliency, Upstream resiliency',
-    ),
+    chapters: numberedFrom(24, [
+      'Common failure causes',
+      'Redundancy',
+      'Fault isolation',
+      'Downstream resiliency',
+      'Upstream resiliency',
+    ]),
   },
   {
     title: 'Maintainability',
-    chapters: chapters(
-      29,
-      'Testing, Continuous delivery and deployment, Monitoring, Observability, Manageability',
-    ),
+    chapters: numberedFrom(29, [
+      'Testing',
+      'Continuous delivery and deployment',
+      'Monitoring',
+      'Observability',
+      'Manageability',
+    ]),
   },
 ];
 
@@ -58,26 +78,29 @@ export interface BookPlace {
 
 /** A protocol in the table of contents. */
 export interface Entry {
-  /** Its page, without the extension. */
+  /** The file name of the protocol's page, without the extension. */
   readonly name: string;
   readonly title: string;
   /** The README's first paragraph. `**` marks bold text. */
   readonly promise: string;
+  /** The protocol's guarantee in one line. Its card shows this in place of `promise`. */
   readonly guarantee?: string | undefined;
+  /** The model's topic, which may be the title of a chapter. */
   readonly topic: string | undefined;
-  /** The sections of the book that it covers. */
+  /** The sections of the book that the protocol covers, such as `9.1`, or `9` for a chapter. */
   readonly book: readonly string[];
 }
 
 const places = book.flatMap((part) => part.chapters.map((chapter) => ({ part, chapter })));
 
+/** The protocol's sections that lie in this chapter. */
 export function sectionsIn({ book: sections }: Entry, { number }: Chapter): readonly string[] {
   return sections.filter((section) => Number.parseInt(section, 10) === number);
 }
 
 /**
- * The chapter of the protocol's first section. If it has sections in several chapters, its topic
- * may choose among them.
+ * The chapter under which the protocol is listed. Among the chapters that it covers, this is the
+ * chapter that its topic names, or else the chapter of its first section.
  */
 export function placeInBook(entry: Entry): BookPlace | undefined {
   const covered = places.filter(({ chapter }) => sectionsIn(entry, chapter).length > 0);
@@ -88,17 +111,23 @@ export function placeInBook(entry: Entry): BookPlace | undefined {
   );
 }
 
+/** A number that grows with the chapter, and within the chapter with the first section. */
+function rankOf(entry: Entry): number {
+  const afterAllChapters = 1e6;
+  const { chapter } = placeInBook(entry) ?? {};
+  if (chapter === undefined) return afterAllChapters;
+  const [, section = 0] = (sectionsIn(entry, chapter)[0] ?? '').split('.').map(Number);
+  return chapter.number * 100 + section;
+}
+
 /**
- * By chapter and section. Within a section, a protocol precedes those whose names extend its own.
+ * Sorts the protocols by chapter and section. Within a section, a variant comes after the basic
+ * protocols. A variant's name contains that of another protocol, as `multi-paxos` contains `paxos`.
  */
 export function inBookOrder(entries: readonly Entry[]): readonly Entry[] {
-  const rank = (entry: Entry): number => {
-    const { chapter } = placeInBook(entry) ?? {};
-    if (chapter === undefined) return 1e6;
-    const [, section = 0] = (sectionsIn(entry, chapter)[0] ?? '').split('.').map(Number);
-    return chapter.number * 100 + section;
-  };
-  const extendsOther = ({ name }: Entry): number =>
-    Number(entries.some((other) => other.name !== name && `-${name}-`.includes(`-${other.name}-`)));
-  return [...entries].sort((a, b) => rank(a) - rank(b) || extendsOther(a) - extendsOther(b));
+  const isVariant = ({ name }: Entry): boolean =>
+    entries.some((other) => other.name !== name && `-${name}-`.includes(`-${other.name}-`));
+  return [...entries].sort(
+    (a, b) => rankOf(a) - rankOf(b) || Number(isVariant(a)) - Number(isVariant(b)),
+  );
 }

@@ -6,15 +6,33 @@ import { type Markup, markup } from '../../harness/conformance/report/markup.ts'
 import { orThrown } from '../../harness/conformance/run/step-checker.ts';
 import { inVariation } from '../../harness/conformance/run/variation.ts';
 import { plural, sentence, slugsOf } from '../player/words.ts';
+import { indented } from './indented.ts';
 
 export function checksView(model: Model, word: string): Markup {
-  const { configs, scenarios = [] } = model;
-  const named = (title: string, all: readonly { readonly name: string }[]) =>
-    all.length > 0 &&
-    markup`<h3>${title}</h3><ul>${[...new Set(all.map(({ name }) => name))].map((name) => markup`<li>${sentence(name)}</li>`)}</ul>`;
-  return markup`<p><code>npx lockstep verify ${word}</code> runs these checks. The larger configurations need <code>--thorough</code>.</p>${tableView(['check', 'what it covers'], methodsOf(model))}
-${named('Requirements on the code', requirementsOf(model))}${named('Requirements under load', model.soak?.checks ?? [])}${named('Scenarios', scenarios)}
-${bugsView(model)}${configs.length > 0 && markup`<h3>Configurations</h3><p>Choose one to run the model checker here.</p>${tableView(['configuration', 'expected result'], configs.map(configRow))}`}`;
+  const command = markup`<code>npx lockstep verify ${word}</code>`;
+  return indented`
+    <p>${command} runs these checks. The larger configurations need <code>--thorough</code>.</p>
+    ${tableView(['check', 'what it covers'], methodsOf(model))}\n
+    ${namesView('Requirements on the code', requirementsOf(model))}
+    ${namesView('Requirements under load', model.soak?.checks ?? [])}
+    ${namesView('Scenarios', model.scenarios ?? [])}\n
+    ${bugsView(model)}
+    ${configsView(model)}`;
+}
+
+/** A heading and a list of the distinct names, or undefined if there are no names. */
+function namesView(title: string, named: readonly { readonly name: string }[]): Markup | undefined {
+  if (named.length === 0) return undefined;
+  const names = [...new Set(named.map(({ name }) => name))];
+  return markup`<h3>${title}</h3><ul>${names.map((name) => markup`<li>${sentence(name)}</li>`)}</ul>`;
+}
+
+function configsView({ configs }: Model): Markup | undefined {
+  if (configs.length === 0) return undefined;
+  return indented`
+    <h3>Configurations</h3>
+    <p>Choose one to run the model checker here.</p>
+    ${tableView(['configuration', 'expected result'], configs.map(configRow))}`;
 }
 
 function bugsView({ mutants }: Model): Markup | false {
@@ -94,7 +112,12 @@ function configRow({ file, expect }: ModelConfig): Row {
 
 /** Leaves out the rows without a second cell. */
 function tableView(heads: readonly string[], rows: readonly Row[]): Markup {
-  return markup`<div class="table" tabindex="0"><table><thead><tr>${heads.map((head) => markup`<th>${head}</th>`)}</tr></thead><tbody>${rows.map(
+  const headViews = heads.map((head) => markup`<th>${head}</th>`);
+  const rowViews = rows.map(
     ([name, text]) => text && markup`<tr><td>${name}</td><td>${text}</td></tr>`,
-  )}</tbody></table></div>`;
+  );
+  return indented`
+    <div class="table" tabindex="0">
+      <table><thead><tr>${headViews}</tr></thead><tbody>${rowViews}</tbody></table>
+    </div>`;
 }

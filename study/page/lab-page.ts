@@ -8,6 +8,7 @@ import type { LabStage } from '../../scripts/new/lab-stage.ts';
 import { readmeParts } from '../collect/readme-parts.ts';
 import { documentOf, neighboursView } from './document.ts';
 import { documentsOf, type Guide } from './guides.ts';
+import { indented } from './indented.ts';
 import { renderMarkdown, type Surroundings } from './markdown.ts';
 import { codeView } from './passage-view.ts';
 
@@ -36,6 +37,18 @@ export function labOf(folder: LabFolder): Lab {
   return { ...folder, title, goal, protocol: /specs\/([\w-]+)/.exec(readme)?.[1] };
 }
 
+const editorView = indented`
+  <section class="pane">
+    <div class="tools">
+      <button type="button" class="primary" id="check" title="Ctrl+Enter" disabled>Check</button>
+      <button type="button" id="walk" hidden>Step through</button>
+      <code id="file"></code>
+      <span id="stored" class="hint" role="status"></span>
+      <button type="button" id="reset">Start again</button>
+    </div>
+    <div class="editor"><p class="waiting">Loading the editor …</p></div>
+  </section>`;
+
 export function labPage(lab: Lab, all: readonly Lab[], pages: ReadonlySet<string>): Guide {
   const { name, title, files } = lab;
   const around = { folder: `examples/labs/${name}`, pages };
@@ -45,10 +58,26 @@ export function labPage(lab: Lab, all: readonly Lab[], pages: ReadonlySet<string
     const links = tasks.filter((task) => task.part === part).map(linkView);
     return links.length > 0 && markup`<div><small>${partTitle}</small><div>${links}</div></div>`;
   });
-  const main = markup`<main id="lab" class="wide"><header><h1>${title}</h1><p>${whole.lead}</p></header><nav class="stages" aria-label="Stages">${parts}</nav>
-<div class="bench"><div>${tasks.map((task, index) => taskView(lab, task, { around, isShown: index === 0 }))}</div><section class="pane"><div class="tools"><button type="button" class="primary" id="check" title="Ctrl+Enter" disabled>Check</button><button type="button" id="walk" hidden>Step through</button><code id="file"></code><span id="stored" class="hint" role="status"></span><button type="button" id="reset">Start again</button></div><div class="editor"><p class="waiting">Loading the editor …</p></div></section>
-<div id="outcome"><div id="passed" role="status"></div><div id="results" class="checks"></div></div><div>${helpView(lab, around)}</div></div></main>
-${neighboursView(lab, all)}<footer class="wide"><p>For a terminal, <code>npx lockstep new ${name}</code> writes this lab into a folder. <a href="tla.html">How to read TLA+</a></p></footer>`;
+  const taskViews = tasks.map((task, index) =>
+    taskView(lab, task, { around, isShown: index === 0 }),
+  );
+  const advice = markup`For a terminal, <code>npx lockstep new ${name}</code> writes this lab into a folder.`;
+  const main = indented`
+    <main id="lab" class="wide">
+      <header><h1>${title}</h1><p>${whole.lead}</p></header>
+      <nav class="stages" aria-label="Stages">${parts}</nav>\n
+      <div class="bench">
+        <div>${taskViews}</div>
+        ${editorView}\n
+        <div id="outcome">
+          <div id="passed" role="status"></div>
+          <div id="results" class="checks"></div>
+        </div>
+        <div>${helpView(lab, around)}</div>
+      </div>
+    </main>\n
+    ${neighboursView(lab, all)}
+    <footer class="wide"><p>${advice} <a href="tla.html">How to read TLA+</a></p></footer>`;
   const crumbs = markup`<a href="index.html#labs">Labs</a>`;
   const page = documentOf({ title: `Lab: ${title} · Lockstep`, crumbs, protocol: name }, main);
   return { name, title, page, documents: documentsOf(name, `Lab: ${title}`, whole).slice(0, 1) };
@@ -80,18 +109,38 @@ function taskView(
   task: Task,
   { around, isShown }: { readonly around: Surroundings; readonly isShown: boolean },
 ): Markup {
+  const hints = task.hints.reduceRight(
+    (rest, hint, index) => indented`
+      <details>
+        <summary>Hint ${index + 1} of ${task.hints.length}</summary>
+        ${proseOf(hint, around)}
+        ${rest}
+      </details>`,
+    solutionView(files, task),
+  );
+  return indented`
+    <section class="task prose" data-stage="${task.id}"${!isShown && ' hidden'}>
+      <h2>${task.heading}</h2>
+      ${proseOf(task.text, around)}
+      ${hints}
+    </section>`;
+}
+
+const codeRemark =
+  'It passes every stage, and follows the solution of the module. ' +
+  'If you wrote another module, adapt one to the other.';
+
+function solutionView(files: Lab['files'], task: Task): Markup {
   const isCode = task.file.endsWith('.ts');
   const solution = files.get(solutionOf(task)) ?? '';
-  const remark = isCode
-    ? 'It passes every stage, and follows the solution of the module. If you wrote another module, adapt one to the other.'
-    : isNumbered(task.id) && 'It passes all four stages.';
-  const solutionView = markup`<details class="solution"><summary>Solution</summary>${remark && markup`<p>${remark}</p>`}<div class="passage">${codeView(solution.trim(), isCode ? 'ts' : 'tla')}</div><p><button type="button" data-load="${solutionOf(task)}">Replace my draft with it</button></p></details>`;
-  const hints = task.hints.reduceRight(
-    (rest, hint, index) =>
-      markup`<details><summary>Hint ${index + 1} of ${task.hints.length}</summary>${proseOf(hint, around)}${rest}</details>`,
-    solutionView,
-  );
-  return markup`<section class="task prose" data-stage="${task.id}"${!isShown && markup` hidden`}><h2>${task.heading}</h2>${proseOf(task.text, around)}${hints}</section>`;
+  const remark = isCode ? codeRemark : isNumbered(task.id) && 'It passes all four stages.';
+  return indented`
+    <details class="solution">
+      <summary>Solution</summary>
+      ${remark && markup`<p>${remark}</p>`}
+      <div class="passage">${codeView(solution.trim(), isCode ? 'ts' : 'tla')}</div>
+      <p><button type="button" data-load="${solutionOf(task)}">Replace my draft with it</button></p>
+    </details>`;
 }
 
 /**
@@ -104,11 +153,17 @@ function helpView({ files, stages }: Lab, around: Surroundings): Markup {
   const moduleFiles = filesOf(({ id }) => id === 'module');
   const codeFiles = filesOf(({ part }) => part === implementPart);
   const tlaFiles = filesOf(({ part }) => part < implementPart);
-  const guide = (file: string, shownFor: string) =>
-    markup`<section class="help prose" data-for="${shownFor}">${renderMarkdown(files.get(file) ?? '', around).body}</section>`;
-  const given = (file: string, summary: string, shownFor: string) =>
+  const guide = (file: string, shownFor: string): Markup => indented`
+    <section class="help prose" data-for="${shownFor}">
+      ${renderMarkdown(files.get(file) ?? '', around).body}
+    </section>`;
+  const given = (file: string, summary: string, shownFor: string): Markup | false =>
     files.has(file) &&
-    markup`<details class="help passage" data-for="${shownFor}"><summary>${summary}</summary>${codeView(files.get(file)?.trim() ?? '', 'tla')}</details>`;
+    indented`
+      <details class="help passage" data-for="${shownFor}">
+        <summary>${summary}</summary>
+        ${codeView(files.get(file)?.trim() ?? '', 'tla')}
+      </details>`;
   const givenModules = [
     given('Network.tla', 'The given module Network', moduleFiles),
     given('Calls.tla', 'The given module Calls', moduleFiles),
@@ -119,10 +174,17 @@ function helpView({ files, stages }: Lab, around: Surroundings): Markup {
     guide('module.md', moduleFiles),
     guide('tla.md', tlaFiles),
   ];
-  return markup`<details class="help passage" data-for="${codeFiles}" open><summary>Your module</summary><div id="module"></div></details>
-<details class="help prose" data-for="${moduleFiles}"><summary>What the checker requires</summary>${requirementsView(files)}</details>
-${givenModules}
-${guides}`;
+  return indented`
+    <details class="help passage" data-for="${codeFiles}" open>
+      <summary>Your module</summary>
+      <div id="module"></div>
+    </details>\n
+    <details class="help prose" data-for="${moduleFiles}">
+      <summary>What the checker requires</summary>
+      ${requirementsView(files)}
+    </details>\n
+    ${givenModules}\n
+    ${guides}`;
 }
 
 /**

@@ -2,6 +2,7 @@
 import { deflateRawSync } from 'node:zlib';
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
 import { writeShared } from '../player/shared-specification.ts';
+import { indented } from './indented.ts';
 import { type Rendered, renderMarkdown } from './markdown.ts';
 import { lockSpecification } from './tla-guide.ts';
 
@@ -26,11 +27,39 @@ Paste a module, or start from [the lock](${lockLink}) of [How to read TLA+](tla.
 | \`CHECK_DEADLOCK FALSE\` | allows a state in which no action is enabled |
 `;
 
+const editorsView = indented`
+  <section class="pane">
+    <fieldset class="tools" disabled>
+      <button type="button" class="primary" id="check" title="Ctrl+Enter">Check</button>
+      <button type="button" id="walk">Step through</button>
+      <span id="stored" class="hint" role="status"></span>
+      <button type="button" id="share">Copy link</button>
+      <button type="button" id="reset">Start again</button>
+    </fieldset>
+    <div class="editor" id="module"><p class="waiting">Loading the editor …</p></div>
+    <p class="hint">Configuration</p>
+    <div class="editor" id="config"></div>
+  </section>`;
+
+const savedFiles = markup`<code>Name.tla</code> and <code>Name.cfg</code>`;
+const checkCommand = markup`<code>npx lockstep check Name.tla</code>`;
+const footerView = indented`
+  <footer class="wide">
+    <p>For a larger model, save the two texts as ${savedFiles}, and run ${checkCommand}.</p>
+  </footer>`;
+
 export function playgroundView(title: string): { readonly main: Markup; readonly help: Rendered } {
   const help = renderMarkdown(helpText, { folder: '', pages: new Set(['playground', 'tla']) });
-  const main = markup`<main id="playground" class="wide"><header><h1>${title}</h1><p>${help.lead}</p></header><div id="notice"></div>
-<div class="bench"><section class="pane"><fieldset class="tools" disabled><button type="button" class="primary" id="check" title="Ctrl+Enter">Check</button><button type="button" id="walk">Step through</button><span id="stored" class="hint" role="status"></span><button type="button" id="share">Copy link</button><button type="button" id="reset">Start again</button></fieldset><div class="editor" id="module"><p class="waiting">Loading the editor …</p></div><p class="hint">Configuration</p><div class="editor" id="config"></div></section>
-<div id="outcome"><div id="results" class="checks"></div></div><section class="help prose">${help.body}</section></div></main>
-<footer class="wide"><p>For a larger model, save the two texts as <code>Name.tla</code> and <code>Name.cfg</code>, and run <code>npx lockstep check Name.tla</code>.</p></footer>`;
+  const main = indented`
+    <main id="playground" class="wide">
+      <header><h1>${title}</h1><p>${help.lead}</p></header>
+      <div id="notice"></div>\n
+      <div class="bench">
+        ${editorsView}\n
+        <div id="outcome"><div id="results" class="checks"></div></div>
+        <section class="help prose">${help.body}</section>
+      </div>
+    </main>\n
+    ${footerView}`;
   return { main, help };
 }

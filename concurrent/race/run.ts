@@ -33,21 +33,21 @@ const crashMillis = 200;
 const statementsMax = 2000;
 
 /** The surroundings that all runs of one race share. */
-export interface Stage {
+export interface RaceContext {
   readonly adapter: Adapter;
   readonly proxy: DatabaseProxy;
   readonly traffic: Traffic;
   /** Calls the agent of the process that serves the requests. */
   readonly ask: Remote<AgentMethods>;
   /** The id of the request that has started the race, and whose answer is kept from the test. */
-  readonly beside: string;
+  readonly triggerId: string;
   /** The tables in which any difference is harmless, in the user's view. */
   readonly acceptedTables: readonly string[];
   /** The reason why the race must end now, or undefined if it may go on. */
   stopReason(): string | undefined;
 }
 
-export interface Plan {
+export interface RunOptions {
   /** The requests to repeat, by side. */
   readonly members: readonly Member[];
   /** The order of the steps. Without a schedule, the requests run one after the other. */
@@ -100,8 +100,8 @@ class RequestCrashed extends Error {
 let runCount = 0;
 
 export class Run {
-  readonly #stage: Stage;
-  readonly #plan: Plan;
+  readonly #context: RaceContext;
+  readonly #options: RunOptions;
   readonly #requests: readonly RunRequest[];
   readonly #claims: Claims;
   readonly #sent: Sent[] = [];
@@ -111,23 +111,23 @@ export class Run {
   #isProcessGone = false;
   #pauseMillis = 0;
 
-  constructor(stage: Stage, plan: Plan) {
-    const { adapter, proxy, traffic, beside } = stage;
-    this.#stage = stage;
-    this.#plan = plan;
-    this.#requests = plan.members.map((member, side) => {
-      const id = `${agentOf(beside)}.r${2 * this.#number + side}`;
+  constructor(context: RaceContext, options: RunOptions) {
+    const { adapter, proxy, traffic, triggerId } = context;
+    this.#context = context;
+    this.#options = options;
+    this.#requests = options.members.map((member, side) => {
+      const id = `${agentOf(triggerId)}.r${2 * this.#number + side}`;
       return new RunRequest({ id, side: side as Side, member }, proxy);
     });
     const onFailure = (reason: string): void => {
       this.#failure = reason;
     };
-    this.#claims = new Claims(this.#requests, { adapter, traffic, triggerId: beside, onFailure });
+    this.#claims = new Claims(this.#requests, { adapter, traffic, triggerId, onFailure });
   }
 
   /** Throws a Refusal if the run cannot be completed. Either way, its requests write no more. */
   async play(): Promise<Played> {
-    const { traffic, ask } = this.#stage;
+    const { traffic, ask } = this.#context;
     traffic.claim = (held) => this.#claims.claim(held);
     try {
       await this.#takeAllSteps();
@@ -169,13 +169,13 @@ export class Run {
       if (this.#computingRequests().length === 0) await this.#awaitActivityOrFail();
       await this.#awaitStandstill();
     }
-    if (linksOf(this.#stage.proxy, this.#requests).some(({ wire }) => wire.isInTransaction))
+    if (linksOf(this.#context.proxy, this.#requests).some(({ wire }) => wire.isInTransaction))
       throw new Refusal('a repetition leaves a transaction open');
   }
 
   /** The request that the schedule names for this step, or its rival if only that can step. */
   #requestForStep(step: number): RunRequest | undefined {
-    const { schedule } = this.#plan;
+    const { schedule } = this.#options;
     const unfinished = this.#requests.filter(({ state }) => state !== 'ended');
     // In a serial run, the second request begins only when the first has ended.
     const allowed = schedule ? unfinished : unfinished.slice(0, 1);
@@ -186,14 +186,14 @@ export class Run {
 
   /** Releases the request's statements, up to the first one after which its rival may go. */
   async #takeStep(request: RunRequest): Promise<void> {
-    const { isTraced = false, endsStep } = this.#plan;
+    const { isTraced = false, endsStep } = this.#options;
     this.#claims.stepping = request;
     if (request.state === 'unsent') {
       this.#send(request);
       await this.#awaitStandstill();
     }
     for (let held = request.nextStatement; held !== undefined; held = request.nextStatement) {
-      const places = isTraced ? await this.#stage.ask('where', request.id) : [];
+      const places = isTraced ? await this.#context.ask('where', request.id) : [];
       this.#sent.push({ side: request.side, held, places, hasWaited: false });
       if (this.#sent.length > statementsMax)
         throw new Refusal(`it makes more than ${statementsMax} statements`);
@@ -205,15 +205,15 @@ export class Run {
 
   /** Asks the agent to send the request. The answer is noted whenever it comes. */
   #send(request: RunRequest): void {
-    const { ask, beside, proxy } = this.#stage;
+    const { ask, triggerId, proxy } = this.#context;
     const { id, member } = request;
     request.isSent = true;
     ask('repeat', {
       id,
       originalId: member.write.id,
-      triggerId: beside,
+      triggerId,
       path: member.path,
-      isTraced: this.#plan.isTraced ?? false,
+      isTraced: this.#options.isTraced ?? false,
       run: this.#number,
     })
       .then(
@@ -250,7 +250,7 @@ export class Run {
     for (let busy = this.#busyLinks(); busy.length > 0; busy = this.#busyLinks()) {
       this.#throwIfStopped();
       if (performance.now() > deadline) throw new Refusal('a statement takes more than 10 s');
-      const isSilent = !(await this.#stage.proxy.awaitActivity(lockMillis));
+      const isSilent = !(await this.#context.proxy.awaitActivity(lockMillis));
       if (isSilent && (await this.#areWaitingForLocks(busy))) {
         for (const sent of this.#sent)
           sent.hasWaited ||= busy.some(({ last }) => last === sent.held);
@@ -263,7 +263,7 @@ export class Run {
     const connectionIds = busy.map(({ wire }) => wire.id);
     // An id is 0 until it is known, and the server cannot be asked about such a connection.
     if (connectionIds.includes(0)) return false;
-    if (!(await this.#stage.adapter.areWaiting(connectionIds))) return false;
+    if (!(await this.#context.adapter.areWaiting(connectionIds))) return false;
     // The server's word is out of date if a statement has been answered in the meantime.
     const idsNow = this.#busyLinks().map(({ wire }) => wire.id);
     return isDeepStrictEqual(idsNow, connectionIds);
@@ -271,19 +271,19 @@ export class Run {
 
   /** Waits until the state of a computing request may have changed. */
   async #awaitApplication(computing: readonly RunRequest[]): Promise<void> {
-    const { schedule, stallMillis = 0 } = this.#plan;
+    const { schedule, stallMillis = 0 } = this.#options;
     const answered = computing.find(({ reply }) => reply !== undefined);
     if (answered !== undefined) return this.#awaitWorkAfterAnswer(answered);
     const mayRivalGoOn = schedule !== undefined && this.#requests.some(({ canStep }) => canStep);
     if (!mayRivalGoOn) return this.#awaitActivityOrFail();
     // A request that stays silent may be waiting for its rival, so the run stops waiting for it.
-    const isSilent = !(await this.#stage.proxy.awaitActivity(stallMillis));
+    const isSilent = !(await this.#context.proxy.awaitActivity(stallMillis));
     if (isSilent) for (const request of computing) request.isStalled = true;
   }
 
   /** Waits until an answered request has made another statement, or has ended. */
   async #awaitWorkAfterAnswer(request: RunRequest): Promise<void> {
-    const { ask, proxy } = this.#stage;
+    const { ask, proxy } = this.#context;
     if (request.member.write.isLate) await sleep(lateMillis);
     const { outside, crash } = await ask('settle', request.id);
     await proxy.awaitLogins(request.id);
@@ -299,7 +299,7 @@ export class Run {
 
   /** Waits for any statement, result or answer. Adoption is tried before the run is given up. */
   async #awaitActivityOrFail(): Promise<void> {
-    const { proxy } = this.#stage;
+    const { proxy } = this.#context;
     if (await proxy.awaitActivity(adoptionMillis)) return;
     if (this.#claims.adoptFor(this.#claims.stepping)) return;
     if (await proxy.awaitActivity(silenceMillis - adoptionMillis)) return;
@@ -307,7 +307,7 @@ export class Run {
   }
 
   #throwIfStopped(): void {
-    const reason = this.#stage.stopReason() ?? this.#failure;
+    const reason = this.#context.stopReason() ?? this.#failure;
     if (reason !== undefined) throw new Refusal(reason);
   }
 
@@ -316,14 +316,14 @@ export class Run {
   }
 
   #busyLinks(): readonly Link[] {
-    return busyLinksOf(this.#stage.proxy, this.#requests);
+    return busyLinksOf(this.#context.proxy, this.#requests);
   }
 
   // Ending a run early.
 
   /** Lets the requests run to their end, so that none writes after the rows have been put back. */
   async #drain(hasCrashed: boolean): Promise<void> {
-    const { proxy } = this.#stage;
+    const { proxy } = this.#context;
     const awaitDrained = (): Promise<boolean> =>
       proxy.until(() => this.#isDrained(), silenceMillis / 2);
     this.#claims.stopHolding();

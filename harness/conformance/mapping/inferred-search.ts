@@ -19,7 +19,7 @@ import type { NamedAction } from './dictionary.ts';
 import { addOvershoot, distanceBetween, type Overshoot } from './distance.ts';
 import type { Allowed } from './explained.ts';
 import { actionOf, type Goal, isSameState, type Path, withoutExcluded } from './inferred-goal.ts';
-import { isForeignDetour, isOwnChange, isOwnDetour } from './own-change.ts';
+import { isForeignDetour, mayBeOwnChange, mayBeOwnDetour } from './own-change.ts';
 import type { StateTable } from './state-table.ts';
 
 /** The longest sequence that the breadth-first search tries. */
@@ -117,7 +117,7 @@ function bestFirstProblem(context: SearchContext, goal: Goal): SearchProblem<Suc
   const { spec, mapping } = context;
   const { from, to } = goal;
   const isOnTheWay = onTheWayTest(context, goal, { allowsComputedDetours: true });
-  const ends = { nodes: [spec.toValue(goal.node)], from, to };
+  const ends = { nodes: [spec.toValue(goal.node)], beforeStep: from, afterStep: to };
   return {
     successors: ({ state }) =>
       withoutExcluded(goal, spec.successors(state)).filter(
@@ -171,9 +171,9 @@ function onTheWayTest(
     const to = goal.to[index] as Value;
     if (value === from || value === to) return true;
     const origin = mapping.origins?.[index] as Origin;
-    const change = { node, from, to, value };
-    if (isOwnChange(origin, goal.node, change)) return true;
-    return allowsComputedDetours && isOwnDetour(origin, change);
+    const change = { node, beforeStep: from, between: value, afterStep: to };
+    if (mayBeOwnChange(origin, goal.node, change)) return true;
+    return allowsComputedDetours && mayBeOwnDetour(origin, change);
   };
   return (state) => state.every(isPossibleValue);
 }

@@ -216,9 +216,9 @@ export class StepSearch {
 
   /** The states before and after the step. The hidden variables have their old values in both. */
   #ends(): StepEnds {
-    const from = this.#starts[0] as State;
-    const to = this.#correspondence.withObserved(this.goal.observation, from);
-    return { nodes: this.#nodes, from, to };
+    const beforeStep = this.#starts[0] as State;
+    const afterStep = this.#correspondence.withObserved(this.goal.observation, beforeStep);
+    return { nodes: this.#nodes, beforeStep, afterStep };
   }
 
   /** Whether the action adds a message that the code has not sent. */

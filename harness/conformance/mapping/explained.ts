@@ -5,12 +5,16 @@
 import type { State } from '../../tla/spec.ts';
 import type { NamedAction } from './dictionary.ts';
 
-/** A sequence of actions that a step may be. A step that a crash interrupts has two readings. */
+/**
+ * A *reading* is a sequence of actions that the mapping offers as the meaning of a step. Most steps
+ * have one reading. A step that a crash interrupts has two: its actions and then the crash, or the
+ * crash alone.
+ */
 export type Reading = readonly NamedAction[];
 
 /**
- * The step changes no variable. Its rule may still name actions, and each of those is in one of the
- * three lists. See stuttering.ts.
+ * The verdict on a step that changes no variable. The mapping's rule for the step may still name
+ * actions. Each of those is in one of the three lists below, and stuttering.ts decides in which.
  */
 export interface Stutter {
   readonly kind: 'stutter';
@@ -19,22 +23,21 @@ export interface Stutter {
   /** The names of the unconfirmed actions that the rule has marked with `orStutter`. */
   readonly optional?: readonly string[];
   /**
-   * The names of the other unconfirmed actions. A `strict` mapping would refuse the step for them.
+   * The names of the other unconfirmed actions, such as `Vote` for a request that the code has
+   * refused. They are tolerated, unless the mapping is `strict`.
    */
   readonly excused?: readonly string[];
 }
 
-/**
- * The spec allows the step as the mapped actions. `path` has the states in between, including the
- * first and the last.
- */
+/** The verdict on a step that the specification allows as a sequence of actions. */
 export interface Allowed {
   readonly kind: 'actions';
   readonly actions: readonly NamedAction[];
+  /** The states along the step: `actions[i]` leads from `path[i]` to `path[i + 1]`. */
   readonly path: readonly State[];
   /**
-   * Set if the actions were inferred, because several may then make the same change. For each entry
-   * of `actions`, it lists all that do, with one action of each name.
+   * For each entry of `actions`: all actions that make the same change, with one of each name. Set
+   * only if the actions were inferred, because the step could then be any of them.
    */
   readonly equivalents?: readonly Reading[];
 }
@@ -44,7 +47,12 @@ export function namesAt({ actions, equivalents }: Allowed, index: number): reado
   return (equivalents?.[index] ?? actions.slice(index, index + 1)).map(({ name }) => name);
 }
 
-/** The spec does not allow the step under the name that the mapping gives it. */
+/**
+ * The verdict on a step that the specification does not allow. If the mapping names `A, B, C`, and
+ * `B` cannot be taken, then `failing` is 1, and the states are:
+ *
+ *     before --A--> from --B--> to --C--> after
+ */
 export interface Forbidden {
   readonly kind: 'forbidden';
   /**
@@ -54,7 +62,7 @@ export interface Forbidden {
   readonly actions: readonly NamedAction[];
   /** The index of the action that cannot be taken. It is 0 if there are no actions. */
   readonly failing: number;
-  /** The state in which that action begins. */
+  /** The state in which the failing action begins. */
   readonly from: State;
   /** The states before and after the whole step of the code. */
   readonly before: State;
@@ -65,23 +73,24 @@ export interface Forbidden {
    */
   readonly to?: State;
   /**
-   * Set if the actions can be taken, but the step from `from` to `to` violates this PROPERTY of the
-   * configuration.
+   * A PROPERTY of the configuration that is violated although the actions can be taken. The
+   * violating transition leads from `from` to `broken.to`.
    */
   readonly broken?: { readonly name: string; readonly to: State };
   /**
-   * Set if no rule names the step, and no action allows it. `actions` has the closest ones, if any.
+   * Set if the mapping has no rule for the step, and the search has found no actions that allow it.
+   * `actions` then has the sequence that comes closest, if there is one.
    */
   readonly isInferred?: true;
   /** The state to which the last of the closest actions leads, if that action is enabled. */
   readonly nearestResult?: State;
-  /** The search for actions stopped at a limit, so a longer sequence may allow the step. */
+  /** Set if the search stopped at a limit, so that a longer sequence may allow the step. */
   readonly isCut?: true;
 }
 
 export type Explained = Stutter | Allowed | Forbidden;
 
-/** Why a run is `unknown` if the search for the actions of one of its steps was cut. */
+/** The reason that a report gives for an `unknown` run, if the step at this time has `isCut`. */
 export function cutReason(time: number): string {
   return `the search for the actions of event ${time} reached its limit, so the step may be a longer sequence of actions; give such an event a rule in \`mapByName\``;
 }

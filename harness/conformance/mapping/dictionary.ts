@@ -1,7 +1,7 @@
 /**
  * Translates an event to the spec actions that the mapping names, with their arguments as TLA+
  * values. A rule is a function, so action names and arities are checked against the spec when it
- * runs. Steps are checked in session.ts.
+ * runs. Steps are checked in check-readings.ts.
  */
 
 import { InvalidModelError } from '../../invalid-model.ts';

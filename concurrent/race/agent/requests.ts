@@ -19,6 +19,7 @@ import { agentId, current, emitWithin, type Method, newWork, patch, type Work } 
 const streamMillis = 500;
 const bodyBytesMax = 10 << 20;
 
+/** A request of the suite, with all that is needed to send it again. */
 export interface Recorded {
   readonly work: Work;
   readonly server: http.Server;
@@ -26,12 +27,13 @@ export interface Recorded {
   readonly url: string;
   readonly headers: [string, string][];
   readonly body: Buffer[];
-  /** The addresses of its socket. */
+  /** The addresses of the request's socket, which the socket of a repetition imitates. */
   readonly connection: object;
   /** Whether its response had the headers of a rate limit. */
   isLimited?: boolean;
 }
 
+/** A request with its response. */
 interface Exchange {
   readonly server: http.Server;
   readonly request: http.IncomingMessage;
@@ -40,11 +42,16 @@ interface Exchange {
   readonly injected?: Routed;
 }
 
+/** The recorded requests, by their ids. */
 export const recorded = new Map<string, Recorded>();
-/** What to do with the request that arrives on the socket of a repetition. */
+/** For the socket of each repetition: a function that watches its response and gives its work. */
 export const repetitions = new WeakMap<object, (response: http.ServerResponse) => Work>();
-const seen = new WeakMap<object, { routed: Routed }>();
-/** Taken now, because a test may replace the timers. */
+/**
+ * The requests that have arrived, each with the object on which a framework stores its route. That
+ * is the request itself, unless Fastify's hook puts Fastify's own view of the request there.
+ */
+const arrived = new WeakMap<object, { routed: Routed }>();
+/** The real timers, which are saved at the start because a test may replace them. */
 const timers = { setTimeout, clearTimeout };
 let requestCount = 0;
 
@@ -59,23 +66,32 @@ export function afterEnd(response: http.ServerResponse, onEnd: () => void): void
   });
 }
 
-/** Collects the calls that would deliver the answer. Returns a function that makes them. */
-function holdAnswer({ request, response, injected }: Exchange, onHeld: () => void): () => void {
-  const [object, name] = injected ? [response, 'emit'] : [request.socket, 'write'];
-  const original: Method = Reflect.get(object, name);
-  const held: unknown[][] = [];
-  let isHolding = true;
-  const hold: Method = (...args) => {
-    const delivers = !injected || args[0] === 'finish' || args[0] === 'close';
-    if (!isHolding || !delivers) return original.apply(object, args);
-    if (held.push(args) === 1) onHeld();
+/**
+ * Keeps the answer from the client, and returns a function that delivers it. An answer is delivered
+ * by writes to the socket, or for an injected request by the events `finish` and `close`. `onBegin`
+ * is called at the first of these.
+ */
+function withholdAnswer(
+  { request, response, injected }: Exchange,
+  onBegin: () => void,
+): () => void {
+  const [object, method] = injected ? [response, 'emit'] : [request.socket, 'write'];
+  const original: Method = Reflect.get(object, method);
+  const withheldCalls: unknown[][] = [];
+  let isWithholding = true;
+  const withhold: Method = (...args) => {
+    const isDelivery = !injected || args[0] === 'finish' || args[0] === 'close';
+    if (!isWithholding || !isDelivery) return original.apply(object, args);
+    withheldCalls.push(args);
+    if (withheldCalls.length === 1) onBegin();
     return true;
   };
-  Reflect.set(object, name, hold);
+  Reflect.set(object, method, withhold);
   return () => {
-    isHolding = false;
-    if (Reflect.get(object, name) === hold) Reflect.set(object, name, original);
-    for (const args of held.splice(0)) original.apply(object, args);
+    isWithholding = false;
+    // If other code has patched the method since, its patch must stay.
+    if (Reflect.get(object, method) === withhold) Reflect.set(object, method, original);
+    for (const args of withheldCalls.splice(0)) original.apply(object, args);
   };
 }
 
@@ -95,68 +111,82 @@ function record({ server, request }: Exchange): Recorded {
   return recording;
 }
 
-function observe(exchange: Exchange, ask: Remote<CommandMethods>, control: Control): Work {
+/** Copies the body as it arrives. Returns a function that tells whether the body was too long. */
+function recordBody(request: http.IncomingMessage, body: Buffer[]): () => boolean {
+  let byteCount = 0;
+  tap(request, (chunk) => {
+    byteCount += chunk?.length ?? 0;
+    if (chunk !== null && byteCount <= bodyBytesMax) body.push(chunk);
+  });
+  return () => byteCount > bodyBytesMax;
+}
+
+/**
+ * Follows a request of the suite, which ends in one of two ways. If the application ends the
+ * response, the command may race the request before the answer is delivered. If the connection
+ * closes first, or the response is a stream, the request is abandoned, and delivered at once.
+ */
+function observe(exchange: Exchange, ask: Remote<CommandMethods>, keepAlive: KeepAlive): Work {
   const { request, response, injected } = exchange;
   const recording = record(exchange);
   const { work, method, url, body } = recording;
-  const known = { routed: injected ?? (request as Routed) };
-  let bytes = 0;
-  let isOpen = true;
-  let timer: NodeJS.Timeout | undefined;
-  seen.set(request, known);
-  tap(request, (chunk) => {
-    bytes += chunk?.length ?? 0;
-    if (chunk !== null && bytes <= bodyBytesMax) body.push(chunk);
+  const arrival = { routed: injected ?? (request as Routed) };
+  arrived.set(request, arrival);
+  const isBodyTooLong = recordBody(request, body);
+  let streamTimer: NodeJS.Timeout | undefined;
+  const stopWithholding = withholdAnswer(exchange, () => {
+    streamTimer = timers.setTimeout(abandon, streamMillis);
   });
-  const abandon = (): void => {
-    if (!isOpen) return;
-    isOpen = false;
+
+  function deliver(): void {
+    undelivered.delete(work);
+    stopWithholding();
+  }
+
+  function abandon(): void {
+    if (work.isAnswered) return;
     work.isAnswered = true;
     deliver();
     ask('abandon', work.id).catch(() => {});
-  };
-  const release = holdAnswer(exchange, () => {
-    timer = timers.setTimeout(abandon, streamMillis);
-  });
-  const deliver = (): void => {
-    undelivered.delete(work);
-    release();
-  };
-  undelivered.set(work, exchange.server);
-  response.once('close', abandon);
-  afterEnd(response, () => {
-    if (!isOpen) return;
-    isOpen = false;
+  }
+
+  function reportAnswer(): void {
+    if (work.isAnswered) return;
     work.isAnswered = true;
-    timers.clearTimeout(timer);
+    timers.clearTimeout(streamTimer);
+    // `_header` is the text of all headers, including those that were passed to `writeHead`.
     recording.isLimited = /^(x-)?rate-?limit/im.test(Reflect.get(response, '_header'));
     const content = Buffer.concat(body);
     const answer = {
       status: response.statusCode,
-      route: routeOf(method, url, known.routed) + mutationOf(content),
+      route: routeOf(method, url, arrival.routed) + mutationOf(content),
       path: url,
       secrets: secretsOf(request, url, content),
-      obstacle: bytes > bodyBytesMax ? 'its body has more than 10 MB' : undefined,
+      obstacle: isBodyTooLong() ? 'its body has more than 10 MB' : undefined,
     };
-    control.keepAlive(ask('answered', work.id, answer)).then(deliver);
-  });
+    keepAlive.until(ask('answered', work.id, answer)).then(deliver);
+  }
+
+  undelivered.set(work, exchange.server);
+  response.once('close', abandon);
+  afterEnd(response, reportAnswer);
   ask('begin', work.id).catch(() => {});
   return work;
 }
 
-/** The socket to the command keeps the process alive only while an answer is held back. */
-class Control {
+/** Lets the socket to the command keep the process alive, but only while an answer is withheld. */
+class KeepAlive {
   readonly #socket: Socket;
-  #open = 0;
+  #pendingCount = 0;
 
   constructor(socket: Socket) {
     this.#socket = socket;
   }
 
-  async keepAlive(until: Promise<unknown>): Promise<void> {
-    if (this.#open++ === 0) this.#socket.ref();
-    await until.catch(() => {});
-    if (--this.#open === 0) this.#socket.unref();
+  async until(promise: Promise<unknown>): Promise<void> {
+    if (this.#pendingCount++ === 0) this.#socket.ref();
+    await promise.catch(() => {});
+    if (--this.#pendingCount === 0) this.#socket.unref();
   }
 }
 
@@ -165,16 +195,10 @@ interface Fastify {
   addHook(name: string, hook: Method): void;
 }
 
-export function watchRequests(ask: Remote<CommandMethods>, socket: Socket): void {
-  const control = new Control(socket);
-  const serve = (exchange: Exchange, handle: () => void): void => {
-    const repeated = repetitions.get(exchange.request.socket)?.(exchange.response);
-    const work = repeated ?? observe(exchange, ask, control);
-    if (repeated) seen.set(exchange.request, { routed: {} });
-    emitWithin(exchange.request, () => work);
-    if (repeated) current.run(work, handle);
-    else afterPause(() => current.run(work, handle));
-  };
+/** Takes a new request. `handle` passes the request on to the application. */
+type Serve = (exchange: Exchange, handle: () => void) => void;
+
+function watchHttpServers(serve: Serve): void {
   for (const { prototype } of [http.Server, https.Server])
     patch(
       prototype,
@@ -182,21 +206,45 @@ export function watchRequests(ask: Remote<CommandMethods>, socket: Socket): void
       (emit) =>
         function (this: http.Server, event, ...args) {
           const [request, response] = args;
-          const isNew = event === 'request' && request?.socket && !seen.has(request);
+          const isNew = event === 'request' && request?.socket && !arrived.has(request);
           if (!isNew) return emit.call(this, event, ...args);
           serve({ server: this, request, response }, () => emit.call(this, event, ...args));
           return true;
         },
     );
+}
+
+/** Adds a hook to each Fastify instance, because its `inject` bypasses the HTTP server. */
+function watchFastify(serve: Serve): void {
   subscribe('fastify.initialization', (message) => {
     const { fastify } = message as { fastify: Fastify };
-    fastify.addHook('onRequest', (injected, reply, done) => {
-      const known = seen.get(injected.raw);
+    fastify.addHook('onRequest', (request, reply, done) => {
+      const arrival = arrived.get(request.raw);
       const { server } = fastify;
-      if (known === undefined)
-        return serve({ server, request: injected.raw, response: reply.raw, injected }, done);
-      known.routed = injected;
+      if (arrival === undefined)
+        return serve(
+          { server, request: request.raw, response: reply.raw, injected: request },
+          done,
+        );
+      // The request came through the HTTP server, but only Fastify's view of it has the route.
+      arrival.routed = request;
       done();
     });
   });
+}
+
+export function watchRequests(ask: Remote<CommandMethods>, socket: Socket): void {
+  const keepAlive = new KeepAlive(socket);
+  const serve: Serve = (exchange, handle) => {
+    const { request, response } = exchange;
+    const repetition = repetitions.get(request.socket)?.(response);
+    const work = repetition ?? observe(exchange, ask, keepAlive);
+    if (repetition) arrived.set(request, { routed: {} });
+    emitWithin(request, () => work);
+    // During a race, a new request of the suite must wait, and a repetition must not.
+    if (repetition) current.run(work, handle);
+    else afterPause(() => current.run(work, handle));
+  };
+  watchHttpServers(serve);
+  watchFastify(serve);
 }

@@ -10,33 +10,40 @@ import promises from 'node:timers/promises';
 import { isCalledByApplication } from './source-lines.ts';
 import { current, type Method, patch, type Work } from './work.ts';
 
-/** A shorter timer may be part of a pool or a queue that the raced requests need. */
+/** The shortest timer that is paused. A shorter one may drive a pool that a repetition needs. */
 const pausedFromMillis = 500;
-/** A request has not ended until the timers of the application up to this length have fired. */
+/** The longest timer of the application that must fire before its request counts as ended. */
 const awaitedUpToMillis = 1000;
-/** A periodic job of the application up to this period may take jobs from a queue. */
+/** The longest period of a *poller*: a periodic job that may take work from a queue. */
 const pollMillisMax = 2000;
-/** A timer that is set this soon after one of its length has fired continues a loop. */
+/** The time within which a timer must follow one of equal length to count as part of a loop. */
 const loopMillis = 20;
+/** The length from which a timer overflows. Node then fires it at once. */
+const overflowMillis = 2 ** 31;
 
-/** Taken now, because a test's fake timers replace them. */
+/** The real functions, which are saved at the start because fake timers replace them. */
 export const { setTimeout: sleep } = promises;
 const now = performance.now.bind(performance);
+/** The actions that wait for the end of the pause. */
 const waiting: (() => void)[] = [];
 /** The application's periodic timers, with their periods. */
 const pollers = new Map<NodeJS.Timeout, number>();
+/** For each length of a timer that may be a poller: when such a timer has last fired. */
 const lastFired = new Map<number, number>();
+/** Whether requests are being raced. */
 let isPaused = false;
-let heldAt: number | undefined;
+/** The time since which an answer is held back, or undefined if none is. */
+let heldSince: number | undefined;
+/** The total length of the earlier holds. */
 let heldMillisBefore = 0;
 
 /** The time for which answers have been held back so far. */
 export const heldMillis = (): number =>
-  heldMillisBefore + (heldAt === undefined ? 0 : now() - heldAt);
+  heldMillisBefore + (heldSince === undefined ? 0 : now() - heldSince);
 
 export function setHeld(isHeld: boolean): void {
   heldMillisBefore = heldMillis();
-  heldAt = isHeld ? now() : undefined;
+  heldSince = isHeld ? now() : undefined;
 }
 
 export function setPaused(value: boolean): void {
@@ -51,6 +58,7 @@ export function afterPause(action: () => void): void {
 
 const isPending = (timer: NodeJS.Timeout): boolean => !Reflect.get(timer, '_destroyed');
 
+/** Resolves when the short timers of the work have fired, or after `awaitedUpToMillis`. */
 export async function shortTimersOf({ timers }: Work): Promise<void> {
   const deadline = now() + awaitedUpToMillis;
   while (timers.some(isPending) && now() < deadline) await sleep(2);
@@ -65,26 +73,35 @@ function addPoller(timer: NodeJS.Timeout, millis: number): void {
   pollers.set(timer, millis);
 }
 
-/** Node can restart a timer only for the length in this field. */
+/** Restarts the timer with another length. Node's `refresh` reads that from `_idleTimeout`. */
 function restart(timer: NodeJS.Timeout, millis: number): void {
   Reflect.set(timer, '_idleTimeout', Math.ceil(millis));
   Object.getPrototypeOf(timer).refresh.call(timer);
 }
 
-/** The timer fires later by the time for which answers were held back. */
-function stoppable(setTimeout: Method, callback: Method, millis: number): NodeJS.Timeout {
-  let due = now() - heldMillis() + millis;
+/** A clock that stands still while an answer is held back. */
+const suiteTime = (): number => now() - heldMillis();
+
+/** Sets a timeout on the clock of `suiteTime`. A real timer that fires early is set again. */
+function setStoppableTimeout(setTimeout: Method, callback: Method, millis: number): NodeJS.Timeout {
+  let due = suiteTime() + millis;
   const timer: NodeJS.Timeout = setTimeout(() => {
-    const left = due - (now() - heldMillis());
+    const left = due - suiteTime();
     if (left > loopMillis || isPaused) return restart(timer, Math.max(left, loopMillis));
     callback.call(timer);
   }, millis);
   timer.refresh = () => {
-    due = now() - heldMillis() + millis;
+    due = suiteTime() + millis;
     restart(timer, millis);
     return timer;
   };
   return timer;
+}
+
+/** Whether a timer of this length has only just fired. */
+function continuesLoop(millis: number): boolean {
+  const firedAt = lastFired.get(millis);
+  return firedAt !== undefined && now() - firedAt < loopMillis;
 }
 
 /**
@@ -98,10 +115,10 @@ function patchedTimeout(setTimeout: Method): Method {
     const millis = Number(given);
     const work = current.getStore();
     if (typeof callback !== 'function') return setTimeout(callback, given, ...args);
+    // The comparison is negated so that a missing length, which gives NaN, counts as short.
     const isAwaited = work && !(millis > awaitedUpToMillis) && isCalledByApplication();
     const mayPoll = !work && millis > loopMillis && millis <= pollMillisMax;
-    const isPoller =
-      mayPoll && now() - lastFired.get(millis)! < loopMillis && isCalledByApplication();
+    const isPoller = mayPoll && continuesLoop(millis) && isCalledByApplication();
     function fire(this: NodeJS.Timeout): void {
       if (mayPoll) lastFired.set(millis, now());
       callback.apply(this, args);
@@ -110,10 +127,10 @@ function patchedTimeout(setTimeout: Method): Method {
       if (isPaused) this.refresh();
       else fire.call(this);
     }
-    const isLong = millis >= pausedFromMillis && millis < 2 ** 31 && !work?.isRepetition;
+    const isLong = millis >= pausedFromMillis && millis < overflowMillis && !work?.isRepetition;
     const timer =
       isLong && !isAwaited && !isPoller
-        ? stoppable(setTimeout, fire, millis)
+        ? setStoppableTimeout(setTimeout, fire, millis)
         : setTimeout(isLong ? fireAfterPause : fire, given);
     if (isAwaited) work.timers.push(timer);
     if (isPoller) addPoller(timer, millis);
@@ -121,6 +138,7 @@ function patchedTimeout(setTimeout: Method): Method {
   };
 }
 
+/** A long interval skips its turns during a race, unless a repetition has set it. */
 function patchedInterval(setInterval: Method): Method {
   return (callback, millis, ...args) => {
     function fireOrSkip(this: NodeJS.Timeout): void {
@@ -134,15 +152,19 @@ function patchedInterval(setInterval: Method): Method {
   };
 }
 
-/** HTTP clients, such as axios, limit the time for which a socket is idle. */
+/**
+ * Restarts a socket's idle timeout if an answer was held back while it ran. HTTP clients such as
+ * axios set this timeout, and would otherwise give up on a request that is being raced.
+ */
 function patchSocketTimeouts(): void {
-  const seen = new WeakMap<object, number>();
+  /** For each socket: the value of `heldMillis` when its timeout was set. */
+  const heldMillisAtStart = new WeakMap<object, number>();
   patch(
     net.Socket.prototype,
     'setTimeout',
     (setTimeout) =>
       function (...args) {
-        seen.set(this, heldMillis());
+        heldMillisAtStart.set(this, heldMillis());
         return setTimeout.apply(this, args);
       },
   );
@@ -151,17 +173,19 @@ function patchSocketTimeouts(): void {
     'emit',
     (emit) =>
       function (this: net.Socket, event, ...args) {
-        const wasHeld = event === 'timeout' && heldMillis() > seen.get(this)!;
-        return wasHeld ? this.setTimeout(this.timeout!) && true : emit.call(this, event, ...args);
+        const wasHeld = event === 'timeout' && heldMillis() > heldMillisAtStart.get(this)!;
+        if (!wasHeld) return emit.call(this, event, ...args);
+        this.setTimeout(this.timeout!);
+        return true;
       },
   );
 }
 
-/** Node has taken the timers of `AbortSignal.timeout` before the agent starts. */
+/** Rebuilds a long `AbortSignal.timeout` on the patched timers. Node's own uses the real ones. */
 function patchSignalTimeouts(): void {
   const { setTimeout } = timers;
   patch(AbortSignal, 'timeout', (timeout) => (millis) => {
-    // This call rejects a wrong argument.
+    // The original is always called, so that it throws for a wrong argument.
     const signal = timeout.call(AbortSignal, millis);
     if (millis < pausedFromMillis) return signal;
     const controller = new AbortController();

@@ -24,12 +24,12 @@ type Body =
 
 export type Request = Envelope & Body;
 
-interface Reply extends Envelope {
+export interface Reply extends Envelope {
   readonly type: 'Done' | 'Committed' | 'Aborted';
   readonly value: Value;
 }
 
-interface Client {
+export interface Client {
   readonly self: NodeId;
   /** The first of these is on its way. */
   readonly requests: readonly Body[];

@@ -49,7 +49,9 @@ export function loadProgram({ file, from, cache, word }, text = readText(file)) 
  */
 export function loadPackaged(file, word) {
   if (!existsSync(file)) {
-    process.stderr.write(`lockstep: ${file} is missing. Run npm run build before npm pack.\n`);
+    process.stderr.write(
+      `lockstep: ${file} is missing, because the package was packed without being built. In a checkout, run npm run build and then npm pack.\n`,
+    );
     process.exit(66);
   }
   const text = readText(file);

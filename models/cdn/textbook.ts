@@ -9,6 +9,7 @@ import {
   type Mutant,
   openOperations,
   patch,
+  stepProperty,
   type World,
 } from 'lockstep/model';
 import { type Cache, textbookCdn } from '../../impl/cdn/textbook.ts';
@@ -55,6 +56,21 @@ function settled(world: World): true | string {
   return stale === undefined || `${stale} keeps an old version for ever`;
 }
 
+/** The specification has no step for the arrival of a response at a reader. */
+const readIsAnswered = stepProperty<{ readonly asked: number }>(
+  'a read returns what the edge has answered to that read',
+  ({ node, effects }) => node in readers && effects.some(({ kind }) => kind === 'complete'),
+  ({ node, after, effects, world }) => {
+    const outcome = effects.find((effect) => effect.kind === 'complete')?.outcome;
+    if (outcome?.type !== 'ok') return true;
+    return world.network.everSent
+      .filter(({ dest }) => dest === node)
+      .some(
+        (m) => 'id' in m && 'version' in m && m.id === after.asked && m.version === outcome.output,
+      );
+  },
+);
+
 const file = 'impl/cdn/textbook.ts';
 
 const mutants: readonly Mutant[] = [
@@ -98,11 +114,12 @@ export const model = defineModel({
     options: { link: () => ({ order: 'any', lossy: false, duplicating: true }) },
     workload,
     faults: ['duplication', 'reordering'],
-    histories: 50,
+    histories: 200,
     eventsMax: 80,
     settled,
   },
   condition,
+  stepProperties: [readIsAnswered],
   scenarios: lessonScenarios,
   mutants,
   lesson,

@@ -42,7 +42,7 @@ Sent(type) == {m \in messages : m.type = type}
 TypeOK ==
   /\ newest \in Nat
   /\ copy \in [Cache -> 0..newest \cup {None}]
-  /\ \A c \in Cache : waiting[c] \subseteq Sent("Request")
+  /\ \A c \in Cache : waiting[c] \subseteq {m \in Sent("Request") : m.dest = c}
   /\ asked \in [Reader \cup Cache -> Nat]
   /\ \A m \in messages : m.type \in {"Request", "Response"}
 
@@ -168,6 +168,15 @@ OneFillInv ==
 NeverOlderInv ==
   \A c \in Cache, m \in Sent("Response") :
     m.source = c /\ copy[c] # None => copy[c] >= m.version
+
+\* A response answers a request. If a cache sends it, it has a version that this
+\* cache was given.
+GenuineInv ==
+  \A m \in Sent("Response") :
+    /\ \E n \in Sent("Request") :
+         n.source = m.dest /\ n.dest = m.source /\ n.id = m.id
+    /\ m.source \in Cache =>
+         \E n \in Sent("Response") : n.dest = m.source /\ n.version = m.version
 
 \* Every fill ends, so no collapsed request waits for ever. ~> reads "leads to".
 FillEndsProp == \A c \in Cache : waiting[c] # {} ~> waiting[c] = {}

@@ -8,7 +8,8 @@ export const recorded = {
     "MCConsistentHashingLiveness.cfg": [204, 1820, 16],
     "MCStreaming.cfg": [3826, 35035, 15],
     "MCConsistentHashingRefinesTextbook.cfg": [607, 4016, 14],
-    "MCTextbookRing.cfg": [1372, 11859, 11],
+    "MCTextbookRing.cfg": [4116, 37633, 13],
+    "MCTextbookRingDense.cfg": [225, 3481, 9],
   },
   costs: {
     "messagesPerOperation": 29.5,

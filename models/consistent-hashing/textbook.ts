@@ -12,12 +12,10 @@ import {
   type World,
 } from 'lockstep/model';
 import {
-  type Client,
   type Operation,
   type Served,
   textbookRing,
 } from '../../impl/consistent-hashing/textbook.ts';
-import { recoveredState } from '../lib/recovered-state.ts';
 import { keys, lesson, lessonScenarios } from './textbook-lesson.ts';
 
 type Ring = TypesOf<typeof textbookRing>;
@@ -26,15 +24,17 @@ const clients = ['alice', 'bob'];
 const servers = ['cache1', 'cache2', 'cache3', 'cache4'];
 const first = ['cache2', 'cache4'];
 
+/** The client itself must refuse a change that makes no sense, such as losing its last server. */
+const operations: readonly Operation[] = [
+  ...servers.map((server): Operation => ({ type: 'join', server })),
+  ...servers.map((server): Operation => ({ type: 'leave', server })),
+  ...keys.map((key): Operation => ({ type: 'get', key })),
+];
+
 function workload(world: World<Ring>): readonly Event[] {
-  return freeClients(world, 10).flatMap((client) => {
-    const { view } = recoveredState<Client>(world, client);
-    const changes = servers
-      .filter((server) => !view.has(server) || view.size > 1)
-      .map((server): Operation => ({ type: view.has(server) ? 'leave' : 'join', server }));
-    const gets = keys.map((key): Operation => ({ type: 'get', key }));
-    return [...changes, ...gets].map((operation) => call(client, operation));
-  });
+  return freeClients(world, 10).flatMap((client) =>
+    operations.map((operation) => call(client, operation)),
+  );
 }
 
 interface Lookup {
@@ -128,7 +128,7 @@ export const model = defineModel({
     protocol: textbookRing({ clients, servers, first }),
     workload,
     faults: ['loss', 'duplication', 'reordering', 'partition'],
-    histories: 50,
+    histories: 200,
     eventsMax: 60,
   },
   condition,

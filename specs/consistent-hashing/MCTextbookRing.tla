@@ -14,6 +14,11 @@ Positions ==
 
 Hashes == [x \in Server \cup Key |-> Positions[x]]
 
+\* A ring of four positions, with a server and a key at each.
+DenseHashes ==
+  [news |-> 0, maps |-> 1, home |-> 2, help |-> 3,
+   cache1 |-> 0, cache2 |-> 3, cache3 |-> 2, cache4 |-> 1]
+
 Bounded == Cardinality(messages) <= MaxMessages
 
 -----------------------------------------------------------------------------

@@ -139,6 +139,13 @@ ConsistentInv ==
         yours == Owner(key, view[d])
     IN  mine # yours => mine \notin view[d] \/ yours \notin view[c]
 
+\* A server that sends a page has it, and has fetched it only if it lacked it.
+ServedProp ==
+  [][\A m \in messages' \ messages : m.type = "Page" =>
+       /\ m.source \in Server
+       /\ m.key \in cached'[m.source]
+       /\ m.isHit = (m.key \in cached[m.source])]_vars
+
 \* Expected to fail: a key can be on two servers. A cache of pages that never
 \* change can afford that, but a store cannot.
 DebugOneCopy == \A s, t \in Server : s # t => cached[s] \cap cached[t] = {}

@@ -12,6 +12,7 @@ export const recorded = {
     "MCMetastableQueueShort.cfg": [24, 39, 9],
     "MCRetriesRefinesTextbook.cfg": [281, 843, 14],
     "MCTextbookRetry.cfg": [229, 743, 9],
+    "MCTextbookRetryCheap.cfg": [685, 2456, 11],
   },
   costs: {
     "messagesPerOperation": 9.14,

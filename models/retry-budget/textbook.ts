@@ -11,6 +11,7 @@ import {
   patch,
   role,
   type TypesOf,
+  timerBounds,
   type World,
 } from 'lockstep/model';
 import { type Policy, type Request, textbookRetry } from '../../impl/retry-budget/textbook.ts';
@@ -18,14 +19,14 @@ import { lesson, lessonScenarios } from './textbook-lesson.ts';
 
 type Retry = TypesOf<typeof textbookRetry>;
 
-/** The same figures as in the configuration. */
+/** As in the configuration. A full bucket pays for more retries than one call may make. */
 const policy: Policy = {
   timeoutTicks: 10,
   backoffTicks: 16,
   backoffTicksMax: 24,
   attemptsMax: 3,
   retryCost: 2,
-  tokensMax: 4,
+  tokensMax: 6,
 };
 
 const server = role(textbookRetry, 'executed');
@@ -99,13 +100,16 @@ export const model = defineModel({
   replay: {
     config,
     protocol,
-    options: { link: () => ({ order: 'any', lossy: true, duplicating: false }) },
+    // Responses may be duplicated, but requests may not.
+    options: { link: (from) => ({ order: 'any', lossy: true, duplicating: from === 'server' }) },
     workload: workload(12),
-    faults: ['loss', 'reordering', 'partition'],
-    histories: 60,
+    faults: ['loss', 'duplication', 'reordering', 'partition'],
+    histories: 400,
     eventsMax: 80,
   },
   condition,
+  // The specification has no clock.
+  stepProperties: [timerBounds({ timeout: policy.timeoutTicks, backoff: policy.backoffTicksMax })],
   scenarios: lessonScenarios,
   mutants,
   lesson,

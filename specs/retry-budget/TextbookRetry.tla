@@ -149,6 +149,9 @@ AmplificationInv ==
 AtMostOnceInv ==
   \A m, n \in executed : m.call = n.call /\ ~m.isIdempotent => m = n
 
+\* A call that has returned is not retried: the next attempt is of a new call.
+ReturnedProp == [][attempt = 0 /\ attempt' > 0 => call' > call]_vars
+
 \* Every call returns, because its retries are limited. ~> reads "leads to".
 CallEndsProp == attempt > 0 ~> attempt = 0
 

@@ -198,7 +198,7 @@ const coordinatorProgram: Program<Coordinator, Reply, never, Transaction, never,
       (next) => chooseTimestamp(next, trueTime(time)) ?? endRead(next),
     ),
   timeout: (state, timer, time: Time) =>
-    commit(state, trueTime(time)) ?? { state, effects: [setTimer(timer, epsilon)] },
+    commit(state, trueTime(time)) ?? { state, effects: [setTimer(timer, 1)] },
 };
 
 const shardProgram: Program<Shard, Request, never, never, never, Effect> = {

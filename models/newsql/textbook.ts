@@ -13,6 +13,8 @@ import {
   type Moves,
   type Mutant,
   mapByName,
+  type Program,
+  type Protocol,
   patch,
   type Scenario,
   type SpecAction,
@@ -35,11 +37,13 @@ type Named = Transaction & { readonly name: string };
 const begin = (name: string, type: Transaction['type'], ...shards: readonly string[]): Event =>
   call(name, { type, shards, name } satisfies Named);
 
+/** The next transaction may begin. The first is asked to begin again, which it must refuse. */
 function workload({ history }: World<Spanner>): readonly Event[] {
   const name = transactions[history.length];
   if (name === undefined) return [];
   const writes = [['a'], ['b'], ['a', 'b']].map((shards) => begin(name, 'write', ...shards));
-  return [...writes, begin(name, 'read', 'a', 'b')];
+  const again = history.length > 0 ? [begin('t1', 'write', 'a'), begin('t1', 'read', 'a')] : [];
+  return [...writes, begin(name, 'read', 'a', 'b'), ...again];
 }
 
 const condition = isolationLevel<Named, Record<string, string | null>>(
@@ -114,6 +118,18 @@ const scenarios: readonly Scenario[] = [
     .check(({ world }) => world.history[0]?.outcome === undefined || 't1 has not waited'),
 ];
 
+/**
+ * The simulator uses one object for equal messages, so a `Set` would drop a duplicate by itself. A
+ * real network delivers a new object each time.
+ */
+function withCopiedMessages<P extends Protocol>(protocol: P): P {
+  const copying = (program: Program<unknown>): Program<unknown> => ({
+    ...program,
+    receive: (state, message, time) => program.receive?.(state, { ...message }, time),
+  });
+  return { ...protocol, program: (node) => copying(protocol.program(node)) };
+}
+
 const file = 'impl/newsql/textbook.ts';
 
 const mutants: readonly Mutant[] = [
@@ -163,13 +179,13 @@ export const model = defineModel({
   mapping,
   replay: {
     config: 'MCTextbookSpannerReplay.cfg',
-    protocol: textbookSpanner(['a', 'b'], transactions),
+    protocol: withCopiedMessages(textbookSpanner(['a', 'b'], transactions)),
     workload,
     faults: ['duplication', 'reordering', 'clock jump'],
     clock: { share: 1, jump: epsilon },
     crashesMax: 0,
-    histories: 40,
-    eventsMax: 80,
+    histories: 200,
+    eventsMax: 120,
   },
   condition,
   scenarios,

@@ -228,7 +228,7 @@ Wait ==
 FairSpec == Spec /\ WF_vars(Work) /\ WF_vars(Wait)
 
 (***************************************************************************)
-(* What Spanner guarantees: the two together are strict serializability    *)
+(* What Spanner guarantees: the first two are strict serializability       *)
 (***************************************************************************)
 Finished == {t \in Transaction : phase[t] \in {"committed", "read"}}
 Writers(s) == {t \in Transaction : phase[t] = "committed" /\ s \in shards[t]}
@@ -246,8 +246,28 @@ SerializableInv ==
 ExternalConsistencyInv ==
   \A t \in Finished : \A u \in before[t] : timestamp[u] < timestamp[t]
 
-\* Besides, there is no deadlock: every transaction that begins also ends.
-TerminationProp ==
-  \A t \in Transaction :
-    phase[t] # "new" ~> phase[t] \in {"committed", "aborted", "read"}
+\* A finished transaction has a value from each of its shards.
+CompleteInv == \A t \in Finished : {m.source : m \in replies[t]} = shards[t]
+
+\* A prepared transaction keeps its lock until the shard has its outcome.
+LockedInv ==
+  \A m \in messages :
+    m.type = "Prepared" /\ m.dest \notin ended[m.source] =>
+      lock[m.source] # None /\ lock[m.source].owner = m.dest
+
+\* A shard applies each commit once, in the order of the timestamps.
+VersionOrderInv ==
+  \A s \in Shard : \A n \in 2 .. Len(versions[s]) :
+    versions[s][n - 1].timestamp < versions[s][n].timestamp
+
+HasEnded(t) == phase[t] \in {"committed", "aborted", "read"}
+
+\* A transaction keeps the shards with which it began, and its outcome.
+FinalProp ==
+  [][\A t \in Transaction :
+       /\ phase[t] # "new" => shards'[t] = shards[t]
+       /\ HasEnded(t) => phase'[t] = phase[t]]_vars
+
+\* Nothing deadlocks: every transaction that begins also ends.
+TerminationProp == \A t \in Transaction : phase[t] # "new" ~> HasEnded(t)
 =============================================================================

@@ -34,8 +34,9 @@ interface Leaf {
 }
 
 const fieldNamesMax = 2;
-/** These limits bound the time for one state, which may hold a long log or a deep tree. */
+/** These limits bound the time for one state, which may hold a long log, a deep tree or a cycle. */
 const leavesMax = 200;
+const valuesMax = 2_000;
 const depthMax = 10;
 
 const top: Position = { path: 1, field: 1, names: 0, name: 1, about: -1 };
@@ -45,6 +46,8 @@ export class Projection {
   readonly #salt: number;
   readonly #share: number;
   readonly #known = new WeakMap<object, readonly Leaf[]>();
+  /** How many more values of the current state may be read. */
+  #valuesLeft = 0;
 
   /** The projection has about this `share` of the fields, and `salt` determines which. */
   constructor(nodes: readonly NodeId[], salt: number, share: number) {
@@ -85,9 +88,14 @@ export class Projection {
     const known = isObject ? this.#known.get(state) : undefined;
     if (known !== undefined) return known;
     const leaves: Leaf[] = [];
+    this.#valuesLeft = valuesMax;
     this.#collect(state, top, 0, leaves);
     if (isObject) this.#known.set(state, leaves);
     return leaves;
+  }
+
+  #isFull(leaves: readonly Leaf[]): boolean {
+    return leaves.length >= leavesMax || this.#valuesLeft <= 0;
   }
 
   #isDrawn({ field }: Position): boolean {
@@ -95,6 +103,7 @@ export class Projection {
   }
 
   #collect(value: unknown, at: Position, depth: number, into: Leaf[]): void {
+    this.#valuesLeft -= 1;
     if (depth > depthMax || (at.names === fieldNamesMax && !this.#isDrawn(at))) return;
     if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) {
       if (at.names >= fieldNamesMax || this.#isDrawn(at)) into.push(this.#leafOf(value, at));
@@ -103,7 +112,7 @@ export class Projection {
     if (Array.isArray(value) || value instanceof Set) {
       let index = 0;
       for (const item of value) {
-        if (into.length >= leavesMax || index >= leavesMax) return;
+        if (this.#isFull(into) || index >= leavesMax) return;
         // The order of nodes in a collection is mostly that of their replies, and means nothing.
         const step = this.#indices.has(item) ? 0 : ++index;
         this.#collect(item, within(at, step, at.about), depth + 1, into);
@@ -114,7 +123,7 @@ export class Projection {
   #collectEntries(value: object, at: Position, depth: number, into: Leaf[]): void {
     const isMap = value instanceof Map;
     for (const [key, item] of isMap ? value : Object.entries(value)) {
-      if (into.length >= leavesMax) return;
+      if (this.#isFull(into)) return;
       const node = this.#indices.get(key);
       if (node !== undefined) this.#collect(item, within(at, 0, node), depth + 1, into);
       else if (isMap) this.#collect(item, within(at, hashOf(key), at.about), depth + 1, into);

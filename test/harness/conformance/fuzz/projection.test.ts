@@ -62,3 +62,17 @@ test('only the beginning of a long or deep state is read', () => {
       .reduce((next) => ({ next }), last);
   for (const shape of [long, deep]) expect(stateOf([shape('y')])).toBe(stateOf([shape('z')]));
 });
+
+test('a state that refers to itself is not read along every path', () => {
+  let reads = 0;
+  class Peers extends Map<string, unknown> {
+    override [Symbol.iterator]() {
+      if (++reads > 100_000) throw new Error('read without end');
+      return super[Symbol.iterator]();
+    }
+  }
+  const tables = Array.from({ length: 8 }, () => new Peers());
+  for (const table of tables) for (const [at, other] of tables.entries()) table.set(`${at}`, other);
+  const ofCount = (count: number): number => stateOf([{ peers: tables[0] }, { count }], 0, 0);
+  expect(ofCount(1)).toBe(ofCount(2));
+});

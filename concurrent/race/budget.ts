@@ -44,6 +44,8 @@ export class Budget {
   readonly #spent: Record<Work, number> = { route: 0, pair: 0, depth: 0 };
   /** The routes, or the chosen pairs, whose shallow pass has begun. */
   readonly #begun = new Set<string>();
+  /** The time of pauses in which no new route was raced. It says nothing about a route's cost. */
+  #fruitlessMillis = 0;
   #running: { readonly work: Work; readonly since: number } | undefined;
 
   constructor(seconds: number, chosen: readonly string[], now = (): number => performance.now()) {
@@ -56,7 +58,7 @@ export class Budget {
   get millisLeft(): number {
     this.#switchTo(this.#running?.work);
     const { route, pair, depth } = this.#spent;
-    return this.#millis - route - pair - depth;
+    return this.#millis - route - pair - depth - this.#fruitlessMillis;
   }
 
   /**
@@ -65,7 +67,14 @@ export class Budget {
    */
   async spend(isFirst: boolean, action: () => Promise<void>): Promise<void> {
     this.#switchTo(isFirst ? 'route' : 'pair');
-    await action().finally(() => this.#switchTo(undefined));
+    const routeMillis = this.#spent.route;
+    const begunCount = this.#begun.size;
+    await action().finally(() => {
+      this.#switchTo(undefined);
+      if (this.#begun.size > begunCount) return;
+      this.#fruitlessMillis += this.#spent.route - routeMillis;
+      this.#spent.route = routeMillis;
+    });
   }
 
   /** `isFirst` is set for the first race of a route against itself, or of a chosen pair. */

@@ -79,3 +79,20 @@ test('the pairs that the user has chosen get all of the time, and the last is no
   const counts = await schedulesOf({ routes: 20, millis: 2000, isChosen: true });
   expect(Math.min(...counts)).toBeGreaterThanOrEqual(shallowSchedules);
 });
+
+test('a pause in which nothing was raced does not count as the cost of a route', async () => {
+  let now = 0;
+  const budget = new Budget(300, [], () => now);
+  await budget.spend(true, async () => {
+    budget.beginPair('POST /a', true);
+    now += 100;
+  });
+  await budget.spend(true, async () => {
+    now += 12_000;
+  });
+  await budget.spend(false, async () => {
+    now += 60_000;
+  });
+  expect(budget.millisLeft).toBe(300_000 - now);
+  expect(budget.admitsPair(false)).toBe(true);
+});

@@ -4,8 +4,10 @@
  */
 import type { Page } from 'puppeteer-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { textbookOf } from '../../scripts/repository.ts';
 import { selectedProtocols } from '../selected-protocols.ts';
 import { testBugs } from './bugs.ts';
+import { testContrast } from './contrast.ts';
 import { testFeatures } from './features.ts';
 import { testFigures } from './figures.ts';
 import { testLabPage } from './lab-page.ts';
@@ -28,22 +30,6 @@ import { testPlayground } from './playground.ts';
 import { testWaysIn } from './ways-in.ts';
 
 const site = siteOf([...new Set([...selectedProtocols, 'two-phase-commit'])]);
-
-/** The lessons that begin with the world without their protocol. */
-const fullLessons = [
-  'cdn',
-  'consistent-hashing',
-  'crdts',
-  'dynamo-store',
-  'leader-lease',
-  'newsql',
-  'paxos',
-  'raft',
-  'retry-budget',
-  'saga',
-  'tcp',
-  'two-phase-commit',
-];
 
 describe.skipIf(isSkipped).each(selectedProtocols)(`the page of %s${skipNote}`, (name) => {
   let page: Page;
@@ -90,7 +76,7 @@ describe.skipIf(isSkipped).each(selectedProtocols)(`the page of %s${skipNote}`, 
     },
   );
 
-  test.runIf(fullLessons.includes(name))(
+  test.runIf(textbookOf(name).length > 0)(
     'has the messages of a naive design on its first screen',
     async () => {
       expect(await textOf(page, 'figure.run figcaption')).toMatch(/^Without the protocol/);
@@ -162,6 +148,7 @@ describe.skipIf(isSkipped).each(selectedProtocols)(`the page of %s${skipNote}`, 
 
 describe.skipIf(isSkipped)(`any page${skipNote}`, () => testFeatures(site));
 describe.skipIf(isSkipped)(`a figure${skipNote}`, () => testFigures(site));
+describe.skipIf(isSkipped)(`axe-core${skipNote}`, () => testContrast(site));
 describe.skipIf(isSkipped)(`a lab${skipNote}`, () => testLabPage(site));
 describe.skipIf(isSkipped)(`the playground${skipNote}`, () => testPlayground(site));
 describe.skipIf(isSkipped)(`the site${skipNote}`, () => testWaysIn(site));

@@ -18,7 +18,7 @@ export interface Message {
   /** The same for all copies of a message in one channel. */
   readonly key: string;
   readonly value: Value;
-  /** The index of the variable that holds it. */
+  /** The index of the variable that holds it, or -1 for a forged message. */
   readonly variable: number;
   readonly text: string;
   readonly source: string | undefined;
@@ -29,6 +29,8 @@ export interface Network {
   /** By the index of the variable. Empty if the run has no messages. */
   readonly shapes: ReadonlyMap<number, NetworkShape>;
   messagesOf(state: State): readonly Message[];
+  /** The value as a message, if it has a type and both addresses but is in no state's network. */
+  forgedMessage(value: Value): Message | undefined;
 }
 
 /** A string without its quotes, and any other value as TLA+ writes it. */
@@ -66,6 +68,15 @@ export function networkOf(variables: readonly string[], states: readonly State[]
       [...shapes].flatMap(([variable, shape]) =>
         messagesIn(shape, state[variable] as Value).map((placed) => messageOf(variable, placed)),
       ),
+    forgedMessage(value) {
+      const placed = { channel: [], message: value };
+      const { type, source, dest } = envelopeOf(placed);
+      if (type === undefined || source === undefined || dest === undefined) return undefined;
+      if (proposed.some(({ firstSeen }) => firstSeen.has(value))) return undefined;
+      const message = messageOf(-1, placed);
+      // No arrow shows where it comes from.
+      return { ...message, text: `${message.text}, from ${message.source}` };
+    },
   };
 }
 

@@ -37,6 +37,9 @@ export function trafficOf(
     const removed = without(old, current);
     const sent = without(current, old);
     if (before === undefined || removed.length > 0) return { taken: removed, read: [], sent };
+    // An attacker builds a message from others, and the node receives only the result.
+    const forged = step.args.flatMap((value) => network.forgedMessage(value) ?? []);
+    if (forged.length > 0) return { taken: forged, read: [], sent };
     const taken = [...new Set(old.filter(({ value }) => step.args.includes(value)))];
     const retake = retaking({ network, successors }, before, step);
     // If either of two messages would do, the step is drawn with the message that is still new.

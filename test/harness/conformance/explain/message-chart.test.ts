@@ -58,6 +58,17 @@ Done == count = 2`);
   expect(linesOf(chart).slice(2)).toEqual(['a Send', 'b Count delivered from 3']);
 });
 
+test('draws no arrow from the message of which an attacker has forged a copy', () => {
+  const chart = runOf(`VARIABLES msgs, got
+Init == msgs = {} /\\ got = FALSE
+Send == msgs' = {[type |-> "Hi", source |-> "a", dest |-> "b"]} /\\ UNCHANGED got
+Take(m) == got' = TRUE /\\ UNCHANGED msgs
+Next == Send \\/ \\E m \\in {[n EXCEPT !.source = "eve"] : n \\in msgs} : Take(m)
+Done == got`);
+  expect(linesOf(chart)).toEqual(['a Send', 'b Take delivered from undefined']);
+  expect(chart.rows[2]).toMatchObject({ title: 'Take', received: [{ text: 'Hi, from eve' }] });
+});
+
 test('gives a lane to a coordinator that no message names', () => {
   const chart = runOf(`VARIABLES msgs, phase, votes
 RM == {"r1", "r2"}

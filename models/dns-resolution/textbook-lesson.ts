@@ -19,10 +19,12 @@ import { nodesWith, rowOf } from '../lib/picture.ts';
 
 function cachedBy({ addresses, referrals }: Resolver, now: number): readonly Cell[] {
   const zones = [...referrals].filter(([, expires]) => now < expires);
-  const fresh = [...addresses].flatMap(([name, address]): Cell[] =>
-    address !== null && now < address.expires ? [{ text: `${name}=${address.version}` }] : [],
+  const stored = [...addresses].flatMap(([name, address]): Cell[] =>
+    address === null
+      ? []
+      : [{ text: `${name}=${address.version}`, tone: now < address.expires ? 'solid' : 'faint' }],
   );
-  return [...zones.map(([zone]): Cell => ({ text: zone, tone: 'pending' })), ...fresh];
+  return [...zones.map(([zone]): Cell => ({ text: zone, tone: 'pending' })), ...stored];
 }
 
 function picture(world: World): readonly Widget[] {
@@ -33,7 +35,8 @@ function picture(world: World): readonly Widget[] {
   const servers = nodesWith<Authority>(world, 'published').map((node) =>
     rowOf(node, 'authoritative', [{ text: `version ${node.state.published.length}` }]),
   );
-  return [{ kind: 'nodes', title: 'Dashed: a cached referral.', rows: [...resolvers, ...servers] }];
+  const title = 'Dashed: a cached referral. Faint: an address whose TTL has ended.';
+  return [{ kind: 'nodes', title, rows: [...resolvers, ...servers] }];
 }
 
 export const lesson: Lesson = { picture, upperNodes: ['resolver'], ...operationTexts };

@@ -37,15 +37,19 @@ const index = once(async () => {
   return search;
 });
 
-/** The best section of each page. Pages with several matching sections come first. */
-function byPage(results: readonly SearchResult[]): readonly SearchResult[] {
+/**
+ * The best section of each page. Pages with several matching sections come first. An action and its
+ * function differ only in case, so a query with capitals prefers a section that has it as typed.
+ */
+function byPage(results: readonly SearchResult[], query: string): readonly SearchResult[] {
+  const isExact = ({ heading, text }: SearchResult): boolean =>
+    query !== query.toLowerCase() && `${heading} ${text}`.includes(query);
   const pages = new Map<string, SearchResult>();
   for (const result of results) {
     const best = pages.get(result.page);
-    pages.set(
-      result.page,
-      best === undefined ? result : { ...best, score: best.score + result.score / 2 },
-    );
+    const shown = best === undefined || (isExact(result) && !isExact(best)) ? result : best;
+    const score = best === undefined ? result.score : best.score + result.score / 2;
+    pages.set(result.page, { ...shown, score });
   }
   return [...pages.values()].sort((a, b) => b.score - a.score).slice(0, resultsMax);
 }
@@ -72,7 +76,7 @@ const form = one('form.search');
 
 field.onfocus = () => void index();
 field.oninput = async () => {
-  const results = byPage((await index()).search(field.value));
+  const results = byPage((await index()).search(field.value), field.value.trim());
   fill(
     list,
     results.length > 0

@@ -94,7 +94,7 @@ export function frameParts(frame: Frame): Readonly<Record<string, Markup | undef
 
 /** The text that explains the drawing of the cluster. */
 function clusterKeyView({ picture }: Frame): Markup {
-  const legend = picture.find(({ kind }) => kind === 'nodes')?.title;
+  const legend = picture.find(({ kind }) => kind === 'nodes')?.title?.replace(/[^.]$/, '$&.');
   const symbols = 'A ring beside a name is a timer, and a dot on a wire is a message.';
   const invitation = 'Click a node or a message to continue in Explore without it.';
   return markup`<p class="key">${legend} ${symbols} <span role="status">${invitation}</span></p>`;

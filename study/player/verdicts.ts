@@ -24,7 +24,9 @@ const titles: Readonly<Record<Finding['kind'], string>> = {
 };
 
 export function wordsOfProperty(name: string, properties: readonly PropertyText[]): string {
-  return properties.find(({ names }) => names.includes(name))?.words ?? '';
+  const words = properties.find(({ names }) => names.includes(name))?.words ?? '';
+  // That label orders the README's table, and is not part of the property.
+  return words.replace(/^Textbook version: (.*)/s, (_, rest: string) => sentence(rest));
 }
 
 export function verdictOf({ kind, found }: Located, play: Play): Verdict {

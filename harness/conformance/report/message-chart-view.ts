@@ -39,7 +39,7 @@ export function messageChartView(chart: MessageChart, options: ChartOptions): Ma
 /** The first phase is neutral. The others begin with the tones that differ most. */
 function toneOf(phase: number): string {
   return phase < 1
-    ? '--c:var(--line)'
+    ? '--c:color-mix(in srgb,var(--soft) 35%,var(--card))'
     : `--c:var(--tone-${[2, 1, 0, 3, 5, 4, 7, 6][(phase - 1) % 8]})`;
 }
 
@@ -51,11 +51,11 @@ function rowView(chart: MessageChart, row: number, { choice }: ChartOptions): Ma
       markup`<i${index === lane && markup` class="acts"`} style="${toneOf(phase)}"></i>`,
   );
   const heading = choice
-    ? markup`<button type="button" data-${choice}="${row}">${title}</button>`
-    : markup`<b>${title}</b>`;
+    ? markup`<button type="button" data-${choice}="${row}">${arrowed(title)}</button>`
+    : markup`<b>${arrowed(title)}</b>`;
   const sendings = unreceived.map(
     ({ text, to }) =>
-      markup`<small>sends <code>${text}</code>${to.length > 0 && ` to ${to.map((index) => lanes[index]).join(', ')}`}</small>`,
+      markup`<small>sends <code>${arrowed(text)}</code>${to.length > 0 && ` to ${to.map((index) => lanes[index]).join(', ')}`}</small>`,
   );
   const ending = loop === row ? 'this state lasts' : 'the marked steps repeat';
   return markup`<li${row >= loop && markup` class="repeats"`}${!choice && markup` data-stop="${row}"`} style="grid-row:${row + 1}"><span class="step-number">${skipped + row + 1}</span><span class="stripes">${stripes}</span><div>${heading}${
@@ -120,7 +120,7 @@ export const messageChartStyle = `
 .chart-grid :is(svg, marker, code) { color: var(--network); } .chart-grid line { stroke: currentColor; stroke-width: 1.4; } .chart-grid path { fill: currentColor; }
 .chart-grid :is(.repeated, .lost) { color: var(--faults); } .chart-grid .repeated line { stroke-width: 2.2; } .chart-grid .open line { stroke-dasharray: 3 2; }
 .message-chart .chart-grid :is(p, code) { margin: 0; padding: 0; background: none; font: 11.5px / 16px var(--mono); font-variant-ligatures: none; }
-.chart-grid p span { display: inline-block; margin-right: 10px; } .chart-grid :is(p, code) b { font-weight: inherit; white-space: nowrap; }
+.chart-grid p span { display: inline-block; margin-right: 10px; } .chart-grid :is(p, code, b, button) b { font-weight: inherit; white-space: nowrap; }
 .chart-grid :is(small, strong) { display: block; } .chart-grid small { color: var(--soft); font-size: 11.5px; } .chart-grid small code { color: inherit; }
 .chart-grid em { padding: 0 6px; border-radius: 8px; background: var(--faults); color: var(--card); font-size: 11px; font-style: normal; font-weight: 700; white-space: nowrap; }
 .chart-grid .repeats { box-shadow: inset 3px 0 var(--faults); } .chart-grid strong { color: var(--faults); }

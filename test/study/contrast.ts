@@ -1,4 +1,4 @@
-/** The contrast of the text on a page of each kind, as axe-core measures it. site.test.ts runs it. */
+/** The contrast of text on a page of each kind, as axe-core measures it. site.test.ts runs this. */
 import axe from 'axe-core';
 import type { Page } from 'puppeteer-core';
 import { expect, test } from 'vitest';

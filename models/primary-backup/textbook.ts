@@ -12,7 +12,11 @@ import {
   usualFaults,
   type World,
 } from 'lockstep/model';
-import { type Server, textbookPrimaryBackup } from '../../impl/primary-backup/textbook.ts';
+import {
+  type Operation,
+  type Server,
+  textbookPrimaryBackup,
+} from '../../impl/primary-backup/textbook.ts';
 import { nodesWith } from '../lib/picture.ts';
 import { answers, lesson, lessonScenarios, promotion } from './textbook-lesson.ts';
 
@@ -33,8 +37,13 @@ function workload(world: World): readonly Event[] {
 }
 
 const condition = {
-  name: 'all answers are prefixes of one log',
+  name: 'each answer has its write, and all are prefixes of one log',
   judge(finished: FinishedRun) {
+    for (const { process, operation, outcome } of finished.world.history) {
+      const { value } = operation as Operation;
+      if (outcome?.type === 'ok' && !(outcome.output as string[]).includes(value))
+        return `${process} wrote "${value}", and was told of a log without it`;
+    }
     const logs = answers(finished).toSorted((one, other) => one.length - other.length);
     const agree = logs.every((log) => log.every((value, index) => logs.at(-1)?.[index] === value));
     return agree || `two clients were told of different logs: ${logs.join(' | ')}`;

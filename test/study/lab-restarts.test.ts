@@ -145,6 +145,7 @@ test('a variable without a field is refused if another action changes it too', a
   const [module] = styles['two actions, and a function up'];
   const { words } = await graded(module.replaceAll('Restart', 'Greet'));
   expect(words).toMatch(/no node has as a field: up/);
+  expect(words).toContain('If Greet is the restart after a crash, name it Restart.');
 });
 
 describe('a crash that has not happened excuses no step', () => {

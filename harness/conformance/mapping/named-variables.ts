@@ -16,7 +16,7 @@ import { columns, indent } from '../lib/text.ts';
 import type { Mapping, Origin } from '../model/mapping.ts';
 import { meantBy } from '../model/validation/rule.ts';
 import { abstractionOf, MappingError } from './dictionary.ts';
-import { isFailureName, isRestartName } from './following/failure-actions.ts';
+import { namesDownNodes, restartNameHint, type UnmatchedVariable } from './down-nodes.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -43,8 +43,12 @@ export function withNamedVariables(spec: Spec, mapping: Mapping, initial: World)
 }
 
 /** Finds out where each variable comes from: the model's `variables`, the network, or a field. */
-function originsIn(spec: Spec, { module, byName }: Mapping, initial: World): readonly Origin[] {
-  const given = Object.keys(byName?.variables ?? {});
+function originsIn(
+  spec: Spec,
+  { module, byName = {} }: Mapping,
+  initial: World,
+): readonly Origin[] {
+  const given = Object.keys(byName.variables ?? {});
   const owners = ownersOfFields(initial);
   const unused = [...owners.keys()].filter((field) => !spec.variables.includes(field));
   const problems = given
@@ -56,10 +60,11 @@ function originsIn(spec: Spec, { module, byName }: Mapping, initial: World): rea
     if (variable === 'messages' && nodes.length > 0)
       problems.push(`messages could be the messages sent, or the field of ${nodes.join(', ')}`);
     if (variable === 'messages') return { variable, kind: 'messages', nodes: [] };
-    if (nodes.length === 0 && byName?.includesRestartMessages && namesDownNodes(spec, variable))
-      return { variable, kind: 'downNodes', nodes };
-    if (nodes.length === 0) problems.push(unmatched(spec, variable, unused));
-    return { variable, kind: nodes.length === 1 ? 'field' : 'fields', nodes };
+    if (nodes.length > 0) return { variable, kind: nodes.length === 1 ? 'field' : 'fields', nodes };
+    const missing = { spec, byName, variable, nodes: initial.protocol.nodes, unused };
+    if (namesDownNodes(missing)) return { variable, kind: 'downNodes', nodes };
+    problems.push(unmatched(missing));
+    return { variable, kind: 'fields', nodes };
   });
   if (problems.length === 0) return origins;
   const candidates = unused.map((field) => `${field} (${owners.get(field)?.join(', ')})`);
@@ -72,21 +77,6 @@ function originsIn(spec: Spec, { module, byName }: Mapping, initial: World): rea
   );
 }
 
-/**
- * Whether only a crash and a restart change the variable. If the two are compared as one step, it
- * has its initial value before and after every step.
- */
-function namesDownNodes(spec: Spec, variable: string): boolean {
-  const writers = writersOf(spec, spec.variables.indexOf(variable));
-  const others = writers.filter((name) => !isRestartName(name));
-  return others.length > 0 && others.length < writers.length && others.every(isFailureName);
-}
-
-/** The actions of Next that may change the variable with this index. */
-export function writersOf(spec: Spec, index: number): readonly string[] {
-  return spec.steps.filter((name) => spec.actions.get(name)?.writes().includes(index));
-}
-
 /** For each field, the nodes whose state has that field. */
 export function ownersOfFields({ nodes }: World): ReadonlyMap<string, readonly NodeId[]> {
   const owners = new Map<string, readonly NodeId[]>();
@@ -97,15 +87,13 @@ export function ownersOfFields({ nodes }: World): ReadonlyMap<string, readonly N
   return owners;
 }
 
-/**
- * The problem with a variable that matches no field. `unused` are the fields that it may have
- * meant.
- */
-export function unmatched(spec: Spec, variable: string, unused: readonly string[]): string {
+/** The problem with a variable that matches no field. */
+export function unmatched(missing: UnmatchedVariable): string {
+  const { spec, variable, unused } = missing;
   const span = spec.spanOfVariable(variable);
   const where = span === undefined ? '' : ` (${span.file}:${span.line}:${span.column})`;
   const near = meantBy(variable, unused);
-  const hint = near === undefined ? '' : `; did you mean ${near}?`;
+  const hint = near === undefined ? restartNameHint(missing) : `; did you mean ${near}?`;
   return `no node starts with a field ${variable}${where}${hint}`;
 }
 
@@ -148,7 +136,8 @@ function abstractionBy(
   origins: readonly Origin[],
 ): Mapping['abstraction'] {
   const convert = converterFor(spec);
-  const [initial] = origins.some(({ kind }) => kind === 'downNodes') ? spec.initialStates() : [];
+  const hasDownNodes = origins.some(({ kind }) => kind === 'downNodes');
+  const [initial] = hasDownNodes ? spec.initialStates(undefined, 1) : [];
   const read = ({ variable, kind, nodes }: Origin, world: World): unknown => {
     const field = (node: NodeId): unknown =>
       convert((world.nodes.get(node)?.state as Fields | undefined)?.[variable]);

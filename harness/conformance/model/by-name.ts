@@ -17,7 +17,7 @@ export function mapByName(given: ByName = {}): Mapping {
 }
 
 /** Whether the mapping states how its specification differs from the default conventions. */
-export function statesConventions({ byName = {} }: Mapping): boolean {
+export function statesConventions({ byName = {} }: Pick<Mapping, 'byName'>): boolean {
   const { hidden, network, failures, nodes, bounds } = byName;
   return [hidden, network, failures, nodes, bounds].some((given) => given !== undefined);
 }

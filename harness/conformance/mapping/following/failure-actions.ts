@@ -8,14 +8,17 @@ const restartWords = /^(restarts?|reboots?|recover[sy]?|resumes?)$/i;
  * wide, because a wrong one refuses a step and names itself, while a missed one excuses a bug.
  */
 export function isFailureName(action: string): boolean {
-  return wordsOf(action).some((word) => failureWords.test(word));
+  return hasWord(action, failureWords);
 }
 
 /** Whether a word of the name says that a node comes back, as in `OnRestart` or `Recover`. */
 export function isRestartName(action: string): boolean {
-  return wordsOf(action).some((word) => restartWords.test(word));
+  return hasWord(action, restartWords);
 }
 
-function wordsOf(action: string): readonly string[] {
-  return action.split(/_|(?<=[a-z\d])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])/);
+/** Whether the pattern matches a word of a name such as `RestartNode` or `crash_mon`. */
+export function hasWord(action: string, pattern: RegExp): boolean {
+  return action
+    .split(/_|(?<=[a-z\d])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])/)
+    .some((word) => pattern.test(word));
 }

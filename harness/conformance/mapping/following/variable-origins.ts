@@ -190,7 +190,14 @@ class OriginFinder {
     const unused = [...this.#fieldOwners.keys()].filter(
       (name) => !this.#spec.variables.includes(name),
     );
-    this.#problems.push({ text: unmatched(this.#spec, variable, unused), hides: variable });
+    const text = unmatched({
+      spec: this.#spec,
+      byName: this.#byName,
+      variable,
+      nodes: this.#nodeNames,
+      unused,
+    });
+    this.#problems.push({ text, hides: variable });
     return withoutNodes('hidden');
   }
 

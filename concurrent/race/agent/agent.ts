@@ -29,9 +29,9 @@ import { current, type Work, works } from './work.ts';
 /** Taken now, because a test's fake timers replace it. */
 const { setImmediate: turn } = timers;
 
-function effectsOf({ calls, outside, isRepetition, crash }: Work): Effects {
+function effectsOf({ httpCalls, outside, isRepetition, crash }: Work): Effects {
   const strays = (isRepetition && raceStrays()?.outside) || [];
-  const recorded = [...new Set(calls.map(({ host }) => host))];
+  const recorded = [...new Set(httpCalls.map(({ host }) => host))];
   return { outside: [...new Set([...outside, ...strays])], recorded, crash };
 }
 

@@ -11,7 +11,7 @@ const events = ['uncaughtException', 'unhandledRejection', 'uncaughtExceptionMon
 
 function charge(work: Work, error: unknown): void {
   // The first request has done the same, and the process has survived it.
-  if (work.hasUncaughtError) return;
+  if (work.originalHadUncaughtError) return;
   const { name, message } = Object(error);
   const text = typeof message === 'string' ? `${name}: ${message}` : inspect(error);
   work.crash ??= { message: text, places: placesOfError(error) };
@@ -23,7 +23,7 @@ function takes(error: unknown): boolean {
   const work = current.getStore();
   const strays = raceStrays();
   if (strays === undefined || (work && undelivered.has(work) && !work.isAnswered)) {
-    for (const open of undelivered.keys()) open.hasUncaughtError = true;
+    for (const open of undelivered.keys()) open.originalHadUncaughtError = true;
     return false;
   }
   const isKnown = work?.isRepetition && works.has(work.id);

@@ -14,8 +14,8 @@ function newCall(method: string, host: string, path: string): HttpCall {
 
 /** Each recorded response is given once. */
 function takeResponse(work: Work, { target }: HttpCall): HttpCall['response'] {
-  const at = work.calls.findIndex((call) => call.target === target && call.response);
-  return at < 0 ? undefined : work.calls.splice(at, 1)[0]!.response;
+  const at = work.callsToReplay.findIndex((call) => call.target === target && call.response);
+  return at < 0 ? undefined : work.callsToReplay.splice(at, 1)[0]!.response;
 }
 
 /** Calls `onChunk` for each part of a stream's content, and with null at its end. */
@@ -79,7 +79,7 @@ function patchAgents(): void {
         const call = newCall(request.method, host, request.path);
         const work = callerOf(host);
         if (work?.isRepetition) return answer(request, work, call);
-        work?.calls.push(call);
+        work?.httpCalls.push(call);
         if (work) record(request, call);
         // The callbacks of the request still belong to the work, but its connection does not.
         patch(request, 'emit', (emit) => (...args) => {
@@ -103,7 +103,7 @@ function patchFetch(): void {
       const content = statusesWithoutBody.includes(status) ? null : body;
       return new Response(content, { status, headers: headers! });
     }
-    work.calls.push(call);
+    work.httpCalls.push(call);
     const response = await send();
     const { status, headers } = response;
     const keep = (body: ArrayBuffer): void => {

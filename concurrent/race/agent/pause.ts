@@ -59,9 +59,9 @@ export function afterPause(action: () => void): void {
 const isPending = (timer: NodeJS.Timeout): boolean => !Reflect.get(timer, '_destroyed');
 
 /** Resolves when the short timers of the work have fired, or after `awaitedUpToMillis`. */
-export async function shortTimersOf({ timers }: Work): Promise<void> {
+export async function shortTimersOf({ awaitedTimers }: Work): Promise<void> {
   const deadline = now() + awaitedUpToMillis;
-  while (timers.some(isPending) && now() < deadline) await sleep(2);
+  while (awaitedTimers.some(isPending) && now() < deadline) await sleep(2);
 }
 
 /** The longest period of the application's periodic jobs, or 0. */
@@ -132,7 +132,7 @@ function patchedTimeout(setTimeout: Method): Method {
       isLong && !isAwaited && !isPoller
         ? setStoppableTimeout(setTimeout, fire, millis)
         : setTimeout(isLong ? fireAfterPause : fire, given);
-    if (isAwaited) work.timers.push(timer);
+    if (isAwaited) work.awaitedTimers.push(timer);
     if (isPoller) addPoller(timer, millis);
     return timer;
   };

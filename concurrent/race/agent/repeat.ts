@@ -7,7 +7,7 @@ import { memorySocket } from './memory-socket.ts';
 import { afterEnd, recorded, repetitions } from './requests.ts';
 import { trace } from './source-lines.ts';
 import { beginRace } from './strays.ts';
-import { current, newWork, patch } from './work.ts';
+import { current, patch, registerWork } from './work.ts';
 
 let isOutputPatched = false;
 
@@ -26,7 +26,7 @@ export function repeat(repetition: Repetition): Promise<Reply> {
   const { id, originalId, triggerId, path, isTraced, run } = repetition;
   const request = recorded.get(originalId)!;
   const trigger = recorded.get(triggerId)!;
-  const work = newWork(id, request.work);
+  const work = registerWork(id, request.work);
   const headers =
     path === undefined
       ? request.headers

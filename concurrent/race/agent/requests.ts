@@ -13,7 +13,15 @@ import { mutationOf, type Routed, routeOf, secretsOf } from './describe-request.
 import { pairsOf, tap } from './http-calls.ts';
 import { afterPause } from './pause.ts';
 import { undelivered } from './strays.ts';
-import { agentId, current, emitWithin, type Method, newWork, patch, type Work } from './work.ts';
+import {
+  agentId,
+  current,
+  emitWithin,
+  type Method,
+  patch,
+  registerWork,
+  type Work,
+} from './work.ts';
 
 /** A response that has begun and does not end within this time is a stream. */
 const streamMillis = 500;
@@ -99,7 +107,7 @@ function record({ server, request }: Exchange): Recorded {
   const { remoteAddress, remotePort, remoteFamily, localAddress, localPort } = request.socket;
   const encrypted = Reflect.get(request.socket, 'encrypted');
   const recording: Recorded = {
-    work: newWork(`${agentId}.${++requestCount}`),
+    work: registerWork(`${agentId}.${++requestCount}`),
     server,
     method: request.method!,
     url: request.url!,

@@ -6,7 +6,7 @@ import http from 'node:http';
 import https from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { pollMillis, sleep } from './pause.ts';
-import { agentId, current, newWork, patch, type Work } from './work.ts';
+import { agentId, current, patch, registerWork, type Work } from './work.ts';
 
 /** The time that a worker gets if its period is not known, and its margin if that is. */
 const queueMillis = 300;
@@ -14,7 +14,7 @@ const marginMillis = 50;
 const roundsMax = 10;
 
 /** The context of an HTTP client's connections, whose calls have been dealt with. */
-export const transport = newWork(`${agentId}.`);
+export const transport = registerWork(`${agentId}.`);
 /** The suite's requests whose answers have not been delivered. */
 export const undelivered = new Map<Work, http.Server>();
 const listening = new Set<http.Server>();
@@ -24,7 +24,7 @@ let race: { readonly server: http.Server; readonly strays: Work } | undefined;
 export const raceStrays = (): Work | undefined => race?.strays;
 
 export function beginRace(server: http.Server): void {
-  race ??= { server, strays: newWork(`${agentId}.r`, transport) };
+  race ??= { server, strays: registerWork(`${agentId}.r`, transport) };
 }
 
 /** supertest gives each request a server of its own, with the same listener. */

@@ -12,36 +12,49 @@ export interface HttpCall {
   response?: { status: number; headers: [string, string][]; body: Buffer };
 }
 
+/** The agent's record of one request: an original request of the suite, or a repetition of it. */
 export interface Work {
   readonly id: string;
   readonly isRepetition: boolean;
-  /** The calls that it has made. For a repetition: those of the first time that are left. */
-  readonly calls: HttpCall[];
+  /** The HTTP calls that an original request has made. A repetition makes no real calls. */
+  readonly httpCalls: HttpCall[];
+  /** For a repetition: the original's HTTP calls whose responses it has not been given yet. */
+  readonly callsToReplay: HttpCall[];
+  /** The targets of the outside calls that have no recorded response. See `Effects`. */
   readonly outside: Set<string>;
-  /** The short timers that the application's own code has set. */
-  readonly timers: NodeJS.Timeout[];
+  /** The timeouts that must fire before the request counts as ended. See pause.ts. */
+  readonly awaitedTimers: NodeJS.Timeout[];
+  /** Whether an original request has been answered or abandoned. */
   isAnswered?: boolean;
-  /** Whether the first request has left an error uncaught. */
-  hasUncaughtError?: boolean | undefined;
-  /** Of a repetition: what would have ended the process. */
+  /** Whether an error went uncaught during the original request. A repetition copies this. */
+  originalHadUncaughtError?: boolean | undefined;
+  /** For a repetition: the error or the exit that would have ended the process. */
   crash?: Crash;
+  /** For a repetition: ends the wait for its answer, which may never come after a crash. */
   onCrash?(): void;
-  /** While a repetition is traced: where it has started asynchronous operations. */
+  /** For a traced repetition: the stack at the start of each of its asynchronous operations. */
   stacks?: Error[] | undefined;
 }
 
+/** The id of this process's agent. The id of each of its requests begins with it. */
 export const agentId = randomBytes(6).toString('hex');
+/** Holds the work to which the running code belongs, or undefined outside any request. */
 export const current = new AsyncLocalStorage<Work | undefined>();
+/** The works by their ids. Each stays here until the command calls `forget`. */
 export const works = new Map<string, Work>();
 
-export function newWork(id: string, repeated?: Work): Work {
+/**
+ * Creates a work, and adds it to `works`. If `original` is given, the work repeats that request.
+ */
+export function registerWork(id: string, original?: Work): Work {
   const work: Work = {
     id,
-    isRepetition: repeated !== undefined,
-    calls: [...(repeated?.calls ?? [])],
+    isRepetition: original !== undefined,
+    httpCalls: [],
+    callsToReplay: [...(original?.httpCalls ?? [])],
     outside: new Set(),
-    timers: [],
-    hasUncaughtError: repeated?.hasUncaughtError,
+    awaitedTimers: [],
+    originalHadUncaughtError: original?.originalHadUncaughtError,
   };
   works.set(id, work);
   return work;

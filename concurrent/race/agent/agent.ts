@@ -23,14 +23,14 @@ import { repeat } from './repeat.ts';
 import { recorded, watchRequests } from './requests.ts';
 import { adjustRunner } from './runners.ts';
 import { lastPlaces } from './source-lines.ts';
-import { awaitWorkers, endRace, raceStrays, watchServers } from './strays.ts';
+import { awaitWorkers, endRace, refusedStrays, watchServers } from './strays.ts';
 import { current, type Work, works } from './work.ts';
 
 /** Taken now, because a test's fake timers replace it. */
 const { setImmediate: turn } = timers;
 
 function effectsOf({ httpCalls, outside, isRepetition, crash }: Work): Effects {
-  const strays = (isRepetition && raceStrays()?.outside) || [];
+  const strays = isRepetition ? refusedStrays() : [];
   const recorded = [...new Set(httpCalls.map(({ host }) => host))];
   return { outside: [...new Set([...outside, ...strays])], recorded, crash };
 }

@@ -4,7 +4,7 @@
  */
 import { inspect } from 'node:util';
 import { placesOfError } from './source-lines.ts';
-import { raceStrays, undelivered } from './strays.ts';
+import { isRaceRunning, undelivered } from './strays.ts';
 import { current, patch, type Work, works } from './work.ts';
 
 const events = ['uncaughtException', 'unhandledRejection', 'uncaughtExceptionMonitor'];
@@ -21,8 +21,7 @@ function charge(work: Work, error: unknown): void {
 /** Returns whether the error belongs to a race. */
 function takes(error: unknown): boolean {
   const work = current.getStore();
-  const strays = raceStrays();
-  if (strays === undefined || (work && undelivered.has(work) && !work.isAnswered)) {
+  if (!isRaceRunning() || (work && undelivered.has(work) && !work.isAnswered)) {
     for (const open of undelivered.keys()) open.originalHadUncaughtError = true;
     return false;
   }
@@ -43,7 +42,7 @@ export function catchCrashes(): void {
   for (const name of ['exit', 'abort'])
     patch(process, name, (end) => (...args) => {
       const work = current.getStore();
-      if (!work?.isRepetition || raceStrays() === undefined) return end.apply(process, args);
+      if (!work?.isRepetition || !isRaceRunning()) return end.apply(process, args);
       const error = new Error(`process.${name}(${args.join()}) was called`);
       charge(work, error);
       throw error;

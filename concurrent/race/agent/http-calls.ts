@@ -2,7 +2,7 @@
 import http from 'node:http';
 import { memorySocket } from './memory-socket.ts';
 import { noteOutsideCall, recordedRequests } from './outside-calls.ts';
-import { callerOf, transport } from './strays.ts';
+import { attributeCall, transport } from './strays.ts';
 import { current, type HttpCall, patch, type Work } from './work.ts';
 
 const framingHeaders = /^(content-length|transfer-encoding|connection)$/i;
@@ -77,7 +77,7 @@ function patchAgents(): void {
       function (request: http.ClientRequest, ...rest) {
         const host = String(request.getHeader('host') ?? request.host);
         const call = newCall(request.method, host, request.path);
-        const work = callerOf(host);
+        const work = attributeCall(host);
         if (work?.isRepetition) return answer(request, work, call);
         work?.httpCalls.push(call);
         if (work) record(request, call);
@@ -93,7 +93,7 @@ function patchAgents(): void {
 function patchFetch(): void {
   patch(globalThis, 'fetch', (fetch) => async (input, init) => {
     const url = URL.parse(String(input?.url ?? input));
-    const work = url?.host ? callerOf(url.host) : undefined;
+    const work = url?.host ? attributeCall(url.host) : undefined;
     const send = (): Promise<Response> => current.run(transport, () => fetch(input, init));
     if (!work || !url) return send();
     const call = newCall(init?.method ?? input.method ?? 'GET', url.host, url.pathname);

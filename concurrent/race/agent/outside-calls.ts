@@ -8,7 +8,7 @@ import dgram from 'node:dgram';
 import http2 from 'node:http2';
 import { syncBuiltinESMExports } from 'node:module';
 import net from 'node:net';
-import { callerOf, transport } from './strays.ts';
+import { attributeCall, transport } from './strays.ts';
 import { current, type Method, patch, type Work } from './work.ts';
 
 /** The sockets to the database. Their traffic is not an outside call. */
@@ -66,7 +66,7 @@ function watchConnects(): void {
         const { host = 'localhost', port, path } = connectArguments(args).options;
         const target = path || `${host}:${port}`;
         socketTargets.set(this, target);
-        const refusal = noteOutsideCall(target, callerOf(target));
+        const refusal = noteOutsideCall(target, attributeCall(target));
         if (refusal === undefined) return connect.apply(this, args);
         failSoon(this, refusal);
         // Node buffers the writes to a connecting socket, so they cannot fail with another error.
@@ -88,7 +88,7 @@ function watchWrites(): void {
   const write: Method = net.Socket.prototype.write;
   net.Socket.prototype.write = function (this: net.Socket, ...args: unknown[]) {
     const target = outsideTargetOf(this);
-    // Unlike `callerOf`, this lets a write without a request pass, because a client of Redis or of
+    // Unlike `attributeCall`, this lets a write without a request pass, because a client of Redis or of
     // a broker polls all the time.
     const work = current.getStore();
     if (target === undefined || work === transport) return write.apply(this, args);
@@ -106,7 +106,7 @@ function watchMethod(object: object, name: string, target: string): void {
     name,
     (original) =>
       function (...args) {
-        const refusal = noteOutsideCall(target, callerOf(target));
+        const refusal = noteOutsideCall(target, attributeCall(target));
         if (refusal !== undefined) throw refusal;
         return original.apply(this, args);
       },

@@ -1,6 +1,8 @@
 /**
- * A worker that takes a request's job from a queue in memory does not run as part of that request.
- * So its outside calls are charged to every open request, and are refused during a race.
+ * A *stray* is an outside call that belongs to no unanswered request. For example, a worker that
+ * takes a request's job from a queue in memory does not run as part of that request. The agent
+ * cannot tell which request has caused a stray. So outside a race, a stray is noted for every
+ * request whose answer has not been delivered. During a race, a stray is refused.
  */
 import http from 'node:http';
 import https from 'node:https';
@@ -8,26 +10,41 @@ import type { AddressInfo } from 'node:net';
 import { pollMillis, sleep } from './pause.ts';
 import { agentId, current, patch, registerWork, type Work } from './work.ts';
 
-/** The time that a worker gets if its period is not known, and its margin if that is. */
+/** The shortest time that workers get to take their jobs. */
 const queueMillis = 300;
+/** The time that a periodic worker gets beyond its period. */
 const marginMillis = 50;
+/** The limit on how often the end of a race waits for the workers. */
 const roundsMax = 10;
 
-/** The context of an HTTP client's connections, whose calls have been dealt with. */
+/**
+ * A stand-in for a request, under which HTTP clients use their sockets. http-calls.ts has already
+ * handled the call, so the socket's traffic must not count as another outside call.
+ */
 export const transport = registerWork(`${agentId}.`);
-/** The suite's requests whose answers have not been delivered. */
+/** The suite's requests whose answers have not been delivered, each with its server. */
 export const undelivered = new Map<Work, http.Server>();
+/** The HTTP servers of this process that are listening. */
 const listening = new Set<http.Server>();
-/** From the first repetition to the end of the race: the owner of what has no request. */
+/**
+ * The race that is running, from its first repetition to `endRace`. `server` is the trigger's
+ * server. `strays` owns the stray calls, and is marked as a repetition so that they are refused.
+ */
 let race: { readonly server: http.Server; readonly strays: Work } | undefined;
 
-export const raceStrays = (): Work | undefined => race?.strays;
+export const isRaceRunning = (): boolean => race !== undefined;
+
+/** The targets of the stray calls that the running race has refused. */
+export const refusedStrays = (): Iterable<string> => race?.strays.outside ?? [];
 
 export function beginRace(server: http.Server): void {
   race ??= { server, strays: registerWork(`${agentId}.r`, transport) };
 }
 
-/** supertest gives each request a server of its own, with the same listener. */
+/**
+ * Whether the target is a port at which the server's application listens. Servers are compared by
+ * their request listener, because supertest gives each request a new server with the same listener.
+ */
 function isServedAt(target: string, server: http.Server): boolean {
   const [listener] = server.listeners('request');
   return [...listening].some(
@@ -37,30 +54,38 @@ function isServedAt(target: string, server: http.Server): boolean {
   );
 }
 
-/** The work that is calling this target. A test that calls its own service does not count. */
-export function callerOf(target: string): Work | undefined {
+/**
+ * Returns the work that is responsible for a call which the running code makes to the target. If
+ * the call is a stray and no race is running, this also notes it for the undelivered requests. A
+ * test's call to its own service is not a stray.
+ */
+export function attributeCall(target: string): Work | undefined {
   const work = current.getStore();
   if (work === transport) return undefined;
-  if (work !== undefined && (work.isRepetition || !work.isAnswered)) return work;
+  const hasOwner = work !== undefined && (work.isRepetition || !work.isAnswered);
+  if (hasOwner) return work;
   if (race !== undefined) return isServedAt(target, race.server) ? work : race.strays;
-  for (const [open, server] of undelivered)
-    if (open !== work && !isServedAt(target, server))
-      open.outside.add(`${target}, or a background task does`);
+  for (const [suspect, server] of undelivered)
+    if (suspect !== work && !isServedAt(target, server))
+      suspect.outside.add(`${target}, or a background task does`);
   return work;
 }
 
-/** Gives workers the time to take the jobs of the first request, before it is repeated. */
+/** Gives workers the time to take the jobs of the original request, before it is repeated. */
 export const awaitWorkers = (): Promise<void> =>
   sleep(Math.max(queueMillis, pollMillis() + marginMillis));
 
-/** The jobs of the repetitions must be taken while their calls are still refused. */
+/**
+ * Ends the race once the workers have made no call for a whole round. The workers must take the
+ * repetitions' jobs before that, while their calls are still refused.
+ */
 export async function endRace(): Promise<void> {
   const refused = race?.strays.outside;
-  let isBusy = refused !== undefined && (refused.size > 0 || pollMillis() > 0);
-  for (let round = 0; isBusy && round < roundsMax; round++) {
+  let mayHaveJobs = refused !== undefined && (refused.size > 0 || pollMillis() > 0);
+  for (let round = 0; mayHaveJobs && round < roundsMax; round++) {
     refused!.clear();
     await awaitWorkers();
-    isBusy = refused!.size > 0;
+    mayHaveJobs = refused!.size > 0;
   }
   race = undefined;
 }

@@ -1,50 +1,79 @@
 /**
- * Catches what would end the process during a race. The suite needs the process, and so does the
- * confirmation. Neither the application's handlers nor those of a test runner see the error.
+ * Catches the uncaught errors and the exits that would end the process during a race, and records
+ * them as crashes of the repetitions. The process must live on, because the suite needs it, and
+ * because a crash is confirmed by further runs. Neither the application's handlers nor a test
+ * runner's handlers see such an error.
  */
 import { inspect } from 'node:util';
 import { placesOfError } from './source-lines.ts';
 import { isRaceRunning, undelivered } from './strays.ts';
 import { current, patch, type Work, works } from './work.ts';
 
-const events = ['uncaughtException', 'unhandledRejection', 'uncaughtExceptionMonitor'];
+const uncaughtErrorEvents = ['uncaughtException', 'unhandledRejection', 'uncaughtExceptionMonitor'];
 
-function charge(work: Work, error: unknown): void {
-  // The first request has done the same, and the process has survived it.
-  if (work.originalHadUncaughtError) return;
+/** Whether the work is a request of the suite that the application has yet to answer. */
+const isUnansweredOriginal = (work: Work | undefined): boolean =>
+  work !== undefined && undelivered.has(work) && !work.isAnswered;
+
+/** Whether an error that is thrown in this work counts as an effect of a race. */
+const isCausedByRace = (thrower: Work | undefined): boolean =>
+  isRaceRunning() && !isUnansweredOriginal(thrower);
+
+/**
+ * The repetitions that are blamed for an error which is thrown in this work. An error may come from
+ * outside any request, or from a repetition whose run is over. The agent then cannot tell which
+ * repetition has caused it, so all current repetitions are blamed.
+ */
+function repetitionsToBlame(thrower: Work | undefined): readonly Work[] {
+  const isCurrentRepetition = thrower?.isRepetition && works.has(thrower.id);
+  const suspects = isCurrentRepetition ? [thrower] : [...works.values()];
+  // Only a repetition that has been sent has `onCrash`.
+  return suspects.filter(({ onCrash }) => onCrash !== undefined);
+}
+
+/** Keeps the first error as the repetition's crash, and ends the wait for its answer. */
+function recordCrash(repetition: Work, error: unknown): void {
+  // The original request had an uncaught error too, and the process has survived it.
+  if (repetition.originalHadUncaughtError) return;
   const { name, message } = Object(error);
   const text = typeof message === 'string' ? `${name}: ${message}` : inspect(error);
-  work.crash ??= { message: text, places: placesOfError(error) };
-  work.onCrash?.();
+  repetition.crash ??= { message: text, places: placesOfError(error) };
+  repetition.onCrash?.();
 }
 
-/** Returns whether the error belongs to a race. */
-function takes(error: unknown): boolean {
-  const work = current.getStore();
-  if (!isRaceRunning() || (work && undelivered.has(work) && !work.isAnswered)) {
-    for (const open of undelivered.keys()) open.originalHadUncaughtError = true;
-    return false;
-  }
-  const isKnown = work?.isRepetition && works.has(work.id);
-  for (const one of isKnown ? [work] : works.values()) if (one.onCrash) charge(one, error);
-  return true;
-}
-
-export function catchCrashes(): void {
+/** Keeps a race's uncaught errors from the process's listeners. Other errors go on as usual. */
+function interceptUncaughtErrors(): void {
   patch(
     process,
     'emit',
     (emit) =>
       function (event, ...args) {
-        return (events.includes(event) && takes(args[0])) || emit.call(this, event, ...args);
+        if (!uncaughtErrorEvents.includes(event)) return emit.call(this, event, ...args);
+        const thrower = current.getStore();
+        if (isCausedByRace(thrower)) {
+          for (const repetition of repetitionsToBlame(thrower)) recordCrash(repetition, args[0]);
+          // This tells Node that a listener has handled the error.
+          return true;
+        }
+        for (const original of undelivered.keys()) original.originalHadUncaughtError = true;
+        return emit.call(this, event, ...args);
       },
   );
+}
+
+/** Makes `process.exit` and `process.abort` throw if a repetition calls them during a race. */
+function interceptExits(): void {
   for (const name of ['exit', 'abort'])
-    patch(process, name, (end) => (...args) => {
+    patch(process, name, (endProcess) => (...args) => {
       const work = current.getStore();
-      if (!work?.isRepetition || !isRaceRunning()) return end.apply(process, args);
+      if (!work?.isRepetition || !isRaceRunning()) return endProcess.apply(process, args);
       const error = new Error(`process.${name}(${args.join()}) was called`);
-      charge(work, error);
+      recordCrash(work, error);
       throw error;
     });
+}
+
+export function catchCrashes(): void {
+  interceptUncaughtErrors();
+  interceptExits();
 }

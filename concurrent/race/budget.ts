@@ -1,12 +1,17 @@
 /**
- * Divides the time for racing so that breadth comes before depth. A request can be raced only while
- * the suite waits for its answer, and nobody knows how many routes are still to come. So the time
- * for their shallow passes is kept, at the measured cost of such a pass, and other work gets only
- * the spare time. The suite is never run again for depth, because that would repeat its own writes
- * and its calls to other services.
+ * Divides the time for racing, so that every route is raced a little before any is raced in full.
+ *
+ * A pair's *shallow pass* is its first `shallowSchedules` schedules. A *first pass* is the shallow
+ * pass of a route's first race against itself, or of the first race of a pair that the user has
+ * chosen with `--only`. First passes may use all the time. All other racing is *extra*.
+ *
+ * A request can be raced only while the suite waits for its answer, and the number of routes still
+ * to come is unknown. So time is reserved for their first passes, at the measured cost of a first
+ * pass, and extra racing gets only the spare time. The suite is never run again for more schedules,
+ * because that would repeat its own writes and its calls to other services.
  */
 
-/** The schedules of a shallow pass. Most races show in the first. */
+/** The number of schedules in a shallow pass. Most races show in the first schedule. */
 export const shallowSchedules = 3;
 
 export interface ScheduleCounts {
@@ -15,108 +20,136 @@ export interface ScheduleCounts {
   readonly untried: number;
 }
 
-/** A route's shallow pass, the shallow pass of any further pair, or a pair's further schedules. */
-type Work = 'route' | 'pair' | 'depth';
-type Extra = Exclude<Work, 'route'>;
+/**
+ * Asks for one schedule beyond a pair's shallow pass. If that is granted, it returns true, and the
+ * time from then on is counted as `extraSchedules`.
+ */
+export type RequestExtraSchedule = () => boolean;
 
-/** What the work must leave: the time for this many routes, and at least this part of all time. */
-const reserves: Readonly<Record<Extra, { routes: number; share: number }>> = {
-  pair: { routes: 50, share: 1 / 3 },
-  depth: { routes: 100, share: 2 / 3 },
+/**
+ * The uses of time: a first pass, any other shallow pass, and the schedules after a shallow pass.
+ */
+type Activity = 'firstPass' | 'extraPair' | 'extraSchedules';
+type ExtraActivity = Exclude<Activity, 'firstPass'>;
+
+/** The time that an activity must leave: enough for so many first passes, and this share of all. */
+const reserves: Readonly<Record<ExtraActivity, { firstPasses: number; share: number }>> = {
+  extraPair: { firstPasses: 50, share: 1 / 3 },
+  extraSchedules: { firstPasses: 100, share: 2 / 3 },
 };
 /**
- * A small suite of slow routes looks like the start of a large suite, and would have no spare time.
- * So each kind of extra work may always take this part, unless the user has made the time short.
+ * The share of all time that each extra activity may use in spite of its reserve. A small suite of
+ * slow routes looks like the start of a large suite, and would otherwise have no spare time.
  */
-const grantedShare = 1 / 10;
-const shortSeconds = 60;
-/** One pair's part of the time that is spare for further schedules. */
-const depthShare = 1 / 2;
-/** If the pairs still to come are known, this many times their expected cost is kept for them. */
+const guaranteedShare = 1 / 10;
+/** The smallest budget in which `guaranteedShare` applies. */
+const guaranteeFromSeconds = 60;
+/** The share of the spare time that one pair may use for its extra schedules. */
+const sharePerPair = 1 / 2;
+/** The reserve for the chosen pairs still to come, as a multiple of their expected cost. */
 const chosenMargin = 2;
 
 export class Budget {
-  readonly #millis: number;
-  readonly #grantedMillis: number;
-  /** The pairs that the user has chosen. If there are any, no time is kept for others. */
+  readonly #totalMillis: number;
+  readonly #guaranteedMillis: number;
+  /** The pairs that the user has chosen. If there are any, no time is reserved for others. */
   readonly #chosen: readonly string[];
   readonly #now: () => number;
-  readonly #spent: Record<Work, number> = { route: 0, pair: 0, depth: 0 };
-  /** The routes, or the chosen pairs, whose shallow pass has begun. */
+  /** The time of each activity up to the last `#switchTo`. */
+  readonly #booked: Record<Activity, number> = { firstPass: 0, extraPair: 0, extraSchedules: 0 };
+  /** The names of the pairs whose first pass has begun. */
   readonly #begun = new Set<string>();
-  /** The time of pauses in which no new route was raced. It says nothing about a route's cost. */
-  #fruitlessMillis = 0;
-  #running: { readonly work: Work; readonly since: number } | undefined;
+  /** The time of first passes that were refused. It says nothing about the cost of a first pass. */
+  #refusedMillis = 0;
+  #running: { readonly activity: Activity; readonly since: number } | undefined;
 
   constructor(seconds: number, chosen: readonly string[], now = (): number => performance.now()) {
-    this.#millis = 1000 * seconds;
-    this.#grantedMillis = seconds < shortSeconds ? 0 : grantedShare * this.#millis;
+    this.#totalMillis = 1000 * seconds;
+    this.#guaranteedMillis =
+      seconds < guaranteeFromSeconds ? 0 : guaranteedShare * this.#totalMillis;
     this.#chosen = chosen;
     this.#now = now;
   }
 
   get millisLeft(): number {
-    this.#switchTo(this.#running?.work);
-    const { route, pair, depth } = this.#spent;
-    return this.#millis - route - pair - depth - this.#fruitlessMillis;
+    const extraMillis = this.#spentOn('extraPair') + this.#spentOn('extraSchedules');
+    return this.#totalMillis - this.#spentOn('firstPass') - extraMillis - this.#refusedMillis;
   }
 
   /**
-   * Only the time within this counts. The calls must not overlap. `isFirst` is set if the action
-   * starts with the shallow pass of a route, which is then also charged for pausing the suite.
+   * Runs an action that pauses the suite and races some pairs. Only time within such an action is
+   * counted, and the calls must not overlap. The cost of pausing goes to the action's first pair.
    */
-  async spend(isFirst: boolean, action: () => Promise<void>): Promise<void> {
-    this.#switchTo(isFirst ? 'route' : 'pair');
-    const routeMillis = this.#spent.route;
-    const begunCount = this.#begun.size;
+  async spend(startsWithFirstPass: boolean, action: () => Promise<void>): Promise<void> {
+    this.#switchTo(startsWithFirstPass ? 'firstPass' : 'extraPair');
+    const firstPassMillisBefore = this.#booked.firstPass;
+    const begunBefore = this.#begun.size;
     await action().finally(() => {
       this.#switchTo(undefined);
-      if (this.#begun.size > begunCount) return;
-      this.#fruitlessMillis += this.#spent.route - routeMillis;
-      this.#spent.route = routeMillis;
+      if (this.#begun.size > begunBefore) return;
+      // No first pass has begun, so this time must not raise the measured cost of a first pass.
+      this.#refusedMillis += this.#booked.firstPass - firstPassMillisBefore;
+      this.#booked.firstPass = firstPassMillisBefore;
     });
   }
 
-  /** `isFirst` is set for the first race of a route against itself, or of a chosen pair. */
-  admitsPair(isFirst: boolean): boolean {
-    return (isFirst ? this.millisLeft : this.#spareMillis('pair')) > 0;
+  /** Whether there is time to begin the shallow pass of a pair. */
+  admitsPair(isFirstPass: boolean): boolean {
+    return (isFirstPass ? this.millisLeft : this.#spareMillis('extraPair')) > 0;
   }
 
-  /** Returns a function that says whether the pair may have a schedule beyond its shallow pass. */
-  beginPair(name: string, isFirst: boolean): () => boolean {
+  /** Starts to count the time of a pair's shallow pass. */
+  beginPair(name: string, isFirstPass: boolean): RequestExtraSchedule {
+    if (isFirstPass) this.#begun.add(name);
+    this.#switchTo(isFirstPass ? 'firstPass' : 'extraPair');
     let deadline: number | undefined;
-    if (isFirst) this.#begun.add(name);
-    this.#switchTo(isFirst ? 'route' : 'pair');
-    return () => {
-      const share = this.#chosen.length > 0 ? 1 : depthShare;
-      deadline ??= this.#now() + share * this.#spareMillis('depth');
-      // With no time to keep, the search runs into the time limit, which makes the verdict unknown.
-      const isAllowed = this.#now() < deadline || this.#isLastChoice;
-      if (isAllowed) this.#switchTo('depth');
-      return isAllowed;
+    const requestExtraSchedule: RequestExtraSchedule = () => {
+      // The pair's part of the spare time is fixed when its shallow pass has ended.
+      const share = this.#hasChosenPairs ? 1 : sharePerPair;
+      deadline ??= this.#now() + share * this.#spareMillis('extraSchedules');
+      // After the last chosen pair, no time needs to be reserved. That pair may run into the time
+      // limit, which makes the verdict unknown.
+      const isLastChosenPair = this.#hasChosenPairs && this.#chosenPairsToCome === 0;
+      const isGranted = this.#now() < deadline || isLastChosenPair;
+      if (isGranted) this.#switchTo('extraSchedules');
+      return isGranted;
     };
+    return requestExtraSchedule;
   }
 
-  get #isLastChoice(): boolean {
-    return this.#chosen.length > 0 && this.#chosen.every((name) => this.#begun.has(name));
+  get #hasChosenPairs(): boolean {
+    return this.#chosen.length > 0;
   }
 
-  #spareMillis(work: Extra): number {
+  get #chosenPairsToCome(): number {
+    return this.#chosen.filter((name) => !this.#begun.has(name)).length;
+  }
+
+  /** The time that an extra activity may still use. It is zero or less if it may use none. */
+  #spareMillis(activity: ExtraActivity): number {
     const left = this.millisLeft;
-    const routeMillis = this.#spent.route / Math.max(1, this.#begun.size);
-    if (this.#chosen.length > 0) {
-      const ahead = this.#chosen.filter((name) => !this.#begun.has(name));
-      return left - chosenMargin * ahead.length * routeMillis;
-    }
-    const { routes, share } = reserves[work];
-    const reserve = Math.max(routes * routeMillis, share * this.#millis);
-    return Math.max(left - reserve, Math.min(left, this.#grantedMillis - this.#spent[work]));
+    const millisPerFirstPass = this.#spentOn('firstPass') / Math.max(1, this.#begun.size);
+    if (this.#hasChosenPairs)
+      return left - chosenMargin * this.#chosenPairsToCome * millisPerFirstPass;
+    const { firstPasses, share } = reserves[activity];
+    const reserve = Math.max(firstPasses * millisPerFirstPass, share * this.#totalMillis);
+    const beyondReserve = left - reserve;
+    const restOfGuarantee = Math.min(left, this.#guaranteedMillis - this.#spentOn(activity));
+    return Math.max(beyondReserve, restOfGuarantee);
   }
 
-  /** Charges the time since the last call to the work that was running. */
-  #switchTo(work: Work | undefined): void {
+  /** The time that the activity has taken up to this moment. */
+  #spentOn(activity: Activity): number {
+    const running = this.#running;
+    const unbooked = running?.activity === activity ? this.#now() - running.since : 0;
+    return this.#booked[activity] + unbooked;
+  }
+
+  /** Books the time of the running activity, and starts the next activity, if one is given. */
+  #switchTo(activity: Activity | undefined): void {
     const now = this.#now();
-    if (this.#running !== undefined) this.#spent[this.#running.work] += now - this.#running.since;
-    this.#running = work && { work, since: now };
+    const running = this.#running;
+    if (running !== undefined) this.#booked[running.activity] += now - running.since;
+    this.#running = activity && { activity, since: now };
   }
 }

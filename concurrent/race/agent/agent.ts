@@ -18,7 +18,7 @@ import { catchCrashes } from './crashes.ts';
 import { redirectDatabase } from './database-sockets.ts';
 import { recordHttpCalls } from './http-calls.ts';
 import { watchOutsideCalls } from './outside-calls.ts';
-import { patchTimers, setHeld, setPaused, shortTimersOf } from './pause.ts';
+import { awaitTimersOf, patchTimers, setHeld, setPaused } from './pause.ts';
 import { repeat } from './repeat.ts';
 import { recorded, watchRequests } from './requests.ts';
 import { adjustRunner } from './runners.ts';
@@ -42,7 +42,7 @@ const methods: AgentMethods = {
   async settle(id) {
     const work = works.get(id)!;
     await turn();
-    await shortTimersOf(work);
+    await awaitTimersOf(work);
     await turn();
     return effectsOf(work);
   },

@@ -1,6 +1,17 @@
 /**
- * Hides a race from the timers of a process. While an answer is held back, long timeouts stand
- * still. While requests are raced, new requests and periodic jobs wait too.
+ * Hides a race from the timers of a process. The command puts the process into two states:
+ * - It is *held* while the suite waits for Lockstep, such as for an answer that is kept back.
+ * - It is also *paused* while requests are raced. New requests of the suite then wait.
+ *
+ * A timer is *pausable* if it has at least `pausableFromMillis`, and no repetition has set it. The
+ * effect of the two states on a timeout depends on its kind (see `TimeoutKind`):
+ *
+ * | kind    | while held             | while paused                   |
+ * | ------- | ---------------------- | ------------------------------ |
+ * | awaited | fires                  | starts anew, if it is pausable |
+ * | poller  | fires                  | starts anew, if it is pausable |
+ * | limit   | its clock stands still | does not fire                  |
+ * | plain   | fires                  | fires                          |
  */
 import { syncBuiltinESMExports } from 'node:module';
 import net from 'node:net';
@@ -10,14 +21,20 @@ import promises from 'node:timers/promises';
 import { isCalledByApplication } from './source-lines.ts';
 import { current, type Method, patch, type Work } from './work.ts';
 
-/** The shortest timer that is paused. A shorter one may drive a pool that a repetition needs. */
-const pausedFromMillis = 500;
+/** The shortest pausable timer. A shorter timer may drive a pool that a repetition needs. */
+const pausableFromMillis = 500;
 /** The longest timer of the application that must fire before its request counts as ended. */
 const awaitedUpToMillis = 1000;
 /** The longest period of a *poller*: a periodic job that may take work from a queue. */
 const pollMillisMax = 2000;
-/** The time within which a timer must follow one of equal length to count as part of a loop. */
-const loopMillis = 20;
+/** The length that a timeout must exceed to count as a poller. */
+const pollMillisMin = 20;
+/** The time within which a timeout must follow another of equal length to form a loop with it. */
+const loopGapMillis = 20;
+/** The time by which a limit may fire early. */
+const limitToleranceMillis = 20;
+/** The shortest time after which a limit that could not fire is checked again. */
+const recheckMillis = 20;
 /** The length from which a timer overflows. Node then fires it at once. */
 const overflowMillis = 2 ** 31;
 
@@ -51,6 +68,7 @@ export function setPaused(value: boolean): void {
   if (!isPaused) for (const resume of waiting.splice(0)) resume();
 }
 
+/** Runs the action at once, or at the end of the pause if the process is paused. */
 export function afterPause(action: () => void): void {
   if (isPaused) waiting.push(action);
   else action();
@@ -58,8 +76,8 @@ export function afterPause(action: () => void): void {
 
 const isPending = (timer: NodeJS.Timeout): boolean => !Reflect.get(timer, '_destroyed');
 
-/** Resolves when the short timers of the work have fired, or after `awaitedUpToMillis`. */
-export async function shortTimersOf({ awaitedTimers }: Work): Promise<void> {
+/** Resolves when the awaited timeouts of the work have fired, or after `awaitedUpToMillis`. */
+export async function awaitTimersOf({ awaitedTimers }: Work): Promise<void> {
   const deadline = now() + awaitedUpToMillis;
   while (awaitedTimers.some(isPending) && now() < deadline) await sleep(2);
 }
@@ -87,7 +105,8 @@ function setStoppableTimeout(setTimeout: Method, callback: Method, millis: numbe
   let due = suiteTime() + millis;
   const timer: NodeJS.Timeout = setTimeout(() => {
     const left = due - suiteTime();
-    if (left > loopMillis || isPaused) return restart(timer, Math.max(left, loopMillis));
+    if (left > limitToleranceMillis || isPaused)
+      return restart(timer, Math.max(left, recheckMillis));
     callback.call(timer);
   }, millis);
   timer.refresh = () => {
@@ -101,53 +120,71 @@ function setStoppableTimeout(setTimeout: Method, callback: Method, millis: numbe
 /** Whether a timer of this length has only just fired. */
 function continuesLoop(millis: number): boolean {
   const firedAt = lastFired.get(millis);
-  return firedAt !== undefined && now() - firedAt < loopMillis;
+  return firedAt !== undefined && now() - firedAt < loopGapMillis;
 }
 
-/**
- * A timeout is treated in one of three ways:
- * - A short timer of a request is awaited, because that request has not ended before it fires.
- * - A timer that is set again as soon as it has fired is a poller, which may take queued jobs.
- * - Any other long timer is a limit, such as a test's timeout, and stands still during a race.
- */
+type TimeoutKind =
+  /** The application has set it for a request, which has not ended before the timeout fires. */
+  | 'awaited'
+  /** The application sets it again as soon as it has fired, so it may take jobs from a queue. */
+  | 'poller'
+  /** Any other pausable timeout. It is taken for a time limit, such as a test's timeout. */
+  | 'limit'
+  /** Any other timeout. */
+  | 'plain';
+
+const isPausableTimeout = (millis: number, work: Work | undefined): boolean =>
+  millis >= pausableFromMillis && millis < overflowMillis && !work?.isRepetition;
+
+/** Whether a timeout belongs to no request, and has the length of a poller. */
+const mayBePoller = (millis: number, work: Work | undefined): boolean =>
+  work === undefined && millis > pollMillisMin && millis <= pollMillisMax;
+
+/** The kind of a new timeout. The patched `setTimeout` must call this directly. */
+function classifyTimeout(millis: number, work: Work | undefined): TimeoutKind {
+  // This function and the patched `setTimeout` are on the stack.
+  const agentFrames = 2;
+  // A missing length gives NaN, and Node fires such a timeout at once.
+  const firesSoon = Number.isNaN(millis) || millis <= awaitedUpToMillis;
+  if (work !== undefined && firesSoon && isCalledByApplication(agentFrames)) return 'awaited';
+  const isInLoop = mayBePoller(millis, work) && continuesLoop(millis);
+  if (isInLoop && isCalledByApplication(agentFrames)) return 'poller';
+  return isPausableTimeout(millis, work) ? 'limit' : 'plain';
+}
+
 function patchedTimeout(setTimeout: Method): Method {
-  return (callback, given, ...args) => {
-    const millis = Number(given);
+  return (callback, delayArgument, ...args) => {
+    const millis = Number(delayArgument);
     const work = current.getStore();
-    if (typeof callback !== 'function') return setTimeout(callback, given, ...args);
-    // The comparison is negated so that a missing length, which gives NaN, counts as short.
-    const isAwaited = work && !(millis > awaitedUpToMillis) && isCalledByApplication();
-    const mayPoll = !work && millis > loopMillis && millis <= pollMillisMax;
-    const isPoller = mayPoll && continuesLoop(millis) && isCalledByApplication();
+    if (typeof callback !== 'function') return setTimeout(callback, delayArgument, ...args);
     function fire(this: NodeJS.Timeout): void {
-      if (mayPoll) lastFired.set(millis, now());
+      if (mayBePoller(millis, work)) lastFired.set(millis, now());
       callback.apply(this, args);
     }
-    function fireAfterPause(this: NodeJS.Timeout): void {
+    function fireOrStartAnew(this: NodeJS.Timeout): void {
       if (isPaused) this.refresh();
       else fire.call(this);
     }
-    const isLong = millis >= pausedFromMillis && millis < overflowMillis && !work?.isRepetition;
-    const timer =
-      isLong && !isAwaited && !isPoller
-        ? setStoppableTimeout(setTimeout, fire, millis)
-        : setTimeout(isLong ? fireAfterPause : fire, given);
-    if (isAwaited) work.awaitedTimers.push(timer);
-    if (isPoller) addPoller(timer, millis);
+    const kind = classifyTimeout(millis, work);
+    if (kind === 'limit') return setStoppableTimeout(setTimeout, fire, millis);
+    const onTimeout = isPausableTimeout(millis, work) ? fireOrStartAnew : fire;
+    const timer = setTimeout(onTimeout, delayArgument);
+    if (kind === 'awaited') work!.awaitedTimers.push(timer);
+    if (kind === 'poller') addPoller(timer, millis);
     return timer;
   };
 }
 
-/** A long interval skips its turns during a race, unless a repetition has set it. */
+/** A pausable interval skips its turns while the process is paused. */
 function patchedInterval(setInterval: Method): Method {
   return (callback, millis, ...args) => {
     function fireOrSkip(this: NodeJS.Timeout): void {
       if (!isPaused) callback.apply(this, args);
     }
-    const isLong = millis >= pausedFromMillis && !current.getStore()?.isRepetition;
-    const action = isLong && typeof callback === 'function' ? fireOrSkip : callback;
+    const isPausable = millis >= pausableFromMillis && !current.getStore()?.isRepetition;
+    const action = isPausable && typeof callback === 'function' ? fireOrSkip : callback;
     const timer = setInterval(action, millis, ...args);
-    if (millis <= pollMillisMax && isCalledByApplication()) addPoller(timer, Number(millis));
+    if (millis <= pollMillisMax && isCalledByApplication(1)) addPoller(timer, Number(millis));
     return timer;
   };
 }
@@ -181,13 +218,13 @@ function patchSocketTimeouts(): void {
   );
 }
 
-/** Rebuilds a long `AbortSignal.timeout` on the patched timers. Node's own uses the real ones. */
+/** Rebuilds a pausable `AbortSignal.timeout` on the patched timers, which Node's own bypasses. */
 function patchSignalTimeouts(): void {
   const { setTimeout } = timers;
   patch(AbortSignal, 'timeout', (timeout) => (millis) => {
     // The original is always called, so that it throws for a wrong argument.
     const signal = timeout.call(AbortSignal, millis);
-    if (millis < pausedFromMillis) return signal;
+    if (millis < pausableFromMillis) return signal;
     const controller = new AbortController();
     const reason = new DOMException('The operation was aborted due to timeout', 'TimeoutError');
     setTimeout(() => controller.abort(reason), millis).unref();

@@ -50,8 +50,14 @@ export const placesOfError = (error: unknown): readonly Place[] =>
     .filter(({ file }) => !foreignFile.test(file))
     .slice(0, placesMax);
 
-/** Whether the caller of the calling function is the application's own code. */
-export const isCalledByApplication = (): boolean => framesOf(capture(4)).length > 0;
+/**
+ * Whether the application's own code has called a patched function. `agentFrames` is the number of
+ * the agent's functions on the stack: 1 if the patched function itself asks.
+ */
+export function isCalledByApplication(agentFrames: number): boolean {
+  // The three other frames are `capture`, this function, and the caller in question.
+  return framesOf(capture(agentFrames + 3)).length > 0;
+}
 
 const hook = createHook({ init: () => void current.getStore()?.stacks?.push(capture(framesMax)) });
 let traced = 0;

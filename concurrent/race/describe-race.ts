@@ -86,7 +86,7 @@ export function describeRace(
     })),
     rows: rows.slice(0, rowsMax),
     crash: failure.crash && describeCrash(failure.crash, members),
-    refusal: failure.refusal,
+    refusal: failure.serialRefusalStatus,
     table: otherTables.length === 0 ? table : undefined,
     isInLog: table !== undefined && otherTables.length === 0 && isOnlyAppendedTo(table, failure),
     advice: adviceFor(rows, failure, server),

@@ -43,10 +43,10 @@ export class Oracle {
 
   /** Undefined if some serial order leaves these rows. */
   async check(
-    errors: readonly boolean[],
+    hasNewErrorBySide: readonly boolean[],
     tables: Tables,
   ): Promise<(Finding & { readonly surplus?: Surplus }) | undefined> {
-    const actual = this.#recording([0, 1], errors, tables);
+    const actual = this.#recording([0, 1], hasNewErrorBySide, tables);
     actual.seed = this.#seed++;
     return (await this.#serial.check(actual)) ?? actual.doubt;
   }
@@ -56,11 +56,15 @@ export class Oracle {
     for (const table of tables) this.#changed.add(table);
   }
 
-  #recording(order: readonly Side[], errors: readonly boolean[], tables: Tables): Recording {
+  #recording(
+    order: readonly Side[],
+    hasNewErrorBySide: readonly boolean[],
+    tables: Tables,
+  ): Recording {
     const recording = new Recording(false);
     for (const [at, side] of order.entries()) {
       const input: Input = { type: String(this.#areTwins ? 0 : side) };
-      const ending: Pick<Operation, 'outcome' | 'return'> = errors[at]
+      const ending: Pick<Operation, 'outcome' | 'return'> = hasNewErrorBySide[at]
         ? { outcome: 'info', return: Infinity }
         : { outcome: 'ok', return: 1 };
       recording.history.push({ process: `c${side + 1}`, input, invoke: 0, ...ending });

@@ -75,7 +75,7 @@ export interface Played {
   /** The HTTP status of each request, or 0 if it got no answer. */
   readonly statuses: readonly number[];
   /** Whether each request has answered with an error that the suite did not get. */
-  readonly errors: readonly boolean[];
+  readonly hasNewErrorBySide: readonly boolean[];
   readonly sent: readonly Sent[];
   /** The longest time that the application took between two statements. */
   readonly pauseMillis: number;
@@ -147,7 +147,7 @@ export class Run {
   #result(crash?: Crash): Played {
     return {
       statuses: this.#requests.map(({ reply }) => reply?.status ?? 0),
-      errors: this.#requests.map(({ hasNewError }) => hasNewError),
+      hasNewErrorBySide: this.#requests.map(({ hasNewError }) => hasNewError),
       sent: this.#sent,
       pauseMillis: this.#pauseMillis,
       crash,

@@ -46,6 +46,12 @@ export interface Wire {
   changeStream?(database: string): string | undefined;
 }
 
+/** The number of rows in a wire's `result`, or undefined for an error or an empty result. */
+export function rowCountOf(result: string | undefined): number | undefined {
+  const digits = /^(\d+) /.exec(result ?? '')?.[1];
+  return digits === undefined ? undefined : Number(digits);
+}
+
 /** All committed rows at one moment, and the next values of the sequences. */
 export interface Saved {
   /** Plain JSON, with times as ISO text. A table that has not changed may share its array. */

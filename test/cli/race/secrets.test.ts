@@ -35,7 +35,7 @@ test('a credential is hidden if it is a key in a row, or in a statement of Mongo
   const member = { write: { route: 'POST /devices', secrets: ['hunter2'], recorded: [] } };
   const failure = {
     statuses: [200, 200],
-    errors: [],
+    hasNewErrorBySide: [],
     sent: [{ side: 0, held: { statement }, places: [] }],
     surplus: new Map([[`users ${JSON.stringify(row)}`, 1]]),
   };

@@ -1,16 +1,21 @@
 /**
- * What has been raced, and what has been skipped. Variants of a pair are counted under one name.
+ * The account of what has been raced and what has been skipped, from which the summary is made. A
+ * pair may be raced several times, with requests that took different paths through the application.
+ * These *variants* are counted under one name.
  */
 import { type ScheduleCounts, shallowSchedules } from './budget.ts';
 import { haveOneCause, type Race } from './describe-race.ts';
 import type { BlindSpot } from './protocol.ts';
 import { withoutUrlPassword } from './secrets.ts';
 
-/** From the least to the most that is known. A later variant never lowers the outcome. */
+/** The outcomes in rising rank. A pair keeps the highest outcome of its variants. */
 const outcomes = ['skipped', 'ok', 'unknown', 'same cause', 'accepted', 'violation'] as const;
 
 export type Outcome = (typeof outcomes)[number];
 
+const rankOf = (outcome: Outcome): number => outcomes.indexOf(outcome);
+
+/** The totals of all variants of a pair. */
 export interface PairAccount {
   readonly name: string;
   readonly routes: readonly string[];
@@ -23,9 +28,11 @@ export interface PairAccount {
   /** Set if schedules were left out, and no variant got more than its shallow pass. */
   isShallow?: boolean;
   seconds: number;
+  /** The warnings that the summary prints below the pair. They do not change its outcome. */
   readonly remarks: string[];
 }
 
+/** The reason that is given for a pair which was skipped for lack of time. */
 export const outOfTime = 'the time was used up';
 
 export class Coverage {
@@ -33,36 +40,42 @@ export class Coverage {
   /** Whether a pair was left out for lack of time, even if it has a variant that was raced. */
   isOutOfTime = false;
   /** The routes that have changed rows. */
-  readonly writing = new Set<string>();
-  /** The routes whose method is meant to write, whether or not they did. */
-  readonly unsafe = new Set<string>();
-  /** What requests have called without the proxy. */
-  readonly outside = new Set<string>();
+  readonly routesThatWrote = new Set<string>();
+  /** The routes whose method is not GET, HEAD or OPTIONS, whether or not they changed rows. */
+  readonly routesWithWriteMethod = new Set<string>();
+  /** The targets of the requests' outside calls, such as `localhost:6379`. */
+  readonly outsideTargets = new Set<string>();
   readonly blindSpots: BlindSpot[] = [];
   readonly changedTables = new Set<string>();
   readonly pairs = new Map<string, PairAccount>();
-  /** One for each cause, with the accepted ones. */
+  /** The first race of each cause, and every accepted race. */
   readonly races: Race[] = [];
+  /** The names of the pairs whose races the user accepts. */
   readonly #accepted: readonly string[];
   /** The pairs that have had more than a shallow pass. */
-  readonly #deepened = new Set<string>();
+  readonly #pairsWithExtraSchedules = new Set<string>();
 
   constructor(accepted: readonly string[]) {
     this.#accepted = accepted;
   }
 
-  account(name: string): PairAccount {
+  /** Returns the pair's account. A pair that has none gets a new account, as `skipped`. */
+  #openAccount(name: string): PairAccount {
     const routes = name.split(' + ');
     if (!this.pairs.has(name))
       this.pairs.set(name, { name, routes, outcome: 'skipped', runs: 0, seconds: 0, remarks: [] });
     return this.pairs.get(name)!;
   }
 
-  note(name: string, outcome: Outcome, reason?: string): void {
-    const account = this.account(name);
+  /**
+   * Records the outcome of a variant, if it outranks the pair's outcome or adds a missing reason.
+   */
+  recordOutcome(name: string, outcome: Outcome, reason?: string): void {
+    const account = this.#openAccount(name);
     this.isOutOfTime ||= reason === outOfTime;
-    if (outcomes.indexOf(outcome) < outcomes.indexOf(account.outcome)) return;
-    if (outcome !== account.outcome || account.reason === undefined)
+    const isHigher = rankOf(outcome) > rankOf(account.outcome);
+    const mayAddReason = outcome === account.outcome && account.reason === undefined;
+    if (isHigher || mayAddReason)
       Object.assign(account, { outcome, reason: reason && withoutUrlPassword(reason) });
   }
 
@@ -74,30 +87,39 @@ export class Coverage {
   }
 
   addSchedules(name: string, { tried, untried }: ScheduleCounts): void {
-    const account = this.account(name);
-    if (tried > shallowSchedules) this.#deepened.add(name);
+    const account = this.#openAccount(name);
+    if (tried > shallowSchedules) this.#pairsWithExtraSchedules.add(name);
     if (untried > 0) account.untriedSchedules = (account.untriedSchedules ?? 0) + untried;
-    if (account.untriedSchedules !== undefined) account.isShallow = !this.#deepened.has(name);
+    if (account.untriedSchedules !== undefined)
+      account.isShallow = !this.#pairsWithExtraSchedules.has(name);
   }
 
-  remark(name: string, text: string): void {
-    const { remarks } = this.account(name);
+  addRemark(name: string, text: string): void {
+    const { remarks } = this.#openAccount(name);
     if (!remarks.includes(text)) remarks.push(text);
   }
 
-  hasRace(name: string): boolean {
-    return (
-      outcomes.indexOf(this.pairs.get(name)?.outcome ?? 'skipped') > outcomes.indexOf('unknown')
-    );
+  /** The highest outcome of the pair so far. A pair that has not been tried counts as skipped. */
+  outcomeOf(name: string): Outcome {
+    return this.pairs.get(name)?.outcome ?? 'skipped';
   }
 
-  /** Returns whether the race is to be reported: it has a new cause, and is not accepted. */
-  addRace(race: Race): boolean {
+  /** Whether a race has been found in the pair, even an accepted race or one with a known cause. */
+  hasRace(name: string): boolean {
+    return rankOf(this.outcomeOf(name)) > rankOf('unknown');
+  }
+
+  /** Records a race, and returns its outcome. Only a `violation` is to be reported. */
+  addRace(race: Race): Outcome {
     const isAccepted = this.#accepted.includes(race.name);
-    const earlier = isAccepted ? undefined : this.races.find((one) => haveOneCause(one, race));
-    if (earlier === undefined) this.races.push(race);
-    const outcome = isAccepted ? 'accepted' : earlier ? 'same cause' : 'violation';
-    this.note(race.name, outcome, earlier?.name);
-    return outcome === 'violation';
+    const sameCause = isAccepted ? undefined : this.races.find((old) => haveOneCause(old, race));
+    if (sameCause !== undefined) {
+      this.recordOutcome(race.name, 'same cause', sameCause.name);
+      return 'same cause';
+    }
+    const outcome = isAccepted ? 'accepted' : 'violation';
+    this.races.push(race);
+    this.recordOutcome(race.name, outcome);
+    return outcome;
   }
 }

@@ -39,7 +39,7 @@ function whyNoStatement(racer: Racer, { named }: Setting): readonly string[] {
   const database = named ? `${named.database} at ${showAddress(named.address)}` : 'a database';
   const seen = `No statement for ${database} was seen.`;
   const spots = blindSpots(racer, 'statements');
-  const servers = [...racer.coverage.outside].filter((target) => /:\d+$/.test(target));
+  const servers = [...racer.coverage.outsideTargets].filter((target) => /:\d+$/.test(target));
   if (spots.length > 0) return [seen, ...spots];
   if (servers.length > 0)
     return [
@@ -61,7 +61,7 @@ function whyNoPair({ coverage, traffic }: Racer, { named, options }: Setting): r
       `The requests write to ${others}, and not to ${named.database} at ${showAddress(named.address)}.`,
       `Name that with --database, or ${options.database ? 'leave the option out' : 'unset DATABASE_URL'}.`,
     ];
-  const hasWrites = coverage.writing.size > 0 || coverage.pairs.size > 0;
+  const hasWrites = coverage.routesThatWrote.size > 0 || coverage.pairs.size > 0;
   return [hasWrites ? 'No pair could be raced.' : 'No request changed a row.'];
 }
 

@@ -124,9 +124,11 @@ function remarksOf({ pairs, changedTables }: Coverage, options: RaceOptions): re
 
 /** If no statement was seen, nothing is known about what the routes have changed. */
 function idleRoutesOf({ coverage, traffic }: Racer): readonly string[] {
-  const { unsafe, writing, pairs } = coverage;
+  const { routesWithWriteMethod, routesThatWrote, pairs } = coverage;
   if (traffic.statementCount === 0) return [];
-  return [...unsafe].filter((route) => !writing.has(route) && !pairs.has(route));
+  return [...routesWithWriteMethod].filter(
+    (route) => !routesThatWrote.has(route) && !pairs.has(route),
+  );
 }
 
 export function resultOf(racer: Racer, circumstances: Circumstances): RaceResult {
@@ -150,7 +152,7 @@ export function resultOf(racer: Racer, circumstances: Circumstances): RaceResult
     command: ending,
     requests: coverage.requestCount,
     routes: {
-      writing: [...coverage.writing],
+      writing: [...coverage.routesThatWrote],
       raced: [...new Set(raced.flatMap(({ routes }) => routes))],
       idle: idleRoutesOf(racer),
     },

@@ -131,7 +131,7 @@ test.each([
 
 test('a variant that got no time counts, although its route was raced', () => {
   const coverage = new Coverage([]);
-  coverage.note('POST /orders', 'ok');
-  coverage.note('POST /orders', 'skipped', outOfTime);
+  coverage.recordOutcome('POST /orders', 'ok');
+  coverage.recordOutcome('POST /orders', 'skipped', outOfTime);
   expect(coverage.isOutOfTime).toBe(true);
 });

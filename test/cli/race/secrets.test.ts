@@ -48,7 +48,7 @@ test('a credential is hidden if it is a key in a row, or in a statement of Mongo
 
 test('the reason for a skipped pair has no password of a URL', () => {
   const coverage = new Coverage([]);
-  coverage.note('POST /users', 'skipped', 'Invalid URL mongodb://app:hunter2@db/x');
+  coverage.recordOutcome('POST /users', 'skipped', 'Invalid URL mongodb://app:hunter2@db/x');
   expect(coverage.pairs.get('POST /users')!.reason).toBe('Invalid URL mongodb://app:***@db/x');
 });
 

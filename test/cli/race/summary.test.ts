@@ -37,7 +37,7 @@ test('a missing driver is named at once, and the tests are not blamed', async ()
   const text = 'Lockstep needs the package mysql2';
   const warnings: string[] = [];
   const missDriver = (racer: Racer) => {
-    racer.coverage.unsafe.add('POST /notes');
+    racer.coverage.routesWithWriteMethod.add('POST /notes');
     for (const _process of [1, 2]) racer.blindSpot({ hides: 'statements', text });
   };
   const summary = summaryAfter(missDriver, 0, warnings);
@@ -47,13 +47,15 @@ test('a missing driver is named at once, and the tests are not blamed', async ()
 });
 
 test('more time is not advised for a command that has failed', () => {
-  const summary = summaryAfter(({ coverage }) => coverage.note('POST /notes', 'ok'), 1);
+  const summary = summaryAfter(({ coverage }) => coverage.recordOutcome('POST /notes', 'ok'), 1);
   expect(summary).toContain('The command failed');
   expect(summary).not.toContain('--seconds');
 });
 
 test('the summary explains why a run can be out of time before its end', () => {
-  const summary = summaryAfter(({ coverage }) => coverage.note('PUT /a', 'skipped', outOfTime));
+  const summary = summaryAfter(({ coverage }) =>
+    coverage.recordOutcome('PUT /a', 'skipped', outOfTime),
+  );
   expect(summary).toMatch(/--seconds 60.*kept for routes/);
 });
 
@@ -66,7 +68,7 @@ test('the summary names the pairs that got only the shallow pass', () => {
       ['PUT /deeper', 3, 5],
     ] as const) {
       coverage.addSchedules(name, { tried, untried });
-      coverage.note(name, 'ok');
+      coverage.recordOutcome(name, 'ok');
     }
   });
   expect(summary).toMatch(/PUT \/shallow: \d+ runs, only the shallow pass, 9 schedules left out/);
@@ -76,11 +78,13 @@ test('the summary names the pairs that got only the shallow pass', () => {
 });
 
 test('a pair that names one route twice is explained', () => {
-  const summary = summaryAfter(({ coverage }) => coverage.note('PUT /a + PUT /a', 'ok'));
+  const summary = summaryAfter(({ coverage }) => coverage.recordOutcome('PUT /a + PUT /a', 'ok'));
   expect(summary).toContain('two different requests');
 });
 
 test('a pair with the same cause is to be raced again', () => {
-  const summary = summaryAfter(({ coverage }) => coverage.note('PUT /b', 'same cause', 'PUT /a'));
+  const summary = summaryAfter(({ coverage }) =>
+    coverage.recordOutcome('PUT /b', 'same cause', 'PUT /a'),
+  );
   expect(summary).toContain('may have a race of its own');
 });

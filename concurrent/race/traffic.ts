@@ -1,10 +1,12 @@
 /**
- * Decides about each statement at the proxy. It notes which request made it, saves the rows before
- * a request's first write, and keeps everybody else out of the database during a race.
+ * Decides what happens to each statement at the proxy. Outside a race, the statement is attributed
+ * to a request of the suite, and the rows are saved before that request's first write. During a
+ * race, a run claims the statements of its repetitions, and all others are deferred.
  */
 import type { Adapter, Saved } from './databases/adapter.ts';
-import type { Held } from './link.ts';
-import { agentOf, isRepetition, serverKey } from './protocol.ts';
+import { noOwner } from './frames.ts';
+import type { Held, Link } from './link.ts';
+import { agentOf, isOriginal, isRepetition, serverKey } from './protocol.ts';
 import type { DatabaseProxy } from './proxy.ts';
 import type { SuiteDatabases } from './suite-databases.ts';
 
@@ -16,15 +18,16 @@ export interface Observed {
   readonly id: string;
   readonly began: number;
   readonly statements: Held[];
-  /** The database that it writes to. */
+  /** The database to which the request writes. */
   adapter?: Adapter;
-  /** The committed rows before its first write. */
+  /** The committed rows before the request's first write. Absent if it has not tried to write. */
   before?: Promise<Saved>;
   isAnswered: boolean;
-  /** Some of its statements came without its label, as from a queue or from native code. */
+  /** Whether some statements came without the request's label, as from a queue or native code. */
   isLoose: boolean;
-  /** Some came after its answer. */
+  /** Whether some statements came after the request's answer. */
   isLate: boolean;
+  /** The reason why the request cannot be raced, if its statements have shown one. */
   obstacle?: string;
 }
 
@@ -32,21 +35,30 @@ export class Traffic {
   /** The databases that requests have written to, and that may not be raced. */
   readonly otherDatabases = new Set<string>();
   statementCount = 0;
-  /** Whether a repetition has written when its race was over. */
+  /** Whether a repetition has written after the end of its race. */
   hasLateWrites = false;
+  /** Whether rows are saved before a request's first write. It is cleared when racing stops. */
   savesRows = true;
-  /** During a run: returns whether it takes the statement. */
+  /**
+   * Set while a race has the database. It is offered each statement, and returns true if it has
+   * taken that statement. Between two runs, it takes none.
+   */
   claim: ((held: Held) => boolean) | undefined;
-  /** During a race: the statements of everybody else. */
+  /**
+   * Set from `excludeOthers` to `admitOthers`: the statements that must wait for the race's end.
+   */
   deferred: Held[] | undefined;
-  /** Called when a statement waits for the guard. Returns the function to call afterwards. */
+  /** Called when a statement must wait for the guard. It returns a function for the wait's end. */
   onWait: () => () => void = () => () => {};
   readonly #databases: SuiteDatabases;
   /** The database of the current race, or of the last one. */
   #raced: Adapter | undefined;
   readonly #proxy: DatabaseProxy;
+  /** The suite's requests whose answers have not been delivered, by their ids. */
   readonly #open = new Map<string, Observed>();
+  /** The ids of the requests that are over. A late statement must not open such a request again. */
   readonly #closed = new Set<string>();
+  /** Resolves when the last action in the queue of `withDatabase` has ended. */
   #lastUse: Promise<unknown> = Promise.resolve();
 
   constructor(databases: SuiteDatabases, proxy: DatabaseProxy) {
@@ -55,8 +67,11 @@ export class Traffic {
     proxy.onStatement = (held) => this.#receive(held);
   }
 
-  /** A request's first statement may overtake the news of its beginning. */
-  observed(id: string): Observed {
+  /**
+   * Returns the record of an open request, and creates it if necessary. The request's first
+   * statement may reach the proxy before the agent's `begin` arrives.
+   */
+  openRequest(id: string): Observed {
     const flags = { isAnswered: false, isLoose: false, isLate: false };
     if (!this.#open.has(id))
       this.#open.set(id, { id, began: performance.now(), statements: [], ...flags });
@@ -73,7 +88,11 @@ export class Traffic {
     this.#proxy.notify();
   }
 
-  /** Gives the action the only use of Lockstep's own connections, and then closes the adapter's. */
+  /**
+   * Queues an action, so that only one action at a time uses Lockstep's own database connections.
+   * Afterwards, the adapter's connection is closed. Without an adapter, the action just waits its
+   * turn.
+   */
   withDatabase<T>(adapter: Adapter | undefined, action: () => Promise<T>): Promise<T> {
     const result = this.#lastUse.then(action);
     const use = result.catch(() => {}).then(() => adapter?.release());
@@ -81,7 +100,10 @@ export class Traffic {
     return use.then(() => result);
   }
 
-  /** Requests that a test has sent together may hold what the repetitions need, such as a pool. */
+  /**
+   * Waits for the answers to the other recent requests. Requests that a test has sent together may
+   * hold something that the repetitions need, such as a pool's connections.
+   */
   async awaitOtherRequests(): Promise<void> {
     const since = performance.now() - othersMillis;
     const isRunning = ({ isAnswered, began }: Observed): boolean => !isAnswered && began > since;
@@ -92,14 +114,14 @@ export class Traffic {
   excludeOthers(adapter: Adapter): Promise<boolean> {
     this.#raced = adapter;
     this.deferred = [];
-    const isQuiet = (): boolean =>
-      [...this.#proxy.links].every(
-        ({ wire, last }) =>
-          !(wire.isBusy || wire.isInTransaction) || (last && this.isElsewhere(last)),
-      );
-    return this.#proxy.until(isQuiet, othersMillis);
+    const isOutOfTheWay = ({ wire, last }: Link): boolean => {
+      const isIdle = !wire.isBusy && !wire.isInTransaction;
+      return isIdle || (last !== undefined && this.isElsewhere(last));
+    };
+    return this.#proxy.until(() => [...this.#proxy.links].every(isOutOfTheWay), othersMillis);
   }
 
+  /** Ends the deferral, and routes the deferred statements in their order. */
   admitOthers(): void {
     const deferred = this.deferred ?? [];
     this.deferred = undefined;
@@ -113,34 +135,46 @@ export class Traffic {
     return database !== undefined && database !== raced.database;
   }
 
+  /** Takes a new statement, which may have to wait until its database has passed the guard. */
   #receive(held: Held): void {
     if (this.claim?.(held)) return;
     const prepared = this.#databases.prepare(held);
     if (prepared === undefined) return this.#route(held);
-    void prepared.then(this.onWait()).then(() => this.#route(held));
+    const endWait = this.onWait();
+    void prepared.then(endWait).then(() => this.#route(held));
   }
 
+  /** Gives the statement to the current run, defers it, or passes it on to the server. */
   #route(held: Held): void {
+    // A run may have begun while the statement was waiting.
     if (this.claim?.(held)) return;
+    if (this.deferred === undefined || this.isElsewhere(held)) return this.#passOn(held);
+    // The race begins only when the open transactions have ended, so they must be able to go on.
+    const hasRaceBegun = this.claim !== undefined;
+    if (held.link.wire.isInTransaction && !hasRaceBegun) held.link.release(held);
+    else this.deferred.push(held);
+  }
+
+  /** Records a statement of the suite, and releases it once its request's rows have been saved. */
+  #passOn(held: Held): void {
     const { link, statement } = held;
-    if (this.deferred !== undefined && !this.isElsewhere(held)) {
-      if (link.wire.isInTransaction && this.claim === undefined) link.release(held);
-      else this.deferred.push(held);
-      return;
-    }
-    const request = this.#requestOf(held);
+    const request = this.#attribute(held);
     request?.statements.push(held);
     if (request?.isAnswered) request.isLate = true;
     this.statementCount++;
     if (statement.mayWrite) this.#beforeWrite(held, request);
     if (request?.before === undefined) return link.release(held);
-    const resume = (): unknown =>
-      this.deferred === undefined || link.wire.isInTransaction
-        ? link.release(held)
-        : this.deferred.push(held);
-    request.before.then(resume, resume);
+    // Another request's race may begin while the rows are being saved.
+    const releaseOrDefer = (): void => {
+      if (this.deferred === undefined || link.wire.isInTransaction) link.release(held);
+      else this.deferred.push(held);
+    };
+    request.before.then(releaseOrDefer, releaseOrDefer);
   }
 
+  /**
+   * Notes the database to which the request writes, and at its first write starts to save the rows.
+   */
   #beforeWrite(held: Held, request: Observed | undefined): void {
     this.hasLateWrites ||= isRepetition(held.owner) && request === undefined;
     if (request === undefined) return;
@@ -157,11 +191,15 @@ export class Traffic {
     else if (this.savesRows) request.before ??= this.withDatabase(adapter, () => adapter.save());
   }
 
-  #requestOf({ owner }: Held): Observed | undefined {
-    if (/\.\d+$/.test(owner) && !this.#closed.has(owner)) return this.observed(owner);
-    const request = [...this.#open.values()].findLast(
-      ({ id, isAnswered }) => !isAnswered && (owner === '' || agentOf(owner) === agentOf(id)),
-    );
+  /**
+   * Finds the request that has made a statement. If the label names no open request, this picks the
+   * latest unanswered request that may be of the same process, and marks that request as loose.
+   */
+  #attribute({ owner }: Held): Observed | undefined {
+    if (isOriginal(owner) && !this.#closed.has(owner)) return this.openRequest(owner);
+    const mayBeOwner = ({ id, isAnswered }: Observed): boolean =>
+      !isAnswered && (owner === noOwner || agentOf(owner) === agentOf(id));
+    const request = [...this.#open.values()].findLast(mayBeOwner);
     if (request !== undefined) request.isLoose = true;
     return request;
   }

@@ -15,7 +15,10 @@ export interface Write extends Answer {
   readonly changes: Changes;
   /** The texts of the request's statements. */
   readonly texts: readonly string[];
-  /** Equal for requests that took the same way through the application. */
+  /**
+   * A key made of the route, the status and the kinds of statements that write. It is equal for
+   * requests that took the same way through the application.
+   */
   readonly shape: string;
   /** Some statements came without the request's label, as they do from a queue or native code. */
   readonly isLoose: boolean;

@@ -1,12 +1,12 @@
 /**
- * The rows of each run of a pair, less the rows that every run has left as they were at the start.
- * Those rows are equal in all runs, and there may be many of them.
+ * Reduces the rows of each run of a pair to a *view*, which leaves out the rows that no run has
+ * changed. Those rows are equal in all runs, and there may be many of them.
  */
 import type { Tables } from '../oracles/generated.ts';
 
 type View = Record<string, readonly unknown[]>;
 
-/** Equal rows, under their text. */
+/** Groups equal rows, under their JSON text. */
 function grouped(rows: readonly unknown[] = []): Map<string, unknown[]> {
   const groups = new Map<string, unknown[]>();
   for (const row of rows) {
@@ -26,22 +26,27 @@ export class ChangedRows {
     this.#start = start;
   }
 
-  /** When a later run is the first to change a row, that row is added to the earlier views. */
-  viewOf(tables: Tables, names: Iterable<string>): Tables {
+  /**
+   * Adds a run, and returns its view of the named tables. This also changes the views that were
+   * returned earlier: if this run is the first to change a row, that row is added to each of them.
+   */
+  addRun(tables: Tables, names: Iterable<string>): Tables {
     const view: View = {};
     for (const name of names) {
       if (!this.#untouched.has(name)) this.#untouched.set(name, grouped(this.#start[name]));
       const untouched = this.#untouched.get(name)!;
       const groups = grouped(tables[name]);
-      const touched: unknown[] = [];
+      const newlyTouched: unknown[] = [];
       for (const [text, rows] of untouched) {
-        if (groups.get(text)?.length === rows.length) groups.delete(text);
+        const isStillUntouched = groups.get(text)?.length === rows.length;
+        if (isStillUntouched) groups.delete(text);
         else {
           untouched.delete(text);
-          for (const row of rows) touched.push(row);
+          for (const row of rows) newlyTouched.push(row);
         }
       }
-      for (const earlier of this.#views) earlier[name] = [...(earlier[name] ?? []), ...touched];
+      for (const earlier of this.#views)
+        earlier[name] = [...(earlier[name] ?? []), ...newlyTouched];
       view[name] = [...groups.values()].flat();
     }
     this.#views.push(view);

@@ -1,7 +1,8 @@
 /**
- * Presents the runs of a pair to `Serial`, which compares their rows. Statuses are left out of the
- * comparison. A request that answers with an error may be missing from the order, if it left no
- * rows.
+ * Decides whether a concurrent run has left the rows of some serial order. `Serial` does that for
+ * recorded histories, so each run is presented to it as a history with one operation per request.
+ * Statuses are not compared. A request that has answered with an error may be missing from the
+ * order, if it left no rows.
  */
 import type { Operation } from '../../harness/consistency/history.ts';
 import type { Finding } from '../finding.ts';
@@ -14,10 +15,14 @@ import type { Side } from './schedules.ts';
 /** Plays these requests one at a time, from the rows at the start, and returns the final rows. */
 export type PlaySerial = (order: readonly Side[], marksSequences: boolean) => Promise<Tables>;
 
-/** One repeat also starts from other ids, to find the values that are derived from an id. */
+/**
+ * The seed of the one serial repeat whose sequences start from other numbers. That repeat reveals
+ * the values which are derived from an id.
+ */
 const markedSeed = 2;
 /**
- * Above the seeds of `Serial`'s own repeats, so that each run gets a repeat that is made after it.
+ * The seed of the first concurrent run. It lies above the seeds of `Serial`'s own repeats, so that
+ * each run gets a repeat that is made after it.
  */
 const firstSeed = 100;
 
@@ -34,29 +39,32 @@ export class Oracle {
     this.#rows = new ChangedRows(start);
     this.#areTwins = areTwins;
     this.#serial = new Serial(async ({ clients, seed, marksSequences = false }) => {
+      // `Serial` asks for an order as the calls of one client. The type of a call is its side.
       const calls = clients[0]!.filter(({ type }) => type !== '');
       const order = calls.map(({ type }) => Number(type) as Side);
       const tables = await play(order, marksSequences || seed === markedSeed);
-      return this.#recording(order, [], tables);
+      return this.#record(order, [], tables);
     });
   }
 
-  /** Undefined if some serial order leaves these rows. */
+  /**
+   * Returns the finding for a concurrent run, or undefined if some serial order leaves its rows.
+   */
   async check(
     hasNewErrorBySide: readonly boolean[],
     tables: Tables,
   ): Promise<(Finding & { readonly surplus?: Surplus }) | undefined> {
-    const actual = this.#recording([0, 1], hasNewErrorBySide, tables);
+    const actual = this.#record([0, 1], hasNewErrorBySide, tables);
     actual.seed = this.#seed++;
     return (await this.#serial.check(actual)) ?? actual.doubt;
   }
 
-  /** Must be called for each run, before its rows are compared. */
+  /** Adds tables to the comparison. It must be called for each run, before that run is checked. */
   noteChanged(tables: Iterable<string>): void {
     for (const table of tables) this.#changed.add(table);
   }
 
-  #recording(
+  #record(
     order: readonly Side[],
     hasNewErrorBySide: readonly boolean[],
     tables: Tables,
@@ -64,6 +72,7 @@ export class Oracle {
     const recording = new Recording(false);
     for (const [at, side] of order.entries()) {
       const input: Input = { type: String(this.#areTwins ? 0 : side) };
+      // The outcome `info` means that the operation may or may not have taken effect.
       const ending: Pick<Operation, 'outcome' | 'return'> = hasNewErrorBySide[at]
         ? { outcome: 'info', return: Infinity }
         : { outcome: 'ok', return: 1 };
@@ -71,7 +80,7 @@ export class Oracle {
       recording.argumentsOf.set(input, []);
       recording.times.set(input, { start: 0, end: 0 });
     }
-    recording.tables = this.#rows.viewOf(tables, this.#changed);
+    recording.tables = this.#rows.addRun(tables, this.#changed);
     // The clock is real, so times may differ by as much as the whole race has taken.
     recording.lastMillis = performance.now() - this.#began;
     return recording;

@@ -12,7 +12,7 @@ test('the views of two runs differ exactly as their tables do', () => {
   const table = fc.array(fc.constantFrom(...values), { maxLength: 6 });
   const property = fc.property(table, fc.array(table, { minLength: 2 }), (start, runs) => {
     const rows = new ChangedRows({ t: start });
-    const views = runs.map((t) => rows.viewOf({ t }, ['t']));
+    const views = runs.map((t) => rows.addRun({ t }, ['t']));
     for (const [at, view] of views.entries())
       expect(difference(view.t, views[0]!.t)).toEqual(difference(runs[at], runs[0]));
   });
@@ -20,5 +20,5 @@ test('the views of two runs differ exactly as their tables do', () => {
 });
 
 test('a row that no run has changed is left out', () => {
-  expect(new ChangedRows({ t: [1, 2] }).viewOf({ t: [1, 2, 3] }, ['t'])).toEqual({ t: [3] });
+  expect(new ChangedRows({ t: [1, 2] }).addRun({ t: [1, 2, 3] }, ['t'])).toEqual({ t: [3] });
 });

@@ -1,7 +1,8 @@
 /**
- * The databases that the suite uses, and whether each may be raced. A database is guarded before
- * the suite's first statement reaches it, so the guard sees it as it was before the run. Only a
- * database that the suite has been seen to create is exempt.
+ * Decides which of the suite's databases may be raced. That decision is the database's *admission*.
+ * The guard (guard.ts) checks a database before the suite's first statement reaches it, and so sees
+ * the database as it was before the run. Only a database that the suite has been seen to create is
+ * exempt from that check.
  */
 import { MongoAdmin } from '../services/databases/mongodb-admin.ts';
 import { Refusal } from '../services/databases/server.ts';
@@ -15,7 +16,7 @@ import type { Endpoint } from './proxy.ts';
 import { withoutUrlPassword } from './secrets.ts';
 import { mentions } from './write.ts';
 
-/** A database may be raced if it has an adapter. */
+/** Either the adapter with which a database is raced, or the reason why it may not be raced. */
 export type Admission =
   | { readonly adapter: Adapter; readonly refusal?: undefined }
   | { readonly adapter?: undefined; readonly refusal: string };
@@ -26,8 +27,8 @@ interface Creation {
   readonly held: Held;
 }
 
-const creation = /(?:^|; ?)create (?:database|schema) (?:if not exists )?("[^"]+"|[^\s;]+)/i;
-/** In PostgreSQL, a schema is no database. */
+const creationPattern = /(?:^|; ?)create (?:database|schema) (?:if not exists )?("[^"]+"|[^\s;]+)/i;
+/** The statements that drop or rename a database. In PostgreSQL, a schema is not a database. */
 const removals = {
   postgres: /\b(drop database|alter database .* rename to)\b/i,
   others: /\b(drop|replace) (database|schema)\b/i,
@@ -35,21 +36,23 @@ const removals = {
 
 const keyOf = (address: Address, database: string): string => `${serverKey(address)} ${database}`;
 
-/** pg decodes the path as a URI, and the other drivers decode it as a component. */
+/**
+ * The URL with another database. pg decodes the path as a URI, and other drivers as a component.
+ */
 function withDatabase(url: string, database: string): string {
   const path = url.startsWith('postgres') ? encodeURI(database) : encodeURIComponent(database);
   return url.replace(/(\/\/[^/?]*)[^?]*/, (_, server) => `${server}/${path}`);
 }
 
-/** The database that a statement of SQL creates. */
+/** The name of the database that an SQL statement creates, if it creates one. */
 function createdBy({ statement: { text = '' }, link }: Held): string | undefined {
-  const [words, name] = creation.exec(text) ?? [];
+  const [words, name] = creationPattern.exec(text) ?? [];
   if (name === undefined || link.adapter.name !== 'PostgreSQL') return name;
   if (!/create database/i.test(words!)) return undefined;
   return name.startsWith('"') ? name.slice(1, -1) : name.toLowerCase();
 }
 
-/** A database of MongoDB exists as long as it has a collection. */
+/** Whether the database does not exist. On MongoDB, it exists as long as it has a collection. */
 async function isAbsent(url: string): Promise<boolean> {
   if (!url.startsWith('mongodb')) {
     const server = await adapterFor(url).server();
@@ -61,14 +64,30 @@ async function isAbsent(url: string): Promise<boolean> {
   return (await collections.finally(() => admin.close())).length === 0;
 }
 
+/** The admission of a database that is neither the named one nor created by the suite. */
+const refusedAsUnnamed = (database: string): Admission => ({
+  refusal: `it writes to the database ${database}`,
+});
+
+/** The admission of a database whose check has thrown this error. */
+function refusedFor(error: NodeJS.ErrnoException, { name, address }: Adapter): Admission {
+  const { message, code } = error;
+  if (error instanceof Refusal) return { refusal: message };
+  const cause = withoutUrlPassword(`${message || code}`);
+  return { refusal: `cannot use ${name} at ${showAddress(address)}: ${cause}` };
+}
+
 export class SuiteDatabases {
   /** The database that the user has named. It has passed the guard before the suite started. */
   readonly named: Endpoint | undefined;
   readonly #isDisposable: boolean;
+  /** Whether databases other than the named one may be raced. */
   readonly #follows: boolean;
+  /** The decisions that have been made, by `keyOf`. */
   readonly #admissions = new Map<string, Admission>();
+  /** The decisions that are being made, by `keyOf`. */
   readonly #pending = new Map<string, Promise<void>>();
-  /** Each of these names was free just before its statement was forwarded. */
+  /** The suite's attempts to create a database that did not exist just before the attempt. */
   #creations: Creation[] = [];
 
   /**
@@ -81,7 +100,10 @@ export class SuiteDatabases {
     this.#isDisposable = options.isDisposable;
   }
 
-  /** Returns a promise if the statement must wait, because a server has to be asked first. */
+  /**
+   * Updates the admissions for a statement that is about to be forwarded. Returns a promise if the
+   * statement must wait, because a server has to be asked first.
+   */
   prepare(held: Held): Promise<unknown> | undefined {
     if (!this.#follows) return undefined;
     const { link, statement } = held;
@@ -97,13 +119,13 @@ export class SuiteDatabases {
     return waits.length > 0 ? Promise.all(waits) : undefined;
   }
 
-  /** For a statement that has been prepared. Undefined if it uses no database. */
+  /** The admission of a prepared statement's database. Undefined if the statement uses none. */
   admissionOf({ link, statement: { database } }: Held): Admission | undefined {
     const { address } = link.adapter;
     const named = this.named?.adapter;
     if (named && this.#isNamed(address, database ?? named.database)) return { adapter: named };
     if (database === undefined) return undefined;
-    return this.#admissions.get(keyOf(address, database)) ?? this.#outsider(database);
+    return this.#admissions.get(keyOf(address, database)) ?? refusedAsUnnamed(database);
   }
 
   #isNamed(address: Address, database: string): boolean {
@@ -111,26 +133,14 @@ export class SuiteDatabases {
     return !!named && keyOf(named.address, named.database) === keyOf(address, database);
   }
 
-  #outsider(database: string): Admission {
-    return { refusal: `it writes to the database ${database}` };
-  }
-
+  /** Starts to decide the admission, unless that is known. Returns the decision to wait for. */
   #admit(link: Link, database: string): Promise<void> | undefined {
     const { address } = link.adapter;
     const key = keyOf(address, database);
     if (this.#isNamed(address, database) || this.#admissions.has(key)) return undefined;
     if (!this.#pending.has(key)) {
       const decision = this.#decide(key, withDatabase(link.url, database), database)
-        .catch((error): Admission => {
-          const where = `${link.adapter.name} at ${showAddress(address)}`;
-          const { message, code } = error;
-          return {
-            refusal:
-              error instanceof Refusal
-                ? message
-                : `cannot use ${where}: ${withoutUrlPassword(`${message || code}`)}`,
-          };
-        })
+        .catch((error) => refusedFor(error, link.adapter))
         .then((admission) => {
           this.#pending.delete(key);
           if (admission !== undefined) this.#admissions.set(key, admission);
@@ -140,20 +150,30 @@ export class SuiteDatabases {
     return this.#pending.get(key);
   }
 
-  /** Undefined for a database that does not exist, because anybody may create it later. */
+  /**
+   * Decides an admission. A database that does not exist gets none yet, because anybody may create
+   * it later.
+   */
   async #decide(key: string, url: string, database: string): Promise<Admission | undefined> {
     const adapter = adapterFor(url);
     const hasSucceeded = ({ result }: Held): boolean => result?.startsWith('error') === false;
-    if (this.#creations.some((made) => made.key === key && hasSucceeded(made.held)))
-      return { adapter };
-    if (this.named !== undefined)
-      return adapter.name === 'MongoDB' && (await isAbsent(url))
-        ? { adapter }
-        : this.#outsider(database);
-    return (await requireOwnDatabase(adapter, this.#isDisposable)) ? { adapter } : undefined;
+    const isCreatedBySuite = this.#creations.some(
+      (creation) => creation.key === key && hasSucceeded(creation.held),
+    );
+    if (isCreatedBySuite) return { adapter };
+    if (this.named !== undefined) {
+      // MongoDB has no statement that creates a database. The first write does so.
+      const isNewOnMongo = adapter.name === 'MongoDB' && (await isAbsent(url));
+      return isNewOnMongo ? { adapter } : refusedAsUnnamed(database);
+    }
+    const exists = await requireOwnDatabase(adapter, this.#isDisposable);
+    return exists ? { adapter } : undefined;
   }
 
-  /** `IF NOT EXISTS` succeeds on anybody's database, so the answer alone proves nothing. */
+  /**
+   * Records a CREATE DATABASE if the database is absent. The statement's success alone proves
+   * nothing, because `IF NOT EXISTS` succeeds on anybody's database.
+   */
   async #noteCreation(held: Held, database: string): Promise<void> {
     const key = keyOf(held.link.adapter.address, database);
     if (!(await isAbsent(withDatabase(held.link.url, database)).catch(() => false))) return;
@@ -161,7 +181,7 @@ export class SuiteDatabases {
     this.#creations.push({ key, held });
   }
 
-  /** After a DROP or a RENAME, the name may stand for other data. */
+  /** Forgets the databases that a DROP or a RENAME names, since each name may get other data. */
   #forgetMentioned({ link, statement }: Held): void {
     const prefix = keyOf(link.adapter.address, '');
     const isMentioned = (key: string): boolean =>

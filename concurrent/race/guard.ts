@@ -1,4 +1,4 @@
-/** The checks that keep a race from costing anybody's rows. */
+/** The checks that keep a race from destroying rows which are not the suite's. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { hasOtherClient, Ownership } from '../services/databases/ownership.ts';
 import { Refusal } from '../services/databases/server.ts';
@@ -6,12 +6,12 @@ import type { Adapter } from './databases/adapter.ts';
 import type { Link } from './link.ts';
 import type { DatabaseProxy } from './proxy.ts';
 
-/** A server still lists a connection for a moment after its client has closed it. */
+/** The wait before a second look, since a server lists a closed connection for a moment longer. */
 const closingMillis = 300;
 
 const encrypted = 'a connection to the database is encrypted or compressed';
 
-/** Throws a Refusal if the database looks like somebody's work. Returns whether it exists. */
+/** Throws a Refusal if the database seems to hold real data. Returns whether it exists. */
 export async function requireOwnDatabase(
   adapter: Adapter,
   isDisposable: boolean,
@@ -32,22 +32,33 @@ export async function requireOwnDatabase(
   }
 }
 
-/** A write that the proxy cannot hold back would be lost when the rows are put back. */
+/**
+ * Throws a Refusal if a connection can write past the proxy, because it is encrypted or belongs to
+ * another program. Such a write would be lost when the rows are put back.
+ */
 export async function requireNoBypass(adapter: Adapter, proxy: DatabaseProxy): Promise<void> {
   if ([...proxy.links].some(({ wire }) => wire.isOpaque)) throw new Refusal(encrypted);
-  // A connection to another database must not hide another program's connection to this one.
-  const mayBeConnected = ({ last, adapter: login }: Link): boolean =>
-    (last?.statement.database ?? adapter.database) === adapter.database ||
-    // A statement of MySQL may name another database than that of its connection.
-    (login.name === 'MySQL' && login.database === adapter.database);
-  const isBypassed = async (): Promise<boolean> => {
-    const ports = await adapter.clientPorts();
-    // Connections over a Unix socket have no ports, and can only be counted. One is the adapter's.
-    return (
-      ports.length > proxy.linksTo(adapter).filter(mayBeConnected).length + 1 ||
-      hasOtherClient(adapter.address, ports)
-    );
-  };
-  if ((await isBypassed()) && (await sleep(closingMillis).then(isBypassed)))
+  if (!(await hasForeignClient(adapter, proxy))) return;
+  await sleep(closingMillis);
+  if (await hasForeignClient(adapter, proxy))
     throw new Refusal('another program is connected to the database, and its writes could be lost');
+}
+
+/** Whether the server may list this link among the connections to the database. */
+function mayBeConnectedTo(database: string, { last, adapter: login }: Link): boolean {
+  const mayUseIt = (last?.statement.database ?? database) === database;
+  // A statement of MySQL may name another database than that of its connection.
+  const hasLoggedInToIt = login.name === 'MySQL' && login.database === database;
+  return mayUseIt || hasLoggedInToIt;
+}
+
+/** Whether the database has a connection that is neither the proxy's nor the adapter's. */
+async function hasForeignClient(adapter: Adapter, proxy: DatabaseProxy): Promise<boolean> {
+  const ports = await adapter.clientPorts();
+  // Connections over a Unix socket have no ports, and can only be counted. Links to other databases
+  // are left out, or they would hide another program's connection to this database.
+  const links = proxy.linksTo(adapter).filter((link) => mayBeConnectedTo(adapter.database, link));
+  // One more connection is the adapter's.
+  const ownCount = links.length + 1;
+  return ports.length > ownCount || hasOtherClient(adapter.address, ports);
 }

@@ -8,35 +8,37 @@ export class Agents {
   /** Whether any Node process has loaded the agent. */
   hasConnected = false;
   readonly #server = net.createServer();
-  readonly #all = new Map<net.Socket, Remote<AgentMethods>>();
-  readonly #byId = new Map<string, Remote<AgentMethods>>();
-  #holds = 0;
+  readonly #bySocket = new Map<net.Socket, Remote<AgentMethods>>();
+  readonly #byAgentId = new Map<string, Remote<AgentMethods>>();
+  #holdCount = 0;
 
+  /** Accepts agents at the path, and passes their calls on to the listener. */
   async listen(path: string, listener: CommandMethods): Promise<void> {
     this.#server.on('connection', (socket) => {
       this.hasConnected = true;
-      const open = new Set<string>();
+      // These requests are abandoned if their process ends.
+      const unanswered = new Set<string>();
       const methods: CommandMethods = {
         begin: (id) => {
-          this.#byId.set(agentOf(id), ask);
-          open.add(id);
+          this.#byAgentId.set(agentOf(id), ask);
+          unanswered.add(id);
           listener.begin(id);
         },
         answered(id, answer) {
-          open.delete(id);
+          unanswered.delete(id);
           return listener.answered(id, answer);
         },
         abandon(id) {
-          open.delete(id);
+          unanswered.delete(id);
           listener.abandon(id);
         },
         blindSpot: (spot) => listener.blindSpot(spot),
       };
       const ask = connectMethods<AgentMethods>(socket, methods);
-      this.#all.set(socket, ask);
+      this.#bySocket.set(socket, ask);
       socket.on('close', () => {
-        this.#all.delete(socket);
-        for (const id of open) listener.abandon(id);
+        this.#bySocket.delete(socket);
+        for (const id of unanswered) listener.abandon(id);
       });
     });
     await once(this.#server.listen(path), 'listening');
@@ -44,28 +46,32 @@ export class Agents {
 
   /** The agent that has received this request. */
   of(id: string): Remote<AgentMethods> {
-    return this.#byId.get(agentOf(id))!;
+    return this.#byAgentId.get(agentOf(id))!;
   }
 
+  /** Stops or continues the periodic jobs and the new requests of every process. */
   pause(isPaused: boolean): void {
     this.#tell('pause', isPaused);
   }
 
-  /** Returns the function that ends the hold. Holds may overlap. */
+  /**
+   * Stops the time limits of every process until the returned function is called. Holds may
+   * overlap.
+   */
   hold(): () => void {
-    if (this.#holds++ === 0) this.#tell('hold', true);
+    if (this.#holdCount++ === 0) this.#tell('hold', true);
     return () => {
-      if (--this.#holds === 0) this.#tell('hold', false);
+      if (--this.#holdCount === 0) this.#tell('hold', false);
     };
   }
 
-  /** It does not wait, because a process may be blocked, as in `spawnSync`. */
+  /** Calls every agent without waiting, because a process may be blocked, as in `spawnSync`. */
   #tell(name: 'pause' | 'hold', value: boolean): void {
-    for (const ask of this.#all.values()) ask(name, value).catch(() => {});
+    for (const ask of this.#bySocket.values()) ask(name, value).catch(() => {});
   }
 
   close(): void {
     this.#server.close();
-    for (const socket of this.#all.keys()) socket.destroy();
+    for (const socket of this.#bySocket.keys()) socket.destroy();
   }
 }

@@ -1,4 +1,4 @@
-/** The message of an error may be long, and may quote a credential of a request. */
+/** Prepares a crash for a report. Its message may be long, and may quote a request's credential. */
 import { excerpt } from '../services/world.ts';
 import type { Crash } from './protocol.ts';
 import { redact } from './secrets.ts';

@@ -38,11 +38,11 @@ export interface Race {
   /** Whether the requests only add rows to `table`, and never read it, as with an audit log. */
   readonly isInLog: boolean;
   readonly advice: string;
-  /** The hosts whose answers came from the first call. */
+  /** The hosts whose responses were replayed from the original request's calls. */
   readonly recorded: readonly string[];
 }
 
-/** A request against itself has the name of its route. */
+/** The name of a pair: its two routes in sorted order, or the one route of twins. */
 export function nameOf([first, second]: readonly [Member, Member]): string {
   if (first === second) return first.write.route;
   return [first.write.route, second.write.route].sort().join(' + ');
@@ -55,7 +55,10 @@ function isOnlyAppendedTo(table: string, { sent }: Failure): boolean {
   return texts.length > 0 && texts.every((text) => /^(\S+\.)?insert\b/i.test(text));
 }
 
-/** A statement has lost its values already. But on MongoDB, a key may be data, such as a token. */
+/**
+ * A statement as a report shows it. Its values are gone already, but on MongoDB even a key may be
+ * data, such as a token.
+ */
 const shownStatement = (text: string, server: string): string =>
   shortened(server === 'MongoDB' ? withoutRandomText(text) : text);
 

@@ -3,7 +3,7 @@ import type { Surplus } from '../oracles/serial.ts';
 
 export interface RaceRow {
   readonly table: string;
-  /** How many more of it the run leaves than the closest serial order. Negative if fewer. */
+  /** How many more copies the run leaves than the closest serial order. Negative if fewer. */
   readonly surplus: number;
   /** `*` stands for a generated value, and `***` for one that may be secret. */
   readonly row: unknown;
@@ -16,17 +16,21 @@ const isRecord = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /**
- * A saved row may include the rows that it refers to, so it differs whenever they do. Rows that
- * differ in nothing else cancel out here, and the reader sees only the row that is wrong.
+ * Leaves out the rows that differ only through a row to which they refer. A compared row may
+ * include the rows that it refers to, so an order differs whenever its user does. Without its
+ * included rows, the order's surplus and its deficit cancel out, and the reader sees only the wrong
+ * user.
  */
-function withoutEchoes(rows: readonly RaceRow[]): readonly RaceRow[] {
-  const examples = [...new Map(rows.map(({ table, row }) => [table, row as object])).values()];
+function withoutIndirectDifferences(rows: readonly RaceRow[]): readonly RaceRow[] {
+  const oneRowPerTable = [
+    ...new Map(rows.map(({ table, row }) => [table, row as object])).values(),
+  ];
   // An included row has the columns of its table, without the rows to which that refers in turn.
-  const isLike = (value: object, example: object): boolean =>
+  const hasColumnsOf = (value: object, example: object): boolean =>
     Object.keys(value).every((name) => name in example) &&
     Object.entries(example).every(([name, part]) => name in value || typeof part === 'object');
   const isReferredRow = (value: unknown): boolean =>
-    isRecord(value) && examples.some((example) => isLike(value, example));
+    isRecord(value) && oneRowPerTable.some((example) => hasColumnsOf(value, example));
   const sums = new Map<string, RaceRow>();
   for (const { table, surplus, row } of rows) {
     const fields = Object.entries(row as object).filter(([, value]) => !isReferredRow(value));
@@ -34,15 +38,17 @@ function withoutEchoes(rows: readonly RaceRow[]): readonly RaceRow[] {
     const earlier = sums.get(key);
     sums.set(key, { table, row: earlier?.row ?? row, surplus: surplus + (earlier?.surplus ?? 0) });
   }
-  const left = [...sums.values()].filter(({ surplus }) => surplus !== 0);
-  return left.length > 0 ? left : rows;
+  const remaining = [...sums.values()].filter(({ surplus }) => surplus !== 0);
+  return remaining.length > 0 ? remaining : rows;
 }
 
-/** The rows still have their secrets. */
+/**
+ * Parses the entries of a surplus, each a table's name and a row's JSON. Secrets are not hidden.
+ */
 export function rowsOf(surplus: Surplus): readonly RaceRow[] {
   const rows = [...surplus].map(([line, count]): RaceRow => {
     const at = line.indexOf(' {');
     return { table: line.slice(0, at), surplus: count, row: JSON.parse(line.slice(at)) };
   });
-  return withoutEchoes(rows);
+  return withoutIndirectDifferences(rows);
 }

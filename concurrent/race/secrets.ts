@@ -1,17 +1,20 @@
 /** Keeps credentials out of reports, which end up in the logs and artifacts of a build. */
+
+/** The names of columns, fields and headers that suggest a secret. `author` does not count. */
 const secretName =
   /token|secret|pass|pwd|cookie|auth(?!or(?!i[sz]))|session|credential|signature|jwt|otp|salt|hash|nonce|key|code|(^|[^a-z])(sid|sess|pin)($|[^a-z])/i;
-/** A shorter secret, such as `1`, would hide unrelated text. */
+/** The shortest known secret that is hidden. A shorter one, such as `1`, would hide other text. */
 const secretLengthMin = 4;
 /** Long runs of letters and digits: keys, digests, UUIDs and the parts of a JWT. */
 const randomText = /[\w+/=-]{20}[\w+/=-]*/g;
 /** The password of a URL, which may itself contain `@` or `/`. */
 const urlPassword = /(:\/\/[^:/@\s]*:)\S{0,999}@/g;
-/** A parameter of a URL or a connection string, a header, or a field of JSON inside a text. */
+/** A name with its `=` or `:`, as in a URL, a connection string, a header or JSON inside a text. */
 const nameAndSign = /(?<![\w-])([\w-]+)\\?["']?(?:=|: ?)/g;
+/** The value that follows: a quoted text, the rest from a bracket on, or one word. */
 const valueAfterSign =
   /"(?:[^"\\]|\\.){0,999}"|'[^']*'|[{[].*|(?:Bearer |Basic |Token )?[^\s&;,}]+/sy;
-/** An uncaught error of a driver repeats the server's message, which may quote a stored value. */
+/** A stored value in a server's error message, which an uncaught error of a driver repeats. */
 const quotedByServer =
   /(?<=Duplicate entry ).*(?= for key)|(?<=dup key: ).*|(?<=(?:syntax for|value for|literal|value)[\w ]{0,40}: )["'].*/gs;
 
@@ -19,26 +22,31 @@ export const isSecretName = (name: string): boolean => secretName.test(name);
 
 export const withoutUrlPassword = (text: string): string => text.replace(urlPassword, '$1***@');
 
+/** Whether a long run of characters has a digit or many capitals, unlike an ordinary name. */
 const looksRandom = (run: string): boolean =>
   /\d/.test(run) || run.replace(/[^A-Z]/g, '').length >= 6;
 
 export const withoutRandomText = (text: string): string =>
   text.replace(randomText, (run) => (looksRandom(run) ? '***' : run));
 
+/** Hides each value whose name suggests a secret, as in `token=abc`. */
 function withoutNamedValues(text: string): string {
   let result = '';
-  let end = 0;
+  let copiedUpTo = 0;
   for (const { 0: head, 1: name, index } of text.matchAll(nameAndSign)) {
     const start = index + head.length;
     valueAfterSign.lastIndex = start;
     const isSecret = isSecretName(name!) && !name!.endsWith('Error');
-    if (index < end || !isSecret || !valueAfterSign.test(text)) continue;
-    result += `${text.slice(end, start)}***`;
-    end = valueAfterSign.lastIndex;
+    const isInHiddenValue = index < copiedUpTo;
+    // A match moves `lastIndex` to the end of the value.
+    if (isInHiddenValue || !isSecret || !valueAfterSign.test(text)) continue;
+    result += `${text.slice(copiedUpTo, start)}***`;
+    copiedUpTo = valueAfterSign.lastIndex;
   }
-  return result + text.slice(end);
+  return result + text.slice(copiedUpTo);
 }
 
+/** Hides the given secrets, and everything else in the text that looks like a credential. */
 export function redact(text: string, secrets: readonly string[]): string {
   const withoutKnown = secrets
     .filter(({ length }) => length >= secretLengthMin)

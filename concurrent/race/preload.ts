@@ -11,8 +11,9 @@ import { type Settings, settingsVariable } from './protocol.ts';
 const optionVariable = 'LOCKSTEP_RACE_PRELOAD';
 
 /**
- * It removes its own folder from PATH, so the project's version of Node runs, and a version manager
- * that searches PATH does not come back here.
+ * A shell script named `node`, which puts the agent back into NODE_OPTIONS and starts the real
+ * Node. It removes its own folder from PATH, so that the project's version of Node runs, and a
+ * version manager that searches PATH does not come back to this script.
  */
 export const nodeLauncher = `#!/bin/sh
 case $NODE_OPTIONS in
@@ -27,7 +28,7 @@ PATH=\${rest#:}
 exec node "$@"
 `;
 
-/** None of this reaches a shell that starts Node without searching PATH. */
+/** Whether a shell command sets NODE_OPTIONS and starts Node by its path, past `nodeLauncher`. */
 export const dropsAgent = (command: string): boolean =>
   /\bNODE_OPTIONS=.*\/node\b(?![-./])/.test(command);
 
@@ -37,7 +38,7 @@ export const nodeOptionsAdvice =
 /** The environment of a child process, with the agent in it. */
 export function withAgent(env: NodeJS.ProcessEnv, settings: Settings): NodeJS.ProcessEnv {
   const { agent, launcherFolder } = settings;
-  const { NODE_OPTIONS: given = '', PATH: path } = env;
+  const { NODE_OPTIONS: nodeOptions = '', PATH: path } = env;
   const option = `--require ${JSON.stringify(agent)}`;
   const folders = path?.split(delimiter).filter((folder) => folder !== launcherFolder);
   const inherited: NodeJS.ProcessEnv = {};
@@ -46,12 +47,15 @@ export function withAgent(env: NodeJS.ProcessEnv, settings: Settings): NodeJS.Pr
   return {
     ...inherited,
     ...(launcherFolder && folders && { PATH: [launcherFolder, ...folders].join(delimiter) }),
-    NODE_OPTIONS: given.includes(option) ? given : `${option} ${given}`,
+    NODE_OPTIONS: nodeOptions.includes(option) ? nodeOptions : `${option} ${nodeOptions}`,
     [optionVariable]: option,
     [settingsVariable]: JSON.stringify(settings),
   };
 }
 
-/** For cmd.exe. A `node.cmd` in PATH would not do: a batch file that runs it never continues. */
+/**
+ * Rewrites a command for cmd.exe, so that its `set NODE_OPTIONS=` keeps the agent. A `node.cmd` in
+ * PATH would not do, because a batch file that runs it never continues.
+ */
 export const withAgentInCmd = (command: string): string =>
   command.replace(/\bset +"?NODE_OPTIONS=(?!%LOCKSTEP)/gi, `$&%${optionVariable}% `);

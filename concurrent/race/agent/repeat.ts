@@ -4,16 +4,17 @@ import type { Repetition, Reply } from '../protocol.ts';
 import { isSecretName } from '../secrets.ts';
 import { messageOf } from './http-calls.ts';
 import { memorySocket } from './memory-socket.ts';
-import { afterEnd, recorded, repetitions } from './requests.ts';
+import { afterEnd, type Recorded, recorded, repetitions } from './requests.ts';
 import { trace } from './source-lines.ts';
 import { beginRace } from './strays.ts';
 import { current, patch, registerWork } from './work.ts';
 
 let isOutputPatched = false;
 
-/** The logs of hundreds of repetitions would bury the findings. */
+/** Drops what repetitions print, since hundreds of their logs would bury the findings. */
 function dropOutputOfRepetitions(): void {
-  for (const stream of isOutputPatched ? [] : [process.stdout, process.stderr])
+  if (isOutputPatched) return;
+  for (const stream of [process.stdout, process.stderr])
     patch(stream, 'write', (write) => (...args) => {
       if (!current.getStore()?.isRepetition) return write.apply(stream, args);
       if (typeof args.at(-1) === 'function') process.nextTick(args.at(-1));
@@ -22,31 +23,49 @@ function dropOutputOfRepetitions(): void {
   isOutputPatched = true;
 }
 
+/** The original's headers, with the trigger's credentials in place of its own. */
+function withCredentialsOf(trigger: Recorded, original: Recorded): [string, string][] {
+  return [
+    ...original.headers.filter(([name]) => !isSecretName(name)),
+    ...trigger.headers.filter(([name]) => isSecretName(name)),
+  ];
+}
+
+/** The bytes of the repeated request. A new path comes from the trigger, with its credentials. */
+function bytesOf(original: Recorded, trigger: Recorded, newPath: string | undefined): Buffer {
+  const requestLine = `${original.method} ${newPath ?? original.url} HTTP/1.1`;
+  const headers = newPath === undefined ? original.headers : withCredentialsOf(trigger, original);
+  const withoutExpect = headers.filter(([name]) => !/^expect$/i.test(name));
+  return messageOf(requestLine, withoutExpect, Buffer.concat(original.body));
+}
+
+/**
+ * The addresses of a repetition's socket. Under a rate limit, each run comes from a loopback
+ * address of its own, so that it does not use up the suite's quota.
+ */
+function addressesOf(original: Recorded, trigger: Recorded, run: number): object {
+  if (!original.isLimited && !trigger.isLimited) return trigger.connection;
+  const remoteAddress = `127.1.${(run >> 8) & 255}.${run & 255}`;
+  return { ...trigger.connection, remoteAddress, remoteFamily: 'IPv4' };
+}
+
 export function repeat(repetition: Repetition): Promise<Reply> {
   const { id, originalId, triggerId, path, isTraced, run } = repetition;
-  const request = recorded.get(originalId)!;
+  const original = recorded.get(originalId)!;
   const trigger = recorded.get(triggerId)!;
-  const work = registerWork(id, request.work);
-  const headers =
-    path === undefined
-      ? request.headers
-      : [
-          ...request.headers.filter(([name]) => !isSecretName(name)),
-          ...trigger.headers.filter(([name]) => isSecretName(name)),
-        ];
-  // Each run comes from a loopback address of its own, and so does not use up the suite's quota.
-  const remoteAddress = `127.1.${(run >> 8) & 255}.${run & 255}`;
-  const other = (request.isLimited || trigger.isLimited) && { remoteAddress, remoteFamily: 'IPv4' };
+  const work = registerWork(id, original.work);
+  // GraphQL lists its errors in the body, even with the status 200.
   let hasErrors = false;
-  const socket = memorySocket({ ...trigger.connection, ...other }, (chunk) => {
+  const socket = memorySocket(addressesOf(original, trigger, run), (chunk) => {
     hasErrors ||= chunk.includes('"errors":[{');
   });
   dropOutputOfRepetitions();
   beginRace(trigger.server);
   const endTracing = isTraced ? trace(work) : undefined;
   return new Promise<Reply>((resolve) => {
-    work.onCrash = () => resolve({ status: 0, isError: true });
-    socket.once('close', work.onCrash).once('finish', () => socket.destroy());
+    const endWithoutAnswer = (): void => resolve({ status: 0, isError: true });
+    work.onCrash = endWithoutAnswer;
+    socket.once('close', endWithoutAnswer).once('finish', () => socket.destroy());
     repetitions.set(socket, (response) => {
       afterEnd(response, () => {
         const status = response.statusCode;
@@ -58,8 +77,6 @@ export function repeat(repetition: Repetition): Promise<Reply> {
       trigger.server instanceof https.Server ? 'secureConnection' : 'connection',
       socket,
     );
-    const first = `${request.method} ${path ?? request.url} HTTP/1.1`;
-    const sent = headers.filter(([name]) => !/^expect$/i.test(name));
-    socket.push(messageOf(first, sent, Buffer.concat(request.body)));
+    socket.push(bytesOf(original, trigger, path));
   }).finally(endTracing);
 }

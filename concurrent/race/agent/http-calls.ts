@@ -12,7 +12,7 @@ function newCall(method: string, host: string, path: string): HttpCall {
   return { host, target: `${method.toUpperCase()} ${host}${path.replace(/\?.*/s, '')}` };
 }
 
-/** Each recorded response is given once. */
+/** Removes and returns the original's next response from this target. Each is replayed once. */
 function takeResponse(work: Work, { target }: HttpCall): HttpCall['response'] {
   const at = work.callsToReplay.findIndex((call) => call.target === target && call.response);
   return at < 0 ? undefined : work.callsToReplay.splice(at, 1)[0]!.response;
@@ -26,14 +26,15 @@ export function tap(stream: object, onChunk: (chunk: Buffer | null) => void): vo
   });
 }
 
+/** Turns Node's `rawHeaders`, in which names and values alternate, into pairs. */
 export function pairsOf(raw: readonly string[]): [string, string][] {
   return raw.flatMap((name, at): [string, string][] => (at % 2 ? [] : [[name, raw[at + 1]!]]));
 }
 
 /** An HTTP/1.1 message with a body of known length. */
-export function messageOf(first: string, headers: [string, string][], body: Buffer): Buffer {
+export function messageOf(startLine: string, headers: [string, string][], body: Buffer): Buffer {
   const lines = [
-    first,
+    startLine,
     ...headers.flatMap(([name, value]) => (framingHeaders.test(name) ? [] : `${name}: ${value}`)),
     `Content-Length: ${body.length}`,
     'Connection: close',
@@ -41,9 +42,10 @@ export function messageOf(first: string, headers: [string, string][], body: Buff
   return Buffer.concat([Buffer.from(`${lines.join('\r\n')}\r\n\r\n`, 'latin1'), body]);
 }
 
+/** Copies the request's response into `call`, as the application receives it. */
 function record(request: http.ClientRequest, call: HttpCall): void {
   recordedRequests.add(request);
-  // A listener of `response` would keep Node from discarding a body that nobody reads.
+  // This patches `emit`, because a listener would keep Node from discarding an unread response.
   patch(request, 'emit', (emit) => (event, ...args) => {
     const [response] = args as [http.IncomingMessage];
     const chunks: Buffer[] = [];
@@ -57,7 +59,8 @@ function record(request: http.ClientRequest, call: HttpCall): void {
   });
 }
 
-function answer(request: http.ClientRequest, work: Work, call: HttpCall): void {
+/** Answers a repetition's call from the recording. A call without a recording fails. */
+function replay(request: http.ClientRequest, work: Work, call: HttpCall): void {
   const response = takeResponse(work, call);
   const error = response === undefined ? noteOutsideCall(call.host, work) : undefined;
   const socket = memorySocket();
@@ -69,7 +72,8 @@ function answer(request: http.ClientRequest, work: Work, call: HttpCall): void {
   });
 }
 
-function patchAgents(): void {
+/** Patches the method of `http.Agent` through which `http.request` and `https.request` go. */
+function patchHttpClients(): void {
   patch(
     http.Agent.prototype,
     'addRequest',
@@ -78,7 +82,7 @@ function patchAgents(): void {
         const host = String(request.getHeader('host') ?? request.host);
         const call = newCall(request.method, host, request.path);
         const work = attributeCall(host);
-        if (work?.isRepetition) return answer(request, work, call);
+        if (work?.isRepetition) return replay(request, work, call);
         work?.httpCalls.push(call);
         if (work) record(request, call);
         // The callbacks of the request still belong to the work, but its connection does not.
@@ -118,6 +122,6 @@ function patchFetch(): void {
 }
 
 export function recordHttpCalls(): void {
-  patchAgents();
+  patchHttpClients();
   if (typeof globalThis.fetch === 'function') patchFetch();
 }

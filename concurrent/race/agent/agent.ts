@@ -26,13 +26,15 @@ import { lastPlaces } from './source-lines.ts';
 import { awaitWorkers, endRace, refusedStrays, watchServers } from './strays.ts';
 import { current, type Work, works } from './work.ts';
 
-/** Taken now, because a test's fake timers replace it. */
+/**
+ * Waits for one turn of the event loop. It is saved now, because a test's fake timers replace it.
+ */
 const { setImmediate: turn } = timers;
 
 function effectsOf({ httpCalls, outside, isRepetition, crash }: Work): Effects {
   const strays = isRepetition ? refusedStrays() : [];
-  const recorded = [...new Set(httpCalls.map(({ host }) => host))];
-  return { outside: [...new Set([...outside, ...strays])], recorded, crash };
+  const recordedHosts = [...new Set(httpCalls.map(({ host }) => host))];
+  return { outside: [...new Set([...outside, ...strays])], recorded: recordedHosts, crash };
 }
 
 const methods: AgentMethods = {
@@ -76,6 +78,7 @@ function start(settings: Settings): void {
 }
 
 const settings = process.env[settingsVariable];
+// This mark on a built-in module keeps a second copy of the agent from starting in the process.
 const started = Symbol.for('lockstep.race');
 if (settings !== undefined && !(started in net)) {
   Object.defineProperty(net, started, { value: true });

@@ -7,8 +7,11 @@ import { patch } from './work.ts';
 const reported = new Set<string>();
 let send: (spot: BlindSpot) => void = () => {};
 
+/** Sends a blind spot to the command, once for each text. */
 export function reportBlindSpot(hides: BlindSpot['hides'], text: string): void {
-  if (reported.size < reported.add(text).size) send({ hides, text });
+  if (reported.has(text)) return;
+  reported.add(text);
+  send({ hides, text });
 }
 
 function reportSqlite(): void {

@@ -20,7 +20,10 @@ export interface Login {
   readonly isEncrypted: boolean;
 }
 
-/** An emitter has no fields when it is first seen, so this many wait to be examined. */
+/**
+ * The number of new emitters that may wait to be examined. An emitter is seen in its constructor,
+ * when it has no fields yet, so it must be examined later.
+ */
 const unexaminedMax = 100;
 const defaultPorts: Readonly<Record<Scheme, number>> = {
   postgres: 5432,
@@ -32,10 +35,10 @@ const asksForTls = /[?&]((ssl|tls)=(?!false)|sslmode=(require|verify))|^mongodb\
 const unexamined: Client[] = [];
 /** The clients of pg, by their sockets. */
 const postgresClients = new WeakMap<object, Client>();
-/** The other clients, the oldest first. */
+/** The clients of MySQL and MongoDB, the oldest first. */
 let clients: WeakRef<Client>[] = [];
 
-/** Reading a property could run a getter of the application. */
+/** Reads an own data property. An ordinary read could run a getter of the application. */
 const fieldOf = (object: unknown, name: string): Client =>
   Object.getOwnPropertyDescriptor(Object(object), name)?.value;
 
@@ -44,20 +47,22 @@ const isOfMysql = (client: Client): boolean =>
 const isOfMongo = (client: Client): boolean =>
   String(fieldOf(fieldOf(client, 's'), 'url')).startsWith('mongodb');
 
+/** Remembers the emitter if it is a database client. */
 function examine(emitter: Client): void {
   const socket = fieldOf(emitter, 'connectionParameters') && emitter.connection?.stream;
   if (socket) postgresClients.set(socket, emitter);
   else if (isOfMysql(emitter) || isOfMongo(emitter)) clients.push(new WeakRef(emitter));
 }
 
+/** Watches the construction of every event emitter, to find the database clients among them. */
 export function watchClients(): void {
   patch(
     EventEmitter,
     'init',
     (init) =>
       function (...args) {
-        const isFull = !(this instanceof Stream) && unexamined.push(this) > unexaminedMax;
-        if (isFull) examine(unexamined.shift());
+        if (!(this instanceof Stream)) unexamined.push(this);
+        if (unexamined.length > unexaminedMax) examine(unexamined.shift());
         return init.apply(this, args);
       },
   );
@@ -66,6 +71,7 @@ export function watchClients(): void {
 export const isSameHost = (first: string, second: string): boolean =>
   first === second || (isLoopback(first) && isLoopback(second));
 
+/** The part `user:password@host:port` of a URL. */
 function authorityOf(user: unknown, password: unknown, target: ConnectOptions): string {
   const { host = 'localhost', port, path } = target;
   const words = [user, password].filter((word) => typeof word === 'string' && word !== '');
@@ -82,7 +88,10 @@ function postgresLogin(client: Client, target: ConnectOptions): Login {
   return { scheme: 'postgres', url, isEncrypted: !!ssl };
 }
 
-/** Every user may open `information_schema`, so it stands in for a missing database. */
+/**
+ * The login of a MySQL client. If it names no database, `information_schema` stands in, which every
+ * user may open.
+ */
 function mysqlLogin({ config }: Client, target: ConnectOptions): Login {
   const database = encodeURIComponent(config.database || 'information_schema');
   const settings = new URLSearchParams({
@@ -95,18 +104,18 @@ function mysqlLogin({ config }: Client, target: ConnectOptions): Login {
   return { scheme: 'mysql', url, isEncrypted: !!config.ssl };
 }
 
-/** Version 3 of the driver keeps the login only in its URL, or in the option `auth`. */
+/** The login of a MongoDB client. Version 3 of the driver has it only in the URL or in `auth`. */
 function mongoLogin(
   { s: { url, options }, options: parsed }: Client,
   target: ConnectOptions,
 ): Login {
   const [, name = '', secret = '', database, query] =
     /\/\/(?:([^/:]*):?([^/]*)@)?[^/?]*\/?([^?]*)(.*)/.exec(url)!;
-  const given = parsed?.credentials ?? options?.auth ?? {};
-  const user = given.username ?? given.user ?? decodeURIComponent(name);
-  const authority = authorityOf(user, given.password ?? decodeURIComponent(secret), target);
+  const credentials = parsed?.credentials ?? options?.auth ?? {};
+  const user = credentials.username ?? credentials.user ?? decodeURIComponent(name);
+  const authority = authorityOf(user, credentials.password ?? decodeURIComponent(secret), target);
   const source =
-    given.source ?? options?.authSource ?? new URLSearchParams(query).get('authSource');
+    credentials.source ?? options?.authSource ?? new URLSearchParams(query).get('authSource');
   const search = user ? `?authSource=${source ?? (database || 'admin')}` : '';
   return {
     scheme: 'mongodb',
@@ -115,16 +124,17 @@ function mongoLogin(
   };
 }
 
+/** The login of the newest MySQL or MongoDB client that is configured for this server. */
 function loginOfClient(target: ConnectOptions): Login | undefined {
   const { host = 'localhost', port, path } = target;
   clients = clients.filter((client) => client.deref() !== undefined);
-  const known = clients.map((client) => client.deref());
+  const liveClients = clients.map((client) => client.deref());
   const isTarget = ({ config }: Client): boolean =>
     path ? config.socketPath === path : `${config.port}` === `${port}` && config.host === host;
-  const mysql = known.findLast((client) => isOfMysql(client) && isTarget(client));
+  const mysql = liveClients.findLast((client) => isOfMysql(client) && isTarget(client));
   if (mysql !== undefined) return mysqlLogin(mysql, target);
   // A member of a replica set may announce another host name than the URL has.
-  const atPort = known.filter(
+  const atPort = liveClients.filter(
     (client) => isOfMongo(client) && serversIn(client.s.url).some(([, at]) => at === `${port}`),
   );
   const mongo =
@@ -146,7 +156,7 @@ function serversIn(url: string): readonly (readonly [host: string, port: string]
   });
 }
 
-/** Another driver, such as the package `postgres`, usually has its URL from the environment. */
+/** The login in an environment variable's URL, where drivers such as `postgres` usually get it. */
 function loginInEnvironment({ host = 'localhost', port }: ConnectOptions): Login | undefined {
   const isTarget = ([name, at]: readonly [string, string]): boolean =>
     isSameHost(name, host) && at === `${port}`;
@@ -157,7 +167,7 @@ function loginInEnvironment({ host = 'localhost', port }: ConnectOptions): Login
   return { scheme: schemeOf(url)!, url, isEncrypted: asksForTls.test(url) };
 }
 
-/** Undefined if the socket belongs to no known driver. */
+/** The login with which the socket will connect, or undefined if it belongs to no known driver. */
 export function loginOf(socket: object, target: ConnectOptions): Login | undefined {
   try {
     for (const emitter of unexamined.splice(0)) examine(emitter);

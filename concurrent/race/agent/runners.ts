@@ -6,7 +6,9 @@ import { isMainThread } from 'node:worker_threads';
 import { heldMillis } from './pause.ts';
 import { current, type Method, patch } from './work.ts';
 
-/** Each flag is added unless the command line matches its pattern. */
+/**
+ * The flags that are added for each runner's script, unless an argument already matches `given`.
+ */
 const flags: readonly (readonly [script: RegExp, given: RegExp, flag: string])[] = [
   [/\/jest(-cli)?\/bin\/jest\.js$/, /^(-i|-w|--run-?in-?band|--max-?workers)/i, '--runInBand'],
   [/\/vitest\/vitest\.mjs$/, /file-?parallelism/i, '--no-file-parallelism'],
@@ -14,7 +16,10 @@ const flags: readonly (readonly [script: RegExp, given: RegExp, flag: string])[]
   [/\/vitest\/vitest\.mjs$/, /^--hook-?timeout/i, '--hookTimeout=300000'],
 ];
 
-/** Mocha also compares the duration of a test with its timeout after the test has ended. */
+/**
+ * Adds the held time to Mocha's timeouts. Stopping its timer is not enough, because Mocha also
+ * compares a test's duration with the timeout after the test has ended.
+ */
 function extendMocha(script: string): void {
   const root = /^.*\/node_modules\/mocha\//.exec(script)?.[0];
   if (root === undefined) return;
@@ -24,7 +29,9 @@ function extendMocha(script: string): void {
     (timeout) =>
       function (...args) {
         const value = timeout.apply(this, args);
-        return args.length === 0 && value > 0 ? value + Math.ceil(heldMillis()) : value;
+        // Without an argument, the method is a getter. A timeout of 0 is switched off.
+        const readsActiveTimeout = args.length === 0 && value > 0;
+        return readsActiveTimeout ? value + Math.ceil(heldMillis()) : value;
       },
   );
 }
@@ -56,16 +63,17 @@ function hideCallsFromJest(prototype: object): void {
   );
 }
 
-/** Every spy and stub of Sinon counts its calls in this function. */
+/** Wraps the function in which Sinon's spies and stubs count calls, so that repetitions skip it. */
 const hiddenFromSinon = (invoke: Method): Method =>
   function (behaviour, self, args) {
     return isRepeating() ? behaviour.apply(self, args) : invoke.call(this, behaviour, self, args);
   };
 
 /**
- * Jest's consoles count stack frames to find their caller, so a wrapper would shift the line that
- * they print. A getter adds no frame. The setter is needed because Jest assigns another method to
- * each console when its test file has ended.
+ * Makes a console's method do nothing in a repetition. Jest's consoles count stack frames to find
+ * their caller, so a wrapper would shift the line that they print. A getter adds no frame. The
+ * setter is needed because Jest assigns another method to each console when its test file has
+ * ended.
  */
 function silenceInRepetitions(prototype: object, name: string | symbol): void {
   const log: Method = Reflect.get(prototype, name);
@@ -78,7 +86,7 @@ function silenceInRepetitions(prototype: object, name: string | symbol): void {
   });
 }
 
-/** Jest's consoles collect their lines, and print them when no repetition is running. */
+/** Silences Jest's consoles, which collect their lines and print them outside the repetition. */
 function hideLogsFromJest(consoles: Record<string, { prototype: object } | undefined>): void {
   for (const kind of ['BufferedConsole', 'CustomConsole'])
     for (const name of ['_log', '_logError']) {
@@ -87,7 +95,7 @@ function hideLogsFromJest(consoles: Record<string, { prototype: object } | undef
     }
 }
 
-/** Vitest has a console of Node's own class, whose streams send each line to another process. */
+/** Silences Node's console class, since Vitest's console sends each line to another process. */
 function hideLogsFromVitest(): void {
   const write = Object.getOwnPropertySymbols(Console.prototype).find(
     ({ description }) => description === 'kWriteToConsole',
@@ -95,27 +103,28 @@ function hideLogsFromVitest(): void {
   if (write !== undefined) silenceInRepetitions(Console.prototype, write);
 }
 
-function hideCallsFromMocks(): void {
-  const known = new WeakSet<object>();
+function patchMocksAndConsolesOnLoad(): void {
+  const patched = new WeakSet<object>();
   patch(Module, '_load', (load) => (name, parent, ...rest) => {
     const loaded = load.call(Module, name, parent, ...rest);
     const isOfSinon = /^\.\/proxy-invoke(\.js)?$/.test(name) && /\bsinon\b/.test(parent?.filename);
     if (isOfSinon && typeof loaded === 'function') return hiddenFromSinon(loaded);
-    if (name === '@jest/console' && !known.has(loaded)) {
-      known.add(loaded);
+    if (name === '@jest/console' && !patched.has(loaded)) {
+      patched.add(loaded);
       hideLogsFromJest(loaded);
     }
     const prototype = name === 'jest-mock' ? loaded.ModuleMocker?.prototype : undefined;
-    if (!prototype?._ensureMockConfig || !prototype._defaultMockState || known.has(prototype))
-      return loaded;
-    known.add(prototype);
-    hideCallsFromJest(prototype);
+    const hasExpectedMethods = prototype?._ensureMockConfig && prototype._defaultMockState;
+    if (hasExpectedMethods && !patched.has(prototype)) {
+      patched.add(prototype);
+      hideCallsFromJest(prototype);
+    }
     return loaded;
   });
 }
 
 export function adjustRunner(): void {
-  hideCallsFromMocks();
+  patchMocksAndConsolesOnLoad();
   hideLogsFromVitest();
   // nyc moves the lines of the code that it measures.
   if (process.env.NYC_CONFIG) process.setSourceMapsEnabled(true);

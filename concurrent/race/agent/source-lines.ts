@@ -1,6 +1,7 @@
 /**
- * Finds the application's lines behind a statement. When a driver writes it, they have left the
- * stack, so a traced request keeps the stack of every asynchronous operation that it starts.
+ * Finds the application's lines behind a statement. By the time a driver writes the statement,
+ * those lines have left the stack. So a traced request keeps the stack of every asynchronous
+ * operation that it starts.
  */
 import { createHook } from 'node:async_hooks';
 import { isAbsolute } from 'node:path';
@@ -11,7 +12,9 @@ import { exists, pathOf, sourceOf } from './source-maps.ts';
 import { current, type Work } from './work.ts';
 
 const framesMax = 60;
-/** The innermost line is often a wrapper of the driver, so its callers are kept too. */
+/**
+ * The lines kept for a statement. The innermost is often a wrapper, so its callers are kept too.
+ */
 const placesMax = 3;
 const foreignFile = /\/node_modules\/|\/race-agent\.cjs$/;
 
@@ -30,10 +33,10 @@ function isInApplicationFile(frame: string): boolean {
   return isAbsolute(path) && !foreignFile.test(path) && exists(fileOf(frame));
 }
 
-/** It reads the text of the stack, so the source maps of a test runner apply. */
+/** The lines of a stack. They are read from its text, so that a test runner's source maps apply. */
 const allFramesOf = ({ stack }: Error): readonly string[] => String(stack).split('\n');
 
-const framesOf = (error: Error): readonly string[] =>
+const applicationFramesOf = (error: Error): readonly string[] =>
   allFramesOf(error).filter(
     (frame, at, frames) => isInApplicationFile(frame) && !isOfHelper(frames, at),
   );
@@ -43,9 +46,12 @@ function placeOf(frame: string): Place {
   return sourceOf({ file: fileOf(frame), line }, Number(/(\d+)\)?$/.exec(frame)![1]));
 }
 
-/** A bundle may contain packages too. */
+/**
+ * The application's innermost lines in the error's stack. Packages are filtered out again after the
+ * source maps have been applied, because a bundle may contain packages too.
+ */
 export const placesOfError = (error: unknown): readonly Place[] =>
-  framesOf(Object(error))
+  applicationFramesOf(Object(error))
     .map(placeOf)
     .filter(({ file }) => !foreignFile.test(file))
     .slice(0, placesMax);
@@ -56,33 +62,37 @@ export const placesOfError = (error: unknown): readonly Place[] =>
  */
 export function isCalledByApplication(agentFrames: number): boolean {
   // The three other frames are `capture`, this function, and the caller in question.
-  return framesOf(capture(agentFrames + 3)).length > 0;
+  return applicationFramesOf(capture(agentFrames + 3)).length > 0;
 }
 
 const hook = createHook({ init: () => void current.getStore()?.stacks?.push(capture(framesMax)) });
-let traced = 0;
+let tracedCount = 0;
 
-/** Returns a function that ends the tracing. */
+/** Starts to collect the work's stacks. Returns a function that ends the tracing. */
 export function trace(work: Work): () => void {
   work.stacks = [];
-  if (traced++ === 0) hook.enable();
+  if (tracedCount++ === 0) hook.enable();
   return () => {
-    if (--traced === 0) hook.disable();
+    if (--tracedCount === 0) hook.disable();
   };
 }
 
-/** Babel can also take its helpers from a package. */
+/** Whether the frame is in the package from which Babel can take its helpers. */
 const isOfBabel = (frame: string): boolean => /@babel.runtime/.test(frame);
 
 const isCompiledWithApplication = (frame: string): boolean =>
   isOfBabel(frame) || isInApplicationFile(frame);
 
-/** Such a stack has only the callers of the async function, and not the line at which it waits. */
+/**
+ * Whether a compiler's helper (see await-helpers.ts) has started the operation. Such a stack has
+ * only the callers of the async function, and not the line at which that function waits.
+ */
 function isMadeByHelper(frames: readonly string[]): boolean {
   const innermost = frames.findIndex(isCompiledWithApplication);
   return innermost >= 0 && (isOfBabel(frames[innermost]!) || isOfHelper(frames, innermost));
 }
 
+/** The application's lines in the newest stack of a traced work that has any. */
 export function lastPlaces({ stacks = [] }: Work): readonly Place[] {
   for (const stack of stacks.toReversed()) {
     const frames = allFramesOf(stack);

@@ -1,5 +1,6 @@
 /**
- * Follows one connection to PostgreSQL. https://www.postgresql.org/docs/current/protocol-flow.html
+ * Follows one connection to PostgreSQL. A message's type is one character, and a statement is a
+ * batch of messages. See https://www.postgresql.org/docs/current/protocol-flow.html.
  */
 import { postgresErrorText } from '../../services/databases/error-text.ts';
 import { mayWrite } from '../../services/databases/postgres-commit.ts';
@@ -19,6 +20,48 @@ const encryptionRequests = [80_877_103, 80_877_104];
 /** AuthenticationOk and AuthenticationSASLFinal, after which the server goes on by itself. */
 const finalAuthentication = [0, 12];
 
+/** The types of the client's messages. A startup message has no type, and begins with a zero. */
+const client = {
+  startup: '\0',
+  query: 'Q',
+  functionCall: 'F',
+  parse: 'P',
+  bind: 'B',
+  describe: 'D',
+  execute: 'E',
+  close: 'C',
+  flush: 'H',
+  sync: 'S',
+  copyData: 'd',
+  terminate: 'X',
+};
+
+/** The types of the server's messages. */
+const server = {
+  authentication: 'R',
+  backendKeyData: 'K',
+  commandComplete: 'C',
+  copyInResponse: 'G',
+  error: 'E',
+  notification: 'A',
+  readyForQuery: 'Z',
+};
+
+/** The messages of an extended query, which wait for a later message that asks for an answer. */
+const batchedTypes = [client.parse, client.bind, client.describe, client.execute, client.close];
+/** The messages that the server answers with a ReadyForQuery. */
+const typesThatGetReady = [client.query, client.sync, client.functionCall];
+/**
+ * The messages that end the answer to one batched message: ParseComplete, BindComplete,
+ * CloseComplete, RowDescription, NoData, CommandComplete, EmptyQueryResponse and PortalSuspended.
+ */
+const answerTypes = '123TnCIs';
+/** The server's answer if it declines to encrypt the connection. */
+const noEncryption = 'N';
+/** The status in a ReadyForQuery if no transaction is open. */
+const idleStatus = 'I';
+
+/** The text of a statement, with `?` for each literal. A placeholder such as `$1` stays. */
 function withoutValues(tokens: readonly Token[]): string {
   return tokens
     .map(({ text, start }, at) => {
@@ -36,9 +79,11 @@ export class PostgresWire implements Wire {
   result = '';
   readonly #fromClient = new Backlog();
   readonly #fromServer = new Backlog();
+  /** The SQL of the prepared statements, by their names. */
   readonly #prepared = new Map<string, string>();
   /** The types of the messages in each statement. */
   readonly #types = new WeakMap<Statement, string>();
+  /** The client's messages that do not yet make a whole statement. */
   #batch: Buffer[] = [];
   #database: string | undefined;
   #asksForEncryption = false;
@@ -65,8 +110,8 @@ export class PostgresWire implements Wire {
     this.#fromClient.add(bytes);
     for (const message of messagesOf(this.#fromClient)) {
       this.#batch.push(message);
-      // Parse, Bind, Describe, Execute and Close wait for the message that asks for an answer.
-      if (!'PBDEC'.includes(typeOf(message))) statements.push(this.#join(this.#batch.splice(0)));
+      if (!batchedTypes.includes(typeOf(message)))
+        statements.push(this.#join(this.#batch.splice(0)));
     }
     return statements;
   }
@@ -74,17 +119,23 @@ export class PostgresWire implements Wire {
   sent(statement: Statement): void {
     const types = this.#types.get(statement)!;
     const { bytes } = statement;
-    if (types !== 'd') this.#needsInput = false;
-    if (types === '\0') {
+    const lastType = types.at(-1)!;
+    if (types !== client.copyData) this.#needsInput = false;
+    if (types === client.startup) {
       this.#asksForEncryption = encryptionRequests.includes(bytes.readInt32BE(4));
       this.#readiesLeft = startupOf(bytes) === undefined ? 0 : 1;
-    } else if (/[QSF]$/.test(types)) this.#readiesLeft++;
-    else if (types.endsWith('H')) this.#answersLeft += types.length - 1;
+    } else if (typesThatGetReady.includes(lastType)) this.#readiesLeft++;
+    else if (lastType === client.flush) this.#answersLeft += types.length - 1;
     if (statement.text !== undefined) this.result = '';
-    if (/[QSHX]$/.test(types)) this.#isUnfinished = !/[QS]$/.test(types);
+    if (lastType === client.query || lastType === client.sync) this.#isUnfinished = false;
+    if (lastType === client.flush || lastType === client.terminate) this.#isUnfinished = true;
   }
 
-  /** The server sends all pending notifications before it answers a Sync outside a transaction. */
+  /**
+   * Returns a Sync if the connection is at rest, because the server sends all pending notifications
+   * before it answers that. Otherwise muting begins at once, and ends at the next ReadyForQuery
+   * outside a transaction.
+   */
   setMuted(database: string, isMuted: boolean): Buffer | undefined {
     if (database !== this.#database || isMuted === this.#willBeMuted) return undefined;
     this.#willBeMuted = isMuted;
@@ -101,59 +152,91 @@ export class PostgresWire implements Wire {
   received(bytes: Buffer): Buffer {
     if (this.#asksForEncryption) {
       this.#asksForEncryption = false;
-      this.isOpaque = typeOf(bytes) !== 'N';
+      this.isOpaque = typeOf(bytes) !== noEncryption;
       return bytes;
     }
     this.#fromServer.add(bytes);
     const forClient: Buffer[] = [];
     for (const message of messagesOf(this.#fromServer)) {
       const type = typeOf(message);
-      const isWithheld = (type === 'A' && this.#isMuted) || (type === 'Z' && this.#awaitsOwnReady);
-      if (!isWithheld) forClient.push(message);
+      const isMutedNotification = type === server.notification && this.#isMuted;
+      const isOwnReady = type === server.readyForQuery && this.#awaitsOwnReady;
+      if (!isMutedNotification && !isOwnReady) forClient.push(message);
       this.#read(type, message);
     }
     return Buffer.concat(forClient);
   }
 
+  /** Updates the state of the connection for one message of the server. */
   #read(type: string, message: Buffer): void {
-    if (type === 'K') this.id = message.readInt32BE(5);
-    if (type === 'G' || (type === 'R' && !finalAuthentication.includes(message.readInt32BE(5))))
-      this.#needsInput = true;
-    if ('123TnCIs'.includes(type)) this.#answersLeft = Math.max(0, this.#answersLeft - 1);
-    if (type === 'E' || type === 'Z') this.#answersLeft = 0;
-    if (type === 'E') {
-      const fields = Object.fromEntries(stringsOf(message).map((one) => [one[0], one.slice(1)]));
-      const error = { message: fields.M ?? '', code: fields.C, routine: fields.R };
-      this.result = `error: ${postgresErrorText(error)}`;
+    if (answerTypes.includes(type)) this.#answersLeft = Math.max(0, this.#answersLeft - 1);
+    switch (type) {
+      case server.backendKeyData:
+        this.id = message.readInt32BE(5);
+        break;
+      case server.authentication:
+        if (!finalAuthentication.includes(message.readInt32BE(5))) this.#needsInput = true;
+        break;
+      case server.copyInResponse:
+        this.#needsInput = true;
+        break;
+      case server.commandComplete:
+        this.#readCompletion(message);
+        break;
+      case server.error:
+        this.#readError(message);
+        break;
+      case server.readyForQuery:
+        this.#readReady(message);
     }
-    const count = type === 'C' && / (\d+)$/.exec(stringsOf(message)[0]!)?.[1];
+  }
+
+  /** Takes the number of rows from the end of a tag such as `UPDATE 3`. */
+  #readCompletion(message: Buffer): void {
+    const count = / (\d+)$/.exec(stringsOf(message)[0]!)?.[1];
     if (count) this.result = count === '1' ? '1 row' : `${count} rows`;
-    if (type !== 'Z') return;
+  }
+
+  #readError(message: Buffer): void {
+    // After an error, the server skips the rest of the batch.
+    this.#answersLeft = 0;
+    // Each field begins with a letter that names it.
+    const fields = Object.fromEntries(stringsOf(message).map((text) => [text[0], text.slice(1)]));
+    const error = { message: fields.M ?? '', code: fields.C, routine: fields.R };
+    this.result = `error: ${postgresErrorText(error)}`;
+  }
+
+  #readReady(message: Buffer): void {
+    this.#answersLeft = 0;
     this.#readiesLeft = Math.max(0, this.#readiesLeft - 1);
-    this.isInTransaction = String.fromCharCode(message[5]!) !== 'I';
+    this.isInTransaction = String.fromCharCode(message[5]!) !== idleStatus;
     this.#awaitsOwnReady = false;
     if (!this.isInTransaction) this.#isMuted = this.#willBeMuted;
   }
 
   #join(batch: readonly Buffer[]): Statement {
     this.#database ??= startupOf(batch[0]!)?.database;
-    const all = batch.flatMap((message) => statementsOf(this.#sqlOf(message)));
+    const sqlStatements = batch.flatMap((message) => statementsOf(this.#readSql(message)));
     const statement: Statement = {
       bytes: Buffer.concat(batch),
-      text: all.length === 0 ? undefined : all.map(withoutValues).join('; '),
-      mayWrite: all.some((tokens) => mayWrite(tokens) || tokens[0]!.word === 'copy'),
+      text: sqlStatements.length === 0 ? undefined : sqlStatements.map(withoutValues).join('; '),
+      mayWrite: sqlStatements.some((tokens) => mayWrite(tokens) || tokens[0]!.word === 'copy'),
       database: this.#database,
     };
     this.#types.set(statement, batch.map(typeOf).join(''));
     return statement;
   }
 
-  /** The SQL that a Query or a Bind runs. */
-  #sqlOf(message: Buffer): string {
+  /**
+   * Returns the SQL that a Query or a Bind runs. The SQL of a Parse is kept for its later Binds.
+   */
+  #readSql(message: Buffer): string {
     const type = typeOf(message);
-    const [first = '', second = ''] = 'QPB'.includes(type) ? stringsOf(message, 2) : [];
-    if (type === 'P') this.#prepared.set(first, second);
-    if (type === 'B') return this.#prepared.get(second) ?? `execute ${second}`;
-    return type === 'Q' ? first : '';
+    // A Query holds SQL, a Parse holds a name and SQL, and a Bind holds a portal and that name.
+    const hasStrings = [client.query, client.parse, client.bind].includes(type);
+    const [first = '', second = ''] = hasStrings ? stringsOf(message, 2) : [];
+    if (type === client.parse) this.#prepared.set(first, second);
+    if (type === client.bind) return this.#prepared.get(second) ?? `execute ${second}`;
+    return type === client.query ? first : '';
   }
 }

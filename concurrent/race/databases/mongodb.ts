@@ -27,20 +27,29 @@ import type { Adapter, Statement, Wire } from './adapter.ts';
 const onlyReads =
   /^(find|getMore|count|distinct|aggregate|killCursors|list\w+|(coll|db)Stats|explain)$/;
 
+/** Whether a command may write. An aggregation does so if it ends with `$out` or `$merge`. */
 function mayWrite({ name, body }: Message): boolean {
   const { $out, $merge } = listOf(body.pipeline).at(-1) ?? {};
   return !onlyReads.test(name) || ($out ?? $merge) !== undefined;
 }
 
-/** The open cursors that wait for changes, with the connection that has used each last. */
-type Tails = Map<unknown, { readonly namespace: string; wire: Wire }>;
+/**
+ * The open *tailing* cursors, which wait for changes: change streams and tailable cursors. Each is
+ * kept under its id, with the connection that has used it last.
+ */
+type TailingCursors = Map<unknown, { readonly namespace: string; wire: Wire }>;
 
 /** The databases that each statement names. */
-const named = new WeakMap<Statement, readonly string[]>();
+const databasesByStatement = new WeakMap<Statement, readonly string[]>();
 
-/** A stream of `admin` has the changes of all databases, and so has the log in `local`. */
+/**
+ * Describes the first of these cursors' namespaces that gets the database's changes. A stream of
+ * `admin` has the changes of all databases, as does the log in `local`.
+ */
 function streamAmong(namespaces: readonly string[], database: string): string | undefined {
-  const found = namespaces.find((one) => [database, 'admin', 'local'].includes(one.split('.')[0]!));
+  const found = namespaces.find((namespace) =>
+    [database, 'admin', 'local'].includes(namespace.split('.')[0]!),
+  );
   return found && `a change stream or tailable cursor on ${found.replace(/\.\$cmd.*/, '')}`;
 }
 
@@ -51,21 +60,25 @@ class MongoWire implements Wire {
   /** The sessions that have an open transaction, which may use any connection. */
   readonly #transactions: Set<string>;
   readonly #messages = new WeakMap<Statement, Message>();
-  readonly #owed = new Set<number>();
-  readonly #tailing: Tails;
-  /** The messages that open or continue such a cursor, with its id if that is known. */
-  readonly #usesTail = new Map<number, unknown>();
+  /** The ids of the messages to which the server owes an answer. */
+  readonly #unanswered = new Set<number>();
+  readonly #tailingCursors: TailingCursors;
+  /**
+   * By message id: the messages that open a tailing cursor, or continue the cursor with this id.
+   */
+  readonly #tailingRequests = new Map<number, unknown>();
   readonly #fromClient = new Backlog();
   readonly #fromServer = new Backlog();
+  /** The session of the last message that was forwarded. */
   #session = '';
 
-  constructor(transactions: Set<string>, tailing: Tails) {
+  constructor(transactions: Set<string>, tailingCursors: TailingCursors) {
     this.#transactions = transactions;
-    this.#tailing = tailing;
+    this.#tailingCursors = tailingCursors;
   }
 
   get isBusy(): boolean {
-    return this.#owed.size > 0;
+    return this.#unanswered.size > 0;
   }
 
   get isInTransaction(): boolean {
@@ -84,7 +97,7 @@ class MongoWire implements Wire {
         database: isStatement ? databasesOf(message).findLast((name) => name !== '*') : undefined,
       };
       this.#messages.set(statement, message);
-      if (statement.mayWrite) named.set(statement, databasesOf(message));
+      if (statement.mayWrite) databasesByStatement.set(statement, databasesOf(message));
       return statement;
     });
   }
@@ -92,11 +105,11 @@ class MongoWire implements Wire {
   sent(statement: Statement): void {
     const message = this.#messages.get(statement)!;
     const { id, body, hasMoreToCome } = message;
-    if (!hasMoreToCome && !this.#waitsOnPurpose(message)) this.#owed.add(id);
-    this.#followTail(message);
+    if (!hasMoreToCome && !this.#waitsOnPurpose(message)) this.#unanswered.add(id);
+    this.#noteCursorRequest(message);
     this.#session = JSON.stringify(body.lsid) ?? '';
-    if (body.autocommit === false && !endsTransaction(message))
-      this.#transactions.add(this.#session);
+    const leavesTransactionOpen = body.autocommit === false && !endsTransaction(message);
+    if (leavesTransactionOpen) this.#transactions.add(this.#session);
     else this.#transactions.delete(this.#session);
     this.result = '';
   }
@@ -106,8 +119,9 @@ class MongoWire implements Wire {
     for (const reply of messagesOf(this.#fromServer)) {
       const { connectionId, cursor } = reply.body;
       if (typeof connectionId === 'number') this.id = connectionId;
-      if (this.#usesTail.has(reply.responseTo)) this.#noteTail(reply.responseTo, Object(cursor));
-      if (!this.#owed.delete(reply.responseTo)) continue;
+      if (this.#tailingRequests.has(reply.responseTo))
+        this.#noteCursorReply(reply.responseTo, Object(cursor));
+      if (!this.#unanswered.delete(reply.responseTo)) continue;
       // The message of an error may quote a value.
       const { error, count } = outcomeOf(reply);
       this.result = error
@@ -118,40 +132,45 @@ class MongoWire implements Wire {
   }
 
   changeStream(database: string): string | undefined {
-    const tails = [...this.#tailing.values()].filter(({ wire }) => wire === this);
+    const tails = [...this.#tailingCursors.values()].filter(({ wire }) => wire === this);
     return streamAmong(
       tails.map(({ namespace }) => namespace),
       database,
     );
   }
 
-  #followTail({ id, name, body }: Message): void {
-    const continued = this.#tailing.get(body.getMore);
+  #noteCursorRequest({ id, name, body }: Message): void {
+    const continued = this.#tailingCursors.get(body.getMore);
     if (continued !== undefined) continued.wire = this;
-    if (continued || body.tailable || listOf(body.pipeline)[0]?.$changeStream)
-      this.#usesTail.set(id, body.getMore);
+    const opensTailingCursor = body.tailable || listOf(body.pipeline)[0]?.$changeStream;
+    if (continued || opensTailingCursor) this.#tailingRequests.set(id, body.getMore);
     if (name === 'killCursors')
-      for (const cursor of [body.cursors].flat()) this.#tailing.delete(cursor);
+      for (const cursor of [body.cursors].flat()) this.#tailingCursors.delete(cursor);
   }
 
-  /** A cursor has ended if the answer is an error, or gives it the id 0. */
-  #noteTail(messageId: number, { id, ns }: { id?: unknown; ns?: string }): void {
-    const known = this.#usesTail.get(messageId);
-    this.#usesTail.delete(messageId);
-    if (!id) this.#tailing.delete(known);
-    else if (known === undefined) this.#tailing.set(id, { namespace: String(ns), wire: this });
+  /** Records a new tailing cursor, or forgets a cursor that has ended with an error or the id 0. */
+  #noteCursorReply(messageId: number, { id, ns }: { id?: unknown; ns?: string }): void {
+    const continuedId = this.#tailingRequests.get(messageId);
+    this.#tailingRequests.delete(messageId);
+    if (!id) this.#tailingCursors.delete(continuedId);
+    else if (continuedId === undefined)
+      this.#tailingCursors.set(id, { namespace: String(ns), wire: this });
   }
 
-  /** A driver's monitor, or a change stream. */
+  /**
+   * Whether the server delays its answer on purpose, as for a driver's monitor or a change stream.
+   */
   #waitsOnPurpose({ name, body }: Message): boolean {
-    return 'maxAwaitTimeMS' in body || (name === 'getMore' && this.#tailing.has(body.getMore));
+    return (
+      'maxAwaitTimeMS' in body || (name === 'getMore' && this.#tailingCursors.has(body.getMore))
+    );
   }
 }
 
 export function mongoAdapter(url: string): Adapter<SavedDocuments> {
   const admin = new MongoAdmin(url);
   const transactions = new Set<string>();
-  const tailing: Tails = new Map();
+  const tailingCursors: TailingCursors = new Map();
   const rehearsed = new Set<string>();
   const checksums = new WeakMap<SavedDocuments, Checksums>();
   const refuse = (error: Error): Promise<never> => Promise.reject(new Refusal(reasonOf(error)));
@@ -159,13 +178,14 @@ export function mongoAdapter(url: string): Adapter<SavedDocuments> {
     name: 'MongoDB',
     address: admin.address,
     database: admin.database,
-    wire: () => new MongoWire(transactions, tailing),
+    wire: () => new MongoWire(transactions, tailingCursors),
     server: async () => openMongo(url, true),
     // A connection belongs to no database.
     clientPorts: async () => [],
     areWaiting: (ids) => admin.areWaiting(ids),
     save: () => saveDocuments(admin).catch(refuse),
-    namedDatabases: (statement) => named.get(statement)?.filter((name) => name !== '*') ?? [],
+    namedDatabases: (statement) =>
+      databasesByStatement.get(statement)?.filter((name) => name !== '*') ?? [],
     lastingEffect(before, { definitions }) {
       const [name] =
         [...before.definitions].find(([key, old]) => definitions.get(key) !== old) ?? [];

@@ -23,17 +23,20 @@ import type { Adapter, Statement, Wire } from './adapter.ts';
 const qualifiedTarget =
   /^\s*(?:update|insert|replace|delete)(?:\s+(?:ignore|into|from))*\s+`?([\w$-]+)`?\./i;
 
-/** A later statement of the same request may write to the connection's database. */
-function targetOf(sql: string): string | undefined {
+/**
+ * The database that a write names before its table. It is undefined if the SQL has several
+ * statements, because a later one may write to the connection's database.
+ */
+function targetDatabaseOf(sql: string): string | undefined {
   const [, target] = qualifiedTarget.exec(sql) ?? [];
   return target === undefined || /; [^;]/.test(keywordsOf(sql)) ? undefined : target;
 }
 
 /** The SQL of each statement that may write, with its quoted names. */
-const sources = new WeakMap<Statement, string>();
+const sqlOfWrites = new WeakMap<Statement, string>();
 
 const noSuchDatabase = 1049;
-/** A query may write through a stored function, so only the usual built-in ones are trusted. */
+/** A call of any function but the usual built-in ones. A stored function may write. */
 const unknownCall =
   /(?<!\b(in|and|or|not|where|from|on|join|exists|as|select|count|sum|min|max|avg|coalesce|ifnull|if|concat|lower|upper|now|version|database)|[^\w ]) \(/;
 const onlyReads = /^(select|show|describe|desc|explain|set|use|\()( |$)/;
@@ -41,7 +44,7 @@ const onlyReads = /^(select|show|describe|desc|explain|set|use|\()( |$)/;
 function mayWrite(sql: string): boolean {
   return keywordsOf(sql)
     .split(/ ?; ?/)
-    .some((one) => one !== '' && (!onlyReads.test(one) || unknownCall.test(one)));
+    .some((words) => words !== '' && (!onlyReads.test(words) || unknownCall.test(words)));
 }
 
 class MysqlWire implements Wire {
@@ -83,10 +86,10 @@ class MysqlWire implements Wire {
         bytes: command.bytes,
         text: sql && withoutValues(sql),
         mayWrite: sql !== undefined && mayWrite(sql),
-        database: targetOf(sql ?? '') ?? command.database,
+        database: targetDatabaseOf(sql ?? '') ?? command.database,
       };
       this.#commands.set(statement, command);
-      if (statement.mayWrite) sources.set(statement, sql!);
+      if (statement.mayWrite) sqlOfWrites.set(statement, sql!);
       return statement;
     });
   }
@@ -97,6 +100,7 @@ class MysqlWire implements Wire {
 
   received(bytes: Buffer): Buffer {
     this.#fromServer.add(bytes);
+    // The generator updates the protocol's state only as it is consumed.
     Array.from(this.#protocol.received(this.#fromServer));
     return bytes;
   }
@@ -107,10 +111,10 @@ export function mysqlAdapter(url: string): Adapter<SavedRows> {
   const { admin } = rows;
   const refuse = (error: Error): Promise<never> => Promise.reject(new Refusal(reasonOf(error)));
   let catalogue: Catalogue = new Map();
-  let hasNewCatalogue = false;
+  let isCatalogueCurrent = false;
   const save = async (): Promise<SavedRows> => {
-    if (!hasNewCatalogue) catalogue = await readCatalogue(admin, true);
-    hasNewCatalogue = true;
+    if (!isCatalogueCurrent) catalogue = await readCatalogue(admin, true);
+    isCatalogueCurrent = true;
     return rows.save();
   };
   const rehearse = async (state: SavedRows): Promise<void> => {
@@ -121,7 +125,7 @@ export function mysqlAdapter(url: string): Adapter<SavedRows> {
   };
   const release = (): Promise<void> => {
     rows.forgetSchema();
-    hasNewCatalogue = false;
+    isCatalogueCurrent = false;
     return admin.close();
   };
   return {
@@ -129,6 +133,7 @@ export function mysqlAdapter(url: string): Adapter<SavedRows> {
     address: admin.address,
     database: admin.database,
     wire: () => new MysqlWire(),
+    // The empty statement `do 0` shows whether the database exists.
     server: () =>
       admin
         .all('do 0')
@@ -140,7 +145,7 @@ export function mysqlAdapter(url: string): Adapter<SavedRows> {
     clientPorts: () => admin.clientPorts(),
     areWaiting: (ids) => admin.areWaiting(ids),
     save: () => save().catch(refuse),
-    namedDatabases: (statement) => namedDatabases(sources.get(statement) ?? '', catalogue),
+    namedDatabases: (statement) => namedDatabases(sqlOfWrites.get(statement) ?? '', catalogue),
     lastingEffect,
     rehearse: (state) => rehearse(state).catch(refuse),
     verify: (state) => rows.verify(state).catch(refuse),

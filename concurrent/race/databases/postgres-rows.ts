@@ -1,7 +1,7 @@
 /**
  * Saves and restores the rows of a PostgreSQL database with the rights of the tables' owner, who
- * cannot switch foreign keys off. So a table is emptied together with all that refer to it, in one
- * statement, and filled in another: the server checks the keys at the end of each.
+ * cannot switch foreign keys off. The server checks those keys at the end of each statement. So one
+ * statement empties a table together with all tables that refer to it, and another fills them all.
  */
 import type { Client } from 'pg';
 import { sequenceMark } from '../../oracles/generated.ts';
@@ -17,10 +17,15 @@ import { Refusal, savedRowsMax } from '../../services/databases/server.ts';
 import type { Saved } from './adapter.ts';
 import { digestQuery, readSchema, type Schema } from './postgres-schema.ts';
 
+/** The digest of a table without rows. See `digestQuery`. */
+const emptyDigest = '0 0';
+
+/** The saved rows of one table. */
 interface Content {
   readonly digest: string;
   /** Each row in the server's own text form, which loses nothing. */
   readonly records: readonly string[];
+  /** The same rows as JSON, for comparisons and reports. */
   readonly rows: readonly unknown[];
 }
 
@@ -38,7 +43,9 @@ export interface PostgresState extends Saved {
   readonly schema: Schema;
 }
 
-/** The driver's `escapeLiteral` builds its result by single characters, which is slow. */
+/**
+ * A text as an SQL literal. The driver's `escapeLiteral` goes by single characters, and is slow.
+ */
 const literalOf = (text: string): string => `E'${text.replace(/['\\]/g, '$&$&')}'`;
 
 const positionOf = ({ value, isCalled }: Sequence): string => `${value} ${isCalled}`;
@@ -49,21 +56,20 @@ function checksumsOf({ contents, sequences, schema }: PostgresState): Checksums 
     ...sequences.map(
       (sequence) => [`the sequence ${sequence.name}`, positionOf(sequence)] as const,
     ),
-    ...schema.fixed,
+    ...schema.unrestorable,
   ]);
 }
 
+/** Describes a change between the two states that a restore cannot undo, if there is one. */
 export function lastingEffect(before: PostgresState, after: PostgresState): string | undefined {
   const changed = differing(checksumsOf(before), checksumsOf(after));
-  const cached = after.schema.sequences.find(
-    ({ name, isCached, tables }) =>
-      isCached &&
-      (changed.includes(`the sequence ${name}`) ||
-        tables.some((table) => changed.includes(`the rows of ${table}`))),
-  );
+  const mayBeUsed = ({ name, tables }: Schema['sequences'][number]): boolean =>
+    changed.includes(`the sequence ${name}`) ||
+    tables.some((table) => changed.includes(`the rows of ${table}`));
+  const cached = after.schema.sequences.filter(({ isCached }) => isCached).find(mayBeUsed);
   if (cached !== undefined)
     return `it may use the sequence ${cached.name}, whose cache cannot be put back. Give it CACHE 1`;
-  return lasting(differing(before.schema.fixed, after.schema.fixed)[0]);
+  return lasting(differing(before.schema.unrestorable, after.schema.unrestorable)[0]);
 }
 
 export const reasonOf = (error: Error): string =>
@@ -72,8 +78,10 @@ export const reasonOf = (error: Error): string =>
 export class PostgresRows {
   readonly #admin: Client;
   readonly #schema: Schema;
-  /** The last content of each table. */
-  readonly #known = new Map<string, Content>();
+  /**
+   * The content of each table when it was last read. It is read again only if its digest changes.
+   */
+  readonly #lastContents = new Map<string, Content>();
 
   constructor(admin: Client, schema: Schema) {
     this.#admin = admin;
@@ -86,16 +94,16 @@ export class PostgresRows {
 
   save(): Promise<PostgresState> {
     return this.#transaction('begin isolation level repeatable read', 'commit', async () => {
-      const { digests, layouts } = await this.#digests();
-      const total = [...digests.values()].reduce(
+      const { digests, layouts } = await this.#readDigests();
+      const rowCount = [...digests.values()].reduce(
         (sum, digest) => sum + Number.parseInt(digest, 10),
         0,
       );
-      if (total > savedRowsMax) throw new Refusal('the database has more than 100,000 rows');
+      if (rowCount > savedRowsMax) throw new Refusal('the database has more than 100,000 rows');
       const changed = [...digests].filter(
-        ([name, digest]) => this.#known.get(name)?.digest !== digest,
+        ([name, digest]) => this.#lastContents.get(name)?.digest !== digest,
       );
-      const results = await this.#all([
+      const results = await this.#queryAll([
         ...changed.map(
           ([name]) =>
             `select (t.*)::text as record, to_jsonb(t.*)::text as json from only ${name} t`,
@@ -103,14 +111,18 @@ export class PostgresRows {
         ...this.#sequenceQueries(),
       ]);
       for (const [name, digest] of changed) {
-        const all = results.shift()!;
-        const records = all.map(({ record }) => record!);
-        this.#known.set(name, { digest, records, rows: all.map(({ json }) => parseRow(json!)) });
+        const tableRows = results.shift()!;
+        const records = tableRows.map(({ record }) => record!);
+        this.#lastContents.set(name, {
+          digest,
+          records,
+          rows: tableRows.map(({ json }) => parseRow(json!)),
+        });
       }
       return {
-        tables: Object.fromEntries([...this.#known].map(([name, { rows }]) => [name, rows])),
+        tables: Object.fromEntries([...this.#lastContents].map(([name, { rows }]) => [name, rows])),
         keys: new Map(this.#schema.tables.map(({ name, key }) => [name, key])),
-        contents: new Map(this.#known),
+        contents: new Map(this.#lastContents),
         layouts,
         sequences: results.flat() as unknown as Sequence[],
         schema: this.#schema,
@@ -124,11 +136,11 @@ export class PostgresRows {
     const attempt = (tables: readonly string[]): Promise<void> =>
       this.#transaction('begin', 'rollback', async () => {
         await this.#rewrite(state, tables);
-        requireSame(state.schema.fixed, (await readSchema(this.#admin)).fixed);
+        requireSame(state.schema.unrestorable, (await readSchema(this.#admin)).unrestorable);
       });
     await attempt(names).catch(async (error) => {
       // The server seldom names the table, so each is tried with as few others as possible.
-      const size = (name: string): number => this.#withTied([name]).size;
+      const size = (name: string): number => this.#withTiedTables([name]).size;
       for (const name of names.sort((first, second) => size(first) - size(second)))
         await attempt([name]).catch((cause) => {
           throw new Refusal(`the rows of ${name} could not be put back: ${reasonOf(cause)}`);
@@ -140,16 +152,19 @@ export class PostgresRows {
 
   async restore(state: PostgresState, marksSequences: boolean): Promise<void> {
     await this.#transaction('begin', 'commit', async () =>
-      this.#rewrite(state, await this.#differing(state)),
+      this.#rewrite(state, await this.#tablesThatDiffer(state)),
     );
     await this.#setSequences(state, marksSequences);
   }
 
-  /** `delete` leaves gaps, into which later rows go. `truncate` does not, but is slower. */
+  /**
+   * Rewrites the tables whose rows are stored in other places than before. It uses `truncate`,
+   * which is slower than `delete`, but leaves no gaps into which later rows would go.
+   */
   async reorder(state: PostgresState): Promise<void> {
     await this.#resetCachedSequences(state);
     await this.#transaction('begin', 'commit', async () => {
-      const { layouts } = await this.#digests();
+      const { layouts } = await this.#readDigests();
       const moved = [...layouts].filter(([name, layout]) => state.layouts.get(name) !== layout);
       await this.#rewrite(
         state,
@@ -159,32 +174,36 @@ export class PostgresRows {
     });
   }
 
-  /** Call it on a new reader, which has read the schema anew. */
+  /**
+   * Throws unless the checksums are the state's. It needs a new object, with a freshly read schema.
+   */
   async verify(state: PostgresState): Promise<void> {
     // A table with an unchanged digest is not read again.
     for (const { name } of this.#schema.tables)
-      if (state.contents.has(name)) this.#known.set(name, state.contents.get(name)!);
+      if (state.contents.has(name)) this.#lastContents.set(name, state.contents.get(name)!);
     requireSame(checksumsOf(state), checksumsOf(await this.save()));
   }
 
-  #withTied(tables: readonly string[]): ReadonlySet<string> {
+  /** The tables, and all tables that must be rewritten with them. See `Schema.ties`. */
+  #withTiedTables(tables: readonly string[]): ReadonlySet<string> {
     const names = new Set(tables);
     for (const table of names)
       for (const { name, other } of this.#schema.ties) if (name === table) names.add(other);
     return names;
   }
 
+  /** Replaces the rows of these tables and their tied tables with the state's, and checks them. */
   async #rewrite(
     state: PostgresState,
     changed: readonly string[],
     truncates = false,
   ): Promise<void> {
     if (changed.length === 0) return;
-    const names = this.#withTied(changed);
+    const names = this.#withTiedTables(changed);
     const tables = this.#schema.tables.filter(({ name }) => names.has(name));
     const obstacles = this.#schema.obstacles.filter(({ name }) => names.has(name));
     // The server checks foreign keys at the end of a statement, so all tables change in one.
-    const together = (statements: readonly string[]): string[] =>
+    const asOneStatement = (statements: readonly string[]): string[] =>
       statements.length === 0
         ? []
         : [`with ${statements.map((sql, at) => `lockstep${at} as (${sql})`).join(', ')} select`];
@@ -195,16 +214,16 @@ export class PostgresRows {
       return `insert into ${name} ${columns ? `(${columns})` : ''} overriding system value
         select ${columns ?? ''} from unnest(array[${values}]::${type}[])`;
     });
-    await this.#all([
+    await this.#queryAll([
       'set constraints all immediate',
       ...obstacles.map(({ disable }) => disable),
       ...(truncates
         ? [`truncate ${tables.map(({ name }) => `only ${name}`).join(', ')}`]
-        : together(tables.map(({ name }) => `delete from only ${name}`))),
-      ...together(inserts),
+        : asOneStatement(tables.map(({ name }) => `delete from only ${name}`))),
+      ...asOneStatement(inserts),
       ...obstacles.map(({ enable }) => enable),
     ]);
-    const [wrong] = await this.#differing(state);
+    const [wrong] = await this.#tablesThatDiffer(state);
     if (wrong !== undefined) throw new Refusal(`the checksum of ${wrong} differs after a restore`);
   }
 
@@ -219,27 +238,32 @@ export class PostgresRows {
     return `select setval(${literalOf(name)}, ${value}, ${isCalled})`;
   }
 
-  async #setSequences({ sequences }: PostgresState, marks: boolean): Promise<void> {
-    await this.#all(
+  /** Sets each sequence without a cache to its saved position, or to `sequenceMark` if asked to. */
+  async #setSequences({ sequences }: PostgresState, marksSequences: boolean): Promise<void> {
+    await this.#queryAll(
       sequences.flatMap((sequence) => {
         const definition = this.#schema.sequences.find(({ name }) => name === sequence.name);
         if (definition === undefined || definition.isCached) return [];
-        const value = marks && definition.isMarkable ? String(sequenceMark) : sequence.value;
+        const value =
+          marksSequences && definition.isMarkable ? String(sequenceMark) : sequence.value;
         return this.#setval({ ...sequence, value });
       }),
     );
   }
 
-  /** RESTART empties the sessions' caches, whose numbers would otherwise be handed out twice. */
+  /**
+   * Puts back the sequences that have moved, if any sequence has a cache. RESTART empties the
+   * sessions' caches, whose numbers would otherwise be handed out twice.
+   */
   async #resetCachedSequences({ sequences }: PostgresState): Promise<void> {
     if (!this.#schema.sequences.some(({ isCached }) => isCached)) return;
-    const current = (await this.#all(this.#sequenceQueries())).flat() as unknown as Sequence[];
+    const current = (await this.#queryAll(this.#sequenceQueries())).flat() as unknown as Sequence[];
     const moved = sequences.filter((saved) =>
       current.some(
         (sequence) => sequence.name === saved.name && positionOf(sequence) !== positionOf(saved),
       ),
     );
-    await this.#all(
+    await this.#queryAll(
       moved.flatMap((sequence) => [
         `alter sequence ${sequence.name} restart`,
         this.#setval(sequence),
@@ -247,23 +271,24 @@ export class PostgresRows {
     );
   }
 
-  /** A table that is newer than the state must be empty. */
-  async #differing({ contents }: PostgresState): Promise<readonly string[]> {
-    const { digests } = await this.#digests();
+  /** The tables whose rows are not the state's. A table that the state lacks must be empty. */
+  async #tablesThatDiffer({ contents }: PostgresState): Promise<readonly string[]> {
+    const { digests } = await this.#readDigests();
     return [...digests.keys()].filter(
-      (name) => (contents.get(name)?.digest ?? '0 0') !== digests.get(name),
+      (name) => (contents.get(name)?.digest ?? emptyDigest) !== digests.get(name),
     );
   }
 
-  async #digests(): Promise<Record<'digests' | 'layouts', ReadonlyMap<string, string>>> {
+  async #readDigests(): Promise<Record<'digests' | 'layouts', ReadonlyMap<string, string>>> {
     const { tables } = this.#schema;
-    const results = await this.#all(tables.map(({ name }) => digestQuery(name)));
+    const results = await this.#queryAll(tables.map(({ name }) => digestQuery(name)));
     const column = (key: string): ReadonlyMap<string, string> =>
       new Map(tables.map(({ name }, at) => [name, results[at]![0]![key]!]));
     return { digests: column('digest'), layouts: column('layout') };
   }
 
-  async #all(statements: readonly string[]): Promise<Record<string, string>[][]> {
+  /** Sends the statements in one round trip, and returns the rows of each. */
+  async #queryAll(statements: readonly string[]): Promise<Record<string, string>[][]> {
     if (statements.length === 0) return [];
     return [await this.#admin.query(statements.join(';'))].flat().map(({ rows }) => rows);
   }

@@ -8,6 +8,7 @@ interface Table {
   readonly name: string;
   /** Its row type, with the schema, because a built-in type such as `box` may have its name. */
   readonly type: string;
+  /** The quoted names of the columns that are not generated, with commas. Null if it has none. */
   readonly columns: string | null;
   /** The columns of its primary key. */
   readonly key: readonly string[];
@@ -15,15 +16,18 @@ interface Table {
 
 /** A trigger, a rule or a constraint that would change or reject the rows of a restore. */
 interface Obstacle {
+  /** The name of its table. */
   readonly name: string;
+  /** The SQL that switches it off, and the SQL that switches it on again. */
   readonly disable: string;
   readonly enable: string;
 }
 
 interface SequenceDefinition {
   readonly name: string;
+  /** Whether `sequenceMark` lies within the sequence's range. */
   readonly isMarkable: boolean;
-  /** Each session keeps the numbers that it has drawn ahead, and no query shows them. */
+  /** Whether each session draws numbers ahead. No query shows those numbers. */
   readonly isCached: boolean;
   /** The tables whose columns draw from it. */
   readonly tables: readonly string[];
@@ -31,13 +35,19 @@ interface SequenceDefinition {
 
 export interface Schema {
   readonly tables: readonly Table[];
-  /** `other` must be rewritten with `name`: it refers to it, or they are parent and partition. */
+  /**
+   * Pairs of tables: `other` must be rewritten whenever `name` is. Either `other` has a foreign key
+   * to `name`, or they are parent and partition.
+   */
   readonly ties: readonly { name: string; other: string }[];
   readonly obstacles: readonly Obstacle[];
   readonly sequences: readonly SequenceDefinition[];
   readonly foreignTables: readonly string[];
-  /** A checksum for each thing that a restore does not write, under its name in a message. */
-  readonly fixed: ReadonlyMap<string, string>;
+  /**
+   * The checksums of what a restore does not write, such as the definitions of tables. Each key is
+   * the phrase by which a message names the thing.
+   */
+  readonly unrestorable: ReadonlyMap<string, string>;
 }
 
 const tablesWithDefinitions = `select t.*,
@@ -58,7 +68,10 @@ const tiesQuery = `select a::regclass::text as name, b::regclass::text as other 
   select confrelid, conrelid from pg_constraint where contype = 'f'
   union select inhrelid, inhparent from pg_inherits union select inhparent, inhrelid from pg_inherits) ties (a, b)`;
 
-/** Older rows may violate a constraint that is NOT VALID, which cannot be disabled. */
+/**
+ * Lists the obstacles. A NOT VALID constraint, which older rows may violate, cannot be disabled, so
+ * it is dropped and added again.
+ */
 const obstaclesQuery = `select id::regclass::text as name,
     format('alter table only %s disable %s %I', id::regclass, kind, name) as disable,
     format('alter table only %s enable %s %s %I', id::regclass, case mode when 'A' then 'always' end, kind, name) as enable
@@ -86,7 +99,10 @@ const viewsQuery = `select name from (${relationsQuery('m')}) v
 
 const largeObjectsQuery = `select count(*) || ' ' || coalesce(sum(oid::int8), 0) as digest from pg_largeobject_metadata`;
 
-/** The digest begins with the number of rows. The layout also depends on where they are stored. */
+/**
+ * The query for two checksums of a table. The *digest* is the number of rows and a hash of their
+ * values. The *layout* also depends on where the rows are stored.
+ */
 export const digestQuery = (table: string): string =>
   `select count(*) || ' ' || coalesce(sum(hash), 0) as digest, sum(hashtextextended(place::text, hash)) as layout
     from (select hashtextextended((t.*)::text, 0), t.ctid from only ${table} t limit ${savedRowsMax + 1}) t (hash, place)`;
@@ -107,12 +123,13 @@ export async function readSchema(admin: Client): Promise<Schema> {
   const hidden = tables.find(({ isReadable }) => !isReadable);
   if (hidden !== undefined)
     throw new Refusal(`the database's user may not read all rows of ${hidden.name}`);
-  const fixed = new Map([['the large objects', largeObjects[0].digest]]);
-  for (const { name, definition } of tables) fixed.set(`the definition of ${name}`, definition);
+  const unrestorable = new Map([['the large objects', largeObjects[0].digest]]);
+  for (const { name, definition } of tables)
+    unrestorable.set(`the definition of ${name}`, definition);
   for (const { name } of views) {
     const { rows } = await admin.query(digestQuery(name));
-    fixed.set(`the materialized view ${name}`, rows[0].digest);
+    unrestorable.set(`the materialized view ${name}`, rows[0].digest);
   }
   const foreignNames = foreignTables.map(({ name }) => name);
-  return { tables, ties, obstacles, sequences, foreignTables: foreignNames, fixed };
+  return { tables, ties, obstacles, sequences, foreignTables: foreignNames, unrestorable };
 }

@@ -9,7 +9,8 @@ import { lastingEffect, PostgresRows, type PostgresState, reasonOf } from './pos
 import { PostgresWire } from './postgres-wire.ts';
 
 /**
- * Values must survive their text form, and a lock of the suite must not block Lockstep for ever.
+ * The settings of Lockstep's own connection. Values must survive their text form, and a lock of the
+ * suite must not block Lockstep for ever.
  */
 const settings = `set extra_float_digits = 3; set datestyle = iso; set timezone = utc; set jit = off;
   set synchronous_commit = off; set statement_timeout = 0; set lock_timeout = '5s'`;
@@ -67,6 +68,7 @@ export function postgresAdapter(url: string): Adapter<PostgresState> {
       ({ foreignTables } = state.schema);
       return state;
     },
+    // These have no known name, so a message says "the database behind" the table or `dblink`.
     namedDatabases: ({ text = '' }) => [
       ...foreignTables.filter((name) => mentions(text, name)).map((name) => `behind ${name}`),
       ...(/\bdblink\w* ?\(/i.test(text) ? ['behind dblink'] : []),
@@ -80,6 +82,7 @@ export function postgresAdapter(url: string): Adapter<PostgresState> {
     restore: (state, marks = false) => withRows((rows) => rows.restore(state, marks)),
     reorder: (state) => withRows((rows) => rows.reorder(state)),
     verify(state) {
+      // A new reader reads the schema anew, so that a changed definition is noticed.
       reader = undefined;
       return withRows((rows) => rows.verify(state));
     },

@@ -65,10 +65,11 @@ export interface Saved {
  * the cause for what they cannot do, such as a table that the user may not read.
  */
 export interface Adapter<State extends Saved = Saved> {
-  /** `PostgreSQL`. */
+  /** The kind of database: `PostgreSQL`, `MySQL` or `MongoDB`. */
   readonly name: string;
   readonly address: Address;
   readonly database: string;
+  /** Makes the parser for a new connection to this server. */
   wire(): Wire;
   /** A new connection for the guard, or undefined if the database does not exist yet. */
   server(): Promise<Server | undefined>;
@@ -76,7 +77,7 @@ export interface Adapter<State extends Saved = Saved> {
   clientPorts(): Promise<readonly number[]>;
   /** Whether each of these connections waits for a lock. */
   areWaiting(ids: readonly number[]): Promise<boolean>;
-  /** Reads the schema anew after each `release`. */
+  /** Reads all committed rows and the sequences. The schema is read anew after each `release`. */
   save(): Promise<State>;
   /** The databases that a statement names, as far as the last `save` knew them. */
   namedDatabases?(statement: Statement): readonly string[];

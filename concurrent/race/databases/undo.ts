@@ -3,11 +3,15 @@
  * undone, the service's listeners hear nothing, and the last restore is verified.
  */
 import { Refusal } from '../../services/databases/server.ts';
+import type { Link } from '../link.ts';
 import type { DatabaseProxy } from '../proxy.ts';
 import type { Adapter, Saved, Statement } from './adapter.ts';
 
 const roundTripMillis = 5000;
-/** A changed table is rewritten and compared for each schedule. A byte counts as two characters. */
+/**
+ * The size limit of a changed table, in characters of JSON, since such a table is rewritten and
+ * compared for each schedule. A byte of binary data counts as two characters.
+ */
 const tableLengthMax = 64e6;
 
 /** The database, other than the adapter's, that this statement may change. */
@@ -37,13 +41,18 @@ export function requireUndoable(
   }
 }
 
-/** Notifications that were sent before this call are treated as they were before it. */
+/**
+ * Starts or stops withholding notifications. It waits for the wires' round trips, so that the
+ * change does not apply to a notification that was sent before this call.
+ */
 async function setMuted(adapter: Adapter, proxy: DatabaseProxy, isMuted: boolean): Promise<void> {
-  const asked = proxy.linksTo(adapter).filter((link) => {
+  const asked: Link[] = [];
+  for (const link of proxy.linksTo(adapter)) {
     const roundTrip = link.wire.setMuted?.(adapter.database, isMuted);
-    if (roundTrip !== undefined) link.inject(roundTrip);
-    return roundTrip !== undefined;
-  });
+    if (roundTrip === undefined) continue;
+    link.inject(roundTrip);
+    asked.push(link);
+  }
   const haveAnswered = (): boolean =>
     asked.every((link) => !link.wire.isBusy || !proxy.links.has(link));
   await proxy.until(haveAnswered, roundTripMillis);
@@ -55,7 +64,7 @@ async function setMuted(adapter: Adapter, proxy: DatabaseProxy, isMuted: boolean
  */
 export async function muteListeners(adapter: Adapter, proxy: DatabaseProxy): Promise<void> {
   const streams = proxy.linksTo(adapter).map(({ wire }) => wire.changeStream?.(adapter.database));
-  const stream = streams.find((one) => one !== undefined) ?? (await adapter.changeStream?.());
+  const stream = streams.find((name) => name !== undefined) ?? (await adapter.changeStream?.());
   if (stream !== undefined)
     throw new Refusal(`${stream} is open, and would report the repetitions and the restore`);
   await setMuted(adapter, proxy, true);

@@ -88,8 +88,8 @@ function watchWrites(): void {
   const write: Method = net.Socket.prototype.write;
   net.Socket.prototype.write = function (this: net.Socket, ...args: unknown[]) {
     const target = outsideTargetOf(this);
-    // Unlike `attributeCall`, this lets a write without a request pass, because a client of Redis or of
-    // a broker polls all the time.
+    // Unlike `attributeCall`, this lets a write without a request pass, because a client of Redis
+    // or of a broker polls all the time.
     const work = current.getStore();
     if (target === undefined || work === transport) return write.apply(this, args);
     const refusal = noteOutsideCall(target, work);

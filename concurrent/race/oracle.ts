@@ -64,6 +64,7 @@ export class Oracle {
     for (const table of tables) this.#changed.add(table);
   }
 
+  /** Adds a run's rows to `#rows`, and returns the run as a history. */
   #record(
     order: readonly Side[],
     hasNewErrorBySide: readonly boolean[],

@@ -82,7 +82,7 @@ function isShrinkingEnabled(test: Test): boolean {
  * which survives runs has changed by the time the failure is repeated.
  */
 function trialsToRepeat({ test, passingTrials }: Confirmation, failure: Trial): readonly Trial[] {
-  if (!failure.recording.hasOnlyPrograms) return [...passingTrials, failure];
+  if (!failure.recording.hasOnlyFileHosts) return [...passingTrials, failure];
   // A host that runs a file is slow to start, and loads its modules afresh, so fewer repetitions
   // are made. Without shrinking, the detailed run for the report already repeats this failure.
   const firstPassing = passingTrials.slice(0, 1);
@@ -143,11 +143,11 @@ async function findLeakedState(
   original: Trial,
 ): Promise<Doubt | undefined> {
   if (test.replay !== undefined) return undefined;
-  const { hasOnlyPrograms, stepCost, steps: failureSteps } = failure.recording;
+  const { hasOnlyFileHosts, stepCost, steps: failureSteps } = failure.recording;
   const random = seededRandom(0);
   // A scenario has fixed calls, so only its schedule varies.
   const programs = test.scenario === undefined ? randomPrograms(test, random) : undefined;
-  const rounds = hasOnlyPrograms ? 1 : leakRounds;
+  const rounds = hasOnlyFileHosts ? 1 : leakRounds;
   let stepsSpent = 0;
   for (let round = 0; round < rounds && stepsSpent < leakStepsMax; round++) {
     // This run only has to change the state that survives, so its steps need no inference.

@@ -55,7 +55,7 @@ export function ruleOutKeptState(result: Result, evidence: Evidence): Result {
 
 function mayBeDueToKeptState(result: Result, { test, failures }: Evidence): boolean {
   // A host that runs a file loads its modules afresh at each start.
-  if (failures.some(({ recording }) => recording.hasOnlyPrograms)) return false;
+  if (failures.some(({ recording }) => recording.hasOnlyFileHosts)) return false;
   if (result.verdict !== 'violation') return result.kind === notRepeatable.kind;
   // A replay that is the first check of its file has had fresh modules already.
   return test.replay === undefined || !isFirstCheck();

@@ -73,7 +73,7 @@ function adviceFor({ program, recording, finding }: Trial): readonly string[] {
       'This run has steps that share a turn. If your check only holds once all microtasks have run, set microtasks: false.',
     ];
   if (hasTimedOut(recording, finding)) return [timeoutAdvice];
-  const failsAlone = !recording.hasRace && program.clients.flat().length === 1;
+  const failsAlone = !recording.hasInterleavingOrFault && program.clients.flat().length === 1;
   if (recording.hasRealTarget && failsAlone)
     return ['A single call fails. Does create reset the data on the server?'];
   // A step costs more than 1 only in a run with hosts or databases, and only those have ticks.
@@ -86,9 +86,9 @@ function adviceFor({ program, recording, finding }: Trial): readonly string[] {
  * report leaves out the rows after the last call, or after the line of the trace that was rejected.
  */
 function relevantRows(recording: Recording, { kind, line }: Finding): readonly Row[] {
-  const { rows, rowsByLine, rowsOfCalls, open } = recording;
-  if (kind === 'not linearizable' && open.size === 0) return rows.slice(0, rowsOfCalls);
-  return rows.slice(0, rowsByLine.get(line) ?? rows.length);
+  const { rows, rowCountByLine, rowCountAtLastCallEnd, open } = recording;
+  if (kind === 'not linearizable' && open.size === 0) return rows.slice(0, rowCountAtLastCallEnd);
+  return rows.slice(0, rowCountByLine.get(line) ?? rows.length);
 }
 
 export const replayAdvice = (token: string): string =>

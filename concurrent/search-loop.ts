@@ -213,11 +213,11 @@ export class SearchLoop {
     const program = scenarioProgram(this.#test);
     const random = seededRandom(program.seed);
     this.#counts.isComplete = false;
-    let hasCutRun = false;
+    let hasRuledOutChoice = false;
     for (const isBrief of [true, false]) {
       const schedules = new AllSchedules(this.#test, isBrief);
       let hasMore = true;
-      while (hasMore && (isBrief || !hasCutRun)) {
+      while (hasMore && (isBrief || !hasRuledOutChoice)) {
         if (this.#isBudgetSpent()) return undefined;
         const trial = await attempt(program, schedules.chooser());
         this.#record(trial);
@@ -225,7 +225,7 @@ export class SearchLoop {
         hasMore = schedules.advance();
         // The same choices have led to other events than before, so the code is not deterministic.
         if (schedules.hasDiverged) return { ...trial, finding: notRepeatable };
-        hasCutRun ||= trial.recording.isCut;
+        hasRuledOutChoice ||= trial.recording.hasRuledOutChoice;
         const randomFailure = await this.#tryRandomScheduleIfDue(program, random);
         if (randomFailure !== undefined) return randomFailure;
       }
@@ -233,10 +233,10 @@ export class SearchLoop {
       const probe = await attempt(program, planChooser(schedules.skipped, newestEvent));
       this.#record(probe);
       if (probe.finding !== undefined) return probe;
-      hasCutRun ||= probe.recording.isCut;
+      hasRuledOutChoice ||= probe.recording.hasRuledOutChoice;
     }
-    this.#counts.isComplete = !hasCutRun;
-    if (hasCutRun) this.#doubt ??= endlessSchedules;
+    this.#counts.isComplete = !hasRuledOutChoice;
+    if (hasRuledOutChoice) this.#doubt ??= endlessSchedules;
     return this.#tryVariations(program, random);
   }
 
@@ -311,7 +311,7 @@ export class SearchLoop {
   #announceIfSlow({ recording, finding }: Trial): void {
     const { runs } = this.#counts;
     const isSlow = performance.now() - this.#startMillis > slowRunMillis * runs;
-    if (isSlow && recording.hasOnlyPrograms && this.#test.replay === undefined)
+    if (isSlow && recording.hasOnlyFileHosts && this.#test.replay === undefined)
       console.error(
         printableLines(`Run ${runs} fails, and is being confirmed:\n${finding!.explain()}`),
       );

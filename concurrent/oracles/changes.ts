@@ -30,7 +30,7 @@ export function changesOf(observations: readonly Observation[]): readonly Change
 
 /** One callback handles all messages that TCP has joined. */
 export function withJoinedMessages(changes: readonly Change[]): readonly Change[] {
-  return changes.map((change) => ({ ...change, count: change.messages }));
+  return changes.map((change) => ({ ...change, count: change.messageCount }));
 }
 
 /** Leaves out the states within a turn, unless `env.step` has named them. */
@@ -38,7 +38,7 @@ export function atEndsOfTurns(changes: readonly Change[]): readonly Change[] {
   const kept: Change[] = [];
   for (const change of changes) {
     const last = kept.at(-1);
-    if (last?.turn !== change.turn || last.steps || change.steps) kept.push(change);
+    if (last?.turn !== change.turn || last.namedActions || change.namedActions) kept.push(change);
     else {
       const allowed = last.call === change.call ? change.allowed : undefined;
       kept[kept.length - 1] = { ...change, allowed, count: last.count + change.count };
@@ -65,18 +65,19 @@ export function eventsOf(
   const events: TraceEvent[] = [];
   const keys = places.map(({ text }) => text);
   let last: readonly Value[] = [];
-  for (const [index, { values, line, count, steps, allowed, holes }] of changes.entries()) {
+  for (const [index, { values, line, count, namedActions, allowed, holes }] of changes.entries()) {
     const earlier = changes[index - 1]?.values;
     const state = places.map(({ text }, at) =>
       values[text] === earlier?.[text] ? last[at]! : toValue(spec, text, values[text]),
     );
-    if ((steps ?? holes) === undefined && state.every((value, at) => value === last[at])) continue;
+    if ((namedActions ?? holes) === undefined && state.every((value, at) => value === last[at]))
+      continue;
     last = state;
-    keys.push(`${line}:${state.map(codeOf)}:${count}:${steps}:${allowed}`);
+    keys.push(`${line}:${state.map(codeOf)}:${count}:${namedActions}:${allowed}`);
     const read = (named: readonly string[] | undefined) =>
       named &&
       readEvent(spec, header, { actions: named.map((one) => JSON.parse(one)) }, line).actions;
-    const actions = read(steps);
+    const actions = read(namedActions);
     const named = (actions ?? allowed) && [...(actions ?? []), ...(read(allowed) ?? [])];
     const open = { line, actions: undefined, before: [], after: [] };
     const limits = named && { permits: permitting(setting, named) };

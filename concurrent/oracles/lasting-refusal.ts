@@ -22,7 +22,7 @@ export async function checkLastingRefusal(
     ({ failure }) => failure?.kind === 'refusal' && failure.isLasting,
   );
   if (call === undefined) return undefined;
-  const optional = actual.history.filter(({ isStruck }) => isStruck).map(({ id }) => id);
+  const optional = actual.history.filter(({ isDisturbed }) => isDisturbed).map(({ id }) => id);
   if (optional.length === 0 || optional.length > optionalMax) return undefined;
   for (let subset = 0; subset < 2 ** optional.length; subset++) {
     const removed = optional.filter((_, at) => subset & (1 << at));

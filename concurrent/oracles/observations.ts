@@ -62,7 +62,7 @@ const isAccepted = ({ failure, error }: Outcome): boolean => (failure ?? error) 
 
 /** What the test has said about a change. */
 function describeNames(
-  { call, allowed, steps }: Partial<Observation>,
+  { call, allowed, namedActions }: Partial<Observation>,
   run: Recording,
 ): string | undefined {
   const listed = (actions: readonly string[]): string =>
@@ -70,7 +70,8 @@ function describeNames(
       .map((text) => JSON.parse(text))
       .map(([name, ...args]) => (args.length > 0 ? showCall(name, args) : name))
       .join(', ');
-  if (steps !== undefined) return `env.step says that this change is ${listed(steps)}.`;
+  if (namedActions !== undefined)
+    return `env.step says that this change is ${listed(namedActions)}.`;
   if (call === undefined || allowed === undefined) return undefined;
   const text = showCall(call.input.type, run.argumentsOf.get(call.input)!);
   return `The change was made for ${text} of ${call.process}, which spec.actions allows only: ${listed(allowed) || 'nothing'}.`;
@@ -355,7 +356,7 @@ export class ObservationChecker {
       if (isWhole && this.#falseInvariant(trace, places) !== undefined) return false;
       return isAccepted(validate(spec, trace, { seconds }));
     };
-    const isNamed = run.observations.some(({ steps, allowed }) => steps ?? allowed);
+    const isNamed = run.observations.some(({ namedActions, allowed }) => namedActions ?? allowed);
     const variables = [...run.undefinedVariables].join(', ');
     if (variables !== '' && !isNamed && passes(changesOf(run.partialObservations)))
       run.suspicion ??= unknown(

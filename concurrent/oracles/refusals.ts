@@ -4,16 +4,19 @@
  * Under `'serial'`, the same holds for an HTTP status that reports a conflict or an overload.
  */
 import type { Finding } from '../finding.ts';
-import type { Ended, Recording } from '../run/recording.ts';
+import type { RecordedCall, Recording } from '../run/recording.ts';
 import { atOwnTimes, errorsOf, refused } from './class-object.ts';
 import type { Serial } from './serial.ts';
 
-const isRefused = ({ failure }: Ended): boolean => failure?.kind === 'refusal';
+const isRefused = ({ failure }: RecordedCall): boolean => failure?.kind === 'refusal';
 
-const nameOf = ({ input, failure }: Ended): string => `${input.type} ${failure?.wording}`;
+const nameOf = ({ input, failure }: RecordedCall): string => `${input.type} ${failure?.wording}`;
 
 /** The same run with another history. Its doubt is its own. */
-function withHistory(recording: Recording, change: (call: Ended) => Ended): Recording {
+function withHistory(
+  recording: Recording,
+  change: (call: RecordedCall) => RecordedCall,
+): Recording {
   return Object.assign(Object.create(recording), { history: recording.history.map(change) });
 }
 
@@ -23,7 +26,7 @@ export function checkRefusals(
   recording: Recording,
   check: (run: Recording) => Finding | undefined,
 ): Finding | undefined {
-  const requiring = (isRequired: (call: Ended) => boolean): Finding | undefined =>
+  const requiring = (isRequired: (call: RecordedCall) => boolean): Finding | undefined =>
     recording.history.some(isRequired)
       ? check(
           withHistory(recording, (call) =>
@@ -40,14 +43,17 @@ export function checkRefusals(
   return finding?.verdict === 'violation' ? finding : undefined;
 }
 
-function unchecked({ input, failure }: Ended, clause: string): string {
+function unchecked({ input, failure }: RecordedCall, clause: string): string {
   return `${input.type} refused with ${failure!.wording}, which ${clause}. It was not checked whether such a refusal was due.`;
 }
 
 /** Whether another call, or the first use of what a fault broke, may have caused its status. */
-function mayBeTransient(call: Ended, { history, times, tables, hasFault }: Recording): boolean {
+function mayBeTransient(
+  call: RecordedCall,
+  { history, times, tables, hasFault }: Recording,
+): boolean {
   if (call.failure?.kind !== 'status' || call.failure.isLasting) return false;
-  const hasEnded = (one: Ended): boolean =>
+  const hasEnded = (one: RecordedCall): boolean =>
     one.outcome === 'info'
       ? times.get(one.input)!.end < times.get(call.input)!.start
       : one.return < call.invoke;

@@ -8,12 +8,12 @@ import { contentKey } from '../../harness/consistency/plain.ts';
 import { show, showCall } from '../data.ts';
 import { type Finding, unknown, violation } from '../finding.ts';
 import type { Call, Program } from '../run/events.ts';
-import type { Ended, Recording } from '../run/recording.ts';
+import type { RecordedCall, Recording } from '../run/recording.ts';
 import { excerpt } from '../services/world.ts';
 import { Generated, type Item } from './generated.ts';
 import { showRow } from './row-text.ts';
 
-type Order = readonly Ended[];
+type Order = readonly RecordedCall[];
 /**
  * The calls follow each other at once, or each waits for the time at which it started, or ended, in
  * the concurrent run. `apart` adds the duration of the longest call between any two starts.
@@ -63,9 +63,10 @@ function timesOf(actual: Recording, order: Order, timing: Timing): readonly numb
   return [...starts.map((start, at) => start + at * longestCall(actual)), actual.endMillis];
 }
 
-const hasVisibleResult = ({ output, isOpaque }: Ended): boolean =>
+const hasVisibleResult = ({ output, isOpaque }: RecordedCall): boolean =>
   output !== undefined && !(isOpaque && contentKey(output) === contentKey({}));
-const mustOccur = ({ outcome, isRequired }: Ended): boolean => outcome === 'ok' || !!isRequired;
+const mustOccur = ({ outcome, isRequired }: RecordedCall): boolean =>
+  outcome === 'ok' || !!isRequired;
 
 /**
  * The orders that respect real time, that of the answers first. A call without a result may be left
@@ -130,7 +131,7 @@ export class Serial {
 
   /** Undefined if an order fits. Otherwise all calls of the serial runs that were tried. */
   async misfits(actual: Recording): Promise<Order | undefined> {
-    const calls: Ended[] = [];
+    const calls: RecordedCall[] = [];
     const orders = await this.#search(actual, undefined);
     for (const order of orders ?? [])
       calls.push(...(await this.#observe(actual, order, undefined)).history);

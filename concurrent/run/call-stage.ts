@@ -69,7 +69,7 @@ export class CallStage {
       whenIdle: () =>
         real.isInFlight && control.time.untilNext === Infinity ? real.awaitServer() : undefined,
     });
-    if (scheduler.pending.length > 0) recording.isCut = true;
+    if (scheduler.pending.length > 0) recording.hasRuledOutChoice = true;
     if (recording.isClosed || this.#isRightToWait) return;
 
     recording.waits = this.#clients.waits();

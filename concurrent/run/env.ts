@@ -36,7 +36,7 @@ function checkAssertion(parts: RunParts, condition: unknown, message: string): v
   const { recording } = parts;
   if (isThenable(condition) || typeof condition === 'function') {
     const text = `env.assert at ${sourceLine()} was given a promise or a function, which is always true`;
-    return recording.refuse(new TypeError(text));
+    return recording.endWithMisuse(new TypeError(text));
   }
   if (!recording.isClosed || recording.isCleaningUp) recording.tried.add('env.assert');
   if (condition) return;
@@ -56,22 +56,25 @@ function checkAssertion(parts: RunParts, condition: unknown, message: string): v
 function recordAction(parts: RunParts, { spec }: Test, action: string, args: unknown[]): void {
   const { control, recording } = parts;
   if (recording.isClosed) return;
-  recording.hasNamedSteps = true;
+  recording.hasNamedActions = true;
   const describe = (): string => (args.length > 0 ? showCall(action, args) : action);
   if (spec !== undefined && spec.observe === undefined) {
     recording.trace.push(toTraceText({ action, args }));
     // Line 1 of a trace is its header.
     const line = recording.trace.length + 1;
     addRow(parts, () => `  [steps:${line}] ${describe()}`);
-    recording.rowsByLine.set(line, recording.rows.length);
+    recording.rowCountByLine.set(line, recording.rows.length);
     return;
   }
   if (spec !== undefined)
-    recording.namedSteps.push({ call: control.owner?.call, step: toTraceText([action, ...args]) });
+    recording.unassignedActions.push({
+      call: control.owner?.call,
+      action: toTraceText([action, ...args]),
+    });
   addRow(parts, () => `  ${describe()}`);
 }
 
 /** Adds a row to the report, in the column of the client or host whose code is running. */
 function addRow({ control, recording }: RunParts, text: () => string): void {
-  recording.add(control.owner?.column, text, recording.isDetailed ? sourceLine() : undefined);
+  recording.addRow(control.owner?.column, text, recording.isDetailed ? sourceLine() : undefined);
 }

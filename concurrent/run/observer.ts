@@ -9,7 +9,7 @@ import { noCall } from '../control/control.ts';
 import { projectLine, stackFrames } from '../control/source-line.ts';
 import { toTraceText } from '../data.ts';
 import type { Test } from '../options.ts';
-import type { Ended, Observation } from './recording.ts';
+import type { Observation, RecordedCall } from './recording.ts';
 import type { RunParts } from './requests.ts';
 import { changesOf, type Hole, holesIn, type Snapshot, snapshotOf } from './snapshot.ts';
 
@@ -50,7 +50,7 @@ export function startObserving(parts: RunParts, spec: Spec, subject: unknown): (
   };
   scheduler.afterTurn = () => {
     observer.turn++;
-    recording.messages = 1;
+    recording.messageCount = 1;
   };
   return () => {
     hook.disable();
@@ -89,7 +89,8 @@ class Observer {
     if (values !== undefined) {
       const hasChanged = values !== previous;
       if (hasChanged) this.#addChange(previous, values, callId);
-      if (this.#parts.recording.namedSteps.length > 0) this.#assignNamedSteps(values, hasChanged);
+      if (this.#parts.recording.unassignedActions.length > 0)
+        this.#assignNamedActions(values, hasChanged);
     }
     this.#stack = [];
     this.#origin = undefined;
@@ -107,9 +108,9 @@ class Observer {
     });
     if (previous !== undefined) {
       const text = (): string => `[state:${line}] ${changesOf(previous, values)}`;
-      recording.add(undefined, text, this.#stack.at(-1) ?? this.#origin);
+      recording.addRow(undefined, text, this.#stack.at(-1) ?? this.#origin);
     }
-    recording.rowsByLine.set(line, recording.rows.length);
+    recording.rowCountByLine.set(line, recording.rows.length);
   }
 
   #placeOfChange(): string | undefined {
@@ -119,9 +120,9 @@ class Observer {
 
   /** An observation in the current turn, which belongs to no call and has no place in the code. */
   #observationOf(values: Snapshot): Observation {
-    const { messages } = this.#parts.recording;
+    const { messageCount } = this.#parts.recording;
     const { turn } = this;
-    return { values, turn, messages, where: undefined, call: undefined, allowed: undefined };
+    return { values, turn, messageCount, where: undefined, call: undefined, allowed: undefined };
   }
 
   /** Returns the index of the observation, which reports use as its line. */
@@ -132,7 +133,7 @@ class Observer {
   /**
    * The actions that `spec.actions` allows this call, or undefined if it does not restrict them.
    */
-  #allowedActions(call: Ended | undefined): readonly string[] | undefined {
+  #allowedActions(call: RecordedCall | undefined): readonly string[] | undefined {
     const { recording } = this.#parts;
     const { actions = {} } = this.#spec;
     if (call === undefined || !Object.hasOwn(actions, call.input.type)) return undefined;
@@ -143,30 +144,33 @@ class Observer {
         `spec.actions.${call.input.type} must return a list of [name, ...arguments]`,
       );
     } catch (error) {
-      return void recording.refuse(error);
+      return void recording.endWithMisuse(error);
     }
   }
 
   /**
-   * Assigns the steps that `env.step` has just named to observations:
+   * Assigns the actions that `env.step` has just named to observations:
    *
-   * - If the same callback has changed the state, all steps belong to that change.
-   * - Otherwise they belong to the latest changes of their call that have no steps yet, one step
-   *   for each change. If there are too few changes, the earliest change gets the remaining steps.
-   * - If there is no such change, the steps get an observation of the unchanged state.
+   * - If the same callback has changed the state, all actions belong to that change.
+   * - Otherwise they belong to the latest changes of their call that have no actions yet, one for
+   *   each change. If there are too few changes, the earliest change gets the remaining actions.
+   * - If there is no such change, the actions get an observation of the unchanged state.
    */
-  #assignNamedSteps(values: Snapshot, hasChanged: boolean): void {
-    const { observations, namedSteps, rowsByLine, rows } = this.#parts.recording;
-    const callId = namedSteps[0]!.call;
-    const steps = namedSteps.splice(0).map(({ step }) => step);
+  #assignNamedActions(values: Snapshot, hasChanged: boolean): void {
+    const { observations, unassignedActions, rowCountByLine, rows } = this.#parts.recording;
+    const callId = unassignedActions[0]!.call;
+    const actions = unassignedActions.splice(0).map(({ action }) => action);
     const changesOfCall = observations.filter(({ call }) => call && call.id === callId);
-    const lastNamed = changesOfCall.findLastIndex((change) => change.steps !== undefined);
+    const lastNamed = changesOfCall.findLastIndex((change) => change.namedActions !== undefined);
     const unnamedChanges = changesOfCall.slice(lastNamed + 1);
-    const changes = hasChanged ? observations.slice(-1) : unnamedChanges.slice(-steps.length);
+    const changes = hasChanged ? observations.slice(-1) : unnamedChanges.slice(-actions.length);
     if (changes.length === 0)
-      rowsByLine.set(this.#add({ ...this.#observationOf(values), steps }), rows.length);
+      rowCountByLine.set(
+        this.#add({ ...this.#observationOf(values), namedActions: actions }),
+        rows.length,
+      );
     for (const change of changes.toReversed())
-      change.steps = change === changes[0] ? steps : [steps.pop()!];
+      change.namedActions = change === changes[0] ? actions : [actions.pop()!];
   }
 
   /**
@@ -209,7 +213,7 @@ class Observer {
       if (recording.isDetailed && snapshot !== undefined) this.#addPartial(snapshot, holes);
       return snapshot;
     } catch (error) {
-      if (isEndOfStep) recording.refuse(error);
+      if (isEndOfStep) recording.endWithMisuse(error);
       return this.#last;
     } finally {
       this.#isReading = false;

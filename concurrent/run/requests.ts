@@ -148,14 +148,14 @@ export class Requests {
     const { recording, scheduler } = this.#parts;
     const owner = this.#currentOwner(name);
     const where = this.#sourceLineIfDetailed();
-    recording.add(column ?? owner.column, () => `  ${name} begins`, where);
+    recording.addRow(column ?? owner.column, () => `  ${name} begins`, where);
     return new Promise((resolve) => {
       scheduler.offer(
         'answer',
         `a${this.nextId(owner)}`,
         () => {
           if (owner.process?.isAlive === false) return;
-          recording.add(column ?? owner.column, () => `  ${name} ends`, where);
+          recording.addRow(column ?? owner.column, () => `  ${name} ends`, where);
           resolve();
         },
         { process: owner.process, isWork: true },
@@ -279,7 +279,7 @@ export class Requests {
 
   #addRow(request: Request, what: () => string, isMergeable = true): void {
     const { owner, name, sent, where } = request;
-    this.#parts.recording.add(
+    this.#parts.recording.addRow(
       owner.column,
       () => `  ${showCall(name, sent)} ${what()}`,
       where,
@@ -294,7 +294,7 @@ export class Requests {
 
   #inject(request: Request, fault: Fault): void {
     const { recording, scheduler } = this.#parts;
-    recording.hasRace = true;
+    recording.hasInterleavingOrFault = true;
     recording.tried.add(faultName(this.#targetNames.get(request.options)!, fault));
     this.faultedCalls.add(request.owner.call);
     this.#addRow(request, () => `FAULT: ${fault}`);

@@ -52,7 +52,7 @@ export class Stall {
     const pauseEnd = nextDue - 1;
     if (isTick && this.#ticks > ticksMax && pauseEnd > elapsed) {
       time.pauseUntil(pauseEnd);
-      this.#recording.add(undefined, () => `the process is paused until ${pauseEnd} ms`);
+      this.#recording.addRow(undefined, () => `the process is paused until ${pauseEnd} ms`);
     }
     return true;
   }

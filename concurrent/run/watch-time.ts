@@ -50,6 +50,6 @@ function watchTimer(
   return () => {
     process?.noteActivity();
     const { elapsed } = control.time;
-    recording.add(control.owner?.column, () => `  a timer fires at ${elapsed} ms`, where, group);
+    recording.addRow(control.owner?.column, () => `  a timer fires at ${elapsed} ms`, where, group);
   };
 }

@@ -14,8 +14,8 @@ export interface Trial {
 export type Attempt = (program: Program, chooser: Chooser, isDetailed?: boolean) => Promise<Trial>;
 
 /** The steps that repeat a run. */
-export function planOf({ steps, decisive }: Recording): readonly Step[] {
-  return steps.slice(0, decisive);
+export function planOf({ steps, planLength }: Recording): readonly Step[] {
+  return steps.slice(0, planLength);
 }
 
 export function isSameViolation({ finding }: Trial, { finding: first }: Trial): boolean {

@@ -57,7 +57,7 @@ export class DatagramFaults {
     if (at < 0) return undefined;
     const { machine, kind } = this.#due.splice(at, 1)[0]!;
     recording.tried.add(faultName(machine.name, kind));
-    recording.hasRace = true;
+    recording.hasInterleavingOrFault = true;
     scheduler.calmMillis = 0;
     return kind;
   }

@@ -16,7 +16,7 @@ const planSteps = 15_000;
 const redrawsMax = 100;
 
 const sizeOf = ({ program, recording }: Trial): number =>
-  recording.decisive + program.clients.flat().length;
+  recording.planLength + program.clients.flat().length;
 
 /** Tries the list without each half, each quarter and so on, from the end. */
 async function removeParts<T>(

@@ -12,6 +12,7 @@ export function memorySocket(properties: object = {}, onWrite?: (chunk: Buffer) 
   });
   const self = (): Duplex => socket;
   const methods = { setTimeout: self, setNoDelay: self, setKeepAlive: self, ref: self };
-  const more = { unref: self, address: () => ({}), destroySoon: () => socket.end(self) };
-  return Object.assign(socket, methods, more, properties) as unknown as Socket;
+  const more = { unref: self, address: () => ({}) };
+  const closings = { destroySoon: () => socket.end(self), resetAndDestroy: () => socket.destroy() };
+  return Object.assign(socket, methods, more, closings, properties) as unknown as Socket;
 }

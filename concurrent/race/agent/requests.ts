@@ -14,6 +14,12 @@ import { pairsOf, tap } from './http-calls.ts';
 import { afterPause } from './pause.ts';
 import { undelivered } from './strays.ts';
 import {
+  type AnswerListener,
+  type Withheld,
+  WithheldSocket,
+  withholdEvents,
+} from './withheld-answer.ts';
+import {
   agentId,
   current,
   emitWithin,
@@ -59,6 +65,8 @@ export const repetitions = new WeakMap<object, (response: http.ServerResponse) =
  * is the request itself, unless Fastify's hook puts Fastify's own view of the request there.
  */
 const arrived = new WeakMap<object, { routed: Routed }>();
+/** The answers that must still be written to their sockets if the process exits. */
+const withheldSockets = new Set<Withheld>();
 /** The real timers, which are saved at the start because a test may replace them. */
 const timers = { setTimeout, clearTimeout };
 let requestCount = 0;
@@ -72,35 +80,6 @@ export function afterEnd(response: http.ServerResponse, onEnd: () => void): void
     hasEnded = true;
     return result;
   });
-}
-
-/**
- * Keeps the answer from the client, and returns a function that delivers it. An answer is delivered
- * by writes to the socket, or for an injected request by the events `finish` and `close`. `onBegin`
- * is called at the first of these.
- */
-function withholdAnswer(
-  { request, response, injected }: Exchange,
-  onBegin: () => void,
-): () => void {
-  const [object, method] = injected ? [response, 'emit'] : [request.socket, 'write'];
-  const original: Method = Reflect.get(object, method);
-  const withheldCalls: unknown[][] = [];
-  let isWithholding = true;
-  const withhold: Method = (...args) => {
-    const isDelivery = !injected || args[0] === 'finish' || args[0] === 'close';
-    if (!isWithholding || !isDelivery) return original.apply(object, args);
-    withheldCalls.push(args);
-    if (withheldCalls.length === 1) onBegin();
-    return true;
-  };
-  Reflect.set(object, method, withhold);
-  return () => {
-    isWithholding = false;
-    // If other code has patched the method since, its patch must stay.
-    if (Reflect.get(object, method) === withhold) Reflect.set(object, method, original);
-    for (const args of withheldCalls.splice(0)) original.apply(object, args);
-  };
 }
 
 function record({ server, request }: Exchange): Recorded {
@@ -142,13 +121,21 @@ function observe(exchange: Exchange, ask: Remote<CommandMethods>, keepAlive: Kee
   arrived.set(request, arrival);
   const isBodyTooLong = recordBody(request, body);
   let streamTimer: NodeJS.Timeout | undefined;
-  const stopWithholding = withholdAnswer(exchange, () => {
-    streamTimer = timers.setTimeout(abandon, streamMillis);
-  });
+  const listener: AnswerListener = {
+    onBegin() {
+      streamTimer = timers.setTimeout(abandon, streamMillis);
+    },
+    onClosing: abandon,
+  };
+  const withheld = injected
+    ? withholdEvents(response, listener)
+    : new WithheldSocket(request.socket, response, listener);
+  if (!injected) withheldSockets.add(withheld);
 
   function deliver(): void {
     undelivered.delete(work);
-    stopWithholding();
+    withheldSockets.delete(withheld);
+    withheld.deliver();
   }
 
   function abandon(): void {
@@ -255,4 +242,7 @@ export function watchRequests(ask: Remote<CommandMethods>, socket: Socket): void
   };
   watchHttpServers(serve);
   watchFastify(serve);
+  process.on('exit', () => {
+    for (const withheld of withheldSockets) withheld.deliver();
+  });
 }

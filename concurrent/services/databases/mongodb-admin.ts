@@ -121,8 +121,11 @@ export class MongoAdmin {
   async #connect(): Promise<MongoClient> {
     const driver: typeof import('mongodb') = this.#require('mongodb');
     const isVersion3 = 'Mongos' in driver;
+    // Drivers before 3.6 print a warning for `directConnection`, which they do not know.
+    const isBefore36 =
+      isVersion3 && /^3\.[0-5]\./.test(this.#require('mongodb/package.json').version);
     return driver.MongoClient.connect(this.#url, {
-      directConnection: true,
+      ...(!isBefore36 && { directConnection: true }),
       serverSelectionTimeoutMS: connectMillis,
       ...(isVersion3 && { useUnifiedTopology: true, useNewUrlParser: true }),
     });

@@ -225,7 +225,8 @@ const unknownInCommands = {
   'undecided-race': {
     meaning:
       '[`race`](../race.md) could not decide a pair, ran out of time, or your command failed.',
-    advice: 'The summary names the cause. Remove it, and run the command again.',
+    advice:
+      'Read the cause in the summary. If your command failed, check whether its tests also fail without Lockstep.',
   },
   'undecided-drive': {
     meaning:
@@ -271,7 +272,7 @@ const vacuousInCommands = {
   },
   'nothing-raced': {
     meaning: '[`race`](../race.md) found no pair of requests to race.',
-    advice: 'The summary names the cause. Remove it, and run the command again.',
+    advice: 'The summary says why. Correct that, and run the command again.',
   },
 } as const satisfies Reasons;
 

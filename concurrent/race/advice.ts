@@ -56,7 +56,7 @@ export function adviceFor(rows: readonly RaceRow[], failure: Failure, server: st
   const { hasNewErrorBySide, sent, crash, serialRefusalStatus } = failure;
   const lockAdvice =
     server === 'MongoDB'
-      ? 'let an atomic update of one document decide (findOneAndUpdate, findOneAndDelete)'
+      ? 'check and change one document in a single call (findOneAndUpdate, findOneAndDelete)'
       : 'lock the row that the decision rests on (SELECT ... FOR UPDATE, in a transaction)';
   if (crash !== undefined)
     return `Catch the error, and answer the request.\nTo avoid the error, ${lockAdvice}.`;
@@ -73,6 +73,6 @@ export function adviceFor(rows: readonly RaceRow[], failure: Failure, server: st
     return `Both requests passed the check before either wrote. Put the check into the write, and test the\ncount that it returns.\nOr ${lockAdvice}.`;
   const tablesWithDuplicates = tablesOf(rows).filter((table) => hasDuplicate(table, rows, sent));
   if (tablesWithDuplicates.length > 0)
-    return `A unique index on ${tablesWithDuplicates.join(' or ')} usually closes this.\nIf no columns are unique, ${lockAdvice}.`;
+    return `A unique index on ${tablesWithDuplicates.join(' or ')} usually closes this.\nIf such an index does not fit your data,\n${lockAdvice}.`;
   return `A write rests on a read that was out of date. Put the check and the change in one statement,\nor ${lockAdvice}.`;
 }

@@ -48,7 +48,9 @@ function withoutIndirectDifferences(rows: readonly RaceRow[]): readonly RaceRow[
 export function rowsOf(surplus: Surplus): readonly RaceRow[] {
   const rows = [...surplus].map(([line, count]): RaceRow => {
     const at = line.indexOf(' {');
-    return { table: line.slice(0, at), surplus: count, row: JSON.parse(line.slice(at)) };
+    // The comparison masks a generated time, but keeps its zone.
+    const json = line.slice(at).replace(/"\*(Z|[+-]\d\d(:\d\d)?)"/g, '"*"');
+    return { table: line.slice(0, at), surplus: count, row: JSON.parse(json) };
   });
   return withoutIndirectDifferences(rows);
 }

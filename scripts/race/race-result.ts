@@ -92,6 +92,12 @@ function groupRemarks(races: readonly Race[]): readonly string[] {
   });
 }
 
+/** The doubts about the source lines, which matter only if a race is reported. */
+function lineRemarks({ blindSpots }: Coverage, races: readonly Race[]): readonly string[] {
+  if (races.length === 0) return [];
+  return blindSpots.filter(({ hides }) => hides === 'lines').map(({ text }) => text);
+}
+
 function depthRemarks(pairs: readonly PairAccount[]): readonly string[] {
   const unfinished = pairs.filter((pair) => pair.outcome === 'ok' && pair.untriedSchedules);
   if (unfinished.length === 0) return [];
@@ -159,7 +165,11 @@ export function resultOf(racer: Racer, circumstances: Circumstances): RaceResult
     pairs,
     races: races.map((race) => ({ ...race, ...commands(race.name) })),
     problems,
-    remarks: [...groupRemarks(races), ...remarksOf(coverage, options)],
+    remarks: [
+      ...lineRemarks(coverage, races),
+      ...groupRemarks(races),
+      ...remarksOf(coverage, options),
+    ],
   };
 }
 

@@ -19,6 +19,14 @@ function reportSqlite(): void {
   reportBlindSpot('statements', text);
 }
 
+/** Tools such as nyc rewrite the files that they load, and keep their counters in this global. */
+export function reportInstrumentation(): void {
+  if (!('__coverage__' in globalThis)) return;
+  const text =
+    'A coverage tool such as nyc has rewritten the code, so the lines in a finding may be wrong. To get the right lines, run the tests without that tool.';
+  reportBlindSpot('lines', text);
+}
+
 export function watchBlindSpots(onSpot: (spot: BlindSpot) => void): void {
   send = onSpot;
   for (const name of ['createServer', 'createSecureServer'])

@@ -8,6 +8,7 @@ import { isAbsolute } from 'node:path';
 import { locationOf } from '../../control/source-line.ts';
 import type { Place } from '../protocol.ts';
 import { isOfHelper, wrappingHelper } from './await-helpers.ts';
+import { reportInstrumentation } from './blind-spots.ts';
 import { exists, pathOf, sourceOf } from './source-maps.ts';
 import { current, type Work } from './work.ts';
 
@@ -42,6 +43,7 @@ const applicationFramesOf = (error: Error): readonly string[] =>
   );
 
 function placeOf(frame: string): Place {
+  reportInstrumentation();
   const { line } = locationOf(frame)!;
   return sourceOf({ file: fileOf(frame), line }, Number(/(\d+)\)?$/.exec(frame)![1]));
 }

@@ -36,4 +36,11 @@ describe.skipIf(!isInstalled('postgres'))('the report of lockstep race', () => {
       '~1 visits {session: "***"}',
     ]);
   });
+
+  test('doubts its lines only under a coverage tool, and masks a time with its zone', async () => {
+    const { stdout } = await race(folder, await newDatabase(), fixture('instrumented'));
+    expect.soft(stdout).toContain('so the lines in a finding may be wrong');
+    expect.soft(stdout).toContain('+1 users {created: "*"}');
+    expect(report).not.toContain('may be wrong');
+  });
 });

@@ -67,7 +67,10 @@ export function assignBlame(
   { check, investigation }: Means,
 ): Blame {
   if (!hasSpecification(session.scope) && found.kind !== 'exception' && found.kind !== 'scenario')
-    return { party: 'implementation', reason: 'the model has no specification that could be wrong' };
+    return {
+      party: 'implementation',
+      reason: 'the model has no specification that could be wrong',
+    };
   const begin: Searches['begin'] = (search) => investigation.begin(search);
   const searches: Searches = {
     specProblem: () => findSpecProblem(checks.model.configs, check, begin('configurations')),

@@ -19,7 +19,12 @@ import type { NamedAction } from './dictionary.ts';
 import { addOvershoot, distanceBetween, type Overshoot } from './distance.ts';
 import type { Allowed } from './explained.ts';
 import { actionOf, type Goal, isSameState, type Path, withoutExcluded } from './inferred-goal.ts';
-import { isForeignDetour, mayBeOwnChange, mayBeOwnDetour } from './own-change.ts';
+import {
+  isForeignDetour,
+  isTakenWhileFlagIsDown,
+  mayBeOwnChange,
+  mayBeOwnDetour,
+} from './own-change.ts';
 import type { StateTable } from './state-table.ts';
 
 /** The longest sequence that the breadth-first search tries. */
@@ -64,7 +69,7 @@ export function searchActions(context: SearchContext, goal: Goal): Allowed | Fai
 // The breadth-first search.
 
 function searchBreadthFirst(context: SearchContext, goal: Goal): Allowed | FailedSearch {
-  const { spec, states } = context;
+  const { states } = context;
   const isOnTheWay = onTheWayTest(context, goal, { allowsComputedDetours: false });
   // This list is the queue of the search: the loop also visits the paths that it appends.
   const paths: Path[] = [{ actions: [], path: [goal.from], equivalents: [] }];
@@ -73,7 +78,7 @@ function searchBreadthFirst(context: SearchContext, goal: Goal): Allowed | Faile
   for (const [expanded, current] of paths.entries()) {
     if (expanded === breadthFirstStatesMax || current.actions.length === actionsMax)
       return { kind: 'failed', paths, isCut: true };
-    const successors = withoutExcluded(goal, spec.successors(endOf(current)));
+    const successors = permittedSuccessors(context, goal, endOf(current));
     if (successors.some(({ state }) => isSameState(state, goal.to)))
       return { kind: 'actions', ...extended(current, successors, goal.to) };
     const mayDetour = current.actions.length < detourActionsMax;
@@ -120,7 +125,7 @@ function bestFirstProblem(context: SearchContext, goal: Goal): SearchProblem<Suc
   const ends = { nodes: [spec.toValue(goal.node)], beforeStep: from, afterStep: to };
   return {
     successors: ({ state }) =>
-      withoutExcluded(goal, spec.successors(state)).filter(
+      permittedSuccessors(context, goal, state).filter(
         (step) =>
           isOnTheWay(step.state) && !isForeignDetour(mapping.origins ?? [], ends, state, step),
       ),
@@ -140,21 +145,27 @@ function bestFirstProblem(context: SearchContext, goal: Goal): SearchProblem<Suc
 }
 
 /** The search keeps one action for each state, so the equivalent actions are looked up again. */
-function allowedAlong(
-  { spec, states }: SearchContext,
-  goal: Goal,
-  way: readonly Reached[],
-): Allowed {
-  const path = way.map(({ state }) => states.canonical(state));
+function allowedAlong(context: SearchContext, goal: Goal, way: readonly Reached[]): Allowed {
+  const path = way.map(({ state }) => context.states.canonical(state));
   const equivalents = path.slice(1).map((state, index) => {
     const previous = path[index] as State;
-    return actionsLeadingTo(state, withoutExcluded(goal, spec.successors(previous)));
+    return actionsLeadingTo(state, permittedSuccessors(context, goal, previous));
   });
   const actions = equivalents.map(([first]) => first as NamedAction);
   return { kind: 'actions', actions, path, equivalents };
 }
 
 // What both searches share.
+
+function permittedSuccessors(
+  { spec, mapping }: SearchContext,
+  goal: Goal,
+  from: State,
+): readonly Successor[] {
+  return withoutExcluded(goal, spec.successors(from)).filter(
+    ({ state }) => !isTakenWhileFlagIsDown(mapping.origins ?? [], goal.from, from, state),
+  );
+}
 
 /**
  * Returns a test of whether a state may lie between two actions of the step. Each variable must

@@ -82,6 +82,24 @@ export function mayBeOwnDetour({ kind }: Origin, { node, beforeStep, between }: 
   });
 }
 
+/**
+ * Whether an action other than the restart is taken while a flag says that a node is down. A flag
+ * does not say which node that is. So an invented crash of another node could enable the action,
+ * and the action could then excuse the loss of this node's state.
+ */
+export function isTakenWhileFlagIsDown(
+  origins: readonly Origin[],
+  beforeStep: State,
+  beforeAction: State,
+  afterAction: State,
+): boolean {
+  return origins.some(({ kind }, at) => {
+    const value = beforeAction[at] as Value;
+    if (kind !== 'downNodes' || !isFlag(value)) return false;
+    return value !== beforeStep[at] && value === afterAction[at];
+  });
+}
+
 /** The states before and after a whole step of the code, and the nodes that take the step. */
 export interface StepEnds {
   readonly nodes: readonly Value[];
@@ -170,6 +188,10 @@ function differOnlyIn(node: Value, first: Value, second: Value): boolean {
   const isInBoth = (item: Value): boolean =>
     firstItems.includes(item) && secondItems.includes(item);
   return [...firstItems, ...secondItems].every((item) => item === node || isInBoth(item));
+}
+
+function isFlag(value: Value): boolean {
+  return typeof value !== 'object' || (value.tag !== Tag.set && !isFunction(value));
 }
 
 function itemsOf(value: Value): readonly Value[] {

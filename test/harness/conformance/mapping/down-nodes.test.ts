@@ -64,6 +64,34 @@ describe('a variable needs no field', () => {
   });
 });
 
+describe('the crash of a coordinator does not excuse a participant that loses its vote', () => {
+  test.each([
+    ['a flag', 'TRUE', 'FALSE'],
+    ['a string', '"up"', '"down"'],
+    ['a set of nodes', '{tm}', '{}'],
+  ])('if its liveness is %s', (_, up, down) => {
+    const result = replaySystem({
+      text: `CONSTANTS p, tm
+VARIABLES vote, epoch, live
+Init == vote = 0 /\\ epoch = 0 /\\ live = ${up}
+Vote == vote = 0 /\\ vote' = 1 /\\ UNCHANGED <<epoch, live>>
+GiveUp == live = ${down} /\\ vote' = 0 /\\ UNCHANGED <<epoch, live>>
+Crash == live = ${up} /\\ live' = ${down} /\\ UNCHANGED <<vote, epoch>>
+Restart == live = ${down} /\\ live' = ${up} /\\ UNCHANGED <<vote, epoch>>
+Next == Vote \\/ GiveUp \\/ Crash \\/ Restart`,
+      config: 'CONSTANTS p = p tm = tm',
+      programs: {
+        p: { state: { vote: 0 }, input: ({ vote }) => (vote === 0 ? [{ vote: 1 }] : undefined) },
+        tm: { state: { epoch: 0 } },
+      },
+      inputs: [['p', 'vote']],
+      faults: ['crash'],
+      byName: { includesRestartMessages: true },
+    });
+    expect(result.verdict).toBe('violation');
+  });
+});
+
 describe('a variable needs a field', () => {
   test.each([
     ['StopTimer', 'RestartTimer'],

@@ -127,10 +127,12 @@ function observe(exchange: Exchange, ask: Remote<CommandMethods>, keepAlive: Kee
     },
     onClosing: abandon,
   };
-  const withheld = injected
-    ? withholdEvents(response, listener)
-    : new WithheldSocket(request.socket, response, listener);
-  if (!injected) withheldSockets.add(withheld);
+  // A test may pass a request to the server itself, with a plain object in place of the socket.
+  const isSentBySocket = !injected && typeof request.socket.cork === 'function';
+  const withheld = isSentBySocket
+    ? new WithheldSocket(request.socket, response, listener)
+    : withholdEvents(response, listener);
+  if (isSentBySocket) withheldSockets.add(withheld);
 
   function deliver(): void {
     undelivered.delete(work);

@@ -40,7 +40,7 @@ function intercept(object: object, name: string, replace: (call: Method) => Meth
   };
 }
 
-/** Withholds the answer to an injected request, which the events `finish` and `close` deliver. */
+/** Withholds an answer that needs no socket, because the events `finish` and `close` deliver it. */
 export function withholdEvents(response: ServerResponse, listener: AnswerListener): Withheld {
   const events: (() => void)[] = [];
   const restore = intercept(response, 'emit', (emit) => (event, ...args) => {

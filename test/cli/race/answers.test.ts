@@ -26,4 +26,8 @@ describe.skipIf(!isInstalled('postgres'))('a client gets the answer of a plain r
   test('if the server exits after it has answered', async () => {
     await compare('last-answer', 1);
   });
+
+  test('if the test passes a request to the server with an imitation of a socket', async () => {
+    await compare('mock-socket', 1);
+  });
 });

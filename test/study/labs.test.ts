@@ -179,7 +179,7 @@ test.each([
     /Edit `(.*?)`.*?`(.*?)`.*\n\n```sh\n([^`]*)\n/.exec(section) ?? [];
   const commands = block.split('\n').map((line) =>
     line
-      .replace(/--events \d+/, '--events 1000 --seed 1 --jobs 1')
+      .replace(/--events \d+/, '--events 5000 --seed 1 --jobs 1')
       .split(' ')
       .slice(2),
   );

@@ -40,6 +40,23 @@ async function read(admin: MongoAdmin, name: string, limit: number): Promise<rea
   return documents;
 }
 
+/**
+ * Sorts the fields at every depth. The server stores the fields of an upsert's filter in any order,
+ * and adds other fields in the order of the updates, so their order must not count as a difference.
+ */
+function withSortedFields(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withSortedFields);
+  if (typeof value !== 'object' || value === null) return value;
+  const fields = Object.entries(value).sort(([first], [second]) => (first < second ? -1 : 1));
+  return Object.fromEntries(fields.map(([name, part]) => [name, withSortedFields(part)]));
+}
+
+/** A document as it is compared. `_id` stays first, because the first column counts as the key. */
+function rowOf(bytes: Buffer): object {
+  const document = decode(bytes);
+  return { _id: document._id, ...(withSortedFields(document) as object) };
+}
+
 export async function saveDocuments(admin: MongoAdmin): Promise<SavedDocuments> {
   const documents = new Map<string, readonly Buffer[]>();
   let left = savedRowsMax;
@@ -50,7 +67,7 @@ export async function saveDocuments(admin: MongoAdmin): Promise<SavedDocuments> 
     left -= documents.get(name)!.length;
     if (left < 0) throw tooManyRows();
   }
-  const tables = Object.fromEntries([...documents].map(([name, all]) => [name, all.map(decode)]));
+  const tables = Object.fromEntries([...documents].map(([name, all]) => [name, all.map(rowOf)]));
   return { tables, documents, definitions };
 }
 

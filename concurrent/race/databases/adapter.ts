@@ -85,6 +85,8 @@ export interface Adapter<State extends Saved = Saved> {
   lastingEffect?(before: State, after: State): string | undefined;
   /** Describes a stream of the database's changes that the server has open, if it has one. */
   changeStream?(): Promise<string | undefined>;
+  /** Describes the races that these statements may have when they overlap inside the server. */
+  racesInServer?(texts: readonly string[]): Promise<readonly string[]>;
   /** Throws unless `restore` could put this state, the current one, back. It changes nothing. */
   rehearse(state: State): Promise<void>;
   /**

@@ -23,6 +23,7 @@ import {
 import { counted, described, outcomeOf } from '../../services/databases/mongodb-text.ts';
 import { Backlog, Refusal } from '../../services/databases/server.ts';
 import type { Adapter, Statement, Wire } from './adapter.ts';
+import { Upserts } from './mongodb-upserts.ts';
 
 const onlyReads =
   /^(find|getMore|count|distinct|aggregate|killCursors|list\w+|(coll|db)Stats|explain)$/;
@@ -63,6 +64,7 @@ class MongoWire implements Wire {
   /** The ids of the messages to which the server owes an answer. */
   readonly #unanswered = new Set<number>();
   readonly #tailingCursors: TailingCursors;
+  readonly #upserts: Upserts;
   /**
    * By message id: the messages that open a tailing cursor, or continue the cursor with this id.
    */
@@ -72,9 +74,10 @@ class MongoWire implements Wire {
   /** The session of the last message that was forwarded. */
   #session = '';
 
-  constructor(transactions: Set<string>, tailingCursors: TailingCursors) {
+  constructor(transactions: Set<string>, tailingCursors: TailingCursors, upserts: Upserts) {
     this.#transactions = transactions;
     this.#tailingCursors = tailingCursors;
+    this.#upserts = upserts;
   }
 
   get isBusy(): boolean {
@@ -98,6 +101,7 @@ class MongoWire implements Wire {
       };
       this.#messages.set(statement, message);
       if (statement.mayWrite) databasesByStatement.set(statement, databasesOf(message));
+      if (statement.mayWrite) this.#upserts.note(statement.text!, message);
       return statement;
     });
   }
@@ -171,6 +175,7 @@ export function mongoAdapter(url: string): Adapter<SavedDocuments> {
   const admin = new MongoAdmin(url);
   const transactions = new Set<string>();
   const tailingCursors: TailingCursors = new Map();
+  const upserts = new Upserts();
   const rehearsed = new Set<string>();
   const checksums = new WeakMap<SavedDocuments, Checksums>();
   const refuse = (error: Error): Promise<never> => Promise.reject(new Refusal(reasonOf(error)));
@@ -178,7 +183,7 @@ export function mongoAdapter(url: string): Adapter<SavedDocuments> {
     name: 'MongoDB',
     address: admin.address,
     database: admin.database,
-    wire: () => new MongoWire(transactions, tailingCursors),
+    wire: () => new MongoWire(transactions, tailingCursors, upserts),
     server: async () => openMongo(url, true),
     // A connection belongs to no database.
     clientPorts: async () => [],
@@ -194,6 +199,7 @@ export function mongoAdapter(url: string): Adapter<SavedDocuments> {
     // A server before version 4.2 does not list cursors. The wires still know those of the service.
     changeStream: async () =>
       streamAmong(await admin.tailedNamespaces().catch(() => []), admin.database),
+    racesInServer: (texts) => upserts.remarksOn(texts, admin),
     async rehearse(state) {
       await rehearseDocuments(admin, state, rehearsed).catch(refuse);
       checksums.set(state, await checksumsOf(admin).catch(refuse));

@@ -92,6 +92,29 @@ describe.runIf(findServer('mongod'))('lockstep race on MongoDB', () => {
     expect(result.command.exitCode).toBe(0);
   });
 
+  describe('with upserts', () => {
+    let result: ReturnType<typeof resultOf>;
+    const remarksOn = (route: string) => result.pairs.find(({ name }) => name === route)?.remarks;
+    beforeAll(async () => {
+      result = resultOf(await race(folder, `${url}_upserts_test`, fixture('upserts'), '--json'));
+    }, 120_000);
+
+    test('ignores the order of the fields in a document', () => {
+      expect(outcomesOf(result)).toMatchObject({ 'POST /indexed': 'ok', 'POST /loose': 'ok' });
+    });
+
+    test('warns only of an upsert that no unique index protects', () => {
+      expect(['POST /indexed', 'POST /byId', 'POST /loose', 'POST /modify'].map(remarksOn)).toEqual(
+        [
+          [],
+          [],
+          [expect.stringContaining('loose_votes has no unique index on survey, user')],
+          [expect.stringContaining('loose_votes has no unique index on user')],
+        ],
+      );
+    });
+  });
+
   test('needs no URL', async () => {
     vi.stubEnv('SUITE', JSON.stringify(`${url}_found`));
     const result = resultOf(

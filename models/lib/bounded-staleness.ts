@@ -39,28 +39,39 @@ export function callNow(node: NodeId, type: TimedOperation['type'], key: string)
   return (world) => [call(node, { type, key, at: timeIn(world) })];
 }
 
-interface Completed extends TimedOperation {
+interface Call extends TimedOperation {
   readonly invoke: number;
+  /** Infinity if the call is still open. */
   readonly end: number;
+  readonly version: number | undefined;
+}
+
+interface Completed extends Call {
   readonly version: number;
 }
 
-function completedIn({ history }: World): readonly Completed[] {
-  return history.flatMap(({ operation, invoke, return: end = 0, outcome }) =>
-    outcome?.type === 'ok'
-      ? [{ ...(operation as TimedOperation), invoke, end, version: outcome.output as number }]
-      : [],
-  );
+function callsIn({ history }: World): readonly Call[] {
+  return history.map(({ operation, invoke, return: end = Infinity, outcome }) => {
+    const version = outcome?.type === 'ok' ? (outcome.output as number) : undefined;
+    return { ...(operation as TimedOperation), invoke, end, version };
+  });
 }
 
-function problemOf(read: Completed, all: readonly Completed[], ticks: number): string | undefined {
+const isCompleted = (entry: Call): entry is Completed => entry.version !== undefined;
+
+function completedReads(calls: readonly Call[]): readonly Completed[] {
+  return calls.filter(isCompleted).filter(({ type }) => type === 'read');
+}
+
+function problemOf(read: Completed, all: readonly Call[], ticks: number): string | undefined {
   const ofKey = (type: TimedOperation['type']) =>
     all.filter((other) => other.type === type && other.key === read.key && other.invoke < read.end);
-  const writes = ofKey('write');
+  const writes = ofKey('write').filter(isCompleted);
   const text = `a read of ${read.key} at time ${read.at} returned version ${read.version}`;
   if (read.version !== 1 && !writes.some(({ version }) => version === read.version))
     return `${text}, which was never written`;
   // Concurrent reads may share one request to the source, which the earliest of them has caused.
+  // That read may still be waiting for its reply.
   const concurrent = ofKey('read').filter(({ end }) => end >= read.invoke);
   const since = Math.min(read.at, ...concurrent.map(({ at }) => at));
   const newer = writes.find(({ version, at }) => version > read.version && at + ticks <= since);
@@ -72,10 +83,8 @@ export function boundedStaleness(ticks: number) {
   return {
     name: `a read returns no version that was replaced ${ticks} ticks before it, or earlier`,
     judge({ world }: FinishedRun): true | string {
-      const all = completedIn(world);
-      const problems = all
-        .filter(({ type }) => type === 'read')
-        .map((read) => problemOf(read, all, ticks));
+      const all = callsIn(world);
+      const problems = completedReads(all).map((read) => problemOf(read, all, ticks));
       return problems.find((problem) => problem !== undefined) ?? true;
     },
   };
@@ -89,6 +98,6 @@ export const operationTexts = {
 
 /** The versions that the reads of a run have returned, such as `1 1 2`. */
 export function versionsRead({ world }: FinishedRun): string {
-  const reads = completedIn(world).filter(({ type }) => type === 'read');
+  const reads = completedReads(callsIn(world));
   return reads.map(({ version }) => version).join(' ');
 }

@@ -69,7 +69,7 @@ export function siteOf({ uris, kind }: Pick<Setup, 'uris' | 'kind'>): readonly W
   return uris.map((uri, index) => firstPage(uri, index === 0 ? kind : 'fallback'));
 }
 
-/** Only an edge that stays down causes this many retransmissions. */
+/** Only an edge that stays down, or a long run of losses, causes this many retransmissions. */
 export const retriesMax = 30;
 
 /** The protocol without the timers that would go on for ever. */

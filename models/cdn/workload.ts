@@ -5,6 +5,7 @@
 import {
   call,
   type Event,
+  type FinishedRun,
   freeClients,
   input,
   lastOperation,
@@ -18,7 +19,7 @@ import type { Shield } from '../../impl/cdn/shield.ts';
 import type { Request } from '../../impl/http-cache/message.ts';
 import { bareRequest, getRequest, type Kind, kinds, languageOf, putRequest } from './pages.ts';
 import { cacheOf } from './projection.ts';
-import { type Setup, shield } from './scopes.ts';
+import { retriesMax, type Setup, shield } from './scopes.ts';
 
 const allKinds = Object.keys(kinds) as readonly Kind[];
 
@@ -56,14 +57,31 @@ export function workload(callsMax: number): (world: World) => readonly Event[] {
 }
 
 /**
+ * Whether a fault may have cost the edge its last retransmission, or the shield the answer to it.
+ * The real shield would then try again, but `finite` has removed its timer after `retriesMax`.
+ */
+function hasFaultAfterLastRetry({ steps }: FinishedRun, edge: NodeId): boolean {
+  const events = steps.map(({ event }) => event);
+  const lastRetry = events.findLastIndex(
+    (event) => event.type === 'timer' && event.timer === `retry ${edge}`,
+  );
+  return events
+    .slice(lastRetry + 1)
+    .some((event) => event.type === 'drop' || event.type === 'crash' || 'crashAfter' in event);
+}
+
+/**
  * Every call is answered. Unless a node stays down, every edge has also acknowledged every purge.
  */
-export function settled(world: World): string | undefined {
+export function settled(world: World, run: FinishedRun): string | undefined {
   const [open] = openOperations(world);
   if (open !== undefined) return `${open.process} waits for an answer: FillsEndProp`;
   if ([...world.nodes.values()].some(({ up }) => !up)) return undefined;
   const state = world.nodes.get(shield)?.state as Shield;
   const { head, cursors } = state;
-  const behind = [...cursors].find(([, { acked }]) => acked < head);
+  const behind = [...cursors].find(
+    ([edge, { acked, retries }]) =>
+      acked < head && !(retries >= retriesMax && hasFaultAfterLastRetry(run, edge)),
+  );
   return behind && `${behind[0]} has not acknowledged purge ${head}: PurgeEventuallyEverywhereProp`;
 }

@@ -1,5 +1,6 @@
 /** Placement, the options, and the condition on histories. */
 import { expect, test } from 'vitest';
+import { arrive, call, loseAll, played, timer, work } from '../../../harness/model-api.ts';
 import { apply } from '../../../harness/simulation/apply.ts';
 import { openOperations } from '../../../harness/simulation/history.ts';
 import { settle } from '../../../harness/simulation/settle.ts';
@@ -9,7 +10,8 @@ import { cdn } from '../../../impl/cdn/cdn.ts';
 import { placement } from '../../../impl/cdn/client.ts';
 import { purgeBarrier } from '../../../models/cdn/condition.ts';
 import { bareRequest, getRequest, putRequest } from '../../../models/cdn/pages.ts';
-import { finite, replayed } from '../../../models/cdn/scopes.ts';
+import { finite, replayed, retriesMax } from '../../../models/cdn/scopes.ts';
+import { settled } from '../../../models/cdn/workload.ts';
 
 const layout = { origin: 'origin', shield: 'shield', clients: ['alice', 'bob'] };
 const uris = Array.from({ length: 900 }, (_, index) => `/page/${index}`);
@@ -69,4 +71,22 @@ test('the condition notices an old page after a purge', () => {
     return: last?.return,
   } as RecordedOperation);
   expect(judge({ ...world, history })).toMatchObject({ broken: 'NoServeAfterPurgeAck' });
+});
+
+test.each([
+  ['is excused if the last one is lost', [loseAll], undefined],
+  ['is required without such a fault', [], expect.stringContaining('has not acknowledged')],
+])("after the model's last retransmission, an acknowledgement %s", (_, faults, problem) => {
+  const setup = { ...replayed, settings: { ...replayed.settings, pops: [['e1']] } };
+  const run = played(createWorld(finite(setup)), [
+    call('alice', bareRequest('PURGE', replayed.uris[0]!)),
+    work('alice', 'e1'),
+    ...arrive('Request e1 shield'),
+    loseAll,
+    timer('alice', 'timeout'),
+    ...Array.from({ length: retriesMax }, () => timer('shield', 'retry e1')),
+    ...faults,
+  ]);
+  if (typeof run === 'string') throw new Error(run);
+  expect(settled(run.world, run)).toEqual(problem);
 });

@@ -34,10 +34,12 @@ EndToEnd(response) ==
 
 Store(response) == headers' = headers \cup {EndToEnd(response)}
 
-\* A 304 replaces the fields that it has, and leaves the others.
+\* A 304 replaces the fields that it has, and leaves the others. The old Age
+\* is dropped, because the age of a validated response starts again.
 Freshen(old, response) ==
     LET new == EndToEnd(response)
-    IN  headers' = headers \cup {Without(old, NamesOf(new)) \cup new}
+        kept == Without(old, NamesOf(new) \cup {"age"})
+    IN  headers' = headers \cup {kept \cup new}
 
 \* Responses are replaced, invalidated, evicted, or lost in a crash.
 Discard(some) == headers' = headers \ some

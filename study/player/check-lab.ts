@@ -22,7 +22,6 @@ import { type Script, shownStepsMax } from './data.ts';
 import { adviceOn, firstStateProblem } from './module-mismatch.ts';
 import { similarEvent } from './observe.ts';
 import type { Player } from './player.ts';
-import { withRestartSteps } from './restart-steps.ts';
 import { plural } from './words.ts';
 
 /** A run that an earlier draft has failed. Stages are counted from 0. */
@@ -228,18 +227,6 @@ async function search(player: Player, plan: LabPlan): Promise<Outcome> {
   return { verdict: 'ok', words };
 }
 
-/** A run that fails at a crash goes on to the restart, which may be the step at fault. */
-function showingRestarts(player: Player): Player {
-  const play: Player['play'] = async (script) => {
-    const last = script.events.at(-1);
-    const restart = last?.type === 'crash' ? [{ type: 'restart', node: last.node } as const] : [];
-    return withRestartSteps(
-      await player.play({ ...script, events: [...script.events, ...restart] }),
-    );
-  };
-  return { ...player, play };
-}
-
 /** Random runs in which each step must be one of the learner's module. */
 async function compare(player: Player, plan: LabPlan): Promise<Outcome> {
   const model = await player.model();
@@ -250,7 +237,7 @@ async function compare(player: Player, plan: LabPlan): Promise<Outcome> {
   const { verdict, failure, histories, shortfalls } = result;
   if (failure !== undefined) {
     // The run may pass without the module, so it is no regression run.
-    const { script: _, ...outcome } = await refutation(showingRestarts(player), failure);
+    const { script: _, ...outcome } = await refutation(player, failure);
     return { ...outcome, ...adviceOn(outcome) };
   }
   const passed = `It allows every step of your code in ${plural(histories, 'run')}`;

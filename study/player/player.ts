@@ -23,6 +23,7 @@ import type { SpecificationFiles } from '../../harness/tla/specification.ts';
 import type { CodeChange, ProtocolData, Script, TaggedFunction } from './data.ts';
 import { type Bound, type Counterpart, type Observed, observe, observeBeside } from './observe.ts';
 import { patched } from './patches.ts';
+import { withRestartSteps } from './restart-steps.ts';
 
 /** A run that has been played. */
 export interface Play extends Bound, Observed {
@@ -90,16 +91,17 @@ export function createPlayer(data: ProtocolData, shared: SharedModules): Player 
     async play(script, change) {
       const correct = boundFor(await model(), script, spec);
       const common = { data, script, functionsOf };
-      if (change === undefined) return { ...common, ...correct, ...observe(correct, script) };
+      if (change === undefined)
+        return withRestartSteps({ ...common, ...correct, ...observe(correct, script) });
       const faulty = boundFor(await model(change), script, spec);
       const { counterpart, ...observed } = observeBeside(faulty, correct, script);
-      return {
+      return withRestartSteps({
         ...common,
         ...faulty,
         ...observed,
         change,
         counterpart: { ...counterpart, ...correct },
-      };
+      });
     },
   };
 }

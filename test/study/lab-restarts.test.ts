@@ -148,6 +148,15 @@ test('a variable without a field is refused if another action changes it too', a
   expect(words).toContain('If Greet is the restart after a crash, name it Restart.');
 });
 
+test('a module that counts only the votes of nodes that are up refuses the code', async () => {
+  const [module] = styles['two actions, and a function up'];
+  const guarded = edited(module, [['OnYes(m) ==\n', '$&  /\\ up[m.source]\n']]);
+  const result = await graded(guarded);
+  expect(result.words).toContain('up[m.source]');
+  const sentences = stepsOf(result).map(({ sentence }) => sentence);
+  expect(sentences.join('; ')).toMatch(/(db\d) crashes;.* coordinator receives Yes[^;]*\1[^;]*$/);
+});
+
 describe('a crash that has not happened excuses no step', () => {
   const [, withUp, withSet] = Object.values(styles).map(([module]) => module);
 

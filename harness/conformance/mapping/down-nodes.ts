@@ -1,8 +1,9 @@
 /**
- * Recognizes a variable, such as `up` or `crashed`, that says which nodes are down. If a crash and
- * its restart are compared as one step, such a variable has its initial value before and after
- * every step, so it needs no field. A wrong guess would leave a variable uncompared and could
- * accept wrong code. So the guess is narrow, and is tested by evaluating the specification.
+ * Recognizes a variable, such as `up` or `crashed`, that says which nodes are down. Such a variable
+ * needs no field: it has its initial value while all nodes are up, and otherwise the value that the
+ * actions for their crashes have given it (separate-restarts.ts). A wrong guess would leave a
+ * variable uncompared and could accept wrong code. So the guess is narrow, and is tested by
+ * evaluating the specification.
  */
 import type { NodeId } from '../../../impl/protocol.ts';
 import { orError } from '../../tla/diagnostic.ts';
@@ -40,6 +41,20 @@ export function restartNameHint(unmatched: UnmatchedVariable): string {
   const misnamed = actionsUndoingCrash(unmatched).filter((name) => !hasWord(name, restartWords));
   if (misnamed.length !== 1) return '';
   return `; if ${misnamed[0]} is the restart after a crash, name it Restart`;
+}
+
+/**
+ * The node to which the variable belongs if it is a flag: the only node whose fields its crashes
+ * and restarts change. The list is empty if they change the fields of no node, or of several.
+ */
+export function flagOwners(
+  { spec, variable }: UnmatchedVariable,
+  ownersOfFields: ReadonlyMap<string, readonly NodeId[]>,
+): readonly NodeId[] {
+  const owners = writersOf(spec, spec.variables.indexOf(variable))
+    .flatMap((name) => spec.actions.get(name)?.writes() ?? [])
+    .flatMap((index) => ownersOfFields.get(spec.variables[index] as string) ?? []);
+  return new Set(owners).size === 1 ? owners.slice(0, 1) : [];
 }
 
 /** The actions of Next that may change the variable with this index. */

@@ -1,7 +1,8 @@
 /**
  * The abstraction of a mapping by name. A variable is the nodes' field of that name, and `messages`
  * is the set of all messages sent. A node that is down counts with the state in which it would
- * restart, so a crash is the step that loses whatever `start` does not recover.
+ * restart, so a crash is the step that loses whatever `start` does not recover. A run may leave a
+ * part of that change to the restart (separate-restarts.ts).
  */
 import type { NodeId } from '../../../impl/protocol.ts';
 import { filesOf } from '../../simulation/disk.ts';
@@ -16,7 +17,12 @@ import { columns, indent } from '../lib/text.ts';
 import type { Mapping, Origin } from '../model/mapping.ts';
 import { meantBy } from '../model/validation/rule.ts';
 import { abstractionOf, MappingError } from './dictionary.ts';
-import { namesDownNodes, restartNameHint, type UnmatchedVariable } from './down-nodes.ts';
+import {
+  flagOwners,
+  namesDownNodes,
+  restartNameHint,
+  type UnmatchedVariable,
+} from './down-nodes.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -62,7 +68,8 @@ function originsIn(
     if (variable === 'messages') return { variable, kind: 'messages', nodes: [] };
     if (nodes.length > 0) return { variable, kind: nodes.length === 1 ? 'field' : 'fields', nodes };
     const missing = { spec, byName, variable, nodes: initial.protocol.nodes, unused };
-    if (namesDownNodes(missing)) return { variable, kind: 'downNodes', nodes };
+    if (namesDownNodes(missing))
+      return { variable, kind: 'downNodes', nodes: flagOwners(missing, owners) };
     problems.push(unmatched(missing));
     return { variable, kind: 'fields', nodes };
   });
@@ -256,7 +263,7 @@ export function originTexts({ origins }: Mapping): Readonly<Record<string, strin
   const textOf = ({ kind, nodes }: Origin): string =>
     ({
       model: '`variables` of the model',
-      downNodes: 'its value in Init, because a crash is compared together with its restart',
+      downNodes: 'inferred from the crashes and restarts',
       messages: 'all messages sent',
       network: 'the messages of the code',
       hidden: 'hidden, so it is inferred and not compared',

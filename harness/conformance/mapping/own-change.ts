@@ -56,7 +56,9 @@ export function mayBeOwnChange(
   // The set of messages only grows, so it can have nothing that it lacks at the end.
   if (kind === 'messages')
     return itemsOf(between).every((item) => itemsOf(afterStep).includes(item));
-  // A set of the nodes that are up or down may lose or gain only this node. A flag names no node.
+  // A flag that says whether a node is down may have no known owner.
+  if (kind === 'downNodes' && isFlag(between)) return owners.every((name) => name === nodeName);
+  // A set of the nodes that are up or down may lose or gain only this node.
   if (kind === 'downNodes' && !isFunction(between)) return differOnlyIn(node, between, beforeStep);
   // Any other variable is a function from nodes, in which only this node's entry may differ.
   if (!isFunction(between) || !isFunction(beforeStep)) return false;
@@ -82,10 +84,15 @@ export function mayBeOwnDetour({ kind }: Origin, { node, beforeStep, between }: 
   });
 }
 
+/** Whether the value says that a node is down or up, and nothing tells which node it is. */
+export function isUnownedFlag({ kind, nodes: owners }: Origin, value: Value): boolean {
+  return kind === 'downNodes' && owners.length === 0 && isFlag(value);
+}
+
 /**
- * Whether an action other than the restart is taken while a flag says that a node is down. A flag
- * does not say which node that is. So an invented crash of another node could enable the action,
- * and the action could then excuse the loss of this node's state.
+ * Whether an action other than the restart is taken while a flag without an owner says that a node
+ * is down. An invented crash of another node could then enable the action, and the action could
+ * excuse the loss of this node's state.
  */
 export function isTakenWhileFlagIsDown(
   origins: readonly Origin[],
@@ -93,10 +100,9 @@ export function isTakenWhileFlagIsDown(
   beforeAction: State,
   afterAction: State,
 ): boolean {
-  return origins.some(({ kind }, at) => {
+  return origins.some((origin, at) => {
     const value = beforeAction[at] as Value;
-    if (kind !== 'downNodes' || !isFlag(value)) return false;
-    return value !== beforeStep[at] && value === afterAction[at];
+    return isUnownedFlag(origin, value) && value !== beforeStep[at] && value === afterAction[at];
   });
 }
 

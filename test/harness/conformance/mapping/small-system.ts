@@ -18,6 +18,8 @@ interface SmallProgram {
   /** The handlers return the new state, followed by the messages to send. */
   readonly input?: (state: Data, input: Data) => readonly Data[] | undefined;
   readonly receive?: (state: Data, message: Data) => readonly Data[] | undefined;
+  /** With this handler, the node saves each state, and gets the last of them when it restarts. */
+  readonly restart?: (saved: Data) => readonly Data[];
 }
 
 export interface SmallSystem {
@@ -33,16 +35,24 @@ export interface SmallSystem {
   readonly byName: ByName;
   readonly faults?: readonly Fault[];
   readonly options?: Data;
+  /** Replaces `inputs`. */
+  readonly workload?: (world: World) => readonly Data[];
+  readonly crashesMax?: number;
+  readonly histories?: number;
 }
 
-function programOf(source: string, { state, input, receive }: SmallProgram) {
+function programOf(source: string, { state, input, receive, restart }: SmallProgram) {
+  const save = (record: Data) => (restart ? [{ kind: 'persist', record }] : []);
   const handler = (handle: SmallProgram['input']) => (old: Data, given: Data) => {
     const result = handle?.(old, given);
     const effects = result?.slice(1).map((m) => ({ kind: 'send', message: { source, ...m } }));
-    return result && { state: result[0], effects };
+    return result && { state: result[0], effects: [...save(result[0]), ...(effects ?? [])] };
   };
   return {
-    start: () => ({ state, effects: [] }),
+    start: (_: string, records: readonly Data[]) =>
+      records.length > 0
+        ? handler(restart)(records.at(-1), undefined)
+        : { state, effects: save(state) },
     input: handler(input),
     receive: handler(receive),
   };

@@ -52,7 +52,7 @@ export interface Rendered {
   readonly figures: ReadonlyMap<string, Markup>;
 }
 
-/** The comment above a code block: `<!-- scenario: name -->` or `<!-- textbook bug: name -->`. */
+/** The comment above a code block: `<!-- scenario: name -->` or `<!-- bug (textbook): name -->`. */
 interface Marker {
   readonly kind: string;
   readonly name: string;
@@ -60,8 +60,8 @@ interface Marker {
 }
 
 function markerOf(token: Token | undefined): Marker | undefined {
-  const [, version, kind, name = ''] =
-    /^<!--\s*(textbook )?(scenario|bug|chart):\s*(.*?)\s*-->/.exec(token?.raw ?? '') ?? [];
+  const [, kind, version, name = ''] =
+    /^<!--\s*(scenario|bug|chart)( \(textbook\))?:\s*(.*?)\s*-->/.exec(token?.raw ?? '') ?? [];
   return kind === undefined ? undefined : { kind, name, isTextbook: version !== undefined };
 }
 

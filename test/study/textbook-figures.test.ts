@@ -11,7 +11,7 @@ import { readSequence } from '../../study/player/sequence.ts';
 import { isWhole } from '../effort.ts';
 import { selectedProtocols } from '../selected-protocols.ts';
 
-const figurePattern = /<!-- textbook (scenario|bug): (.*) -->\n```mermaid\n([^`]*)```/g;
+const figurePattern = /<!-- (scenario|bug) \(textbook\): (.*) -->\n```mermaid\n([^`]*)```/g;
 const harmKinds = ['invariant', 'clients', 'cost'];
 
 describe.runIf(isWhole).each(selectedProtocols.flatMap(textbookOf))('the lesson of %s', (name) => {
@@ -20,7 +20,7 @@ describe.runIf(isWhole).each(selectedProtocols.flatMap(textbookOf))('the lesson 
     const { readme } = sourcesOf(model, model.project);
     const [, rules = ''] = /^## Rule 1(.*?)^## What production adds/ms.exec(readme) ?? [];
     expect(rules).not.toMatch(/<!-- (scenario|bug):/);
-    expect(readme).not.toMatch(/<!-- textbook(:| -->).*^## Rule 1/ms);
+    expect(readme).not.toMatch(/<!-- textbook.*^## Rule 1/ms);
   });
 
   test('opens with a run of the textbook version without the protocol', async () => {

@@ -6,8 +6,14 @@ export interface Receipt {
   readonly text: string;
   /** Where its arrow begins. Absent if the sender is unknown. */
   readonly from?: { readonly row: number; readonly lane: number };
-  /** `repeated`: the node has received the same copy before. */
-  readonly fate: 'delivered' | 'repeated' | 'lost';
+  /** The lane of a lost message's addressee. */
+  readonly to?: number;
+  /**
+   * - `repeated`: the node has received the same copy before.
+   * - `continued`: the node's previous step has read the message, and left it to this step.
+   * - `discarded`: the network drops a message that has already been delivered.
+   */
+  readonly fate: 'delivered' | 'repeated' | 'continued' | 'lost' | 'discarded';
 }
 
 /** Messages with the same text that a step has sent, and that no later step receives. */
@@ -22,6 +28,8 @@ export interface ChartRow {
   readonly title: string;
   /** Absent for a step that belongs to no node, such as a tick of the clock. */
   readonly lane?: number;
+  /** Set if a step without a lane changes the state. */
+  readonly isGlobal?: boolean;
   readonly received: readonly Receipt[];
   readonly unreceived: readonly Unreceived[];
   /** The changes of the other variables. The first row of a plain list has their values. */

@@ -1,7 +1,10 @@
 /**
  * The node that takes each step. TLA+ has no such notion, so it is inferred: first from the
- * addresses of messages, and then from the variables that other steps of a node have changed.
+ * addresses of messages, then from the variables that other steps of a node have changed, and last
+ * from the variables that the actions read.
  */
+import { readsOfAction } from '../../../tla/compile/reads.ts';
+import type { Definition } from '../../../tla/semantics/ir.ts';
 import type { Specification } from '../../../tla/specification.ts';
 import type { TraceState } from '../../../tla/trace/label.ts';
 import { argumentAt, imagesOf, isFunction, type Value } from '../../../tla/values/value.ts';
@@ -14,12 +17,16 @@ interface Change {
   readonly variable: number;
   /** Set if the variable is a function, and just one of its entries changes. */
   readonly index: string | undefined;
+  /** The arguments of that function. */
+  readonly domain: readonly string[];
 }
 
 interface Step extends Traffic {
   readonly action: string;
   readonly args: readonly Value[];
   readonly changes: readonly Change[];
+  /** The variables that the text of the action reads. */
+  readonly reads: readonly number[];
 }
 
 export interface Actors {
@@ -43,7 +50,12 @@ export function actorsOf(
 ): Actors {
   const steps = run.map((step, i): Step => {
     const changes = changesOf(run[i - 1]?.state ?? step.state, step.state);
-    return { ...step, changes: changes.filter(({ variable }) => !network.shapes.has(variable)) };
+    const definition = definitionOf(spec, step.action);
+    return {
+      ...step,
+      changes: changes.filter(({ variable }) => !network.shapes.has(variable)),
+      reads: definition === undefined ? [] : readsOfAction([definition.body()]),
+    };
   });
   const isOfNode = ({ action, changes }: Step, index: number): boolean =>
     index > 0 && (changes.length > 0 || !(isLoss(action) || isDuplication(action)));
@@ -55,12 +67,26 @@ export function actorsOf(
     ),
     ...steps.flatMap((step) => (hasTraffic(step) ? indexesAmongArguments(step) : [])),
   ]);
-  const actors = steps.map((step, i) =>
+  const silent = steps.flatMap((step) => (hasTraffic(step) ? [] : silentNodes(step, nodes)));
+  for (const node of silent) nodes.add(node);
+  const evident = steps.map((step, i) =>
     isOfNode(step, i)
       ? (addressed[i] ?? byVariables(step, owners, nodes) ?? byAction(spec, step, nodes))
       : undefined,
   );
+  const known = { actors: evident, owners: ownersOf(steps, evident) };
+  const actors = steps.map((step, i) => {
+    if (evident[i] !== undefined || isEnvironment(spec, step)) return evident[i];
+    const node = byReads(step, steps, known);
+    // An argument may be a process without a lane, which is likelier than a lane without a name.
+    return step.args.length === 0 || nodes.has(node as string) ? node : undefined;
+  });
   return { actors, owners: ownersOf(steps, actors) };
+}
+
+function definitionOf({ resolved }: Specification, action: string): Definition | undefined {
+  const entity = resolved.scope.find(action);
+  return entity?.kind === 'definitionEntity' ? entity.definition : undefined;
 }
 
 function changesOf(before: readonly Value[], after: readonly Value[]): readonly Change[] {
@@ -68,11 +94,10 @@ function changesOf(before: readonly Value[], after: readonly Value[]): readonly 
     const old = before[variable] as Value;
     if (value === old) return [];
     if (!isFunction(value) || !isFunction(old) || imagesOf(value).length !== imagesOf(old).length)
-      return { variable, index: undefined };
-    const [index, ...more] = imagesOf(value).flatMap((image, i) =>
-      image === imagesOf(old)[i] ? [] : plainText(argumentAt(value, i)),
-    );
-    return { variable, index: more.length === 0 ? index : undefined };
+      return { variable, index: undefined, domain: [] };
+    const domain = imagesOf(value).map((_, i) => plainText(argumentAt(value, i)));
+    const [index, ...more] = domain.filter((_, i) => imagesOf(value)[i] !== imagesOf(old)[i]);
+    return { variable, index: more.length === 0 ? index : undefined, domain };
   });
 }
 
@@ -134,9 +159,44 @@ function byAction(spec: Specification, step: Step, nodes: ReadonlySet<string>): 
   const { action, args, changes } = step;
   const node = args.map(plainText).find((text) => nodes.has(text));
   if (!hasTraffic(step)) return node;
-  const entity = spec.resolved.scope.find(action);
-  const [parameter] = entity?.kind === 'definitionEntity' ? entity.definition.parameters : [];
+  const [parameter] = definitionOf(spec, action)?.parameters ?? [];
   const [first] = args;
   if (changes.length > 0 || first === undefined || parameter === undefined) return unnamed;
   return node ?? (isComposite(first) ? unnamed : `${parameter.name}=${plainText(first)}`);
+}
+
+/** A node without any message in the run still has an entry beside those of the other nodes. */
+function silentNodes({ args, changes }: Step, nodes: ReadonlySet<string>): readonly string[] {
+  const hasEntry = (name: string): boolean =>
+    changes.some(({ index, domain }) => index === name && domain.some((each) => nodes.has(each)));
+  return args.map(plainText).filter(hasEntry);
+}
+
+/** Time and the network belong to no node, even in a run in which only one node observes them. */
+function isEnvironment({ variables }: Specification, { action, changes }: Step): boolean {
+  return (
+    changes.length === 0 ||
+    /^(tick|elapse|partition|heal(?!th))/i.test(action) ||
+    changes.some(({ variable }) => /^(now|time|clock)$/i.test(variables[variable]?.name ?? ''))
+  );
+}
+
+/**
+ * A node reads only its own variables. So a step belongs to the owner of the variables that it
+ * reads, or else to the node that reads the variables that it changes.
+ */
+function byReads(
+  { reads, changes }: Step,
+  steps: readonly Step[],
+  { actors, owners }: Actors,
+): string | undefined {
+  const readers = actors.filter((_, i) =>
+    changes.some(({ variable }) => steps[i]?.reads.includes(variable)),
+  );
+  return soleNode(reads.map((variable) => owners.get(variable))) ?? soleNode(readers);
+}
+
+function soleNode(candidates: Actors['actors']): string | undefined {
+  const [node, ...others] = new Set(candidates.filter((each) => each !== undefined));
+  return others.length === 0 ? node : undefined;
 }

@@ -28,20 +28,18 @@ export function arrowsOf(
     const previous = actors.lastIndexOf(node, row - 1);
     const isContinued =
       run[previous]?.action !== run[row]?.action && run[previous]?.sent.length === 0;
-    const isOpen = ({ receipts }: Sending): boolean =>
-      !receipts.has(undefined) &&
-      (!receipts.has(node) || (isContinued && receipts.get(node) === previous));
-    const open = all.find(isOpen);
-    const sending = open ?? all.at(-1);
-    const isRepeated = open === undefined && sending?.receipts.has(node);
+    const { sending, fate } =
+      node === undefined ? lossAmong(all) : deliveryAmong(all, node, isContinued ? previous : -1);
     sending?.receipts.set(node, row);
+    const to = lanes.indexOf(message.dests[0] as string);
     return {
       text: message.text,
       ...(sending && sending.lane >= 0 && { from: { row: sending.row, lane: sending.lane } }),
-      fate: node === undefined ? 'lost' : isRepeated ? 'repeated' : 'delivered',
+      ...(fate === 'lost' && to >= 0 && { to }),
+      fate,
     };
   };
-  const rows = run.map(({ action, taken, read, sent }, row) => {
+  const rows = run.map(({ action, taken, read, sent, gone }, row) => {
     const node = actors[row];
     const isForNode = ({ dests }: Message): boolean =>
       node === undefined ? isLoss(action) : dests.length === 0 || dests.includes(node);
@@ -51,6 +49,8 @@ export function arrowsOf(
     const received = [...taken, ...read.filter((message) => !isOwn(message))]
       .filter(isForNode)
       .map((message) => receive(message, row));
+    // A set merges two sendings of a message, so neither can arrive after its removal.
+    for (const message of gone) sendings.delete(message);
     // A copy that the network makes is no sending, so its receipt shows as a repeated delivery.
     const own = (node === undefined && isDuplication(action) ? [] : sent).map(
       (message): Sending => {
@@ -63,6 +63,28 @@ export function arrowsOf(
     return { received, own };
   });
   return rows.map(({ received, own }) => ({ received, unreceived: unreceivedAmong(own, lanes) }));
+}
+
+interface Match {
+  readonly sending: Sending | undefined;
+  readonly fate: Receipt['fate'];
+}
+
+function lossAmong(all: readonly Sending[]): Match {
+  const open = all.find(({ receipts }) => receipts.size === 0);
+  const sending = open ?? all.at(-1);
+  const isDelivered = [...(sending?.receipts.keys() ?? [])].some((node) => node !== undefined);
+  return { sending, fate: isDelivered ? 'discarded' : 'lost' };
+}
+
+/** `continued` is the row of an earlier step that may have left the message to this one. */
+function deliveryAmong(all: readonly Sending[], node: string, continued: number): Match {
+  const open = all.find(
+    ({ receipts }) => !receipts.has(undefined) && (receipts.get(node) ?? continued) === continued,
+  );
+  const sending = open ?? all.at(-1);
+  if (!sending?.receipts.has(node)) return { sending, fate: 'delivered' };
+  return { sending, fate: open === undefined ? 'repeated' : 'continued' };
 }
 
 function unreceivedAmong(

@@ -71,15 +71,13 @@ export function messageChartOf(spec: Specification, { steps, ...place }: ShownRu
     .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
   const titleOf = (row: number, omitted: readonly Value[]): string =>
     row === 0 ? firstTitle(place.skipped) : callOf(steps[row] as TraceState, omitted);
-  const changesAt = (row: number, isShown: (variable: number) => boolean): readonly string[] =>
-    variables.flatMap((name, i) =>
-      isShown(i) ? changeLines(name, states[row - 1]?.[i], states[row]?.[i] as Value) : [],
-    );
   if (network.shapes.size === 0 || !areDrawable(lanes)) {
     const rows = steps.map((_, row) => ({
       ...nothing,
       title: titleOf(row, []),
-      changes: changesAt(row, () => true),
+      changes: variables.flatMap((name, i) =>
+        changeLines(name, states[row - 1]?.[i], states[row]?.[i] as Value),
+      ),
     }));
     return { ...place, lanes: [], phases: [], rows };
   }
@@ -92,10 +90,14 @@ export function messageChartOf(spec: Specification, { steps, ...place }: ShownRu
     return {
       title: titleOf(row, run[row]?.taken.map(({ value }) => value) ?? []),
       ...(lane >= 0 && { lane }),
+      ...(lane < 0 && row > 0 && steps[row]?.action !== 'Stuttering' && { isGlobal: true }),
       ...arrows,
-      changes: changesAt(row, (variable) => row > 0 && !network.shapes.has(variable)).map((line) =>
-        withoutIndex(line, actors[row]),
-      ),
+      changes: variables.flatMap((name, i) => {
+        const before = states[row - 1]?.[i];
+        const after = states[row]?.[i] as Value;
+        if (before === undefined || network.shapes.has(i)) return [];
+        return changeLines(name, ...ownEntries(before, after, actors[row]));
+      }),
       phases: named[row]?.map((name) => phases.indexOf(name as string)) ?? [],
     };
   });
@@ -118,11 +120,20 @@ function changeLines(name: string, before: Value | undefined, after: Value): rea
   return lines.map((line) => line.replace(/\n\s*/g, ' '));
 }
 
-/** The lane already says whose entry of a variable changes. */
-function withoutIndex(line: string, node: string | undefined): string {
-  return line.replace(/^(\w+)(?:\.(\w+)|\[([^\]]+)\])/, (path, name, field, index) =>
-    (field ?? index) === node ? name : path,
-  );
+/** The node's entries of two functions that differ only there, since the lane names the node. */
+function ownEntries(before: Value, after: Value, node: string | undefined): [Value, Value] {
+  if (!isFunction(before) || !isFunction(after)) return [before, after];
+  const old = imagesOf(before);
+  const images = imagesOf(after);
+  const own = images.findIndex((_, i) => plainText(argumentAt(after, i)) === node);
+  const isOnlyChange =
+    own >= 0 &&
+    old.length === images.length &&
+    images.every(
+      (image, i) =>
+        argumentAt(before, i) === argumentAt(after, i) && (i === own || image === old[i]),
+    );
+  return isOnlyChange ? [old[own] as Value, images[own] as Value] : [before, after];
 }
 
 const phaseNames = /role|phase|state|status|mode|^pc$/i;

@@ -20,6 +20,8 @@ export interface Traffic {
   /** Only required by a guard. */
   readonly read: readonly Message[];
   readonly sent: readonly Message[];
+  /** The step has removed the last copy of these. */
+  readonly gone: readonly Message[];
 }
 
 /** For each state of the run. The messages of the first state count as sent there. */
@@ -36,10 +38,11 @@ export function trafficOf(
     const current = network.messagesOf(step.state);
     const removed = without(old, current);
     const sent = without(current, old);
-    if (before === undefined || removed.length > 0) return { taken: removed, read: [], sent };
+    const gone = removed.filter((message) => !current.includes(message));
+    if (before === undefined || removed.length > 0) return { taken: removed, read: [], sent, gone };
     // An attacker builds a message from others, and the node receives only the result.
     const forged = step.args.flatMap((value) => network.forgedMessage(value) ?? []);
-    if (forged.length > 0) return { taken: forged, read: [], sent };
+    if (forged.length > 0) return { taken: forged, read: [], sent, gone };
     const taken = [...new Set(old.filter(({ value }) => step.args.includes(value)))];
     const retake = retaking({ network, successors }, before, step);
     // If either of two messages would do, the step is drawn with the message that is still new.
@@ -50,7 +53,7 @@ export function trafficOf(
     const kept = [...taken, ...(read ?? [])];
     for (const message of kept) received.add(message);
     const again = retake?.(kept)?.filter((each) => others.includes(each) && !kept.includes(each));
-    return { taken, read: read ?? [], sent: [...sent, ...(again ?? [])] };
+    return { taken, read: read ?? [], sent: [...sent, ...(again ?? [])], gone };
   });
 }
 

@@ -107,8 +107,82 @@ Done == step = 3 /\\ Has(0)`);
     '- Duplicate',
     'b Take delivered from 1',
     'b Take repeated from 1',
-    '- Drop lost from 1',
+    '- Drop discarded from 1',
   ]);
+});
+
+const ping = 'Ping == [type |-> "Ping", source |-> "a", dest |-> "b"]';
+
+test('puts a step on the lane of the node whose variables it reads', () => {
+  const chart = runOf(`VARIABLES msgs, asked, answer
+${ping}
+Init == msgs = {} /\\ asked = FALSE /\\ answer = 0
+Ask == msgs' = {Ping} /\\ asked' = TRUE /\\ UNCHANGED answer
+Answer == asked /\\ answer' = 1 /\\ UNCHANGED <<msgs, asked>>
+Next == Ask \\/ Answer
+Done == answer = 1`);
+  expect(linesOf(chart)).toEqual(['a Ask', 'a Answer']);
+});
+
+test('puts a step on the lane of the only node that reads its result, unless time passes', () => {
+  const chart = runOf(`VARIABLES msgs, version, now, seen
+${ping}
+Init == msgs = {Ping} /\\ version = 0 /\\ now = 0 /\\ seen = 0
+Publish == version' = 1 /\\ UNCHANGED <<msgs, now, seen>>
+Wait == now' = 1 /\\ UNCHANGED <<msgs, version, seen>>
+Serve(m) == seen' = version + now /\\ UNCHANGED <<msgs, version, now>>
+Next == Publish \\/ Wait \\/ \\E m \\in msgs : Serve(m)
+Done == seen = 2`);
+  expect(linesOf(chart)).toEqual(['b Publish', '- Wait', 'b Serve delivered from 0']);
+  expect(chart.rows.map(({ isGlobal }) => isGlobal ?? false)).toEqual([false, false, true, false]);
+});
+
+test('gives a lane to a node that neither sends nor receives', () => {
+  const chart = runOf(`VARIABLES msgs, up
+${ping}
+Init == msgs = {Ping} /\\ up = [n \\in {"a", "b", "c"} |-> TRUE]
+Crash(n) == up' = [up EXCEPT ![n] = FALSE] /\\ UNCHANGED msgs
+Next == \\E n \\in DOMAIN up : Crash(n)
+Done == ~up.c`);
+  expect(linesOf(chart)).toEqual(['c Crash']);
+});
+
+/** Runs the actions in order, and then loses the rest. `Read` leaves the message in the set. */
+function scripted(...actions: readonly string[]): MessageChart {
+  return runOf(`VARIABLES msgs, step
+${ping}
+Script == <<"${actions.join('", "')}", "end">>
+Turn(name) == Script[step + 1] = name /\\ step' = step + 1
+Init == msgs = {} /\\ step = 0
+Send == Turn("Send") /\\ msgs' = {Ping}
+Read(m) == Turn("Read") /\\ UNCHANGED msgs
+Take(m) == Turn("Take") /\\ msgs' = {}
+Lose == Script[step + 1] = "end" /\\ msgs' = {} /\\ UNCHANGED step
+Next == Send \\/ Lose \\/ \\E m \\in msgs : Read(m) \\/ Take(m)
+Done == step = ${actions.length} /\\ msgs = {}`);
+}
+
+test('does not call a message lost that has already been received', () => {
+  expect(scripted('Send').rows.at(-1)?.received).toMatchObject([{ fate: 'lost', to: 1 }]);
+  expect(scripted('Send', 'Read').rows.at(-1)?.received).toMatchObject([{ fate: 'discarded' }]);
+});
+
+test('loses the sending that has not yet been received', () => {
+  expect(linesOf(scripted('Send', 'Read', 'Send')).at(-1)).toBe('- Lose lost from 3');
+});
+
+test('draws no arrow from a sending whose message has left the network', () => {
+  const { rows } = scripted('Send', 'Send', 'Take', 'Send', 'Take');
+  expect(rows.at(-1)?.received).toMatchObject([{ from: { row: 4 } }]);
+});
+
+test("shows only the node's own entry of a sequence that shrinks", () => {
+  const chart = runOf(`VARIABLES msgs, log
+${ping}
+Init == msgs = {Ping} /\\ log = [n \\in {"a", "b"} |-> <<1, 2>>]
+Next == \\E m \\in msgs : log' = [log EXCEPT ![m.dest] = <<3>>] /\\ UNCHANGED msgs
+Done == log.b = <<3>>`);
+  expect(chart.rows[1]?.changes).toEqual(['log = <<3>>']);
 });
 
 test('lists whole values where a queue is no network, and keeps them text', () => {
@@ -132,7 +206,7 @@ test('draws a quorum of Paxos, whose messages have no addressee', async () => {
 
 test("takes Raft's UpdateTerm and the handler after it for one delivery", async () => {
   const lines = linesOf(await bundled('raft', 'MCTextbookRaftBrokenAnyLog.cfg')).join('\n');
-  expect(lines).toMatch(/(\w+) UpdateTerm (delivered from \d+)\n\1 HandleRequestVote \2/);
+  expect(lines).toMatch(/(\w+) UpdateTerm delivered (from \d+)\n\1 HandleRequestVote continued \2/);
 });
 
 test("puts the counting of votes on the coordinator's lane", async () => {

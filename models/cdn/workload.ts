@@ -4,6 +4,8 @@
  */
 import {
   call,
+  type Effect,
+  type Envelope,
   type Event,
   type FinishedRun,
   freeClients,
@@ -14,7 +16,9 @@ import {
   setupOf,
   type World,
 } from 'lockstep/model';
+import type { Routed } from '../../impl/cdn/message.ts';
 import { serversOf } from '../../impl/cdn/options.ts';
+import { endToEnd } from '../../impl/cdn/overlay.ts';
 import type { Shield } from '../../impl/cdn/shield.ts';
 import type { Request } from '../../impl/http-cache/message.ts';
 import { bareRequest, getRequest, type Kind, kinds, languageOf, putRequest } from './pages.ts';
@@ -56,18 +60,37 @@ export function workload(callsMax: number): (world: World) => readonly Event[] {
   };
 }
 
+const sentBy = (effects: readonly Effect[]): readonly Envelope[] =>
+  effects.flatMap((effect) => (effect.kind === 'send' ? [effect.message] : []));
+
+/**
+ * The index of the last purge that a message brings to the edge, or acknowledges for the edge. The
+ * message may be on a detour. Any other message has 0.
+ */
+function lastPurgeIn(message: Envelope, edge: NodeId): number {
+  const payload = endToEnd(message as Routed);
+  if (payload.type === 'Purge' && payload.dest === edge) return payload.after + payload.uris.length;
+  return payload.type === 'PurgeAck' && payload.source === edge ? payload.upTo : 0;
+}
+
 /**
  * Whether a fault may have cost the edge its last retransmission, or the shield the answer to it.
  * The real shield would then try again, but `finite` has removed its timer after `retriesMax`.
+ * A message is lost if it is dropped, or if a crash keeps a node from sending it. Any other crash
+ * loses nothing, because the messages in flight arrive after the restart.
  */
 function hasFaultAfterLastRetry({ steps }: FinishedRun, edge: NodeId): boolean {
-  const events = steps.map(({ event }) => event);
-  const lastRetry = events.findLastIndex(
-    (event) => event.type === 'timer' && event.timer === `retry ${edge}`,
+  const lastRetry = steps.findLastIndex(
+    ({ event }) => event.type === 'timer' && event.timer === `retry ${edge}`,
   );
-  return events
+  const retransmitted = sentBy(steps[lastRetry]?.effects ?? [])
+    .map((message) => lastPurgeIn(message, edge))
+    .find((index) => index > 0);
+  if (retransmitted === undefined) return false;
+  return steps
     .slice(lastRetry + 1)
-    .some((event) => event.type === 'drop' || event.type === 'crash' || 'crashAfter' in event);
+    .flatMap(({ event, skipped }) => (event.type === 'drop' ? [event.message] : sentBy(skipped)))
+    .some((lost) => lastPurgeIn(lost, edge) >= retransmitted);
 }
 
 /**

@@ -1,6 +1,18 @@
 /** Placement, the options, and the condition on histories. */
 import { expect, test } from 'vitest';
-import { arrive, call, loseAll, played, timer, work } from '../../../harness/model-api.ts';
+import {
+  arrive,
+  call,
+  type Event,
+  type FinishedRun,
+  lose,
+  loseAll,
+  type Move,
+  played,
+  reboot,
+  restart,
+  timer,
+} from '../../../harness/model-api.ts';
 import { apply } from '../../../harness/simulation/apply.ts';
 import { openOperations } from '../../../harness/simulation/history.ts';
 import { settle } from '../../../harness/simulation/settle.ts';
@@ -73,20 +85,78 @@ test('the condition notices an old page after a purge', () => {
   expect(judge({ ...world, history })).toMatchObject({ broken: 'NoServeAfterPurgeAck' });
 });
 
-test.each([
-  ['is excused if the last one is lost', [loseAll], undefined],
-  ['is required without such a fault', [], expect.stringContaining('has not acknowledged')],
-])("after the model's last retransmission, an acknowledgement %s", (_, faults, problem) => {
-  const setup = { ...replayed, settings: { ...replayed.settings, pops: [['e1']] } };
-  const run = played(createWorld(finite(setup)), [
-    call('alice', bareRequest('PURGE', replayed.uris[0]!)),
-    work('alice', 'e1'),
-    ...arrive('Request e1 shield'),
+/** The step crashes its node after this many effects, and the node restarts. */
+const interrupted =
+  (type: string, crashAfter: number): Move =>
+  ({ network }) => {
+    const message = network.inFlight.findLast((each) => each.type === type)!;
+    return [{ type: 'deliver', message, crashAfter }, restart(message.dest)];
+  };
+
+const purge = (client: string): Event => call(client, bareRequest('PURGE', replayed.uris[0]!));
+/** The client times out at both edges. */
+const giveUp = (client: string): Event[] => [timer(client, 'timeout'), timer(client, 'timeout')];
+const retry = timer('shield', 'retry e1');
+
+/** The edge e1 misses a purge and all retransmissions but the last. Then the moves follow. */
+function lastRetryRun(moves: readonly (Move | Event)[]): FinishedRun {
+  const run = played(createWorld(finite(replayed)), [
+    purge('alice'),
+    ...arrive('Request alice e1', 'Request e1 shield', 'Purge shield e2', 'PurgeAck e2 shield'),
+    ...Array.from({ length: retriesMax - 1 }, () => retry),
+    ...giveUp('alice'),
     loseAll,
-    timer('alice', 'timeout'),
-    ...Array.from({ length: retriesMax }, () => timer('shield', 'retry e1')),
-    ...faults,
+    retry,
+    ...moves,
   ]);
   if (typeof run === 'string') throw new Error(run);
-  expect(settled(run.world, run)).toEqual(problem);
+  return run;
+}
+
+function afterLastRetry(moves: readonly (Move | Event)[]): string | undefined {
+  const run = lastRetryRun(moves);
+  return settled(run.world, run);
+}
+
+type Case = [name: string, moves: readonly (Move | Event)[]];
+
+test.each<Case>([
+  ['its loss', lose('Purge shield e1')],
+  ['the loss of the answer', [...arrive('Purge shield e1'), ...lose('PurgeAck e1 shield')]],
+  ['a crash of the edge before it answers', [interrupted('Purge', 0)]],
+])("after the model's last retransmission, %s excuses the edge", (_, moves) => {
+  expect(afterLastRetry(moves)).toBeUndefined();
+});
+
+test.each<Case>([
+  ['a run without faults', []],
+  ['a crash of the origin', reboot('origin')],
+  ['a crash of another edge', reboot('e2')],
+  ['a crash of the edge that loses no message', reboot('e1')],
+  ['a crash of the edge after it has answered', [interrupted('Purge', 1)]],
+  ['the loss of a probe', [timer('shield', 'probe'), ...lose('Probe shield e1')]],
+  [
+    "the loss of another edge's purge",
+    [
+      purge('bob'),
+      ...arrive('Request bob e2', 'Request e2 shield'),
+      ...lose('Purge shield e2'),
+      ...giveUp('bob'),
+    ],
+  ],
+])("after the model's last retransmission, %s does not excuse the edge", (_, moves) => {
+  expect(afterLastRetry(moves)).toContain('e1 has not acknowledged');
+});
+
+test.each<[string, string | undefined]>([
+  ['e1', undefined],
+  ['e2', expect.stringContaining('e1 has not acknowledged')],
+])('a purge for %s that is lost on a detour counts for its final destination', (to, problem) => {
+  const dest = to === 'e1' ? 'e2' : 'e1';
+  const run = lastRetryRun(lose('Purge shield e1'));
+  const drop = run.steps.at(-1)!;
+  const { message } = drop.event as Extract<Event, { type: 'drop' }>;
+  const detoured = { ...message, dest, detour: { from: 'shield', to } };
+  const steps = run.steps.with(-1, { ...drop, event: { type: 'drop', message: detoured } });
+  expect(settled(run.world, { ...run, steps })).toEqual(problem);
 });

@@ -63,6 +63,25 @@ function completedReads(calls: readonly Call[]): readonly Completed[] {
   return calls.filter(isCompleted).filter(({ type }) => type === 'read');
 }
 
+/**
+ * Whether a read may have its old version from a shared load, which the source answered before the
+ * write and whose reply was slow. That load was in flight from the write until the read began. A
+ * cache has one load for a key at a time, and all reads of the key wait for it. So:
+ *
+ * - The read that caused the load began before the write ended, and had not ended when this read
+ *   began. It returns the same version, unless it is still open.
+ * - No read that began after the write, or got a newer version, had ended when this read began.
+ *
+ * A history does not record when a load ends, so an open read may excuse a read at any later time.
+ */
+function mayShareOldLoad(read: Completed, write: Call, reads: readonly Call[]): boolean {
+  const mayHaveCausedLoad = ({ invoke, end, version = read.version }: Call): boolean =>
+    invoke <= write.end && end >= read.invoke && version === read.version;
+  const showsEndOfLoad = ({ invoke, end, version }: Completed): boolean =>
+    end < read.invoke && (invoke > write.end || version > read.version);
+  return reads.some(mayHaveCausedLoad) && !reads.filter(isCompleted).some(showsEndOfLoad);
+}
+
 function problemOf(read: Completed, all: readonly Call[], ticks: number): string | undefined {
   const ofKey = (type: TimedOperation['type']) =>
     all.filter((other) => other.type === type && other.key === read.key && other.invoke < read.end);
@@ -70,12 +89,9 @@ function problemOf(read: Completed, all: readonly Call[], ticks: number): string
   const text = `a read of ${read.key} at time ${read.at} returned version ${read.version}`;
   if (read.version !== 1 && !writes.some(({ version }) => version === read.version))
     return `${text}, which was never written`;
-  // Concurrent reads may share one request to the source, which the earliest of them has caused.
-  // That read may still be waiting for its reply.
-  const concurrent = ofKey('read').filter(({ end }) => end >= read.invoke);
-  const since = Math.min(read.at, ...concurrent.map(({ at }) => at));
-  const newer = writes.find(({ version, at }) => version > read.version && at + ticks <= since);
-  return newer && `${text}, which was replaced at time ${newer.at}`;
+  const newer = writes.find(({ version, at }) => version > read.version && at + ticks <= read.at);
+  if (newer === undefined || mayShareOldLoad(read, newer, ofKey('read'))) return undefined;
+  return `${text}, which was replaced at time ${newer.at}`;
 }
 
 /** The condition of a cache whose entries live for `ticks`. */

@@ -57,7 +57,8 @@ const effortMax = 15_000_000;
 const pauseSeconds = 0.1;
 /**
  * After this share of the budget, random histories run while an account is zero, up to twice the
- * model's number. They have every check and fault.
+ * model's number. They have every check and fault. Few of them run on a clock, so an undecided
+ * timed property first gets the same number of histories that all do.
  */
 const catchUpFrom = 0.6;
 const catchingUp: readonly Search[] = ['histories', 'down', 'drawn', 'timed'];
@@ -75,18 +76,21 @@ export async function fuzz(model: Model, spec: Spec, options: FuzzOptions): Prom
   const fuzzer = new Fuzzer(model, spec, { seed, onState, isSample: options.isSample });
   const { counts, ledger } = fuzzer;
   let catchUpRuns = 2 * model.replay.histories;
-  // Walks reach a deep predicate sooner than random histories do.
-  const mustCatchUp = (): boolean =>
-    Math.max(now / seconds, counts.events / events) > catchUpFrom &&
-    ledger.hasShortfalls('sometimes') &&
-    catchUpRuns-- > 0;
+  let timedCatchUpRuns = catchUpRuns;
+  /** The searches that must catch up now, or undefined if all take their usual turns. */
+  const dueSearches = (): readonly Search[] | undefined => {
+    if (Math.max(now / seconds, counts.events / events) <= catchUpFrom) return undefined;
+    if (fuzzer.needsTimedHistories && timedCatchUpRuns-- > 0) return ['timed'];
+    // Walks reach a deep predicate sooner than random histories do.
+    return ledger.hasShortfalls('sometimes') && catchUpRuns-- > 0 ? catchingUp : undefined;
+  };
   let isRestored = false;
   function* work(): Generator<void> {
     for (const corpus of corpora) yield* fuzzer.restore(corpus);
     isRestored = true;
     // Runs count too, because those of an empty scope have no events.
     while (Math.max(counts.events, counts.runs) < events && fuzzer.effort < effortMax)
-      yield fuzzer.next(mustCatchUp() ? catchingUp : undefined);
+      yield fuzzer.next(dueSearches());
   }
   const roundSoFar = (): FuzzRound => ({
     counts,

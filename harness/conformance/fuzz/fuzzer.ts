@@ -168,6 +168,13 @@ export class Fuzzer {
     return Object.values(this.#spent).reduce((sum, each) => sum + each, this.#trailEffort);
   }
 
+  /** Whether the search `timed` is possible, and has a timed property that no run has decided. */
+  get needsTimedHistories(): boolean {
+    const { timed = [] } = this.#fixed.model;
+    const isUndecided = timed.some(({ name }) => this.ledger.isShortfall('timed', name));
+    return isUndecided && this.#isPossible('timed');
+  }
+
   /**
    * Makes one run of the search that is furthest behind its share. One of them must be possible.
    */

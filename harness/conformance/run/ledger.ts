@@ -198,6 +198,12 @@ export class Ledger {
     return accountShortfalls(entries).length > 0;
   }
 
+  /** Whether this account is required, and still at zero. */
+  isShortfall(kind: AccountKind, name: string): boolean {
+    const entry = this.#entry(kind, name);
+    return entry?.required === true && entry.count === 0;
+  }
+
   total(): readonly Account[] {
     const accounts = [...this.#entries.values()].map((entry) => ({ ...entry }));
     return [...accounts, ...(this.auditor?.accounts() ?? [])];

@@ -16,6 +16,7 @@ import {
   input,
   type Program,
   type Protocol,
+  type TimedProperty,
   type World,
 } from '../../../../harness/model-api.ts';
 import { loadFor } from '../../../../harness/project-paths.ts';
@@ -148,6 +149,30 @@ test('a state is late if no process reached it in the first half of its events',
   tally.add({ ...round, states: [...round.states, [-1, 0, 1], [-2, 0, 1]] }, 0, events);
   tally.add({ ...round, states: [[-2, 0, 1]] }, 0);
   expect(tally.result(model, 1).lateStates).toBe(1);
+});
+
+test('a timed property that few histories decide gets more histories on a clock', async () => {
+  /** Only a run on a clock whose first two inputs are 4 ticks apart decides it. */
+  const rare: TimedProperty = {
+    name: 'rare',
+    observe() {
+      const inputs: number[] = [];
+      return {
+        advance: () => undefined,
+        step: ({ event, at }) => void (event.type === 'input' && inputs.push(at)),
+        counts: () => ({ triggered: 1, decided: Number(inputs[1]! - inputs[0]! === 4) }),
+      };
+    },
+  };
+  const scope = { clock: { share: 0.01 }, histories: 100, eventsMax: 8 };
+  const model = { ...modelOf(jobs(1), scope), timed: [rare] };
+  const verdicts: string[] = [];
+  for (const seed of [1, 2, 3, 4, 5, 6]) {
+    const tally = new FuzzTally();
+    tally.add(await fuzz(model, spec, { seed, events: 6_000 }), 0);
+    verdicts.push(tally.result(model, seed).verdict);
+  }
+  expect(verdicts).toEqual(Array(6).fill('ok'));
 });
 
 test('walks alone find a late step that only the specification forbids', async () => {

@@ -1,6 +1,8 @@
 /** The command on the other servers. Each group is skipped without its server. */
 import mysql from 'mysql2/promise';
-import { afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { Upserts } from '../../../concurrent/race/databases/mongodb-upserts.ts';
+import { MongoAdmin } from '../../../concurrent/services/databases/mongodb-admin.ts';
 import { findServer, mysqlServers, startMongo } from '../../../scripts/dev/bench/databases.ts';
 import { serve, url } from '../../concurrent/servers.ts';
 import { fixture, outcomesOf, race, resultOf, workingFolder } from './support.ts';
@@ -112,6 +114,28 @@ describe.runIf(findServer('mongod'))('lockstep race on MongoDB', () => {
           [expect.stringContaining('loose_votes has no unique index on user')],
         ],
       );
+    });
+
+    test.each(['sparse', 'partial'])('warns of an upsert whose unique index is %s', (kind) => {
+      expect(remarksOn(`POST /${kind}`)).toEqual([
+        expect.stringContaining(`${kind}_votes has only a partial or sparse unique index on user`),
+      ]);
+    });
+
+    test.each([
+      ['missing', 'missing has no unique index on user'],
+      // The server refuses to list the indexes of a view.
+      ['view', 'the indexes of view could not be listed'],
+    ])('tells a missing collection from a failure to list indexes: %s', async (update, remark) => {
+      const admin = new MongoAdmin(`${url}_${update}_test`);
+      onTestFinished(() => admin.close());
+      await (await admin.db()).command({ create: 'view', viewOn: 'votes', pipeline: [] });
+      const upserts = new Upserts();
+      const body = { update, updates: [{ q: { user: 1 }, upsert: true }] };
+      upserts.note('statement', { name: 'update', body });
+      expect(await upserts.remarksOn(['statement'], admin)).toEqual([
+        expect.stringContaining(remark),
+      ]);
     });
   });
 

@@ -7,7 +7,13 @@ import { readsOfAction } from '../../../tla/compile/reads.ts';
 import type { Definition } from '../../../tla/semantics/ir.ts';
 import type { Specification } from '../../../tla/specification.ts';
 import type { TraceState } from '../../../tla/trace/label.ts';
-import { argumentAt, imagesOf, isFunction, type Value } from '../../../tla/values/value.ts';
+import {
+  argumentAt,
+  imagesOf,
+  isFunction,
+  ModelValue,
+  type Value,
+} from '../../../tla/values/value.ts';
 import { isComposite } from '../../mapping/network-shape.ts';
 import { type Network, plainText } from './network.ts';
 import type { Traffic } from './traffic.ts';
@@ -76,7 +82,8 @@ export function actorsOf(
   );
   const known = { actors: evident, owners: ownersOf(steps, evident) };
   const actors = steps.map((step, i) => {
-    if (evident[i] !== undefined || isEnvironment(spec, step)) return evident[i];
+    if (evident[i] !== undefined || isEnvironment(spec, step) || isOfArgument(step))
+      return evident[i];
     const node = byReads(step, steps, known);
     // An argument may be a process without a lane, which is likelier than a lane without a name.
     return step.args.length === 0 || nodes.has(node as string) ? node : undefined;
@@ -179,6 +186,11 @@ function isEnvironment({ variables }: Specification, { action, changes }: Step):
     /^(tick|elapse|partition|heal(?!th))/i.test(action) ||
     changes.some(({ variable }) => /^(now|time|clock)$/i.test(variables[variable]?.name ?? ''))
   );
+}
+
+/** A step that changes only the entries of a model value is likely taken by that process. */
+function isOfArgument({ args: [first], changes }: Step): boolean {
+  return first instanceof ModelValue && changes.every(({ index }) => index === plainText(first));
 }
 
 /**

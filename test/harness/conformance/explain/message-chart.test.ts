@@ -137,6 +137,11 @@ Done == seen = 2`);
   expect(chart.rows.map(({ isGlobal }) => isGlobal ?? false)).toEqual([false, false, true, false]);
 });
 
+test("does not put the step of a process without a lane on another node's lane", async () => {
+  const lines = linesOf(await bundled('load-balancer', 'MCLoadBalancerBrokenAtWork.cfg'));
+  expect(lines).toContain('- Hear');
+});
+
 test('gives a lane to a node that neither sends nor receives', () => {
   const chart = runOf(`VARIABLES msgs, up
 ${ping}

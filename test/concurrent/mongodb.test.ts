@@ -102,6 +102,26 @@ describe.runIf(findServer('mongod'))('MongoDB', () => {
     expect(await once(body, url + parameters)).toMatch(new RegExp(`^\\[unknown].*${name}`));
   });
 
+  test.each([
+    ['a partial unique index', { partialFilterExpression: { n: { $gt: 5 } } }, true],
+    ['a sparse unique index', { sparse: true }, false],
+  ])('two upserts with %s pass', async (_, options, hasRemark) => {
+    await directly((counter) => counter.createIndex({ day: 1 }, { unique: true, ...options }));
+    onTestFinished(() => directly((counter) => counter.dropIndex('day_1')).then(() => {}));
+    const upserts: Body<void> = async (counter) => {
+      for (const n of [1, 2])
+        await counter.updateOne({ day: 1 }, { $inc: { n } }, { upsert: true });
+    };
+    async function create(env: Env) {
+      await env.database(url, { reset });
+      await (await using(upserts)())();
+      return { act: () => env.work() };
+    }
+    const { verdict, remarks = [] } = await check({ create, calls: { act: {} }, runs: 4 });
+    expect(verdict).toBe('ok');
+    expect(remarks.join().includes('its unique index is partial')).toBe(hasRemark);
+  });
+
   test('a write without acknowledgement takes effect in its step', async () => {
     let seen: unknown;
     const write: Body<void> = async (counter) => {

@@ -46,14 +46,20 @@ async function checkUpserts(admin: MongoAdmin, run: Run): Promise<void> {
       .collection(name)
       .indexes()
       .catch(() => []);
-    const isSafe = indexes.some(
+    const matching = indexes.filter(
       ({ unique, key }) => unique && Object.keys(key).every((field) => fields.includes(field)),
     );
-    if (!isSafe)
+    if (matching.length === 0)
       run.doubt(
         'indivisible-step',
         `Two upserts into ${name} have the same filter, and no unique index covers it. ` +
           'At the same moment both may insert, but Lockstep runs each command as a whole. Add the index.',
+      );
+    // A sparse index has the new document, because the filter gives it every field of the index.
+    else if (matching.every((index) => index.partialFilterExpression))
+      run.remark(
+        `Two upserts into ${name} have the same filter, and its unique index is partial. ` +
+          'If the index leaves their document out, both may insert, which no schedule shows.',
       );
   }
 }

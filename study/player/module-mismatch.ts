@@ -26,7 +26,7 @@ export function firstStateProblem(model: Model, configured: Spec): string | unde
     const missing = [...String(error).matchAll(/no node starts with a field (\w+)/g)];
     if (!(error instanceof MappingError) || missing.length === 0) throw error;
     const names = missing.map(([, name]) => name).join(', ');
-    const restart = /if (\w+ is the restart after a crash, name it Restart)/.exec(String(error));
+    const restart = /; if (.*? (name it Restart|into that action))/.exec(String(error));
     const hint = restart === null ? '' : ` If ${restart[1]}.`;
     return `Your module has variables that no node has as a field: ${names}. Add each to its class with the value that Init gives it, or rename one side.${hint}`;
   }

@@ -43,7 +43,7 @@ const sequenceMax = 3;
  */
 export function sameSteps(
   spec: Spec,
-  { before, after }: Forbidden,
+  { before, after, excluded = [] }: Forbidden,
   isOver: IsOver,
 ): readonly string[] | undefined {
   let level = [{ state: before, texts: [] as readonly string[], distance: 0 }];
@@ -52,6 +52,7 @@ export function sameSteps(
     for (const from of until(() => next.length > successorsMax || isOver(), level)) {
       const successors = ifDefined(() => spec.successors(from.state, successorsMax)) ?? [];
       for (const { action, args, state } of successors) {
+        if (excluded.includes(action)) continue;
         const texts = [...from.texts, showAction({ name: action, args })];
         const distance = differingVariables(spec, state, after).length;
         if (distance === 0) return texts;

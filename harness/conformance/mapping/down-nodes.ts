@@ -1,16 +1,15 @@
 /**
  * Recognizes a variable, such as `up` or `crashed`, that says which nodes are down. Such a variable
- * needs no field: it has its initial value while all nodes are up, and otherwise the value that the
- * actions for their crashes have given it (separate-restarts.ts). A wrong guess would leave a
- * variable uncompared and could accept wrong code. So the guess is narrow, and is tested by
- * evaluating the specification.
+ * needs no field: it has its initial value while all nodes are up, and is inferred otherwise
+ * (separate-restarts.ts). A wrong guess would leave a variable uncompared and could accept wrong
+ * code. So the guess is narrow, and is tested by evaluating the specification.
  */
 import type { NodeId } from '../../../impl/protocol.ts';
 import { orError } from '../../tla/diagnostic.ts';
 import type { Spec, State } from '../../tla/spec.ts';
 import type { Value } from '../../tla/values/value.ts';
 import { statesConventions } from '../model/by-name.ts';
-import type { ByName, Origin } from '../model/mapping.ts';
+import type { ByName, Mapping, Origin } from '../model/mapping.ts';
 import { meantBy } from '../model/validation/rule.ts';
 import { hasWord } from './following/failure-actions.ts';
 import { mayBeOwnChange } from './own-change.ts';
@@ -38,6 +37,11 @@ export function namesDownNodes(unmatched: UnmatchedVariable): boolean {
 
 /** An addition to the error if the variable needs a field only because of one action's name. */
 export function restartNameHint(unmatched: UnmatchedVariable): string {
+  const { spec, variable } = unmatched;
+  const isChangedInNext = spec.stepsWriting(spec.variables.indexOf(variable)).includes('Next');
+  const hasCrash = [...spec.actions.keys()].some(isCrashName);
+  if (isChangedInNext && hasCrash && mayNameDownNodes(unmatched))
+    return '; if Next adds a guard to a crash or a restart, move the guard into that action';
   const misnamed = actionsUndoingCrash(unmatched).filter((name) => !hasWord(name, restartWords));
   if (misnamed.length !== 1) return '';
   return `; if ${misnamed[0]} is the restart after a crash, name it Restart`;
@@ -51,15 +55,16 @@ export function flagOwners(
   { spec, variable }: UnmatchedVariable,
   ownersOfFields: ReadonlyMap<string, readonly NodeId[]>,
 ): readonly NodeId[] {
-  const owners = writersOf(spec, spec.variables.indexOf(variable))
+  const owners = spec
+    .stepsWriting(spec.variables.indexOf(variable))
     .flatMap((name) => spec.actions.get(name)?.writes() ?? [])
     .flatMap((index) => ownersOfFields.get(spec.variables[index] as string) ?? []);
   return new Set(owners).size === 1 ? owners.slice(0, 1) : [];
 }
 
-/** The actions of Next that may change the variable with this index. */
-export function writersOf(spec: Spec, index: number): readonly string[] {
-  return spec.steps.filter((name) => spec.actions.get(name)?.writes().includes(index));
+/** The indexes of the variables that say which nodes are down. */
+export function downNodeVariables({ origins = [] }: Mapping): readonly number[] {
+  return origins.flatMap(({ kind }, at) => (kind === 'downNodes' ? at : []));
 }
 
 /**
@@ -67,16 +72,21 @@ export function writersOf(spec: Spec, index: number): readonly string[] {
  * meets every condition apart from the names of these actions.
  */
 function actionsUndoingCrash(unmatched: UnmatchedVariable): readonly string[] {
-  const { spec, byName, variable, unused } = unmatched;
-  if (!byName.includesRestartMessages || statesConventions({ byName })) return [];
-  if (meantBy(variable, unused) !== undefined) return [];
-  const writers = writersOf(spec, spec.variables.indexOf(variable));
+  const { spec, variable } = unmatched;
+  if (!mayNameDownNodes(unmatched)) return [];
+  const writers = spec.stepsWriting(spec.variables.indexOf(variable));
   if (!writers.some(isCrashName) || orError(() => isCrashUndone(unmatched)) !== true) return [];
   return writers.filter((name) => !isCrashName(name));
 }
 
+/** Whether the model allows the guess, and the code has no field with a similar name. */
+function mayNameDownNodes({ byName, variable, unused }: UnmatchedVariable): boolean {
+  if (!byName.includesRestartMessages || statesConventions({ byName })) return false;
+  return meantBy(variable, unused) === undefined;
+}
+
 /** A name such as `RecoverFromCrash` stands for a restart. */
-function isCrashName(action: string): boolean {
+export function isCrashName(action: string): boolean {
   return hasWord(action, crashWords) && !hasWord(action, restartWords);
 }
 

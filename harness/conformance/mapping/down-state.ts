@@ -6,10 +6,11 @@
  */
 import { type Applied, applyDetailed } from '../../simulation/apply.ts';
 import type { NodeWorld, World } from '../../simulation/world.ts';
-import type { State, Successor } from '../../tla/spec.ts';
+import type { State } from '../../tla/spec.ts';
 import type { Value } from '../../tla/values/value.ts';
 import type { Origin } from '../model/mapping.ts';
 import { isInterrupted } from './dictionary.ts';
+import { downNodeVariables } from './down-nodes.ts';
 import type { Allowed, Explained, Forbidden } from './explained.ts';
 import { isFailureName, isRestartName } from './following/failure-actions.ts';
 import { actionOf } from './inferred-goal.ts';
@@ -45,14 +46,22 @@ export function explainCrash(crash: Crash): Choice {
   });
   const recovered = stateOf(withSilentRestart(step));
   const mayBeDown = downStateTest(crash, recovered);
-  const named = crashActions(crash).filter(({ down }) => mayBeDown(down));
+  const crashesAfter = (earlier: Choice): readonly Choice[] =>
+    withCrashAction(crash, earlier).filter(({ down }) => mayBeDown(down));
+  const unchanged = { verdict: stutter, down: from };
+  const named = isInterrupted(step.event) ? [] : crashesAfter(unchanged);
   const byName = named.find(({ down }) => allowsRestart(crash, down));
   if (byName !== undefined) return byName;
 
   const together = crashTo(to);
   const { verdict } = together;
-  if (verdict.kind === 'stutter') return together;
-  if (verdict.kind === 'actions') return firstPart(verdict, mayBeDown) ?? together;
+  if (verdict.kind !== 'forbidden') {
+    const part = verdict.kind === 'actions' ? firstPart(verdict, mayBeDown) : undefined;
+    const chosen = part ?? together;
+    if (!isInterrupted(step.event) || recordsCrash(crash, chosen)) return chosen;
+    // The handler's actions explain the whole change, so the crash itself has no action yet.
+    return crashesAfter(chosen).find(({ down }) => allowsRestart(crash, down)) ?? chosen;
+  }
   if (verdict.isCut) return together;
 
   // The restart is at fault if the crash can end with fields that the code has at some point.
@@ -61,10 +70,11 @@ export function explainCrash(crash: Crash): Choice {
     originAt(crash, at).kind === 'downNodes' || value === saved[at] || value === recovered[at];
   const allowed =
     named.find(({ down }) => down.every(isOfCode)) ??
-    [saved, recovered].filter(mayBeDown).map(crashTo).find(isAllowed);
-  if (allowed !== undefined) return allowed;
-  if (mayBeDown(from) && differsInMessagesOnly(crash, verdict))
-    return { verdict: stutter, down: from };
+    [saved, recovered].filter(mayBeDown).map(crashTo).find(isAllowed) ??
+    (mayBeDown(from) && differsInMessagesOnly(crash, verdict) ? unchanged : undefined);
+  // Otherwise the refusal of the restart would only say that the node is not down.
+  if (allowed !== undefined)
+    return [allowed, ...named].find((each) => recordsCrash(crash, each)) ?? allowed;
   const lossy = crashTo(saved);
   return isAllowed(lossy) ? together : lossy;
 }
@@ -91,36 +101,42 @@ function downStateTest(crash: Crash, recovered: State): (state: State) => boolea
     });
 }
 
+/** Whether a variable such as `up` says that the node is down. */
+function recordsCrash({ session, to }: Crash, { down }: Choice): boolean {
+  return downNodeVariables(session.mapping).some((at) => down[at] !== to[at]);
+}
+
 /**
- * The steps of the specification that are named as a crash, and that change only this node. A step
- * comes first if it records that the node is down.
+ * Extends the earlier actions by each action that is named as a crash, and that changes only this
+ * node. A choice comes first if it records the crash.
  */
-function crashActions(crash: Crash): readonly Choice[] {
-  const { session, step, from, to } = crash;
+function withCrashAction(
+  crash: Crash,
+  { verdict: earlier, down: from }: Choice,
+): readonly Choice[] {
+  const { session, step, to } = crash;
   const { spec, states } = session;
-  if (isInterrupted(step.event)) return [];
   const node = spec.toValue(step.node);
   const isOwn = (between: Value, at: number): boolean => {
     const change = { node, beforeStep: from[at] as Value, between, afterStep: to[at] as Value };
     return between === from[at] || mayBeOwnChange(originAt(crash, at), step.node, change);
   };
-  const recordsCrash = ({ state }: Successor): boolean =>
-    state.some((value, at) => originAt(crash, at).kind === 'downNodes' && value !== from[at]);
+  const { actions, path } = earlier.kind === 'actions' ? earlier : { actions: [], path: [from] };
   return spec
     .successors(from)
     .filter(({ action }) => isFailureName(action) && !isRestartName(action))
     .filter(({ state }) => state.every(isOwn))
-    .sort((one, other) => Number(recordsCrash(other)) - Number(recordsCrash(one)))
-    .flatMap((successor) => {
+    .flatMap((successor): Choice | [] => {
       const down = states.canonical(successor.state);
       const verdict: Allowed = {
         kind: 'actions',
-        actions: [actionOf(successor)],
-        path: [from, down],
+        actions: [...actions, actionOf(successor)],
+        path: [...path, down],
       };
       const isOfNode = down !== from || successor.args[0] === node;
       return isOfNode && brokenProperty(spec, verdict) === undefined ? { verdict, down } : [];
-    });
+    })
+    .sort((one, other) => Number(recordsCrash(crash, other)) - Number(recordsCrash(crash, one)));
 }
 
 function allowsRestart({ session, step, to, stateOf }: Crash, down: State): boolean {

@@ -82,6 +82,8 @@ export interface Forbidden {
    * `actions` then has the sequence that comes closest, if there is one.
    */
   readonly isInferred?: true;
+  /** The actions that the search has left out, because they stand for a crash or a restart. */
+  readonly excluded?: readonly string[];
   /** The state to which the last of the closest actions leads, if that action is enabled. */
   readonly nearestResult?: State;
   /** Set if the search stopped at a limit, so that a longer sequence may allow the step. */

@@ -39,7 +39,7 @@ export function actionOf({ action: name, args }: Successor): NamedAction {
 /**
  * The verdict that no action explains the step. It does not yet name an action that comes close.
  */
-export function unexplained({ from, to }: Goal): Forbidden {
+export function unexplained({ from, to, excluded }: Goal): Forbidden {
   const states = { from, before: from, after: to };
-  return { kind: 'forbidden', actions: [], failing: 0, ...states, isInferred: true };
+  return { kind: 'forbidden', actions: [], failing: 0, ...states, isInferred: true, excluded };
 }

@@ -205,17 +205,28 @@ function falsehood({ span }: Expr): Expr {
   return { kind: 'value', value: false, span };
 }
 
+/** One alternative of a relation, with the definition that labels its steps. */
+interface Branch {
+  readonly label: Definition;
+  readonly expr: Expr;
+}
+
 /**
  * The definitions that label the relation's steps: the innermost one at the start of each branch.
  */
 export function stepDefinitions(next: Expr): readonly Definition[] {
-  const found = new Set<Definition>();
+  return [...new Set(stepBranches(next).map(({ label }) => label))];
+}
+
+/** The branches of the relation that have a label. */
+export function stepBranches(next: Expr): readonly Branch[] {
+  const found: Branch[] = [];
   const visit = (expr: Expr, name: Definition | undefined): void => {
     switch (expr.kind) {
       case 'call': {
         const definition = resolveOverride(expr.definition);
         if ('value' in definition) return;
-        if (definition.native !== undefined || definition.recursive) return note(name);
+        if (definition.native !== undefined || definition.recursive) return note(name, expr);
         return visit(definition.body(), definition);
       }
       case 'or':
@@ -223,24 +234,24 @@ export function stepDefinitions(next: Expr): readonly Definition[] {
           visit(item, name);
         });
       case 'quantifier':
-        return expr.quantifier === '\\E' ? visit(expr.body, name) : note(name);
+        return expr.quantifier === '\\E' ? visit(expr.body, name) : note(name, expr);
       case 'let':
         return visit(expr.body, name);
       case 'boxAction':
       case 'angleAction':
         return visit(expr.action, name);
       case 'builtin':
-        if (expr.name !== '\\/') return note(name);
+        if (expr.name !== '\\/') return note(name, expr);
         return expr.args.forEach((item) => {
           visit(item, name);
         });
       default:
-        return note(name);
+        return note(name, expr);
     }
   };
-  const note = (name: Definition | undefined): void => {
-    if (name !== undefined) found.add(name);
+  const note = (label: Definition | undefined, expr: Expr): void => {
+    if (label !== undefined) found.push({ label, expr });
   };
   visit(next, undefined);
-  return [...found];
+  return found;
 }

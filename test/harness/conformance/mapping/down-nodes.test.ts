@@ -64,6 +64,26 @@ describe('a variable needs no field', () => {
   });
 });
 
+describe('a conjunction in Next', () => {
+  const withNext = (next: string): SmallSystem => {
+    const system = counters(flags);
+    return { ...system, text: system.text.replace(/Next == .*/, `Next == \\E n \\in N : ${next}`) };
+  };
+
+  test.each(['live[n] /\\ Inc(n)', 'Inc(n) /\\ UNCHANGED live'])(
+    'such as %s does not count as a change of the variable',
+    (conjunction) => {
+      const system = withNext(`(${conjunction}) \\/ Crash(n) \\/ Restart(n)`);
+      expect(replaySystem(system).verdict).toBe('ok');
+    },
+  );
+
+  test('that guards a crash gets advice', () => {
+    const system = withNext('Inc(n) \\/ (count[n] < 9 /\\ Crash(n)) \\/ Restart(n)');
+    expect(() => replaySystem(system)).toThrow('move the guard into that action');
+  });
+});
+
 describe('the crash of a coordinator does not excuse a participant that loses its vote', () => {
   test.each([
     ['a flag', 'TRUE', 'FALSE'],

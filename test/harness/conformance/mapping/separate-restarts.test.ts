@@ -14,6 +14,17 @@ const crash = (node: string): Event => ({ type: 'crash', node });
 const restart = (node: string): Event => ({ type: 'restart', node });
 const input = (node: string): Event => ({ type: 'input', node, input: 'go' });
 
+function edited(system: SmallSystem, from: string | RegExp, to: string): SmallSystem {
+  expect(system.text).toMatch(from);
+  return { ...system, text: system.text.replace(from, to) };
+}
+
+function runOn(system: SmallSystem, events: readonly Event[]) {
+  const { model, spec } = loadSystem(system);
+  const { session, checks } = stageOf(model, spec);
+  return runOnce(session, checks, events, false, 'scripted');
+}
+
 /** For each step, its actions. The list ends with `refused` if the specification refuses a step. */
 function verdictsOn(system: SmallSystem, events: readonly Event[], checkedBefore = 0): string[] {
   const { model, spec } = loadSystem(system);
@@ -99,6 +110,58 @@ Next == Act \\/ Work \\/ Crash \\/ NewEpoch \\/ Restart`,
 
   test('a wrong message of the restart is refused at the restart', () => {
     expect(verdictsOn(system('TRUE', 'Bye'), outage)).toEqual(['Work', 'Crash', 'Act', 'refused']);
+  });
+
+  test('a crash in the middle of a step begins an outage too', () => {
+    const events = [{ ...input('tm'), crashAfter: 1 }, input('p'), restart('tm')];
+    const keepsBusy = edited(system('~IsUp'), "/\\ busy' = FALSE /\\", "/\\ busy' = busy /\\");
+    const tm = { ...keepsBusy.programs.tm!, restart: (saved) => [saved] };
+    const silent = edited(keepsBusy, /messages' = .*/, 'UNCHANGED messages');
+    // A flag belongs to tm only if the crash or the restart may change one of its fields.
+    const owned = edited(
+      silent,
+      'UNCHANGED <<acts, busy, epoch>>',
+      "epoch' = epoch + 0 /\\ UNCHANGED <<acts, busy>>",
+    );
+    expect(verdictsOn({ ...owned, programs: { ...owned.programs, tm } }, events)).toEqual([
+      'Work,Crash',
+      'Act',
+      'Restart',
+    ]);
+  });
+
+  describe('if Restart begins the epoch', () => {
+    const base = system('TRUE');
+    const withoutHello = edited(
+      base,
+      /messages' = .*/,
+      "epoch' = epoch + 1 /\\ UNCHANGED messages",
+    );
+    const inRestart = edited(
+      edited(withoutHello, 'UNCHANGED <<acts, busy, epoch>>', 'UNCHANGED <<acts, busy>>'),
+      ' \\/ NewEpoch',
+      '',
+    );
+    const restartingAs = (restart): SmallSystem => ({
+      ...inRestart,
+      programs: { ...base.programs, tm: { ...base.programs.tm!, restart } },
+    });
+
+    test.each([
+      ['skips an epoch', ({ epoch }) => [{ busy: false, epoch: epoch + 2 }]],
+      ['stays in its epoch', ({ epoch }) => [{ busy: false, epoch }]],
+    ])('a restart that %s is refused as that action, after its crash', (_, restart) => {
+      const { explained } = runOn(restartingAs(restart), outage);
+      expect(explained[1]).toMatchObject({ actions: [{ name: 'Crash' }] });
+      expect(explained[3]).toMatchObject({ kind: 'forbidden', actions: [{ name: 'Restart' }] });
+    });
+  });
+
+  test('the report does not propose a crash that has not happened', () => {
+    const silent = edited(system('~IsUp'), /messages' = .*/, 'UNCHANGED messages');
+    const { failure } = replaySystem({ ...silent, inputs: [['p', 'go']], faults: [] });
+    expect(failure?.guilty?.reason).not.toMatch(/Crash/);
+    expect(failure?.kind).toBe('step');
   });
 
   test('a run that continues after checked steps knows that a node is down', () => {

@@ -1,13 +1,14 @@
 /** What a specification and its configuration name, in the terms of the `Spec` interface. */
 
-import { writesOfAction } from './compile/reads.ts';
+import { writesOf, writesOfAction } from './compile/reads.ts';
+import { stepBranches } from './explore/action-restriction.ts';
 import { otherConjuncts } from './extra-conjuncts.ts';
 import type { Definition, Expr } from './semantics/ir.ts';
 import { definitionLevel } from './semantics/levels.ts';
 import type { ActionInfo, Spec } from './spec.ts';
 import { callOf, type NamedFormula, type Specification } from './specification.ts';
 
-interface Outline extends Pick<Spec, 'actions' | 'properties' | 'undecided'> {
+interface Outline extends Pick<Spec, 'actions' | 'properties' | 'undecided' | 'stepsWriting'> {
   readonly definitions: ReadonlyMap<string, Definition>;
 }
 
@@ -23,6 +24,7 @@ export function outlineOf(specification: Specification): Outline {
   return {
     definitions,
     actions: actionInfos(definitions),
+    stepsWriting: writersByVariable(specification),
     properties: namesOf([...specification.initialProperties, ...specification.actionProperties]),
     undecided: undecided(specification),
   };
@@ -55,6 +57,20 @@ function actionInfos(
       ];
     }),
   );
+}
+
+function writersByVariable({ next }: Specification): Spec['stepsWriting'] {
+  const writers = new Map<number, readonly string[]>();
+  return (variable) => {
+    let names = writers.get(variable);
+    if (names === undefined) {
+      const branches = next === undefined ? [] : stepBranches(next);
+      const writing = branches.filter(({ expr }) => writesOf(expr).includes(variable));
+      names = [...new Set(writing.map(({ label }) => label.name))];
+      writers.set(variable, names);
+    }
+    return names;
+  };
 }
 
 /** Throws TypeError if the module has no such definition. */

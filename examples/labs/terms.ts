@@ -11,6 +11,12 @@ export interface Elector {
 export const stateOf = <S = Elector>({ nodes }: World, name: string) =>
   nodes.get(name)?.state as S | undefined;
 
+/** A server that is down counts with its last save. The lab stores other records too. */
+function stateOrSaved(world: World, name: string): Elector | undefined {
+  const saved = world.nodes.get(name)?.records.findLast((record) => 'term' in Object(record));
+  return stateOf(world, name) ?? (saved as Elector | undefined);
+}
+
 export const suspect = (name: string): Event => input(name, { type: 'Suspect' });
 
 export const suspicions =
@@ -23,9 +29,13 @@ export function hasWinner(
   { world, steps }: FinishedRun,
   deserves: (candidate: string) => boolean = () => true,
 ): true | string {
-  const campaigns = steps
-    .filter(({ event }) => event.type === 'input')
-    .map(({ node, before }) => ({ node, before, term: stateOf(before, node)!.term + 1 }));
+  const campaigns = steps.flatMap(({ event, node, before, after }) => {
+    const old = stateOrSaved(before, node);
+    if (event.type === 'input') return { node, before, term: old!.term + 1 };
+    // A server may also stand without a suspicion, for example when it restarts.
+    const { role, term = 0 } = stateOrSaved(after, node) ?? {};
+    return role === 'candidate' && term > old!.term ? { node, before, term } : [];
+  });
   const [last, rival] = campaigns.sort((a, b) => b.term - a.term);
   if (!last || last.term === rival?.term) return true;
   if (world.nodes.get(last.node)!.crashes > last.before.nodes.get(last.node)!.crashes) return true;

@@ -6,7 +6,7 @@ import { labFolder } from '../../scripts/new/lab-files.ts';
 import type { CheckResult } from '../../study/player/check-edits.ts';
 import { plainText } from '../../study/player/words.ts';
 import { type Edit, edited } from './lab-answers.ts';
-import { draft, grade, indexOf, withModule } from './lab-grade.ts';
+import { draft, grade, indexOf, solvedText, withModule } from './lab-grade.ts';
 
 beforeAll(() => loadGrammar(grammarFiles));
 
@@ -184,4 +184,53 @@ Next ==
     );
     expect(words).toMatch(/refuses this step.*runs onRestart/s);
   });
+});
+
+describe('a node that is down need not be able to act', () => {
+  const gradedModule = (name: string, module: string): Promise<CheckResult> => {
+    const lab = labFolder(name);
+    return grade(lab, module, { stage: indexOf(lab, 'module') });
+  };
+
+  test('a database aborts only while it is up', async () => {
+    const [module] = styles['two actions, and a function up'];
+    const guarded = edited(module, [['Abort(d) ==\n', '$&  /\\ up[d]\n']]);
+    const { verdict, words } = await gradedModule('lab-commit', guarded);
+    expect(verdict, words).toBe('ok');
+  });
+
+  const election = (guard: string): string =>
+    edited(solvedText(labFolder('lab-election'), 'module'), [
+      ['VARIABLES', '$& up,'],
+      ['Init ==\n', '$&  /\\ up = Server\n'],
+      [
+        /Next ==.*====/s,
+        `Same == UNCHANGED <<term, role, votedFor, messages>>
+Crash(s) == s \\in up /\\ up' = up \\ {s} /\\ Same
+Restart(s) == s \\notin up /\\ up' = up \\cup {s} /\\ Same
+Next ==
+  \\/ \\E s \\in Server : Crash(s) \\/ Restart(s) \\/ (${guard} /\\ Suspect(s) /\\ UNCHANGED up)
+  \\/ \\E m \\in messages : m.dest \\in up /\\ (OnRequest(m) \\/ OnVote(m)) /\\ UNCHANGED up
+====`,
+      ],
+    ]);
+
+  test('a server stands only while it is up', async () => {
+    const { verdict, words } = await gradedModule('lab-election', election('s \\in up'));
+    expect(verdict, words).toBe('ok');
+  });
+
+  test('but a leader that is up must be able to stand', async () => {
+    const module = election('s \\in up /\\ role[s] # "leader"');
+    expect((await gradedModule('lab-election', module)).words).toMatch(/^MayStandInv/);
+  });
+});
+
+test('a server may stand for election when it restarts', async () => {
+  const lab = labFolder('lab-election');
+  const code = edited(solvedText(lab, '4'), [
+    ['  onSuspect(', '  onRestart(): void { this.onSuspect(); }\n$&'],
+  ]);
+  const { verdict, words } = await grade(lab, code, { stage: indexOf(lab, '4'), events: 3000 });
+  expect(verdict, words).toBe('ok');
 });

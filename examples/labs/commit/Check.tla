@@ -13,9 +13,12 @@ Lab_CommitGoal == Lab_!CommitGoal
 Lab_AbortGoal == Lab_!AbortGoal
 Lab_UnansweredGoal == Lab_!UnansweredGoal
 Lab_Scope == Lab_!Scope
+Lab_MayAbort(d_) == ENABLED (Next /\ status'[d_] = "aborted")
+\* A database that is down must first restart.
 Lab_MayAbortInv ==
   \A d_ \in Lab_!Database :
-    status[d_] = "working" => ENABLED (Next /\ status'[d_] = "aborted")
+    IF status[d_] # "working" \/ Lab_MayAbort(d_) THEN TRUE
+    ELSE ENABLED (Next /\ UNCHANGED <<status, answer>> /\ Lab_MayAbort(d_)')
 
 Lab_Masked(n_, s_) == INSTANCE Commit WITH
   status <- Lab_!Masked(status, n_, s_),

@@ -12,9 +12,13 @@ Lab_TermsProp == Lab_!TermsProp
 Lab_MajorityGoal == Lab_!MajorityGoal
 Lab_SuccessorGoal == Lab_!SuccessorGoal
 Lab_Scope == Lab_!Scope
+Lab_MayStand(s_) ==
+  ENABLED (Next /\ role'[s_] = "candidate" /\ term'[s_] = term[s_] + 1)
+\* A server that is down must first restart.
 Lab_MayStandInv ==
   \A s_ \in Lab_!Nodes :
-    ENABLED (Next /\ role'[s_] = "candidate" /\ term'[s_] = term[s_] + 1)
+    IF Lab_MayStand(s_) THEN TRUE
+    ELSE ENABLED (Next /\ Lab_!Changed \subseteq {s_} /\ Lab_MayStand(s_)')
 
 Lab_Masked(n_, t_, r_) == INSTANCE Election WITH
   term <- Lab_!Masked(term, n_, t_), role <- Lab_!Masked(role, n_, r_)

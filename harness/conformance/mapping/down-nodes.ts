@@ -35,13 +35,11 @@ export function namesDownNodes(unmatched: UnmatchedVariable): boolean {
   return restarts.length > 0 && restarts.every((name) => hasWord(name, restartWords));
 }
 
-/** An addition to the error if the variable needs a field only because of one action's name. */
+/** An addition to the error if the variable needs a field only because of one action's label. */
 export function restartNameHint(unmatched: UnmatchedVariable): string {
-  const { spec, variable } = unmatched;
-  const isChangedInNext = spec.stepsWriting(spec.variables.indexOf(variable)).includes('Next');
-  const hasCrash = [...spec.actions.keys()].some(isCrashName);
-  if (isChangedInNext && hasCrash && mayNameDownNodes(unmatched))
-    return '; if Next adds a guard to a crash or a restart, move the guard into that action';
+  const guarding = mayNameDownNodes(unmatched) ? actionGuardingCrash(unmatched) : undefined;
+  if (guarding !== undefined)
+    return `; if ${guarding} adds a guard to a crash or a restart, move the guard into that action`;
   const misnamed = actionsUndoingCrash(unmatched).filter((name) => !hasWord(name, restartWords));
   if (misnamed.length !== 1) return '';
   return `; if ${misnamed[0]} is the restart after a crash, name it Restart`;
@@ -77,6 +75,17 @@ function actionsUndoingCrash(unmatched: UnmatchedVariable): readonly string[] {
   const writers = spec.stepsWriting(spec.variables.indexOf(variable));
   if (!writers.some(isCrashName) || orError(() => isCrashUndone(unmatched)) !== true) return [];
   return writers.filter((name) => !isCrashName(name));
+}
+
+/** In `Next == limit > 0 /\ Crash`, the steps of `Crash` have the label `Next`. */
+function actionGuardingCrash({ spec, variable }: UnmatchedVariable): string | undefined {
+  const index = spec.variables.indexOf(variable);
+  const writers = spec.stepsWriting(index);
+  const isFault = (name: string): boolean => isCrashName(name) || hasWord(name, restartWords);
+  const hasUnlabelledFault = [...spec.actions.values()].some(
+    ({ name, writes }) => isFault(name) && !writers.includes(name) && writes().includes(index),
+  );
+  return hasUnlabelledFault ? writers.find((name) => !isFault(name)) : undefined;
 }
 
 /** Whether the model allows the guess, and the code has no field with a similar name. */

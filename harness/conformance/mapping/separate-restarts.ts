@@ -30,6 +30,7 @@ import {
 import { haveSameDomain } from './distance.ts';
 import { explainCrash } from './down-state.ts';
 import type { Explained } from './explained.ts';
+import { blamedAsCrash, blamedAsRestart } from './refused-outage.ts';
 import type { Session } from './session.ts';
 
 /** The change that the restart of one node has yet to make. */
@@ -84,10 +85,13 @@ export class SeparateRestarts {
     const from = this.stateOf(before);
     this.#pending.delete(node);
     const to = this.stateOf(after);
-    if (!isDown) return session.explainsBetween(step, from, to, this.stateOf);
+    if (!isDown) {
+      const verdict = session.explainsBetween(step, from, to, this.stateOf);
+      return step.event.type === 'restart' ? blamedAsRestart(session, verdict) : verdict;
+    }
     const { verdict, down } = explainCrash({ session, step, from, to, stateOf: this.stateOf });
     if (down !== to) this.#pending.set(node, { down, restarted: to });
-    return verdict;
+    return step.event.type === 'crash' ? blamedAsCrash(verdict) : verdict;
   }
 }
 

@@ -1,6 +1,7 @@
 /** A crash and its restart are two steps, between which the other nodes may act. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { fuzz } from '../../../../harness/conformance/checks/fuzz.ts';
+import { showAction } from '../../../../harness/conformance/mapping/dictionary.ts';
 import { runOnce, startRun } from '../../../../harness/conformance/run/run.ts';
 import { stageOf } from '../../../../harness/conformance/run/stage.ts';
 import { grammarFiles } from '../../../../harness/files.ts';
@@ -9,6 +10,10 @@ import { loadGrammar } from '../../../../harness/tla/syntax/grammar.ts';
 import { loadSystem, replaySystem, type SmallSystem } from './small-system.ts';
 
 beforeAll(() => loadGrammar(grammarFiles));
+
+interface Epoch {
+  readonly epoch: number;
+}
 
 const crash = (node: string): Event => ({ type: 'crash', node });
 const restart = (node: string): Event => ({ type: 'restart', node });
@@ -115,7 +120,7 @@ Next == Act \\/ Work \\/ Crash \\/ NewEpoch \\/ Restart`,
   test('a crash in the middle of a step begins an outage too', () => {
     const events = [{ ...input('tm'), crashAfter: 1 }, input('p'), restart('tm')];
     const keepsBusy = edited(system('~IsUp'), "/\\ busy' = FALSE /\\", "/\\ busy' = busy /\\");
-    const tm = { ...keepsBusy.programs.tm!, restart: (saved) => [saved] };
+    const tm = { ...keepsBusy.programs.tm!, restart: (saved: object) => [saved] };
     const silent = edited(keepsBusy, /messages' = .*/, 'UNCHANGED messages');
     // A flag belongs to tm only if the crash or the restart may change one of its fields.
     const owned = edited(
@@ -142,14 +147,14 @@ Next == Act \\/ Work \\/ Crash \\/ NewEpoch \\/ Restart`,
       ' \\/ NewEpoch',
       '',
     );
-    const restartingAs = (restart): SmallSystem => ({
+    const restartingAs = (restart: (saved: Epoch) => readonly object[]): SmallSystem => ({
       ...inRestart,
       programs: { ...base.programs, tm: { ...base.programs.tm!, restart } },
     });
 
     test.each([
-      ['skips an epoch', ({ epoch }) => [{ busy: false, epoch: epoch + 2 }]],
-      ['stays in its epoch', ({ epoch }) => [{ busy: false, epoch }]],
+      ['skips an epoch', ({ epoch }: Epoch) => [{ busy: false, epoch: epoch + 2 }]],
+      ['stays in its epoch', ({ epoch }: Epoch) => [{ busy: false, epoch }]],
     ])('a restart that %s is refused as that action, after its crash', (_, restart) => {
       const { explained } = runOn(restartingAs(restart), outage);
       expect(explained[1]).toMatchObject({ actions: [{ name: 'Crash' }] });
@@ -219,6 +224,26 @@ Next == \\E n \\in N : Inc(n) \\/ Fault(n)`,
           [...world.nodes.values()].reduce((sum, { state }) => sum + Object(state).count, 0),
       },
     },
+  });
+
+  test("a refused restart is not blamed on another node's restart", () => {
+    const correct = system(twoActions(`${keep} /\\ role' = role`, `${forget} /\\ ${reset}`));
+    const stays = { ...correct.programs.b!, restart: (saved: object) => [{ ...saved, role: 2 }] };
+    const silent = edited(correct, hello, 'UNCHANGED messages');
+    const wrong = { ...silent, programs: { ...correct.programs, b: stays } };
+    const { explained } = runOn(wrong, [input('b'), crash('b'), restart('b')]);
+    const blamed = explained.at(-1);
+    expect(blamed?.kind === 'forbidden' && blamed.actions.map(showAction)).toEqual(['Restart(b)']);
+  });
+
+  test("a refused crash is not blamed on a handler's action", () => {
+    const noCrash = system(
+      "Fault(n) == role' = [role EXCEPT ![n] = 0] /\\ UNCHANGED <<count, total, down, messages>>",
+    );
+    const computed = { ...noCrash.byName.variables, down: () => new Set() };
+    const lossy = { ...noCrash, byName: { ...noCrash.byName, variables: computed } };
+    const { explained } = runOn(lossy, [input('b'), crash('b')]);
+    expect(explained.at(-1)).toMatchObject({ kind: 'forbidden', actions: [] });
   });
 
   test('the refusal of an interrupted step does not claim that another node has restarted', () => {

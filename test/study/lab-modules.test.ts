@@ -169,6 +169,23 @@ test.each<[string, string, RegExp, ...Edit[]]>([
     /^AgreementInv/,
     ['status[d] = "working"\n', 'status[d] \\in {"working", "prepared"}\n'],
   ],
+  [
+    'commit',
+    'lets a database abort only after the call',
+    /^OnlyCrashProp/,
+    ['Abort(d) ==\n', '$&  /\\ messages # {}\n'],
+  ],
+  [
+    'election',
+    'lets a leader stand only after its crash',
+    /^OnlyCrashProp/,
+    ['Suspect(s) ==\n', '$&  /\\ role[s] # "leader"\n'],
+    [
+      'Next ==\n',
+      `Crash(s) == role' = [role EXCEPT ![s] = "follower"] /\\ UNCHANGED <<term, votedFor, messages>>
+$&  \\/ \\E s \\in Server : Crash(s)\n`,
+    ],
+  ],
   ['election', 'votes twice', /^OneLeaderInv/, ['m.term > term', 'm.term >= term']],
   ['election', 'counts an old vote', /^OneLeaderInv/, ['m.term = term[m.dest]', 'TRUE']],
   ['election', 'lets only s1 stand', /^MayStandInv/, ['\\E s \\in Server', '\\E s \\in {"s1"}']],

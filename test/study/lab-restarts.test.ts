@@ -222,7 +222,9 @@ Next ==
 
   test('but a leader that is up must be able to stand', async () => {
     const module = election('s \\in up /\\ role[s] # "leader"');
-    expect((await gradedModule('lab-election', module)).words).toMatch(/^MayStandInv/);
+    expect((await gradedModule('lab-election', module)).words).toMatch(
+      /^(MayStandInv|OnlyCrashProp)/,
+    );
   });
 });
 

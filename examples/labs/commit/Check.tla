@@ -19,6 +19,12 @@ Lab_MayAbortInv ==
   \A d_ \in Lab_!Database :
     IF status[d_] # "working" \/ Lab_MayAbort(d_) THEN TRUE
     ELSE ENABLED (Next /\ UNCHANGED <<status, answer>> /\ Lab_MayAbort(d_)')
+\* Only a step that looks like a crash may keep a database from aborting.
+Lab_OnlyCrashProp ==
+  /\ \A d_ \in Lab_!Database : Lab_MayAbort(d_)
+  /\ [][\A d_ \in Lab_!Database :
+          status'[d_] = "working" /\ Lab_MayAbort(d_) =>
+            Lab_MayAbort(d_)']_(Lab_!Given)
 
 Lab_Masked(n_, s_) == INSTANCE Commit WITH
   status <- Lab_!Masked(status, n_, s_),

@@ -19,6 +19,13 @@ Lab_MayStandInv ==
   \A s_ \in Lab_!Nodes :
     IF Lab_MayStand(s_) THEN TRUE
     ELSE ENABLED (Next /\ Lab_!Changed \subseteq {s_} /\ Lab_MayStand(s_)')
+\* Only a step that looks like its crash may keep a server from standing.
+Lab_OnlyCrashProp ==
+  /\ \A s_ \in Lab_!Nodes : Lab_MayStand(s_)
+  /\ [][\A s_ \in Lab_!Nodes :
+          Lab_MayStand(s_) /\ ~Lab_MayStand(s_)' =>
+            /\ Lab_!Changed = {s_} /\ role'[s_] = "follower"
+            /\ term' = term /\ messages' = messages]_(Lab_!Given)
 
 Lab_Masked(n_, t_, r_) == INSTANCE Election WITH
   term <- Lab_!Masked(term, n_, t_), role <- Lab_!Masked(role, n_, r_)

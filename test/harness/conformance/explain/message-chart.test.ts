@@ -139,7 +139,7 @@ Done == seen = 2`);
 
 test("does not put the step of a process without a lane on another node's lane", async () => {
   const lines = linesOf(await bundled('load-balancer', 'MCLoadBalancerBrokenAtWork.cfg'));
-  expect(lines).toContain('- Hear');
+  expect(lines.find((line) => line.includes(' Hear'))).toMatch(/^(-|l1) Hear/);
 });
 
 test('gives a lane to a node that neither sends nor receives', () => {

@@ -17,7 +17,7 @@ import { parseRun, type StoredRun } from './replay/failure-file.ts';
 import { failuresOf, judgeList, printListJson, printListResult } from './replay/list-result.ts';
 import { olderListLines, openList, saveUpgraded } from './replay/older-list.ts';
 import { readText, refuseMissingFolders } from './repository.ts';
-import type { ShownRun } from './site.ts';
+import type { ShownRun } from './study.ts';
 import type { FailureFlags } from './verify/failure-output.ts';
 import { runAlone } from './verify/part-command.ts';
 import { recordTrace, withSpec } from './verify/parts.ts';
@@ -77,7 +77,7 @@ export async function replay(name: string, options: ReplayCommandOptions): Promi
 
 /** The study site's code is loaded only on demand. */
 async function stepThrough(name: string, run: ShownRun | undefined): Promise<void> {
-  const { openRun } = await import('./site.ts');
+  const { openRun } = await import('./study.ts');
   await openRun(name, run);
 }
 

@@ -23,7 +23,7 @@ export async function writeFailurePages(
   const stages = new Map<string, string>();
   const failed = protocols.filter(({ replay }) => (replay.failure?.events ?? []).length > 0);
   if (failed.length === 0) return stages;
-  const { writeRun } = await import('../site.ts');
+  const { writeRun } = await import('../study.ts');
   for (const [index, { name, replay }] of failed.slice(0, pagesMax).entries()) {
     // Protocol names are untrusted, so they are not used in paths.
     const place = `study/${index + 1}`;

@@ -52,7 +52,7 @@ function allows(from: string, to: string): boolean {
   const part = partOf(from);
   const other = partOf(to);
   // Only its command imports the study site.
-  if (other === 'study') return ['study', 'test'].includes(part) || from === 'scripts/site.ts';
+  if (other === 'study') return ['study', 'test'].includes(part) || from === 'scripts/study.ts';
   // The fuzzers and benchmarks in scripts/dev look inside the parts, as tests do.
   if (part === 'scripts' && other.startsWith('harness/'))
     return to === `${other}/api.ts` || from.startsWith('scripts/dev/');

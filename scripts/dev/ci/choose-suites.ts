@@ -34,7 +34,7 @@ export const slowSuites: readonly Suite[] = [
       ...commandLine,
       'test/study/',
       'study/',
-      'scripts/site',
+      'scripts/study',
       'examples/labs/',
       ...protocols,
     ],

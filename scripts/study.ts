@@ -40,7 +40,7 @@ export interface SiteOptions {
  * Without `names`, includes the project's models, or else the bundled protocols. Returns the exit
  * code.
  */
-export async function site(names: readonly string[], options: SiteOptions): Promise<number> {
+export async function study(names: readonly string[], options: SiteOptions): Promise<number> {
   const own = names.length > 0 ? [...new Set(names)] : allModels();
   const wanted = own.length > 0 ? own : protocolNames();
   const folder = resolve(options.out ?? join('out', 'study'));

@@ -1,5 +1,5 @@
 /**
- * `lockstep study` (also `site`): writes the study site as static files, one page per protocol.
+ * `lockstep study`: writes the study site as static files, one page per protocol.
  * study/ has the content.
  */
 

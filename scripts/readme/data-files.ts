@@ -43,7 +43,7 @@ export function resultsFile(protocols: readonly Verified[]): string {
         'random runs': replay.histories,
         events: replay.events,
         'effective faults': Object.values(replay.faults).reduce(
-          (sum, { bitten: effective }) => sum + effective,
+          (sum, { effective }) => sum + effective,
           0,
         ),
         'client operations': replay.operations,

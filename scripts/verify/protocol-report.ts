@@ -190,7 +190,7 @@ const views: {
 
 function replayLines(result: ReplayResult): readonly string[] {
   const faults = Object.entries(result.faults).map(
-    ([fault, { injected, bitten: effective }]) =>
+    ([fault, { injected, effective }]) =>
       `${fault} ${count(injected)} (effective in ${count(effective)})`,
   );
   const counts = [

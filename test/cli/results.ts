@@ -47,7 +47,7 @@ const replay: ReplayResult = {
   events: 61204,
   offers: {},
   eventsByType: { deliver: 60000, crash: 1204 },
-  faults: { crash: { injected: 1204, bitten: 812 }, loss: { injected: 10, bitten: 1 } },
+  faults: { crash: { injected: 1204, effective: 812 }, loss: { injected: 10, effective: 1 } },
   operations: 8112,
   outcomes: { ok: 8000, fail: 100, info: 12 },
   actions: { Switch: 60000 },

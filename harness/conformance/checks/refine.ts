@@ -252,7 +252,7 @@ function wrongWaiver(
     if (count === edges) continue;
     const remedy = count === 0 ? 'remove the waiver' : `state \`edges: ${count}\``;
     const summary = `the model waives ${edges} ${edges === 1 ? 'edge' : 'edges'} of ${name} (${why}), but ${count === 0 ? 'none' : count} ${count <= 1 ? 'is' : 'are'} uncovered. If that change is intended, ${remedy}`;
-    return { kind: 'unrealised', name, summary, story: summary, events: [] };
+    return { kind: 'uncovered', name, summary, story: summary, events: [] };
   }
   return undefined;
 }

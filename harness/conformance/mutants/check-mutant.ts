@@ -205,7 +205,7 @@ export function refineCheck(
     const { failure } = refine(mutated, spec, { ...noReport, failFast: true });
     if (failure === undefined) return { killed: false, histories };
     const baseline =
-      failure.kind === 'unrealised'
+      failure.kind === 'uncovered'
         ? refineBaseline()
         : refineEvents(unmutated, spec, failure.events, noReport);
     return kill(`refine: ${killerOf(failure)}`, failure, histories, baseline);

@@ -148,7 +148,7 @@ export class Meter {
   #faultCounts(): Measures['faults'] {
     const countOf = (fault: Fault): FaultCount => ({
       injected: this.#injectedFaults.get(fault) ?? 0,
-      bitten: this.#effectiveFaults.get(fault) ?? 0,
+      effective: this.#effectiveFaults.get(fault) ?? 0,
     });
     const kinds = faultKinds.filter((fault) => this.#allowedFaults.has(fault));
     return Object.fromEntries(kinds.map((fault) => [fault, countOf(fault)]));
@@ -262,7 +262,7 @@ export function shortfallsOf(
   if (answered < operations)
     missed.push(`${answered} operations completed, at least ${operations} required`);
   for (const [fault, wanted] of Object.entries(effectiveFaults) as [Fault, number][]) {
-    const count = measures.faults[fault]?.bitten ?? 0;
+    const count = measures.faults[fault]?.effective ?? 0;
     if (count < wanted)
       missed.push(`${fault} was effective in ${count} histories, at least ${wanted} required`);
   }

@@ -33,7 +33,7 @@ function row(protocol: ProtocolResult): Markup {
   const states = check
     .filter((each) => each.verdict === 'ok')
     .reduce((sum, { distinct }) => sum + distinct, 0);
-  const effective = Object.values(replay.faults).reduce((sum, fault) => sum + fault.bitten, 0);
+  const effective = Object.values(replay.faults).reduce((sum, fault) => sum + fault.effective, 0);
   return markup`<tr ${filtered(protocol)}><td>${badge(verdict)}<td><a href="#${name}">${name}</a><td>${topic}<td class="number">${count(states)}<td class="number">${count(replay.histories)}
 <td class="number">${count(replay.operations)}<td class="number">${count(effective)}<td class="number">${share(refine.explained, refine.steps)}
 <td class="number">${edgesOf(refine)}<td>${soak === undefined ? 'none' : badge(soak.verdict)}<td class="number">${mutants.skipped ? 'skipped' : `${mutants.killed}/${mutants.total}`}</tr>`;

@@ -90,7 +90,7 @@ ${more === undefined ? '' : markup`<details><summary>counterexample</summary>${f
 
 export function replayPart(result: ReplayResult, isOpen: boolean): Markup {
   const { histories, events, operations, outcomes, faults, actions, seed } = result;
-  const kinds = Object.entries(faults).map(([name, { injected, bitten: effective }]) => ({
+  const kinds = Object.entries(faults).map(([name, { injected, effective }]) => ({
     name,
     value: effective,
     text: `effective in ${count(effective)} histories, ${count(injected)} injected`,
@@ -239,7 +239,7 @@ function mutantRow(mutant: MutantResult): Markup {
   const { name, source, code, spec } = mutant;
   const side = (killed: boolean, by: string | undefined, error: string | undefined) =>
     killed
-      ? (by?.replace('refine: unrealised', 'refine: uncovered') ?? 'killed')
+      ? (by ?? 'killed')
       : markup`<strong>survived${error === undefined ? '' : `: ${error}`}</strong>`;
   return markup`<tr class="${survives(mutant) ? 'bad' : 'good'}"><td>${name}<td class="names">${source}
 <td>${code === undefined ? '-' : code.outdated ? `outdated: ${code.error}` : side(code.killed, code.killedBy, code.error)}<td class="number">${code?.histories}<td class="number">${code?.events}

@@ -145,7 +145,7 @@ function ofFailure(name: string, failure: Failure, locator: Locator): Result {
   const { kind, summary, scene, guilty: blame, story: report, events } = failure;
   const at = failure.at ?? (scene?.steps ?? []).flatMap(placesOf).at(-1) ?? locator.inModel();
   return {
-    ruleId: kind === 'unrealised' ? 'refine' : 'replay',
+    ruleId: kind === 'uncovered' ? 'refine' : 'replay',
     level: 'error',
     message: messageOf(
       blame === undefined ? summary : `${summary} (${blame.party}: ${blame.reason})`,

@@ -131,7 +131,7 @@ export interface Failure extends Variation, Provenance, Outlined {
     | 'settled'
     | 'scenario'
     /** An uncovered edge: the specification allows a step that the code does not take. */
-    | 'unrealised'
+    | 'uncovered'
     /** The code, the mapping or the specification threw. */
     | 'exception'
     /** The same events led to a different world the second time. */
@@ -183,7 +183,7 @@ export interface FaultCount {
    * The number of histories in which it was effective: it changed something that a client or the
    * specification can see.
    */
-  readonly bitten: number;
+  readonly effective: number;
 }
 
 /**

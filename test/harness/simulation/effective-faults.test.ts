@@ -22,7 +22,7 @@ const deliver = (message: Message | ReturnType<typeof ping>): Event => ({
   message,
 });
 
-/** `injected/bitten` of one fault, in a run all of whose events must be enabled. */
+/** `injected/effective` of one fault, in a run all of whose events must be enabled. */
 function bite(fault: Fault, start: World, ...events: Event[]): string {
   const steps = run(start, events);
   expect(steps.map(({ event }) => event)).toEqual(events);

@@ -198,9 +198,9 @@ class Checker implements CodeMutantChecker {
   #byDifference(mutated: Model, infected: ReadonlySet<number>): MutantOutcome | undefined {
     const explored = this.#exploreDifference(mutated, infected);
     if (explored.kind === 'nothing') return undefined;
-    if (explored.kind === 'unrealised') {
+    if (explored.kind === 'uncovered') {
       this.#controlPassesDifference ??= this.#exploreControl();
-      return uncoveredOutcome(`unrealised ${explored.action}`, this.#controlPassesDifference);
+      return uncoveredOutcome(`uncovered ${explored.action}`, this.#controlPassesDifference);
     }
     const { specs } = this.#baseline;
     const failure = refineEvents(mutated, specs.refine, explored.events, this.#inRefine);
@@ -234,7 +234,7 @@ class Checker implements CodeMutantChecker {
   #byFullRefinement(mutated: Model): MutantOutcome | undefined {
     const failure = this.#refinementFailure(mutated);
     if (failure === undefined) return undefined;
-    if (failure.kind !== 'unrealised') return this.#confirmKill(failure, 'refine');
+    if (failure.kind !== 'uncovered') return this.#confirmKill(failure, 'refine');
     if (this.#controlPassesRefinement === undefined) {
       this.#baseline.install(this.#options.control);
       this.#controlPassesRefinement = this.#refinementFailure(this.#baseline.model) === undefined;

@@ -24,7 +24,7 @@ export type Discovery =
   /** These events end in a forbidden step. */
   | { readonly kind: 'wrong'; readonly events: readonly Event[] }
   /** The code never takes this action where the spec allows it. */
-  | { readonly kind: 'unrealised'; readonly action: string }
+  | { readonly kind: 'uncovered'; readonly action: string }
   /** No failure. `complete` if all worlds of the mutant were explored. */
   | { readonly kind: 'nothing'; readonly complete: boolean };
 
@@ -93,7 +93,7 @@ class Explorer {
     }
     complete &&= !this.#isCut;
     const action = complete ? this.#missing() : undefined;
-    return action === undefined ? { kind: 'nothing', complete } : { kind: 'unrealised', action };
+    return action === undefined ? { kind: 'nothing', complete } : { kind: 'uncovered', action };
   }
 
   #expandKnown(at: number): void {

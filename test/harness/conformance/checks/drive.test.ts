@@ -67,11 +67,7 @@ Subtract ==
 Next ==
   \/ Subtract`;
     const { verdict, cover, walks, failure } = run({}, { find: '\nNext ==', replace: subtract });
-    expect([verdict, failure?.kind, failure?.name]).toEqual([
-      'violation',
-      'unrealised',
-      'Subtract',
-    ]);
+    expect([verdict, failure?.kind, failure?.name]).toEqual(['violation', 'uncovered', 'Subtract']);
     expect(failure?.story).toContain(
       'no event maps to it; no event in any explored state mapped to Subtract',
     );

@@ -193,7 +193,7 @@ describe('a behaviour that the code does not have', () => {
     expect(result).toMatchObject({ verdict: 'violation', steps: expect.any(Number) });
     expect(result.explained).toBe(result.steps);
     expect(result.realised).toBeLessThan(result.edges);
-    expect(result.failure).toMatchObject({ kind: 'unrealised', name: 'Call', events: [] });
+    expect(result.failure).toMatchObject({ kind: 'uncovered', name: 'Call', events: [] });
     expect(result.failure?.summary).toContain('allows Call(c2)');
     expect(result.missing[0]).toMatchObject({
       action: 'Call',
@@ -231,7 +231,7 @@ describe('a behaviour that the code does not have', () => {
 
   it('is blamed on the spec if it leads to a violated invariant', () => {
     const result = run({}, { find: '  /\\ m.id > last[m.source]\n', replace: '' });
-    expect(result.failure).toMatchObject({ kind: 'unrealised', name: 'Handle' });
+    expect(result.failure).toMatchObject({ kind: 'uncovered', name: 'Handle' });
     expect(result.failure?.guilty).toMatchObject({ party: 'specification' });
   });
 

@@ -73,7 +73,7 @@ describe('a correct implementation', () => {
     expect(result).toMatchObject({ verdict: 'ok', histories: 300, shortfalls: [] });
     expect(result.failure).toBeUndefined();
     expect(result.operations).toBeGreaterThan(500);
-    expect(result.faults.loss?.bitten).toBeGreaterThan(10);
+    expect(result.faults.loss?.effective).toBeGreaterThan(10);
     expect(Object.keys(result.actions).sort()).toEqual(['Call', 'Crash', 'Finish', 'Handle']);
     expect(Math.min(...Object.values(result.actions))).toBeGreaterThan(10);
   });

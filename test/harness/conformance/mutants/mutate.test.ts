@@ -82,7 +82,7 @@ describe('mutants', () => {
     const result = await run([lazy], { histories: 0 });
     expect(result.mutants[0]?.code).toMatchObject({
       killed: true,
-      killedBy: 'refine: unrealised Finish',
+      killedBy: 'refine: uncovered Finish',
     });
   });
 
@@ -96,7 +96,7 @@ describe('mutants', () => {
     expect(await asked({})).toMatchObject({ killed: false });
     expect(await asked({ loadScope: async () => tallySpec('refine') })).toMatchObject({
       killed: true,
-      killedBy: 'refine: unrealised Finish',
+      killedBy: 'refine: uncovered Finish',
     });
   });
 

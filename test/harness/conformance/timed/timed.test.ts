@@ -72,9 +72,9 @@ describe('a retransmitter', () => {
     const correct = model(retransmitter(), [resent, paced, acknowledged(14, ['a', 'b'])]);
     const { verdict, failure, faults } = check(correct);
     expect([verdict, failure?.story]).toEqual(['ok', undefined]);
-    expect(faults['clock drift']?.bitten).toBeGreaterThan(0);
-    expect(faults.pause?.bitten).toBeGreaterThan(0);
-    expect(faults['clock jump']?.bitten).toBe(0);
+    expect(faults['clock drift']?.effective).toBeGreaterThan(0);
+    expect(faults.pause?.effective).toBeGreaterThan(0);
+    expect(faults['clock jump']?.effective).toBe(0);
     expect(timedShortfalls(correct, figuresOf(correct))).toEqual([]);
   });
 
@@ -299,7 +299,7 @@ describe('a lease', () => {
     expect(verdictOf(lease(leaseTicks, 'wall'), jump)).toBe('violation');
     const { verdict, faults } = check(modelOf(lease(50, 'wall'), workload, jump, [exclusive]));
     expect(verdict).toBe('ok');
-    expect(faults['clock jump']?.bitten).toBeGreaterThan(0);
+    expect(faults['clock jump']?.effective).toBeGreaterThan(0);
   });
 
   test("is kept by the grantor for its duration from the holder's request", () => {

@@ -89,7 +89,7 @@ describe('exploring the difference', () => {
   it.runIf(isWhole)(
     'finds something wrong exactly where refinement of all worlds does',
     async () => {
-      const tried = { alike: 0, wrong: 0, unrealised: 0, nothing: 0 };
+      const tried = { alike: 0, wrong: 0, uncovered: 0, nothing: 0 };
       for (const edit of named(text, codeEdits(file, text, compiler))) {
         const protocols = await protocolsOf(applyEdit(text, edit));
         if (protocols === undefined) continue;
@@ -111,14 +111,14 @@ describe('exploring the difference', () => {
         const expected =
           full.failure === undefined
             ? 'nothing'
-            : full.failure.kind === 'unrealised'
-              ? 'unrealised'
+            : full.failure.kind === 'uncovered'
+              ? 'uncovered'
               : 'wrong';
         expect([edit.key, found.kind]).toEqual([edit.key, expected]);
         tried[infection.refine.size === 0 ? 'alike' : found.kind] += 1;
       }
       expect(tried.wrong).toBeGreaterThan(10);
-      expect(tried.unrealised).toBeGreaterThan(3);
+      expect(tried.uncovered).toBeGreaterThan(3);
       expect(tried.alike + tried.nothing).toBeGreaterThan(3);
     },
   );

@@ -79,7 +79,7 @@ test.each([
     );
   expect(outcomeOf(copyWith(() => tally(clients)))).toEqual({
     status: 'killed',
-    killedBy: 'refine: unrealised Handle',
+    killedBy: 'refine: uncovered Handle',
   });
   expect(outcomeOf(deaf).status).toBe('faulty');
 });

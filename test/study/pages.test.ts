@@ -27,7 +27,10 @@ import { plainText } from '../../study/player/words.ts';
 const around = {
   folder: 'specs/lock',
   pages: new Set(['lock', 'raft']),
-  texts: new Map([['impl/lock/lock.ts', '']]),
+  texts: new Map([
+    ['impl/lock/lock.ts', ''],
+    ['specs/lock/configs/MCLockTwo.cfg', ''],
+  ]),
   configs: [{ name: 'MCLockBrokenLate.cfg', path: '', root: '' }],
 };
 const render = (text: string) => renderMarkdown(`# Lock\n\nLead.\n\n${text}`, around).body.text;
@@ -53,6 +56,13 @@ describe('a README', () => {
     ['[a](../../.env)', undefined],
   ])('links %s to %s', (text, href) => {
     expect(/href="([^"]*)"/.exec(render(text))?.[1]).toBe(href);
+  });
+
+  test('shows the table under its guarantee, with links to the configurations', () => {
+    const row = '| one holder | `SafeInv` | [MCLockTwo](configs/MCLockTwo.cfg) |';
+    expect(render(`| clause | property | configuration |\n|---|---|---|\n${row}`)).toContain(
+      '<td><code>SafeInv</code></td><td><a href="#file=specs%2Flock%2Fconfigs%2FMCLockTwo.cfg">MCLockTwo</a></td>',
+    );
   });
 
   test('is a lesson up to the heading Reference, outside a code block', () => {

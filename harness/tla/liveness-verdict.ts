@@ -6,9 +6,11 @@ import { evaluationFailure } from './diagnostic.ts';
 import { type Limits, limitBehind, OverLimit, overLimit } from './explore/limits.ts';
 import { because, type Violation } from './explore/violation.ts';
 import { type Host, host, withHost, withoutWrites } from './modules/host.ts';
+import { place } from './report.ts';
 import { changesDuringSearch, type Recording } from './run-host.ts';
 import type { Specification } from './specification.ts';
 import { AutomatonTooLarge } from './temporal/automaton.ts';
+import { type CutOffAction, cutOffActions } from './temporal/cut-off.ts';
 import type { Watch } from './temporal/graph.ts';
 import {
   checkLiveness,
@@ -64,15 +66,54 @@ export function livenessVerdict(
   const redrawn = found.steps === undefined ? refuseRandom(spec, 'steps') : undefined;
   const refused = refusal(merging ?? redrawn ?? refuseRandom(spec, 'formulas'));
   if (refused !== undefined) return refused;
-  // Steps and atoms are evaluated again here, so suppress the prints and TLCSet calls that have
-  // already happened.
-  const muted = { print: () => undefined, set: () => undefined };
-  const finding = withoutWrites(() =>
-    withHost(muted, () => searchForCounterexample(spec, plan, found, options)),
-  );
+  const finding = muted(() => searchForCounterexample(spec, plan, found, options));
   const passes =
     found.prefix === undefined && (finding === undefined || finding.verdict === 'vacuous');
   return (passes ? refusal(refuseRandom(spec, 'steps')) : undefined) ?? finding;
+}
+
+/**
+ * The fields of the outcome that name the fair actions which a constraint cuts off, after a complete
+ * search that found no counterexample. They never change the verdict.
+ */
+export function cutOffFinding(
+  spec: Specification,
+  plan: LivenessPlan,
+  found: Searched,
+  options: LivenessOptions,
+): { readonly cutOff?: readonly CutOffAction[]; readonly remarks?: readonly string[] } {
+  const { get, onState } = recordedAnswers(found.recording);
+  try {
+    const cutOff = muted(() =>
+      withHost({ get }, () =>
+        cutOffActions(spec, plan, { ...found, onState }, watchOf(found, options)),
+      ),
+    );
+    return cutOff.length === 0 ? {} : { cutOff, remarks: cutOff.map(remarkOnCutOff) };
+  } catch (thrown) {
+    const why =
+      thrown instanceof UnknownAnswer
+        ? 'it depends on TLCGet'
+        : (limitBehind(thrown) ?? evaluationFailure(thrown).message);
+    return { remarks: [`it is not known whether a constraint cuts off a fair action: ${why}`] };
+  }
+}
+
+function remarkOnCutOff({ constraint, fairness, span }: CutOffAction): string {
+  return `the constraint ${constraint} cuts off ${fairness} at ${place(span)}: in some state it removes every step of that action, so temporal properties were not checked on behaviours that end there. Put the bound into the action's guard`;
+}
+
+/** Steps and atoms are evaluated again, without the prints and writes that have happened. */
+function muted<Result>(evaluate: () => Result): Result {
+  return withoutWrites(() => withHost({ print: () => undefined, set: () => undefined }, evaluate));
+}
+
+function watchOf(found: Searched, options: LivenessOptions): Watch {
+  return (bytes, what) => {
+    const limit = overLimit(found.bytes + bytes, options, options.milliseconds());
+    if (limit !== undefined)
+      throw new OverLimit(`${limit} while checking temporal properties, ${what()}`);
+  };
 }
 
 /**
@@ -106,11 +147,7 @@ function searchForCounterexample(
   options: LivenessOptions,
 ): LivenessFinding | undefined {
   const { get, onState } = recordedAnswers(found.recording);
-  const watch: Watch = (bytes, what) => {
-    const limit = overLimit(found.bytes + bytes, options, options.milliseconds());
-    if (limit !== undefined)
-      throw new OverLimit(`${limit} while checking temporal properties, ${what()}`);
-  };
+  const watch = watchOf(found, options);
   try {
     const result = withHost({ get }, () => checkLiveness(spec, plan, { ...found, onState }, watch));
     if (result.kind === 'ok') return undefined;

@@ -12,6 +12,7 @@ import type { WorkerStatistics } from './parallel/threads.ts';
 import type { Expr } from './semantics/ir.ts';
 import type { Specification } from './specification.ts';
 import { brokenAssumption, firstBroken } from './stateless-formulas.ts';
+import type { CutOffAction } from './temporal/cut-off.ts';
 import { labelTrace, type TraceState, unlabelled } from './trace/label.ts';
 
 export interface Counterexample {
@@ -50,6 +51,11 @@ export interface CheckOutcome {
    * Caveats on the verdict, for example that only a part was checked, or that a check was unsound.
    */
   readonly remarks?: readonly string[];
+  /**
+   * The fair actions that a constraint cuts off, if there are any. Set only by a complete search
+   * that checked temporal properties and found no counterexample.
+   */
+  readonly cutOff?: readonly CutOffAction[];
   /** How often each named action was taken. */
   readonly taken: ReadonlyMap<string, number>;
   readonly coverage?: Coverage;

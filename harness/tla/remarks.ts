@@ -15,9 +15,6 @@ export function remarksOn(spec: Specification, mode: string): readonly string[] 
     remarks.push('POSTCONDITION and _POSSIBLE are not checked in simulation mode');
   if (mode !== 'simulate' && [spec.init, spec.next].some((expr) => expr && isRandom(expr)))
     remarks.push('of the random values, only those drawn with this seed were explored');
-  if (spec.liveness.length === 0) return remarks;
-  if (spec.constraints.length + spec.actionConstraints.length > 0)
-    remarks.push('temporal properties were checked on the constrained state graph only');
   return remarks;
 }
 

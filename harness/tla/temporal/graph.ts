@@ -19,8 +19,8 @@ export interface Steps {
   readonly program: Program;
   /** The entry of the next-state relation. */
   readonly next: number;
-  /** Does the step that is in the registers stay within the constraints? */
-  readonly inModel: () => boolean;
+  /** The name of the first constraint that removes the step that is in the registers. */
+  readonly brokenConstraint: () => string | undefined;
 }
 
 /** Edges are steps; the first out of a state leads to the state itself. */
@@ -119,19 +119,19 @@ export class StateGraph {
 }
 
 /** The number of states expanded between two checks of the limits. */
-const stride = 1024;
+export const stride = 1024;
 
 /**
  * Generates every step again and records its target. Targets outside the constraints are omitted.
  */
 export function edgesOf(
   { table, prefix = table.size }: { readonly table: StateTable; readonly prefix?: number },
-  { program, next, inModel }: Steps,
+  { program, next, brokenConstraint }: Steps,
   watch: Watch,
 ): Digraph {
   const found = new FoundSteps();
   program.sink = () => {
-    const row = inModel() ? table.find(program.next) : -1;
+    const row = brokenConstraint() === undefined ? table.find(program.next) : -1;
     if (row >= 0) found.add(row);
   };
   const run = program.entries[next] as () => void;

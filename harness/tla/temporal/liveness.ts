@@ -6,11 +6,12 @@
  */
 import type { Entry } from '../compile/entry.ts';
 import { compileProgram } from '../compile/program.ts';
+import { predicatesOf } from '../explore/breadth-first.ts';
 import type { FoundSteps } from '../explore/found-steps.ts';
 import type { Scene } from '../explore/place.ts';
 import type { StateTable } from '../explore/state-table.ts';
 import type { Expr, Variable } from '../semantics/ir.ts';
-import type { Specification } from '../specification.ts';
+import type { NamedFormula, Specification } from '../specification.ts';
 import { automatonOf } from './automaton.ts';
 import { type Case, casesOf } from './cases.ts';
 import { type FairPart, findFairPart } from './fair.ts';
@@ -56,6 +57,8 @@ export interface LivenessPlan {
   readonly atoms: readonly Atom[];
   readonly variables: readonly Variable[];
   readonly fairness: readonly Fairness[];
+  /** The atom `<<A>>_v` of every WF and SF in the assumptions, also of those inside `other`. */
+  readonly fairSteps: readonly number[];
   /** The assumptions other than fairness. */
   readonly other: Temporal;
   readonly questions: readonly Question[];
@@ -71,11 +74,12 @@ export function planLiveness(spec: Specification, scene: Scene): LivenessPlan | 
   const table = new AtomTable();
   const reader = new FormulaReader(table, scene);
   const { fairness, other } = reader.readAssumptions(spec.fairness);
+  const fairSteps = [...reader.fairSteps];
   const questions = spec.liveness.map(
     ({ name, expr }): Question => ({ name, negated: reader.read(expr, true) }),
   );
   const { variables } = spec;
-  return { init, next, atoms: table.atoms, variables, fairness, other, questions };
+  return { init, next, atoms: table.atoms, variables, fairness, fairSteps, other, questions };
 }
 
 /** The result of a search. */
@@ -215,7 +219,7 @@ class LivenessSearch {
   }
 }
 
-function stepsOf(spec: Specification, plan: LivenessPlan): Steps {
+export function stepsOf(spec: Specification, plan: LivenessPlan): Steps {
   const entries: Entry[] = [];
   const add = (entry: Entry): number => entries.push(entry) - 1;
   const next = add({
@@ -225,15 +229,16 @@ function stepsOf(spec: Specification, plan: LivenessPlan): Steps {
     initial: false,
     name: undefined,
   });
-  const constraints = spec.constraints.map(({ expr }) =>
-    add({ kind: 'predicate', expr, reading: 'next', parameters: [] }),
-  );
-  const actionConstraints = spec.actionConstraints.map(({ expr }) =>
-    add({ kind: 'predicate', expr, reading: 'current', parameters: [] }),
-  );
+  const predicates = (formulas: readonly NamedFormula[], reading: 'next' | 'current') =>
+    formulas.map(({ name, expr }) => ({
+      name,
+      entry: add({ kind: 'predicate', expr, reading, parameters: [] }),
+    }));
+  const limits = [
+    ...predicates(spec.constraints, 'next'),
+    ...predicates(spec.actionConstraints, 'current'),
+  ];
   const program = compileProgram(entries, spec.variables);
-  const limits = [...constraints, ...actionConstraints];
-  const inModel = (): boolean =>
-    limits.every((entry) => (program.entries[entry] as () => boolean)());
-  return { program, next, inModel };
+  const { failing } = predicatesOf(program);
+  return { program, next, brokenConstraint: () => failing(limits)?.name };
 }

@@ -49,6 +49,8 @@ const depthMax = 250;
 const unfoldedMax = 10_000;
 
 export class FormulaReader {
+  /** The atom `<<A>>_v` of every WF and SF that has been read. */
+  readonly fairSteps = new Set<number>();
   private readonly table: AtomTable;
   private readonly scene: Scene;
   /** The same expressions for the same fairness condition, so that its atoms are shared. */
@@ -96,11 +98,12 @@ export class FormulaReader {
   private fairness(expr: FairnessExpr, place: Place): Fairness {
     const { around } = place;
     const { taken, enabled } = this.condition(expr);
-    return {
-      strength: expr.strength,
+    const atoms = {
       enabled: this.table.numberOf({ expr: enabled, around, onStep: false }),
       taken: this.table.numberOf({ expr: taken, around, onStep: true }),
     };
+    this.fairSteps.add(atoms.taken);
+    return { strength: expr.strength, ...atoms };
   }
 
   private condition(expr: FairnessExpr): { taken: Expr; enabled: Expr } {

@@ -39,11 +39,15 @@ function successor(
   state: Int32Array,
   wanted: number,
   table: StateTable,
-  { program, next, inModel }: Steps,
+  { program, next, brokenConstraint }: Steps,
 ): Int32Array | undefined {
   let found: Int32Array | undefined;
   program.sink = () => {
-    if (found === undefined && inModel() && table.find(program.next) === wanted)
+    if (
+      found === undefined &&
+      brokenConstraint() === undefined &&
+      table.find(program.next) === wanted
+    )
       found = program.next.slice();
   };
   program.load(state, 0);

@@ -77,23 +77,11 @@ Sym == Permutations(P) \\cup Permutations(Q)`;
     expect(unsound.verdict).toBe('violation');
   });
 
-  it('liveness under a constraint says that only a part was judged', () => {
-    const body = `${frame}VARIABLE x\nInit == x = 0\nNext == x' = x + 1 \\/ x' = 0\nSpec(N) == Init /\\ [][Next]_x /\\ WF_x(N)\nUp == x' = x + 1\nC == x < 3\nLive == []<>(x = 1)\nFree == Init /\\ [][Next]_x\nRising == Spec(Up)`;
-    const verdict = (spec: string): unknown => {
-      const found = run(body, `SPECIFICATION ${spec}\nCONSTRAINT C\nPROPERTY Live`);
-      expect(found.remarks?.[0]).toContain('constrained state graph');
-      const remarks = found.remarks?.filter((remark) => remark.includes('constrained'));
-      return [found.verdict, found.exitCode, remarks?.length];
-    };
-    expect(verdict('Free')).toEqual(['violation', 13, 1]);
-    expect(verdict('Rising')).toEqual(['ok', 0, 1]);
-  });
-
   it('where the constraint leaves nothing fair, what holds is vacuous', () => {
     const body = `${frame}VARIABLE x\nInit == x = 0\nNext == x' = x + 1\nSpec == Init /\\ [][Next]_x /\\ WF_x(Next)\nC == x < 3\nLive == <>(x = 5)`;
     const found = run(body, 'SPECIFICATION Spec\nCONSTRAINT C\nPROPERTY Live');
     expect([found.verdict, found.exitCode]).toEqual(['vacuous', 3]);
-    expect(found.remarks?.[1]).toContain('no behaviour is fair');
+    expect(found.remarks?.[0]).toContain('no behaviour is fair');
     expect(run(body, 'SPECIFICATION Spec\nCONSTRAINT C\nINVARIANT C').verdict).toBe('violation');
   });
 });

@@ -6,7 +6,7 @@
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build } from 'esbuild';
-import { bundleAddress, onlyUsed } from './bundle.js';
+import { bundleAddress, bundledBuilds, onlyUsed } from './bundle.js';
 
 /** `loadTla` is the body of the function that loads the TLA+ engine, which is never bundled. */
 function bundle(root, loadTla, options) {
@@ -50,6 +50,7 @@ function buildLightCommand(root, outdir) {
       js: "#!/usr/bin/env node\n'use strict';\nconst __address = require('node:url').pathToFileURL(__filename).href;",
     },
     ...bundleAddress,
+    alias: bundledBuilds,
     plugins: [onlyUsed],
   });
 }

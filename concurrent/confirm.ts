@@ -7,7 +7,7 @@
  * 3. It does not depend on state that earlier runs have left behind.
  * 4. It does not depend on the date at which the virtual clock starts.
  */
-import { seededRandom } from '../harness/tla/modules/host.ts';
+import { seededRandom } from '../harness/lib/random.ts';
 import { type Doubt, type Finding, unknown } from './finding.ts';
 import type { Test } from './options.ts';
 import { type Report, reportUnknown, reportViolation } from './result.ts';

@@ -2,8 +2,10 @@
  * Copies, normalises and prints the values of the code under test. Types are recognised without
  * `instanceof`, because under Jest the values come from several realms.
  */
+
 import { inspect, types } from 'node:util';
 import { contentKey } from '../harness/consistency/plain.ts';
+import { truncated } from '../harness/lib/text.ts';
 import { printable } from '../harness/printable.ts';
 
 export function isThenable(value: unknown): value is PromiseLike<unknown> {
@@ -88,7 +90,7 @@ export function show(value: unknown): string {
         ? errorText(value)
         : inspect(value, { breakLength: Infinity, compact: true, depth: 2 });
   const line = printable(text.replace(/\s*\n\s*/g, ' '));
-  return line.length <= charactersMax ? line : `${line.slice(0, charactersMax - 3)}...`;
+  return truncated(line, charactersMax);
 }
 
 export function durationOf(millis: number): string {

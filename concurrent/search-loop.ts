@@ -2,8 +2,9 @@
  * One search for a failing run, and its verdict. The test decides which runs are made: the one run
  * of a `replay` token, all schedules of a `scenario`, or random runs of its `calls`.
  */
+
+import { seededRandom } from '../harness/lib/random.ts';
 import { printable, printableLines } from '../harness/printable.ts';
-import { seededRandom } from '../harness/tla/modules/host.ts';
 import { Accounts, type Gap } from './accounts.ts';
 import { confirm } from './confirm.ts';
 import { type Doubt, unknown } from './finding.ts';

@@ -2,6 +2,7 @@
  * Prints a run as a table, with one column for each client and host, and the source line of each
  * step.
  */
+import { wrapText } from '../harness/lib/text.ts';
 import { printable } from '../harness/printable.ts';
 import type { Row } from './run/recording.ts';
 
@@ -64,18 +65,10 @@ function headingOf(column: Column): string {
 /** The cells of each line that a row takes. Only the first line has the note. */
 function linesOf(row: Row, columns: readonly Column[]): readonly (readonly string[])[] {
   const text = row.column === undefined ? '' : printable(row.text().slice(0, textMax));
-  return wrap(text).map((line, index) => [
+  return wrapText(text, widthMax, { breakBefore: ' -> ', indent: '    ' }).map((line, index) => [
     ...columns.map((column) => (row.column === column ? line : '')),
     index === 0 ? printable(noteOf(row)) : '',
   ]);
-}
-
-/** Breaks a long text before a late arrow, or else at a space. A very long word is not broken. */
-function wrap(text: string): readonly string[] {
-  const arrowIndex = text.lastIndexOf(' -> ', widthMax);
-  const breakIndex = arrowIndex > widthMax / 2 ? arrowIndex : text.lastIndexOf(' ', widthMax);
-  if (text.length <= widthMax || breakIndex < widthMax / 4) return [text];
-  return [text.slice(0, breakIndex), ...wrap(`   ${text.slice(breakIndex)}`)];
 }
 
 /** The last cell of a row. It also has the text of a row that belongs to no client or host. */

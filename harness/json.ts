@@ -3,7 +3,8 @@
  * reported with its cause and position. Very deep nesting is rejected too, because recursive
  * readers of the data would overflow the stack.
  */
-import { findSyntaxError } from './json-syntax-error.ts';
+import { printParseErrorCode, visit } from 'jsonc-parser';
+import { truncated } from './lib/text.ts';
 import { placeIn } from './text-place.ts';
 
 /** The limit on nested arrays and objects. */
@@ -31,11 +32,46 @@ export function parseJson(text: string): unknown {
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
   }
-  const { at, message } = findSyntaxError(text, depthMax) ?? {
-    at: 0,
-    message: 'it cannot be read',
+  return refuse(text);
+}
+
+const problems: Readonly<Record<string, string>> = {
+  InvalidSymbol: 'expected a JSON value, or a name in double quotes',
+  InvalidCommentToken: 'expected JSON without comments',
+  PropertyNameExpected: 'expected a name in double quotes',
+  ValueExpected: 'expected a value',
+  ColonExpected: 'expected :',
+  CommaExpected: 'expected a comma',
+  CloseBraceExpected: 'expected }',
+  CloseBracketExpected: 'expected ]',
+  EndOfFileExpected: 'expected the end of the input',
+  UnexpectedEndOfString: 'expected a string that is closed on its line',
+  InvalidCharacter: 'expected a string without control characters',
+  InvalidEscapeCharacter: 'expected a string with valid escapes',
+  InvalidUnicode: 'expected a string with valid escapes',
+};
+
+/** Throws the first mistake in the text. The errors of JSON.parse often lack a position. */
+function refuse(text: string): never {
+  const fail = (message: string, at: number): never => {
+    throw new JsonError(message, placeIn(text, at));
   };
-  throw new JsonError(message, placeIn(text, at));
+  let depth = 0;
+  const open = (at: number): void => {
+    if (++depth > depthMax) fail(`nested more than ${depthMax} deep`, at);
+  };
+  const close = (): void => void depth--;
+  const onError = (code: number, at: number, length: number): void => {
+    const problem = problems[printParseErrorCode(code)] ?? 'expected a JSON value';
+    const token = truncated(text.slice(at, at + length), 40);
+    fail(`${problem}, found ${token === '' ? 'the end of the input' : token}`, at);
+  };
+  visit(
+    text,
+    { onObjectBegin: open, onArrayBegin: open, onObjectEnd: close, onArrayEnd: close, onError },
+    { disallowComments: true },
+  );
+  return fail('it cannot be read', 0);
 }
 
 /** A string, a number, or one of Python's words for a float. */

@@ -4,7 +4,7 @@
  * AsyncLocalStorage.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { seededRandom } from '../../harness/tla/modules/host.ts';
+import { seededRandom } from '../../harness/lib/random.ts';
 import { derivationSubstitutes, interceptComputations } from './computations.ts';
 import { areTimersReal, type Escape, watchEscapes } from './escapes.ts';
 import { active, aroundValue, interceptGlobals, type Lookup } from './globals.ts';

@@ -3,7 +3,7 @@
  * gets a row for each timer that fires, the oracles learn which times the code has read, and the
  * search learns which variations could affect the code.
  */
-import { seededRandom } from '../../harness/tla/modules/host.ts';
+import { seededRandom } from '../../harness/lib/random.ts';
 import { sourceLine } from '../control/source-line.ts';
 import type { Test } from '../options.ts';
 import type { RunParts } from './requests.ts';

@@ -4,7 +4,7 @@
  * whether there is a real server, and loads the modules. Variations and continuations have their
  * own random numbers, so they do not change the other runs.
  */
-import { seededRandom } from '../../harness/tla/modules/host.ts';
+import { seededRandom } from '../../harness/lib/random.ts';
 import type { Accounts } from '../accounts.ts';
 import type { Test } from '../options.ts';
 import { type Chooser, isFault, type Program, type Variation } from '../run/events.ts';

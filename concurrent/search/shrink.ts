@@ -5,7 +5,7 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import { seededRandom } from '../../harness/tla/modules/host.ts';
+import { seededRandom } from '../../harness/lib/random.ts';
 import type { Test } from '../options.ts';
 import { type Call, type Chooser, isFault, type Program, type Step } from '../run/events.ts';
 import type { Recording } from '../run/recording.ts';

@@ -79,7 +79,6 @@ export {
 export { counterexamplePage } from './report/counterexample-page.ts';
 export { counterexampleChart } from './explain/message-chart/message-chart.ts';
 export { junit, junitOf } from './report/junit.ts';
-export { markup } from './report/markup.ts';
 export { mermaid } from './report/mermaid.ts';
 export { reportPage } from './report/page.ts';
 export {

@@ -4,6 +4,7 @@
  * own choosing. The usual pairs of names are recognised here; any other name starts a fault that
  * never ends.
  */
+import { truncated } from '../lib/text.ts';
 
 export interface Fault {
   readonly label: string;
@@ -70,7 +71,7 @@ const textMax = 40;
 
 function shortText(value: unknown): string {
   const text = typeof value === 'string' ? value : JSON.stringify(value);
-  return text.length > textMax ? `${text.slice(0, textMax)}...` : text;
+  return truncated(text, textMax);
 }
 
 const escaped = (text: string) => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');

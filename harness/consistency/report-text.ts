@@ -2,6 +2,7 @@
  * The layout that explanations share: sentences and lists of operations that fit a terminal of 100
  * columns.
  */
+import { wrapText } from '../lib/text.ts';
 import type { Fault } from './faults.ts';
 import type { Operation } from './history.ts';
 import { whereabouts } from './whereabouts.ts';
@@ -21,13 +22,8 @@ export function shortened(label: string, lengthMax = labelMax): string {
  * shortened.
  */
 export function wrapped(text: string, width = columnsMax): string[] {
-  const lines: string[] = [];
-  for (const word of text === '' ? [] : text.split(' ')) {
-    const longer = `${lines.at(-1)} ${word}`;
-    if (lines.length > 0 && longer.length <= width) lines[lines.length - 1] = longer;
-    else lines.push(shortened(word, width));
-  }
-  return lines;
+  const words = text.split(' ').map((word) => shortened(word, width));
+  return text === '' ? [] : wrapText(words.join(' '), width);
 }
 
 /** One row for each operation: what it was, then its process, line, time and active faults. */

@@ -3,6 +3,8 @@
  * and overrides. It sets the `value`, `definition` and `override` fields of the module's
  * declarations and definitions.
  */
+
+import { nearest } from '../lib/suggestions.ts';
 import type { Config } from './config/config.ts';
 import type { Assignment, ConfigValue, Override } from './config/entries.ts';
 import { type Diagnostic, EvaluationError, evaluationFailure } from './diagnostic.ts';
@@ -11,7 +13,6 @@ import { checkChains, checkConstants } from './replacement-check.ts';
 import { withLeading } from './semantics/instance-override.ts';
 import { type Constant, type Definition, makeLocal, nextDefinitionId } from './semantics/ir.ts';
 import { keysOf } from './semantics/override-keys.ts';
-import { nearest } from './semantics/scope.ts';
 import type { ResolvedModule } from './semantics/unfolding.ts';
 import type { Identifier, Span } from './syntax/ast.ts';
 import { equal } from './values/equality.ts';

@@ -3,6 +3,7 @@
  * properties are checked on the behaviours that satisfy them, but the state search ignores them, as
  * TLC's does.
  */
+import { truncated } from '../lib/text.ts';
 import { type Argument, type Expr, isOperatorArgument, type Local } from './semantics/ir.ts';
 import { levelOf } from './semantics/levels.ts';
 import { resolveOverride } from './semantics/override.ts';
@@ -22,7 +23,7 @@ export function remarksOnAssumed(
   const others = temporal.filter((expr) => !isFairness(expr, new Map())).map(({ span }) => span);
   return [...invariants.map(({ span }) => span), ...others].map((span) => {
     const text = textOf(span);
-    const shown = text.length > shownMax ? `${text.slice(0, shownMax)}...` : text;
+    const shown = truncated(text, shownMax);
     return `${name} also requires ${shown} (${placeOf(span)}), which the state search ignores: a counterexample to an invariant may not be a behaviour of ${name}`;
   });
 }

@@ -3,6 +3,8 @@
  * simulation. A fair lasso in a part is a behaviour of the specification, because ENABLED is
  * evaluated and not read off the edges. A part without such a lasso proves nothing.
  */
+
+import { seededRandom } from '../lib/random.ts';
 import type { Pauses } from './explore/breadth-first.ts';
 import { FoundSteps } from './explore/found-steps.ts';
 import { OverLimit } from './explore/limits.ts';
@@ -14,7 +16,7 @@ import {
   livenessVerdict,
   type Searched,
 } from './liveness-verdict.ts';
-import { seededRandom, withHost } from './modules/host.ts';
+import { withHost } from './modules/host.ts';
 import type { Specification } from './specification.ts';
 import type { LivenessPlan } from './temporal/liveness.ts';
 

@@ -4,6 +4,7 @@
  */
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { parseXml, XmlElement, XmlError } from '@rgrove/parse-xml';
 import { filesIn } from '../../harness/files.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
@@ -44,30 +45,23 @@ export function malformedLaunch(path: string, why: string): CommandError {
   return new CommandError(exitCodes.usage, `${shortPath(path)} is not a Toolbox model: ${why}`);
 }
 
-/**
- * The forms that Eclipse writes. Any other tag is refused, because skipping one could skip an
- * invariant.
- */
-const knownTag =
-  /^<(?:\?xml [^<>]*\?|\/\w+|launchConfiguration [^<>]*|mapEntry [^<]*|(\w+Attribute) key="([^"]*)"(?: value="([^"]*)")? ?\/?|(?:list|set)Entry value="([^"]*)" ?\/)>\s*$/;
-
 /** Throws CommandError. */
 export function readLaunch(path: string): Launch {
-  const xml = readSpecText(path).trim();
-  if (!xml.endsWith('</launchConfiguration>'))
-    throw malformedLaunch(path, 'it does not end with </launchConfiguration>');
-  const attributes = new Map<string, string[]>();
-  let values: string[] = [];
-  for (const tag of xml.split(/(?=<)/)) {
-    const match = knownTag.exec(tag);
-    if (match === null) throw malformedLaunch(path, `cannot read ${tag.trim().slice(0, 80)}`);
-    const [, kind, key = '', value, entry] = match;
-    if (kind !== undefined) {
-      values = [];
-      attributes.set(key, values);
-    }
-    const given = value ?? entry;
-    if (given !== undefined) values.push(unescaped(given));
+  const attributes = new Map<string, readonly string[]>();
+  for (const element of elementsIn(rootOf(path))) {
+    const { key, value } = element.attributes;
+    // Skipping an unknown element could skip an invariant.
+    if (!element.name.endsWith('Attribute') || key === undefined)
+      throw malformedLaunch(path, `cannot read the element ${element.name}`);
+    const entries = elementsIn(element).map(({ name, attributes: entry }) => {
+      if (/^(list|set|map)Entry$/.test(name) && entry.value !== undefined) return entry.value;
+      throw malformedLaunch(path, `cannot read the element ${name} in ${key}`);
+    });
+    const values = value === undefined ? entries : [value];
+    attributes.set(
+      key,
+      values.map((text) => text.replace(/\r\n?/g, '\n')),
+    );
   }
   if (!attributes.has('modelBehaviorSpecType'))
     throw malformedLaunch(path, 'it has no attribute modelBehaviorSpecType');
@@ -78,19 +72,16 @@ export function readLaunch(path: string): Launch {
   };
 }
 
-const entities: Readonly<Record<string, string>> = {
-  lt: '<',
-  gt: '>',
-  amp: '&',
-  quot: '"',
-  apos: "'",
-};
+function rootOf(path: string): XmlElement | null {
+  try {
+    return parseXml(readSpecText(path).trim()).root;
+  } catch (error) {
+    // The parser is recursive, so very deep nesting overflows the stack.
+    if (!(error instanceof XmlError || error instanceof RangeError)) throw error;
+    throw malformedLaunch(path, error.message.replace(/\n.*/s, ''));
+  }
+}
 
-function unescaped(text: string): string {
-  return text
-    .replace(
-      /&(lt|gt|amp|quot|apos|#\d{1,6}|#x[\da-fA-F]{1,5});/g,
-      (_, name: string) => entities[name] ?? String.fromCodePoint(Number(`0${name.slice(1)}`)),
-    )
-    .replace(/\r\n?/g, '\n');
+function elementsIn(parent: XmlElement | null): readonly XmlElement[] {
+  return parent?.children.filter((child) => child instanceof XmlElement) ?? [];
 }

@@ -5,7 +5,8 @@
 
 import { existsSync, mkdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { markup, theme } from '../../harness/conformance/api.ts';
+import { theme } from '../../harness/conformance/api.ts';
+import { markup } from '../../harness/lib/markup.ts';
 import { nothing } from '../command/evidence.ts';
 import { command } from '../command/output.ts';
 import { writeOwned } from '../command/owned-path.ts';

@@ -1,5 +1,5 @@
 /** Runs checks in a worker, and shows a lamp for each, with a failure in a stepper. */
-import { markup } from '../../harness/conformance/report/markup.ts';
+import { markup } from '../../harness/lib/markup.ts';
 import { stepperView } from '../page/stepper-view.ts';
 import type { CheckPlan, CheckResult } from '../player/check-edits.ts';
 import type { LabPlan } from '../player/check-lab.ts';

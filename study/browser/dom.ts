@@ -1,5 +1,5 @@
 /** Small helpers for the document. */
-import type { Markup } from '../../harness/conformance/report/markup.ts';
+import type { Markup } from '../../harness/lib/markup.ts';
 
 /** The element must exist. */
 export function one<T extends HTMLElement>(selector: string, root: ParentNode = document): T {

@@ -4,8 +4,8 @@
  */
 
 import type { Model } from '../../harness/conformance/model/model.ts';
-import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
 import { variationOf } from '../../harness/conformance/run/variation.ts';
+import { type Markup, markup } from '../../harness/lib/markup.ts';
 import { commandLine } from '../../harness/shell-words.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 import type { World } from '../../harness/simulation/world.ts';

@@ -1,7 +1,7 @@
 /**
  * A lab's page. The URL selects the stage. Drafts never come from a link, and run only in a worker.
  */
-import { markup } from '../../harness/conformance/report/markup.ts';
+import { markup } from '../../harness/lib/markup.ts';
 import type { LabStage } from '../../scripts/new/lab-stage.ts';
 import { codeView } from '../page/passage-view.ts';
 import type { CheckResult } from '../player/check-edits.ts';

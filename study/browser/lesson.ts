@@ -2,7 +2,7 @@
  * Makes the README's figures live: its runs, charts, commands and switches. Each starts when the
  * reader comes near it.
  */
-import { markup } from '../../harness/conformance/report/markup.ts';
+import { markup } from '../../harness/lib/markup.ts';
 import { chartView, slidersView } from '../page/chart-view.ts';
 import { openedView } from '../page/passage-view.ts';
 import { toys } from '../page/toys.ts';

@@ -1,5 +1,5 @@
 /** Explains an operator of TLA+ without a mouse: on a tap, or with Enter in a focused block. */
-import { markup } from '../../harness/conformance/report/markup.ts';
+import { markup } from '../../harness/lib/markup.ts';
 import { all, fill } from './dom.ts';
 
 const operator = '.word[title]';

@@ -2,7 +2,7 @@
  * The playground. The reader's draft is in the browser's storage. A specification from a link stays
  * in the URL, with its edits, until the reader keeps it, and is evaluated only on request.
  */
-import { markup } from '../../harness/conformance/report/markup.ts';
+import { markup } from '../../harness/lib/markup.ts';
 import {
   dataOf,
   emptySpecification,

@@ -3,7 +3,7 @@
  * uses the field.
  */
 import MiniSearch, { type SearchResult } from 'minisearch';
-import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { type Markup, markup } from '../../harness/lib/markup.ts';
 import type { SearchDocument } from '../page/search-index.ts';
 import { all, fill, isTyping, one } from './dom.ts';
 import { loadPart, once } from './scripts.ts';

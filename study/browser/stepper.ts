@@ -1,7 +1,8 @@
 /** Shows a playback in the markup of page/stepper-view.ts, and handles its controls. */
-import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+
 import { messageChartView } from '../../harness/conformance/report/message-chart-view.ts';
 import type { Arrow } from '../../harness/conformance/result/scene.ts';
+import { type Markup, markup } from '../../harness/lib/markup.ts';
 import { travelMilliseconds } from '../page/cluster-view.ts';
 import { diagramView, headsView } from '../page/diagram-view.ts';
 import { sequenceView } from '../page/sequence-view.ts';

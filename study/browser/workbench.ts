@@ -2,7 +2,7 @@
  * The Code view: the specification beside the code, both editable. Edits are kept in the URL. Edits
  * from a link are shown at once, but run only after the reader has agreed, and only in a worker.
  */
-import { markup } from '../../harness/conformance/report/markup.ts';
+import { markup } from '../../harness/lib/markup.ts';
 import { diffView } from '../page/passage-view.ts';
 import type { CodeChange, Patch, ProtocolData } from '../player/data.ts';
 import {

@@ -1,5 +1,5 @@
 /** The banner above a bug's run. What a run is said to end in is read from that run. */
-import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { type Markup, markup } from '../../harness/lib/markup.ts';
 import type { Bug } from '../player/data.ts';
 import { keySteps } from '../player/frames.ts';
 import { harmsIn, type Located } from '../player/observe.ts';

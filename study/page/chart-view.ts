@@ -1,6 +1,6 @@
 /** A README's chart, with a slider for each parameter. All its series have one scale. */
 import type { Chart } from '../../harness/conformance/model/lesson.ts';
-import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { type Markup, markup } from '../../harness/lib/markup.ts';
 import { colourOf, pictureView, rounded } from './picture-view.ts';
 
 export type Series = ReturnType<Chart['compute']>;

@@ -2,9 +2,9 @@
 import fc from 'fast-check';
 import type { Model, ModelConfig } from '../../harness/conformance/model/model.ts';
 import { hasSpecification } from '../../harness/conformance/model/no-specification.ts';
-import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
 import { orThrown } from '../../harness/conformance/run/step-checker.ts';
 import { inVariation } from '../../harness/conformance/run/variation.ts';
+import { type Markup, markup } from '../../harness/lib/markup.ts';
 import { plural, sentence, slugsOf } from '../player/words.ts';
 import { indented } from './indented.ts';
 

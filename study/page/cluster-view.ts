@@ -3,7 +3,7 @@
  * is complete when it stands still. The style sheet adds the motion from the previous frame.
  */
 import type { Cell, Row } from '../../harness/conformance/model/lesson.ts';
-import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { type Markup, markup } from '../../harness/lib/markup.ts';
 import type { Cluster, ClusterNode, Timer } from '../player/cluster.ts';
 import type { ClientOperation } from '../player/history.ts';
 import type { Drawing, Frame } from '../player/playback.ts';

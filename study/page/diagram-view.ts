@@ -4,7 +4,7 @@
  * The rows are a list of sentences, which also serves screen readers.
  */
 import { lanesView, rowHeight } from '../../harness/conformance/report/lanes.ts';
-import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { type Markup, markup } from '../../harness/lib/markup.ts';
 import type { Diagram } from '../player/diagram.ts';
 import type { Phase } from '../player/lanes.ts';
 

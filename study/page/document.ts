@@ -1,8 +1,8 @@
 /** The frame of every page: the head, and the bar with the search. */
 import { lanesStyle } from '../../harness/conformance/report/lanes.ts';
-import { Markup, markup } from '../../harness/conformance/report/markup.ts';
 import { messageChartStyle } from '../../harness/conformance/report/message-chart-view.ts';
 import { theme } from '../../harness/conformance/report/theme.ts';
+import { Markup, markup } from '../../harness/lib/markup.ts';
 import { indented } from './indented.ts';
 
 export interface Frame {

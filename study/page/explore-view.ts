@@ -2,7 +2,7 @@
  * The parts of the Explore view around its stepper: the runs, the possible events, and the disabled
  * actions.
  */
-import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { type Markup, markup } from '../../harness/lib/markup.ts';
 import type { Bug, ScenarioData } from '../player/data.ts';
 import type { Refusal } from '../player/enabled-actions.ts';
 import type { Option } from '../player/options.ts';

@@ -2,7 +2,7 @@
  * The network of a cluster: a wire for each link, and the messages in flight on those wires. All
  * lengths are in percent of the network's box, whose top and bottom edges touch the rows of nodes.
  */
-import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { type Markup, markup } from '../../harness/lib/markup.ts';
 import type { Cluster, Flight, Link } from '../player/cluster.ts';
 
 interface Point {

@@ -2,7 +2,7 @@
  * The front page: a running figure, a path for a beginner, the labs, the ideas, and the book's
  * table of contents.
  */
-import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { type Markup, markup } from '../../harness/lib/markup.ts';
 import { type BookPart, book, type Chapter, type Entry, placeInBook, sectionsIn } from './book.ts';
 import { documentOf } from './document.ts';
 import type { Guide } from './guides.ts';

@@ -4,7 +4,7 @@
  */
 import { guaranteesOf } from '../../harness/conformance/analysis/guarantees.ts';
 import type { Model } from '../../harness/conformance/model/model.ts';
-import { markup } from '../../harness/conformance/report/markup.ts';
+import { markup } from '../../harness/lib/markup.ts';
 import type { ConfigData } from '../player/data.ts';
 import { documentOf, neighboursView } from './document.ts';
 import { type Idea, ideas } from './ideas.ts';

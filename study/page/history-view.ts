@@ -2,7 +2,7 @@
  * The client history: a bar for each operation, from its call to its return. The axis keeps the
  * order of events, not their distance.
  */
-import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { type Markup, markup } from '../../harness/lib/markup.ts';
 import type { ClientOperation } from '../player/history.ts';
 import { valueMarkup } from './text.ts';
 

@@ -1,5 +1,5 @@
 /** A template tag for HTML that is written over several indented lines. */
-import { type Markup, markup, type Part } from '../../harness/conformance/report/markup.ts';
+import { type Markup, markup, type Part } from '../../harness/lib/markup.ts';
 
 /**
  * Like `markup`, but drops each line break that is followed by indentation, together with that

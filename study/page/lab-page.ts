@@ -2,7 +2,7 @@
  * The page of a lab: its stages, one editor, and the result of the last check. browser/lab.ts makes
  * it work.
  */
-import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { type Markup, markup } from '../../harness/lib/markup.ts';
 import { type LabFolder, solutionOf, stageHeading } from '../../scripts/new/lab-files.ts';
 import type { LabStage } from '../../scripts/new/lab-stage.ts';
 import { readmeParts } from '../collect/readme-parts.ts';

@@ -6,7 +6,7 @@
 import { posix } from 'node:path';
 import { lexer, type MarkedToken, type Token, type Tokens } from 'marked';
 import type { Model } from '../../harness/conformance/model/model.ts';
-import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { type Markup, markup } from '../../harness/lib/markup.ts';
 import type { ConfigData } from '../player/data.ts';
 import { readSequence, type Sequence } from '../player/sequence.ts';
 import { sentence, slugsOf } from '../player/words.ts';

@@ -2,7 +2,7 @@
  * A definition beside its function, where a README has the comment `<!-- pair: ... -->`.
  * study/README.md describes the syntax of that comment.
  */
-import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { type Markup, markup } from '../../harness/lib/markup.ts';
 import type { ConfigData, Passage, Patch } from '../player/data.ts';
 import { definitionOf, functionOf, taggedFunctionOf, withNames } from '../player/definitions.ts';
 import { fileOfModule, type Texts } from '../player/edits.ts';

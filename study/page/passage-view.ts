@@ -2,7 +2,7 @@
  * Source text on a page: one line, a passage (a definition of the specification or a function of
  * the code), and the diff of a changed passage.
  */
-import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { type Markup, markup } from '../../harness/lib/markup.ts';
 import type { ChangedFunction, Line, Passage } from '../player/data.ts';
 import { isSpecification } from '../player/edits.ts';
 import { commonEnds } from '../player/patches.ts';

@@ -2,7 +2,7 @@
  * Draws a model's picture with the shared widgets. What differs from the previous picture is lit.
  */
 import type { Cell, Row, TreeNode } from '../../harness/conformance/model/lesson.ts';
-import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { type Markup, markup } from '../../harness/lib/markup.ts';
 import type { Drawing } from '../player/playback.ts';
 
 type Of<Kind extends Drawing['kind']> = Extract<Drawing, { kind: Kind }>;

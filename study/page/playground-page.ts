@@ -1,6 +1,6 @@
 /** The playground: a lab's layout, with an editor for any module and one for its configuration. */
 import { deflateRawSync } from 'node:zlib';
-import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { type Markup, markup } from '../../harness/lib/markup.ts';
 import { writeShared } from '../player/shared-specification.ts';
 import { indented } from './indented.ts';
 import { type Rendered, renderMarkdown } from './markdown.ts';

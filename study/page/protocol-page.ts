@@ -5,7 +5,7 @@
 
 import type { Model } from '../../harness/conformance/model/model.ts';
 import { provenanceOf } from '../../harness/conformance/model/revision.ts';
-import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { type Markup, markup } from '../../harness/lib/markup.ts';
 import { type Entry, placeInBook } from './book.ts';
 import { checksView } from './checks-view.ts';
 import { documentOf, neighboursView } from './document.ts';

@@ -2,7 +2,7 @@
  * The sources of one step of a run. Each action of the specification stands beside the function
  * that implements it, and a table below them lists what the step has changed on both sides.
  */
-import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { type Markup, markup } from '../../harness/lib/markup.ts';
 import type { ChangeRow } from '../player/changes.ts';
 import type { Category, ChangedFunction, Passage } from '../player/data.ts';
 import type { Frame, Pair, Verdict } from '../player/playback.ts';

@@ -2,7 +2,7 @@
  * The stepper: controls, a timeline, and the parts that show one frame. browser/stepper.ts fills
  * the parts.
  */
-import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { type Markup, markup } from '../../harness/lib/markup.ts';
 import type { Frame, Lamp, Verdict, View } from '../player/playback.ts';
 import type { StateTable } from '../player/state-tables.ts';
 import { clusterView } from './cluster-view.ts';

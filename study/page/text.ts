@@ -1,7 +1,7 @@
 /**
  * Renders text and code as markup. All input is untrusted: names, values, comments and programs.
  */
-import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { type Markup, markup } from '../../harness/lib/markup.ts';
 import { namePattern } from '../player/definitions.ts';
 import type { Words } from '../player/words.ts';
 import { meaningOf, operatorPattern } from './tla-operators.ts';

@@ -2,7 +2,7 @@
  * A protocol's textbook version, where a README has the comment `<!-- textbook -->`. The module and
  * the code are shown whole and in their own order, and each action is level with its function.
  */
-import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { type Markup, markup } from '../../harness/lib/markup.ts';
 import type { ConfigData, Passage } from '../player/data.ts';
 import { definitionOf, taggedFunctionOf } from '../player/definitions.ts';
 import type { Texts } from '../player/edits.ts';

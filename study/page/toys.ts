@@ -1,5 +1,5 @@
 /** The small figures with sliders on the pages of ideas. They need no protocol. */
-import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { type Markup, markup } from '../../harness/lib/markup.ts';
 import { plural } from '../player/words.ts';
 
 interface Toy {

@@ -3,7 +3,7 @@
  * configuration, which may differ from the correct system in more than that rule. This file shows
  * the reader what is really checked: the replaced definitions, and the changed settings.
  */
-import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { type Markup, markup } from '../../harness/lib/markup.ts';
 import type { ConfigData, Passage } from '../player/data.ts';
 import { definitionOf } from '../player/definitions.ts';
 import type { Texts } from '../player/edits.ts';

@@ -1,6 +1,7 @@
 /** A position of a walk by hand: the choices, the state, and the run so far. */
-import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+
 import { messageChartView } from '../../harness/conformance/report/message-chart-view.ts';
+import { type Markup, markup } from '../../harness/lib/markup.ts';
 import type { Choice, Position } from '../player/walk.ts';
 import { plainText } from '../player/words.ts';
 import { indented } from './indented.ts';

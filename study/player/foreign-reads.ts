@@ -9,9 +9,9 @@ import {
   type Traffic,
   trafficOf,
 } from '../../harness/conformance/explain/message-chart/traffic.ts';
+import { seededRandom } from '../../harness/lib/random.ts';
 import { orError } from '../../harness/tla/diagnostic.ts';
 import type { LoadedSpec } from '../../harness/tla/engine.ts';
-import { seededRandom } from '../../harness/tla/modules/host.ts';
 import type { Successor } from '../../harness/tla/spec.ts';
 import { replaceImage } from '../../harness/tla/values/functions.ts';
 import { intern } from '../../harness/tla/values/intern.ts';

@@ -62,7 +62,7 @@ describe('a specification in another encoding', () => {
     expect((await lockstep(['check', 'Clock.tla'], folder)).status).toBe(0);
     write('Clock.tla', Buffer.from(clock.replace('hour < 2', '"\xfc" = "\xe4"'), 'latin1'));
     const { status, stdout } = await lockstep(['check', 'Clock.tla'], folder);
-    expect([status, stdout]).toEqual([150, expect.stringContaining('the byte FC is not UTF-8')]);
+    expect([status, stdout]).toEqual([150, expect.stringContaining('this byte is not UTF-8')]);
   });
 });
 
@@ -80,7 +80,7 @@ describe('data', () => {
     const { status, stderr } = await judge();
     expect([status, stderr]).toEqual([
       64,
-      expect.stringContaining('names.ndjson:1:50: the byte FC'),
+      expect.stringContaining('names.ndjson:1:50: this is not UTF-8'),
     ]);
   });
 

@@ -84,8 +84,18 @@ test('translate and check work together', async () => {
   expect(stdout).not.toContain('PlusCal');
 });
 
+test('a module with a byte that is not UTF-8 is refused with its line, and stays as it is', async () => {
+  const before = Buffer.from(purse('begin skip; (* \u00e9 *) end algorithm', '\n'), 'latin1');
+  writeFileSync(join(folder, 'Purse.tla'), before);
+  const { status, stderr } = await lockstep(['translate', 'Purse'], folder);
+  expect([status, stderr]).toEqual([
+    64,
+    expect.stringMatching(/Purse.tla:\d+:\d+: this is not UTF-8/),
+  ]);
+  expect(readFileSync(join(folder, 'Purse.tla'))).toEqual(before);
+});
+
 test.each([
-  ['latin1', ''],
   ['utf8', '\ufeff'],
   ['utf16le', '\ufeff'],
 ] as const)(

@@ -53,15 +53,13 @@ test('the entry does not import the TLA+ engine statically', () => {
   const heavy = Object.keys(metafile.inputs).filter((path) =>
     /^harness\/(tla|conformance|simulation)/.test(path),
   );
-  // These files have the seeded generator and the rules of options and of `sometimes`, and import
+  // These files have the random choices and the rules of options and of `sometimes`, and import
   // nothing else.
   expect(heavy.sort()).toEqual([
     'harness/conformance/model/check-results.ts',
     'harness/conformance/model/validation/rule.ts',
     'harness/conformance/result/accounts.ts',
     'harness/conformance/run/random.ts',
-    'harness/tla/modules/host.ts',
-    'harness/tla/semantics/scope.ts',
   ]);
 });
 

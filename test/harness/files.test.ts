@@ -42,6 +42,10 @@ describe('a file is read as it was meant', () => {
     expect(readData(written(bytes))).toBe(text);
   });
 
+  test.each(['utf8', 'utf16le'] as const)('a replacement character in valid %s', (encoding) => {
+    expect(readData(written(Buffer.from('\ufeffM\ufffdller', encoding)))).toBe('M\ufffdller');
+  });
+
   test('empty, or nothing but a mark', () => {
     expect(readData(written(''))).toBe('');
     expect(readData(written('\ufeff'))).toBe('');
@@ -52,29 +56,32 @@ describe('a file that gives no text is refused with its reason', () => {
   const refused: Readonly<Record<string, [Uint8Array, string]>> = {
     'a byte of Windows-1252': [
       Buffer.from('ok\r\nM\xfcller', 'latin1'),
-      'no text: names:2:2: the byte FC is not UTF-8',
+      'no text: names:2:2: this is not UTF-8',
     ],
     'a character cut off at the end': [
       Buffer.from('Zoë').subarray(0, 3),
-      'no text: names:1:3: the byte C3 is not UTF-8',
+      'no text: names:1:3: this is not UTF-8',
     ],
     'a surrogate as bytes': [
       Buffer.from('a\xed\xa0\x80', 'latin1'),
-      'no text: names:1:2: the byte ED is not UTF-8',
+      'no text: names:1:2: this is not UTF-8',
     ],
     'UTF-16 without its mark': [
       utf16.subarray(2),
-      'no text: names:1:2: found a zero byte: this is a binary file, or UTF-16 without a byte order mark',
+      'no text: names:1:2: found a zero byte, so this is not a text file',
     ],
     'UTF-16 that ends in the middle': [
       utf16.subarray(0, 5),
-      'no text: names:1:2: unpaired UTF-16 surrogate',
+      'no text: names:1:2: this is not UTF-8',
     ],
     'gzip cut off': [
       gzipSync(text).subarray(0, 15),
       'no text: names is a gzip file that cannot be decompressed: unexpected end of file',
     ],
-    'a zip archive': [Buffer.from('PK\x03\x04...'), 'no text: names is a zip archive'],
+    'a zip archive': [
+      Buffer.from('PK\x03\x04\x14\0'),
+      'no text: names:1:6: found a zero byte, so this is not a text file',
+    ],
   };
   test.each(Object.entries(refused))('%s', (_, [bytes, reason]) => {
     expect(refusal(() => readData(written(bytes), 'names'))).toBe(reason);
@@ -102,14 +109,14 @@ describe('a file that gives no text is refused with its reason', () => {
 });
 
 describe('the text of a specification', () => {
-  test('keeps bytes that are no UTF-8 apart, for its comments may have them', () => {
+  test('may have bytes that are not UTF-8, because they may be in a comment', () => {
     const source = readSource(written(Buffer.from('\\* \xfc \xe4 é', 'latin1')));
-    expect(source).toBe('\\* \udcfc \udce4 \udce9');
+    expect(source).toBe('\\* \ufffd \ufffd \ufffd');
   });
 
   test('is not unpacked', () => {
     expect(refusal(() => readSource(written(gzipSync(text)), 'A.tla'))).toBe(
-      'no text: A.tla is gzip',
+      'no text: A.tla:1:4: found a zero byte, so this is not a text file',
     );
   });
 

@@ -53,6 +53,7 @@ function allows(from: string, to: string): boolean {
   const other = partOf(to);
   // Only its command imports the study site.
   if (other === 'study') return ['study', 'test'].includes(part) || from === 'scripts/study.ts';
+  if (other === 'harness/lib' && /^(harness|concurrent|scripts)\//.test(from)) return true;
   // The fuzzers and benchmarks in scripts/dev look inside the parts, as tests do.
   if (part === 'scripts' && other.startsWith('harness/'))
     return to === `${other}/api.ts` || from.startsWith('scripts/dev/');
@@ -83,7 +84,7 @@ function partAllows(from: string, to: string): boolean {
       ? other.startsWith('impl')
       : other.startsWith('impl') && other !== 'impl/runtime';
   }
-  if (closedParts.includes(part)) return other === part;
+  if (closedParts.includes(part) || part === 'harness/lib') return other === part;
   if (part === 'harness/conformance') return [part, ...closedParts].includes(other);
   if (part === 'harness/validation') return other.startsWith('harness/');
   if (part === 'harness') return other.startsWith('harness');

@@ -2,7 +2,7 @@
  * Shrinks a guided run. The removal of one step renumbers the later packets, so whole phases go
  * first: the others then make their decisions anew. Calls and steps follow.
  */
-import { seededRandom } from '../../../harness/tla/modules/host.ts';
+import { seededRandom } from '../../../harness/lib/random.ts';
 import type { Test } from '../../options.ts';
 import type { Chooser, Program, Step } from '../../run/events.ts';
 import { planChooser } from '../choosers.ts';

@@ -1,5 +1,6 @@
 /** The layout of failure reports: columns, indentation, and text that is cut to fit a screen. */
 
+import { truncated, wrapText } from '../../lib/text.ts';
 import { printable } from '../../printable.ts';
 import { alignColumns } from '../../simulation/describe.ts';
 import type { Span } from '../../tla/syntax/ast.ts';
@@ -8,9 +9,8 @@ import type { Span } from '../../tla/syntax/ast.ts';
 export const screenColumns = 100;
 
 /** One line of at most `max` characters. */
-export function cut(given: string, max: number = screenColumns): string {
-  const text = printable(given);
-  return text.length <= max ? text : `${text.slice(0, max - 3).replace(/\p{Cs}$/u, '')}...`;
+export function cut(text: string, max: number = screenColumns): string {
+  return truncated(printable(text), max);
 }
 
 /** At most `linesMax` lines that fit the screen. The last one counts those that are left out. */
@@ -26,15 +26,7 @@ export function wrap(
   linesMax: number,
   width: number = screenColumns,
 ): readonly string[] {
-  const lines: string[] = [];
-  let rest = printable(text.replace(/\s*\n\s*/g, ' '));
-  while (rest.length > width && lines.length < linesMax - 1) {
-    const space = rest.lastIndexOf(' ', width);
-    const end = space < width / 2 ? width : space;
-    lines.push(rest.slice(0, end).trimEnd());
-    rest = rest.slice(end).trimStart();
-  }
-  return [...lines, cut(rest, width)];
+  return wrapText(printable(text.replace(/\s*\n\s*/g, ' ')), width, { linesMax });
 }
 
 /** Like `clip`, but a long line continues on a second one while there is room. */

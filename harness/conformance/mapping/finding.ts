@@ -3,9 +3,11 @@
  * if their classes are equal. Shrinking compares only classes, so a class names what failed (action
  * and conjunct, invariant, condition), never where or with which values.
  */
+
 import type { History } from '../../consistency/history.ts';
 import type { Violation } from '../../consistency/linearizability/linearizability.ts';
 import type { AnyObject } from '../../consistency/linearizability/steps.ts';
+import { truncated } from '../../lib/text.ts';
 import type { Falsehood, Spec, State } from '../../tla/spec.ts';
 import { show } from '../../tla/values/print.ts';
 import { placesIn } from '../lib/stack-places.ts';
@@ -287,7 +289,7 @@ export function inShort(action: Pick<NamedAction, 'name' | 'args' | 'open'>): st
   const args = (action.open ?? action.args).map((value) =>
     value === undefined ? '?' : show(value),
   );
-  const short = args.map((text) => (text.length > 30 ? `${text.slice(0, 27)}...` : text));
+  const short = args.map((text) => truncated(text, 30));
   return args.length === 0 ? action.name : `${action.name}(${short.join(', ')})`;
 }
 

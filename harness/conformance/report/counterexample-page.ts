@@ -1,7 +1,8 @@
 /** The result of checking one specification as a self-contained page, for `check --html`. */
+
+import { markup } from '../../lib/markup.ts';
 import type { MessageChart } from '../result/message-chart.ts';
 import { foldedText } from './folded-text.ts';
-import { markup } from './markup.ts';
 import { messageChartView } from './message-chart-view.ts';
 import { pageStyle } from './page-style.ts';
 

@@ -2,7 +2,7 @@
  * Renders a failure report or a counterexample as preformatted HTML. Very long lines are folded.
  * Nothing is removed, and no script is needed.
  */
-import { type Markup, markup } from './markup.ts';
+import { type Markup, markup } from '../../lib/markup.ts';
 
 /** Longer lines are folded. */
 const lineMax = 200;

@@ -4,9 +4,9 @@
  * build.
  */
 
+import { type Markup, markup } from '../../lib/markup.ts';
 import type { VerifyResult } from '../result/verify-result.ts';
 import { fails, outcomesOf, textOfProblems } from './findings.ts';
-import { type Markup, markup } from './markup.ts';
 import type { Case } from './part-table.ts';
 
 /**

@@ -3,9 +3,10 @@
  * and an arrow for each message. Positions across are percentages of the enclosing `<svg>`, so that
  * all nodes fit on any screen.
  */
+
+import { type Markup, markup } from '../../lib/markup.ts';
 import { actsOn, type EventType, faultOf } from '../../simulation/event.ts';
 import type { Arrow } from '../result/scene.ts';
-import { type Markup, markup } from './markup.ts';
 
 /**
  * A coloured part of a lane, from one row to another. `tone` is a class of `lanesStyle`, such as

@@ -2,9 +2,10 @@
  * The lines of a message chart. The height of a row is unknown without a script, so each straight
  * part of a line is an image that spans the rows of the grid between its ends.
  */
+
+import { type Markup, markup } from '../../lib/markup.ts';
 import type { ChartRow, MessageChart, Receipt } from '../result/message-chart.ts';
 import { xOf } from './lanes.ts';
-import { type Markup, markup } from './markup.ts';
 
 /** A point at the height of a row's dot. Its lane may be a fraction. */
 type Point = NonNullable<Receipt['from']>;

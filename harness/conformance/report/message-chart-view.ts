@@ -2,8 +2,9 @@
  * Draws a message chart, for the reports and the study site. It needs no script. A row is as tall
  * as its text, so each arrow is an image that spans the rows of a grid from sending to receipt.
  */
+
+import { type Markup, markup } from '../../lib/markup.ts';
 import type { ChartRow, MessageChart, Receipt } from '../result/message-chart.ts';
-import { type Markup, markup } from './markup.ts';
 import { arrowsView } from './message-chart-arrows.ts';
 
 interface ChartOptions {

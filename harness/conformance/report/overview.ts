@@ -3,10 +3,11 @@
  * section. Filters hide both rows and sections. The verdict filter uses only CSS. The name filter
  * needs a script, so its field appears only if scripts run.
  */
+
+import { Markup, markup } from '../../lib/markup.ts';
 import { uncoveredWords } from '../refine/scope-words.ts';
 import { type RefineResult, type Verdict, verdicts } from '../result/result.ts';
 import type { ProtocolResult } from '../result/verify-result.ts';
-import { Markup, markup } from './markup.ts';
 
 export function overview(protocols: readonly ProtocolResult[]): Markup {
   return markup`${protocols.length < 2 ? '' : filters(protocols)}<div class="scroll"><table class="overview"><thead><tr><th>verdict<th>protocol<th>topic<th class="number">states<th class="number">histories

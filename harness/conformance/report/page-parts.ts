@@ -3,6 +3,7 @@
  * result.
  */
 
+import { type Markup, markup } from '../../lib/markup.ts';
 import { scoreOf } from '../mutants/automatic/score.ts';
 import { survives } from '../mutants/outdated.ts';
 import { scopeWords, uncoveredWords } from '../refine/scope-words.ts';
@@ -12,7 +13,6 @@ import type { AutomaticResult, MutantResult, MutantsResult } from '../result/mut
 import type { CheckResult, DriveResult, RefineResult, ReplayResult } from '../result/result.ts';
 import type { SoakResult } from '../result/soak-result.ts';
 import { foldedText } from './folded-text.ts';
-import { type Markup, markup } from './markup.ts';
 import { messageChartView } from './message-chart-view.ts';
 
 /** A collapsible part, with the summary that stays visible. */

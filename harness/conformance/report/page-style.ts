@@ -1,5 +1,5 @@
 /** The style sheet of the report page. Its colours and type are those of the study site. */
-import { Markup } from './markup.ts';
+import { Markup } from '../../lib/markup.ts';
 import { messageChartStyle } from './message-chart-view.ts';
 import { filterStyle } from './overview.ts';
 import { theme } from './theme.ts';

@@ -4,6 +4,7 @@
  * The page is built from the plain results alone, and all text from a protocol is escaped.
  */
 
+import { type Markup, markup } from '../../lib/markup.ts';
 import { sentence } from '../lib/text.ts';
 import { noSpecificationRemark } from '../model/no-specification.ts';
 import { notCheckedRemark } from '../result/accounts.ts';
@@ -14,7 +15,6 @@ import { briefReport, causeOf, furtherFailure } from './brief.ts';
 import { byTopic } from './by-topic.ts';
 import { fails, failuresOf, findingsOf, reasonLines, secondsOf } from './findings.ts';
 import { foldedText } from './folded-text.ts';
-import { type Markup, markup } from './markup.ts';
 import { badge, filtered, filterScript, overview } from './overview.ts';
 import { pageStyle } from './page-style.ts';
 import { partTable } from './part-table.ts';

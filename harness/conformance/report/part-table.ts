@@ -3,6 +3,7 @@
  * page, and the command that repeats it.
  */
 
+import type { Markup } from '../../lib/markup.ts';
 import type { Codes, ReasonCode } from '../../reasons.ts';
 import { outdatedPatches, survives } from '../mutants/outdated.ts';
 import {
@@ -16,7 +17,6 @@ import type { CheckResult, Failure, Verdict } from '../result/result.ts';
 import type { Place } from '../result/scene.ts';
 import type { SoakFailure, SoakResult } from '../result/soak-result.ts';
 import type { CheckingPart, PartResult } from '../result/verify-result.ts';
-import type { Markup } from './markup.ts';
 import {
   checkPart,
   drivePart,

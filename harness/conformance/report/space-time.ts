@@ -5,9 +5,9 @@
  * content.
  */
 
+import { Markup, markup } from '../../lib/markup.ts';
 import { type Scene, type SceneStep, type Stretch, timedEvent } from '../result/scene.ts';
 import { type Lanes, lanesStyle, lanesView, rowHeight, xOf, yOf } from './lanes.ts';
-import { Markup, markup } from './markup.ts';
 import { variablesFor } from './theme.ts';
 
 const laneWidth = 104;

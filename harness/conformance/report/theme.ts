@@ -1,7 +1,7 @@
 /**
  * The colours and type that the report page and the study site share, in a light and a dark theme.
  */
-import { Markup } from './markup.ts';
+import { Markup } from '../../lib/markup.ts';
 
 /**
  * Each colour as `[light, dark]`. Five of them are the categories that link a specification with

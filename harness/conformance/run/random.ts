@@ -2,7 +2,7 @@
  * The random choices of a soak. Each run has separate streams, so that dropping a fault leaves the
  * load's choices alone.
  */
-import { seededRandom } from '../../tla/modules/host.ts';
+import { seededRandom } from '../../lib/random.ts';
 import type { Duration, SoakRandom } from '../model/soak-scope.ts';
 
 export interface Random extends SoakRandom {

@@ -1,7 +1,9 @@
 /**
  * The text of a soak failure: the timeline of the run, and the details that fit the kind of bound.
  */
+
 import type { NodeId } from '../../../impl/protocol.ts';
+import { truncated } from '../../lib/text.ts';
 import {
   alignColumns,
   describeEffect,
@@ -24,12 +26,10 @@ const rowsMax = 8;
 function section(title: string, rows: readonly (readonly string[])[]): readonly string[] {
   if (rows.length === 0) return [];
   // The empty first column indents the rows.
-  const lines = alignColumns(rows.map((row) => ['', ...row.map(shortened)])).split('\n');
+  const lines = alignColumns(
+    rows.map((row) => ['', ...row.map((cell) => truncated(cell, lineLengthMax))]),
+  ).split('\n');
   return ['', `${title}:`, ...lines.map((line) => line.trimEnd())];
-}
-
-function shortened(text: string): string {
-  return text.length > lineLengthMax ? `${text.slice(0, lineLengthMax)}...` : text;
 }
 
 export function timeline(phases: readonly Phase[], clients: readonly NodeId[]): readonly string[] {

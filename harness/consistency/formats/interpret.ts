@@ -12,6 +12,7 @@
  * A history in ndjson has operations already, which `acceptor` only validates. In this file, a
  * function that returns a string in place of its result reports a problem with the history.
  */
+import { truncated } from '../../lib/text.ts';
 import type { History, Operation } from '../history.ts';
 import { contentKey, sameContent } from '../plain.ts';
 import { isReply } from './completed-value.ts';
@@ -298,7 +299,7 @@ function withSeparateKey(event: HistoryEvent, emptyMeansAbsent: boolean): Histor
 
 function shown(value: unknown): string {
   const text = value === undefined ? 'not there' : JSON.stringify(value);
-  return text.length > 60 ? `${text.slice(0, 60)}...` : text;
+  return truncated(text, 60);
 }
 
 /** The completion must have the invocation's key. A completion without a result may omit it. */

@@ -4,6 +4,7 @@
  * cycle. The page's script (page-script.ts) only draws this data. History content reaches the page
  * as text, never as markup.
  */
+import { escaped } from '../../lib/markup.ts';
 import type { Fault } from '../faults.ts';
 import { pageScript, pageStyle } from './page-script.ts';
 
@@ -44,7 +45,7 @@ export function pageOf({ title, picture, words, left }: Page): string {
   const main = `<div id="lanes" tabindex="0" role="img" aria-label="operations by process"></div>
 <nav><button id="previous" type="button">&larr;</button><span id="which"></span>
 <button id="next" type="button">&rarr;</button></nav>${note}
-<pre>${asText(words)}</pre>`;
+<pre>${escaped(words)}</pre>`;
   const scripts = `<script type="application/json" id="picture">${jsonForScript(picture)}</script>
 <script>${pageScript}</script>`;
   return framed(title, main, scripts);
@@ -52,7 +53,7 @@ export function pageOf({ title, picture, words, left }: Page): string {
 
 /** A page for a verdict that has no picture. */
 export function wordsPage(title: string, words: string): string {
-  return framed(title, words === '' ? '' : `<pre>${asText(words)}</pre>`, '');
+  return framed(title, words === '' ? '' : `<pre>${escaped(words)}</pre>`, '');
 }
 
 /** The page with more markup at the end of its content. */
@@ -62,23 +63,13 @@ export function withSection(page: string, section: string): string {
 
 function framed(title: string, main: string, scripts: string): string {
   return `<!doctype html>
-<html lang="en"><head><meta charset="utf-8"><title>${asText(title)}</title>
+<html lang="en"><head><meta charset="utf-8"><title>${escaped(title)}</title>
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <style>${pageStyle}</style></head>
-<body><header><h1>${asText(title)}</h1><p id="caption"></p></header>
+<body><header><h1>${escaped(title)}</h1><p id="caption"></p></header>
 <main>${main}</main>
 ${scripts}</body></html>
 `;
-}
-
-export function asText(text: string): string {
-  const entities: Record<string, string> = {
-    '&': '&amp;',
-    '<': '&lt;',
-    '>': '&gt;',
-    '"': '&quot;',
-  };
-  return text.replace(/[&<>"]/g, (character) => entities[character]!);
 }
 
 // `</script>` or `<!--` in a value would end the element. JSON reads \u003c as <, but HTML does

@@ -2,9 +2,9 @@
  * Plots the latency and the rate of a history over time, as static SVG, with the faults shaded.
  * Operations that share a pixel are drawn once, so the size does not grow with the history.
  */
+import { escaped } from '../../lib/markup.ts';
 import type { TimedOperation, Timeline } from '../formats/timeline.ts';
 import { shortened } from '../report-text.ts';
-import { asText } from './picture.ts';
 
 const width = 1120;
 const left = 70;
@@ -157,7 +157,7 @@ function plot(title: string, axis: Axis, ticks: readonly Tick[], marks: readonly
   const { start, length, unit } = axis;
   const bands = bandsOf(axis).map(
     ({ from, to, label }) =>
-      `<g class="fault"><rect x="${from}" y="${top}" width="${Math.max(to - from, 1)}" height="${height}"><title>${asText(label)}</title></rect></g>`,
+      `<g class="fault"><rect x="${from}" y="${top}" width="${Math.max(to - from, 1)}" height="${height}"><title>${escaped(label)}</title></rect></g>`,
   );
   const rows = ticks.map(
     ({ at, label }) =>
@@ -168,7 +168,7 @@ function plot(title: string, axis: Axis, ticks: readonly Tick[], marks: readonly
       `<text class="name" x="${axis.x(start + time * unit).toFixed(1)}" y="${top + height + 18}" text-anchor="middle">${numberText(time)}</text>`,
   );
   const parts = [...bands, ...rows, ...columns, ...marks].join('');
-  return `<h2>${asText(title)}</h2><svg viewBox="0 0 ${width} ${top + height + bottom}" role="img" aria-label="${asText(title)}">${parts}</svg>`;
+  return `<h2>${escaped(title)}</h2><svg viewBox="0 0 ${width} ${top + height + bottom}" role="img" aria-label="${escaped(title)}">${parts}</svg>`;
 }
 
 function bandsOf({ timeline, x }: Axis): { from: number; to: number; label: string }[] {
@@ -191,7 +191,7 @@ function faultLabels(axis: Axis): string {
     if (row < 0) return [];
     ends[row] = Math.max(to, x + (text.length + 1) * characterPixels);
     const y = 12 + 20 * row;
-    return `<text x="${x.toFixed(1)}" y="${y}">${asText(text)}</text><path d="M${from} ${y + 4}H${Math.max(to, from + 1)}"/>`;
+    return `<text x="${x.toFixed(1)}" y="${y}">${escaped(text)}</text><path d="M${from} ${y + 4}H${Math.max(to, from + 1)}"/>`;
   });
   const rows = ends.filter((end) => end > 0).length;
   return rows === 0

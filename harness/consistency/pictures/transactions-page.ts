@@ -2,6 +2,7 @@
  * Draws a transactional anomaly as a page (picture.ts): the witness's transactions as bars, and its
  * cycle as arrows, each with its reason.
  */
+import { truncated } from '../../lib/text.ts';
 import type { Fault } from '../faults.ts';
 import { anomalies } from '../transactions/anomalies.ts';
 import type { Compiled } from '../transactions/compiled.ts';
@@ -73,5 +74,4 @@ export function drawShown(
 
 const labelMax = 90;
 
-const shortened = (text: string) =>
-  text.length <= labelMax ? text : `${text.slice(0, labelMax - 3)}...`;
+const shortened = (text: string) => truncated(text, labelMax);

@@ -1,4 +1,5 @@
 /** A cursor over the tokens of a configuration, which reports what it expected on a mismatch. */
+import { editDistance } from '../../lib/suggestions.ts';
 import type { Identifier, Span } from '../syntax/ast.ts';
 import type { Source } from '../syntax/source.ts';
 import { type Token, tokenize } from './tokens.ts';
@@ -153,17 +154,4 @@ function nearest(word: string, known: readonly string[]): string | undefined {
     }
   }
   return best;
-}
-
-function editDistance(a: string, b: string): number {
-  let row = Array.from({ length: b.length + 1 }, (_, j) => j);
-  for (let i = 1; i <= a.length; i++) {
-    const next = [i];
-    for (let j = 1; j <= b.length; j++) {
-      const replaced = (row[j - 1] as number) + (a[i - 1] === b[j - 1] ? 0 : 1);
-      next.push(Math.min((row[j] as number) + 1, (next[j - 1] as number) + 1, replaced));
-    }
-    row = next;
-  }
-  return row[b.length] as number;
 }

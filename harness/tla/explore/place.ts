@@ -2,6 +2,7 @@
  * Evaluates a subexpression in its context: the enclosing bindings, and the state in which
  * variables are read. Explanations consist of many such small evaluations.
  */
+import { truncated } from '../../lib/text.ts';
 import type { Reading } from '../compile/context.ts';
 import type { Surrounding } from '../compile/entry.ts';
 import { compileProgram, type Program } from '../compile/program.ts';
@@ -182,7 +183,7 @@ export function enterCall(
     }
     const { value } = evaluate(argument, place, scene);
     const text = value === undefined ? scene.textOf(argument.span) : show(value);
-    shown.push(text.length > argumentMax ? `${text.slice(0, argumentMax)}...` : text);
+    shown.push(truncated(text, argumentMax));
     return value === undefined ? [] : [{ name: parameter.name, value }];
   });
   return {

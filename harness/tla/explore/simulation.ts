@@ -5,8 +5,9 @@
  * verdict is `unknown`. A behaviour depends only on the seed and its number, so workers can try
  * different ones.
  */
+
+import { seededRandom } from '../../lib/random.ts';
 import { evaluationFailure } from '../diagnostic.ts';
-import { seededRandom } from '../modules/host.ts';
 import {
   predicatesOf,
   type SearchOptions,

@@ -3,6 +3,7 @@
  * and randomness. The engine sets a host before it evaluates. The default host discards output, has
  * no statistics and uses a fixed seed.
  */
+import { seededRandom } from '../../lib/random.ts';
 import type { Value } from '../values/value.ts';
 
 /** How a file is opened for writing. */
@@ -36,20 +37,6 @@ export interface Host {
   remark?(text: string): void;
   /** Environment variables that the specification may see. */
   environment?(): Readonly<Record<string, string>>;
-}
-
-/**
- * A generator with the given seed (mulberry32): enough to choose elements, and the same on every
- * machine. It starts after the first `skipped` numbers.
- */
-export function seededRandom(seed: number, skipped = 0): () => number {
-  let state = ((seed | 0) + Math.imul(skipped, 0x6d2b79f5)) | 0;
-  return () => {
-    state = (state + 0x6d2b79f5) | 0;
-    let t = Math.imul(state ^ (state >>> 15), 1 | state);
-    t = (t + Math.imul(t ^ (t >>> 7), 61 | t)) ^ t;
-    return ((t ^ (t >>> 14)) >>> 0) / 4294967296;
-  };
 }
 
 /** A host that stores registers and discards output. */

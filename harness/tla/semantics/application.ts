@@ -1,5 +1,6 @@
 /** Resolves the application of a name or symbol: looks it up, checks its arity and applies it. */
 
+import { nearest } from '../../lib/suggestions.ts';
 import { unreachable } from '../diagnostic.ts';
 import type { Expression, Span } from '../syntax/ast.ts';
 import { strings } from '../values/infinite-set.ts';
@@ -16,7 +17,7 @@ import {
   localArgument,
   type OperatorArgument,
 } from './ir.ts';
-import { type Entity, nearest, spanOf } from './scope.ts';
+import { type Entity, spanOf } from './scope.ts';
 
 /** Names in scope take precedence over the language's built-in operators. */
 export function resolveApplication(

@@ -1,4 +1,6 @@
 /** Names with a path: `I(3)!J!Op(a)`, and subexpression names, `Inv!1!(x)`. */
+
+import { nearest } from '../../lib/suggestions.ts';
 import type { Expression, Navigation, PathStep, Span } from '../syntax/ast.ts';
 import {
   applyEntity,
@@ -19,7 +21,7 @@ import {
   localArgument,
   makeLocal,
 } from './ir.ts';
-import { type Entity, type InstanceEntity, nearest, type Scope } from './scope.ts';
+import type { Entity, InstanceEntity, Scope } from './scope.ts';
 import { namePart, walkInto } from './subexpressions.ts';
 
 /** The scope that a path of instances leads to, and the arguments of those instances. */

@@ -3,6 +3,8 @@
  * definitions become Definitions whose bodies are resolved when first asked for. INSTANCE is in
  * instances.ts, LET in let-scope.ts.
  */
+
+import { nearest } from '../../lib/suggestions.ts';
 import type { Diagnostic } from '../diagnostic.ts';
 import type { NativeModule } from '../modules/native.ts';
 import type { Declaration, Module, Span, Unit } from '../syntax/ast.ts';
@@ -26,7 +28,7 @@ import { type ModuleSource, standardModules } from './module-source.ts';
 import type { Arrival } from './name-clashes.ts';
 import { nativeDefinition } from './native-definition.ts';
 import { resolveOperator } from './operators.ts';
-import { type Entity, type NestedModule, nearest, Scope } from './scope.ts';
+import { type Entity, type NestedModule, Scope } from './scope.ts';
 import type { Assumption, ResolvedModule, Unfolder, Unfolding } from './unfolding.ts';
 
 type FormulaUnit = Extract<

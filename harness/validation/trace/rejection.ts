@@ -7,6 +7,7 @@
 
 import { whyDisabled } from '../../conformance/mapping/allowed-steps.ts';
 import { differences } from '../../conformance/mapping/difference.ts';
+import { truncated } from '../../lib/text.ts';
 import { EvaluationError, orError } from '../../tla/diagnostic.ts';
 import type { Falsehood, Spec, State } from '../../tla/spec.ts';
 import { show } from '../../tla/values/print.ts';
@@ -367,5 +368,5 @@ function oneLine(text: string): string {
 }
 
 function cut(text: string): string {
-  return text.length <= 120 ? text : `${text.slice(0, 117)}...`;
+  return truncated(text, 120);
 }

@@ -1,4 +1,5 @@
 /** Compares the engine's result for a run of the corpus with TLC's. */
+import { truncated } from '../../../harness/lib/text.ts';
 import type { Answer } from './runs.ts';
 
 /** A line for each difference; empty where they agree. */
@@ -42,5 +43,5 @@ function comparable(state: string, other: string): string {
 
 function shortened(value: unknown): string {
   const text = JSON.stringify(value) ?? 'nothing';
-  return text.length > 400 ? `${text.slice(0, 400)}...` : text;
+  return truncated(text, 400);
 }

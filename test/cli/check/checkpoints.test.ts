@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { seededRandom } from '../../../harness/tla/modules/host.ts';
+import { seededRandom } from '../../../harness/lib/random.ts';
 import { root } from '../../../scripts/repository.ts';
 import { cases, isNightly } from '../../effort.ts';
 

@@ -208,7 +208,7 @@ describe('a Toolbox model', () => {
 
   it.each([
     launch().slice(0, -60),
-    launch().replace('value="1Room"', "value='1Room'"),
+    launch().replace('<listEntry value="1Room"', '<item value="1Room"'),
     launch({ modelParameterConstants: ['Car'] }),
     launch({ modelCorrectnessInvariants: ['Room'] }),
   ])('is refused if it is malformed (%#)', async (text) => {

@@ -2,7 +2,7 @@
  * The rules from which the tables of a model's fields are built. Node runs TypeScript without
  * checking types.
  */
-import { nearest } from '../../../tla/semantics/scope.ts';
+import { nearest } from '../../../lib/suggestions.ts';
 
 export type Fields = Readonly<Record<string, unknown>>;
 

@@ -3,7 +3,7 @@ import type { Operation } from '../../../../harness/consistency/history.ts';
 import type { AnyObject } from '../../../../harness/consistency/linearizability/steps.ts';
 import { bank } from '../../../../harness/consistency/objects/bank.ts';
 import { counter } from '../../../../harness/consistency/objects/counter.ts';
-import { seededRandom } from '../../../../harness/tla/modules/host.ts';
+import { seededRandom } from '../../../../harness/lib/random.ts';
 
 const accounts = ['a', 'b', 'c', 'd', 'e'];
 export const ledgers: Readonly<Record<'bank' | 'counter', AnyObject>> = {

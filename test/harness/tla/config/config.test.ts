@@ -220,8 +220,8 @@ describe('a mistake in a configuration', () => {
       'CFG101 2:1-1 there is an invisible character here (U+200B) (delete it)',
     ],
     [
-      'CONSTANT s = "M\udcfcller"',
-      'CFG101 1:16-16 the byte FC is not UTF-8 (save the file as UTF-8)',
+      'CONSTANT s = "M\ufffdller"',
+      'CFG101 1:16-16 this byte is not UTF-8 (save the file as UTF-8)',
     ],
     [
       'SPECIFICATION A SPECIFICATION B',

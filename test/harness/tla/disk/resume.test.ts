@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { grammarFiles } from '../../../../harness/files.ts';
+import { seededRandom } from '../../../../harness/lib/random.ts';
 import { type CheckOptions, checkStepwise } from '../../../../harness/tla/check.ts';
 import { Fingerprints } from '../../../../harness/tla/disk/fingerprints.ts';
 import { SearchStore } from '../../../../harness/tla/disk/search-store.ts';
 import type { Checkpoint, LogName, Storage } from '../../../../harness/tla/disk/storage.ts';
 import { completed } from '../../../../harness/tla/explore/stepwise.ts';
-import { seededRandom } from '../../../../harness/tla/modules/host.ts';
 import { loadSpecification } from '../../../../harness/tla/specification.ts';
 import { loadGrammar } from '../../../../harness/tla/syntax/grammar.ts';
 import { inMemory } from '../../../../scripts/dev/fuzz/engine.ts';

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { seededRandom, setHost, silentHost } from '../../../../harness/tla/modules/host.ts';
+import { seededRandom } from '../../../../harness/lib/random.ts';
+import { setHost, silentHost } from '../../../../harness/tla/modules/host.ts';
 import { fromPlain, toPlain } from '../../../../harness/tla/values/convert.ts';
 import { intern, useVocabulary, Vocabulary } from '../../../../harness/tla/values/intern.ts';
 import { modelValue, str } from '../../../../harness/tla/values/make.ts';

@@ -31,7 +31,7 @@ describe('a character that TLA+ does not have is named at its place', () => {
       'Zoë == 1',
       'TLA101 2:3 ë (U+00EB) is not allowed here (names consist of the letters A to Z and a to z, digits and _)',
     ],
-    ['A == "M\udcfcller"', 'TLA101 2:8 the byte FC is not UTF-8 (save the file as UTF-8)'],
+    ['A == "M\ufffdller"', 'TLA101 2:8 this byte is not UTF-8 (save the file as UTF-8)'],
   ])('%j', (body, expected) => {
     expect(told(body)).toEqual([expected]);
   });
@@ -47,8 +47,8 @@ describe('a character that TLA+ does not have is named at its place', () => {
 });
 
 test('comments, strings and symbols of Unicode may have any', () => {
-  const body = `\\* M\udcfcller \u00a0 Zoë
-(* \u201c \udce4 *)
+  const body = `\\* M\ufffdller \u00a0 Zoë
+(* \u201c \ufffd *)
 A == {"Zoë\u00a0\u201c"} ∪ {} = {} ∧ ∀ x ∈ {1} : x ≥ 1`;
   expect(told(body)).toEqual([]);
 });

@@ -37,7 +37,7 @@ const entities: Readonly<Record<string, string>> = {
  * Escapes text. Characters that XML 1.0 forbids are replaced, because one of them would invalidate
  * the whole file.
  */
-function escaped(text: string): string {
+export function escaped(text: string): string {
   return (
     text
       // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is looked for.

@@ -15,7 +15,7 @@ import { planChooser, randomChooser } from './search/choosers.ts';
 import { shrinkGuided } from './search/guided/shrink.ts';
 import { randomPrograms } from './search/programs.ts';
 import { repeat, repeatAll } from './search/repeat.ts';
-import { shrink } from './search/shrink.ts';
+import { shrink, stepCostOf } from './search/shrink.ts';
 import {
   type Attempt,
   differenceOf,
@@ -143,7 +143,7 @@ async function findLeakedState(
   original: Trial,
 ): Promise<Doubt | undefined> {
   if (test.replay !== undefined) return undefined;
-  const { hasOnlyFileHosts, stepCost, steps: failureSteps } = failure.recording;
+  const { hasOnlyFileHosts, steps: failureSteps } = failure.recording;
   const random = seededRandom(0);
   // A scenario has fixed calls, so only its schedule varies.
   const programs = test.scenario === undefined ? randomPrograms(test, random) : undefined;
@@ -156,7 +156,8 @@ async function findLeakedState(
     if (randomRun.finding?.verdict === 'unknown') break;
     const repetition = await repeat(attempt, failure);
     if (fingerprint(repetition) !== fingerprint(failure)) return notRepeatable;
-    stepsSpent += (randomRun.recording.steps.length + failureSteps.length) * stepCost;
+    stepsSpent +=
+      (randomRun.recording.steps.length + failureSteps.length) * stepCostOf(failure.recording);
   }
   return undefined;
 }

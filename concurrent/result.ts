@@ -76,9 +76,9 @@ function adviceFor({ program, recording, finding }: Trial): readonly string[] {
   const failsAlone = !recording.hasInterleavingOrFault && program.clients.flat().length === 1;
   if (recording.hasRealTarget && failsAlone)
     return ['A single call fails. Does create reset the data on the server?'];
-  // A step costs more than 1 only in a run with hosts or databases, and only those have ticks.
-  const hasServices = recording.stepCost > 1;
-  return hasServices && program.hasTicks ? ['In this run each step takes a millisecond.'] : [];
+  return recording.hasServices && program.hasTicks
+    ? ['In this run each step takes a millisecond.']
+    : [];
 }
 
 /**

@@ -144,8 +144,12 @@ export class SearchLoop {
 
   async #replay(token: string): Promise<Trial> {
     const { attempt } = this.runner;
-    const { program, plan } = fromToken(this.#test, token);
+    const { program, plan, allowsServices } = fromToken(this.#test, token);
     const first = await attempt(program, planChooser(plan));
+    if (first.recording.hasServices && !allowsServices)
+      throw new TypeError(
+        'replay is not a token of this test: it has version 1, which cannot describe a run with hosts or databases. Remove replay, and search again.',
+      );
     // A cold run may take other steps than the token expects. See `#replaceIfCold`.
     const trial = first.recording.isCold ? await attempt(program, planChooser(plan)) : first;
     this.#record(trial);

@@ -64,12 +64,10 @@ export class TrialRunner {
     const program = this.#withStartDate(undatedProgram);
     const importsBefore = control.imports.count;
     const recording = await runOnce(this.#runSetting, program, chooser, isDetailed);
-    // A step costs more than 1 only in a run with hosts or databases.
-    const usesServices = recording.stepCost > 1;
     const hasLoadedModules = control.imports.count > importsBefore;
-    recording.isCold ||= hasLoadedModules || (this.#isFirstRun && usesServices);
+    recording.isCold ||= hasLoadedModules || (this.#isFirstRun && recording.hasServices);
     this.#isFirstRun = false;
-    this.hasServices ||= usesServices;
+    this.hasServices ||= recording.hasServices;
     this.hasDatabase ||= recording.hasDatabase;
     const finding = oracles.check(recording, program);
     this.#inference.add(recording);

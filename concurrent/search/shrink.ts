@@ -56,6 +56,12 @@ function compare(a: Trial, b: Trial): number {
   return sizeOf(a).reduce((order, size, at) => order || size - other[at]!, 0);
 }
 
+/** The rough cost of a step, relative to a wrapped request. */
+export function stepCostOf({ hasDatabase, hasServices }: Recording): number {
+  if (hasDatabase) return 8;
+  return hasServices ? 3 : 1;
+}
+
 export async function shrink(test: Test, first: Trial, attempt: Attempt): Promise<Trial> {
   let best = first;
   let runs = 0;
@@ -67,7 +73,7 @@ export async function shrink(test: Test, first: Trial, attempt: Attempt): Promis
       if (program.clients.flat().length === 0) continue;
       if (runs++ >= runsMax || steps >= stepsMax || performance.now() > deadline) return best;
       const trial = await attempt(program, chooser);
-      steps += trial.recording.steps.length * trial.recording.stepCost;
+      steps += trial.recording.steps.length * stepCostOf(trial.recording);
       if (!isSameViolation(trial, first)) continue;
       if (compare(trial, best) >= (isSimpler ? 1 : 0)) continue;
       best = trial;
@@ -83,9 +89,9 @@ function* candidates(test: Test, { program, recording }: Trial): Generator<Candi
   const without = (...removed: readonly number[]): Program => withoutCalls(test, program, removed);
   for (const id of ids) yield { program: without(id), chooser: planChooser(plan) };
   for (const pair of pairsOf(ids)) yield { program: without(...pair), chooser: planChooser(plan) };
-  if (recording.stepCost > 1 && program.hasTicks)
+  if (recording.hasServices && program.hasTicks)
     yield { program: { ...program, hasTicks: false }, chooser: planChooser(plan), isSimpler: true };
-  if (recording.stepCost > 1) yield* smallerRuns(test, program, recording);
+  if (recording.hasServices) yield* smallerRuns(test, program, recording);
   for (const simpler of simplerPlans(plan)) yield { program, chooser: planChooser(simpler) };
   for (const shorter of shorterDelays(plan))
     yield { program, chooser: planChooser(shorter), isSimpler: true };

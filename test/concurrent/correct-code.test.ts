@@ -5,9 +5,9 @@ import http2 from 'node:http2';
 import https from 'node:https';
 import { createRequire } from 'node:module';
 import { text } from 'node:stream/consumers';
-import { expect, onTestFinished, test } from 'vitest';
-import type { Env, HostFault } from '../../concurrent/concurrent.ts';
-import { check, simulate, sleep, summary } from './support.ts';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import type { Env, Fault, HostFault } from '../../concurrent/concurrent.ts';
+import { check, few, simulate, sleep, summary } from './support.ts';
 
 function withApi(act: (env: Env) => Promise<unknown>, faults: readonly HostFault[] = []) {
   const main = () => http.createServer((_, response) => response.end()).listen(80);
@@ -156,4 +156,71 @@ test("each host has its own copy of undici's global agent", async () => {
     expect([a.app === b.app, a.app === (await a.call(dispatch))]).toEqual([false, true]);
   });
   expect(result).toBe('[ok]');
+});
+
+test('the report on a text that always returns by chance says how to drop it', async () => {
+  const create = (env: Env) => ({ state: 'idle', work: () => env.work() });
+  const seen: string[] = [];
+  const byChance = await check({ ...few, create, always: ({ state }) => (seen[0] = state) });
+  expect(summary(byChance)).toMatch(/^\[violation].*braces around/s);
+  const settled = await check({
+    ...few,
+    create,
+    always: ({ state }) => {
+      seen[0] = state;
+    },
+  });
+  expect(summary(settled)).toBe('[ok]');
+  const meant = await check({ ...few, create, always: ({ state }) => state === '' || 'too many' });
+  expect(summary(meant)).toMatch(/^\[violation](?!.*braces)/s);
+});
+
+test('the report on a fault that no call meets says how to drop it', async () => {
+  const withFaults = (faults: readonly Fault[]) =>
+    check({
+      ...few,
+      create(env) {
+        env.wrap('mail', () => {}, { faults });
+        return { work: () => env.work() };
+      },
+    });
+  expect(summary(await withFaults(['no answer']))).toMatch(/^\[vacuous].*remove it from faults/);
+  expect(summary(await withFaults([]))).toBe('[ok]');
+});
+
+describe('code that awaits only microtasks', () => {
+  type Lock = (task: () => Promise<number>) => Promise<number>;
+  const chain = (): Lock => {
+    let tail = Promise.resolve(0);
+    return (task) => (tail = tail.then(task));
+  };
+  const queue = (): Lock => {
+    const waiters: (() => void)[] = [];
+    let holders = 0;
+    return async (task) => {
+      if (holders++ > 0) await new Promise<void>((wake) => waiters.push(wake));
+      return task().finally(() => --holders > 0 && waiters.shift()!());
+    };
+  };
+  const counter = (lock: Lock) => {
+    let count = 0;
+    const increase = async (): Promise<number> => (count = (await count) + 1);
+    return { work: () => lock(increase) };
+  };
+  const object = class {
+    count = 0;
+    work = () => ++this.count;
+  };
+  const calls = { work: {} };
+
+  test.each([chain, queue])('is ok with a remark if its calls wait in a %o', async (lock) => {
+    const result = await check({ calls, create: () => counter(lock()), object });
+    expect(summary(result)).toBe('[ok]');
+    expect(result.remarks).toContainEqual(expect.stringContaining('only microtasks'));
+  });
+
+  test('is ok with a check of its own', async () => {
+    const create = () => ({ work: async () => void (await null) });
+    expect(summary(await check({ calls, create, always: () => true }))).toBe('[ok]');
+  });
 });

@@ -49,7 +49,7 @@ test('assertConcurrent throws the report that the manual shows, except for its l
   expect(withoutLines(page)).toContain(withoutLines(error.message));
 });
 
-test('a token that version 0.2.0 printed repeats its run', async () => {
+test('a stored token of version 1 repeats its run in a test without hosts', async () => {
   const replay =
     'VckxCoAwEETRuwyWQ3DicYYtLBaxkUgMeHwRbCz_-xZn2hbRxgUaN4hpHPs5EhFBuxJbfu-F5dcRRK9Zi7pSRauKEA8';
   expect(await checkConcurrent({ ...cacheTest(Cache), replay })).toMatchObject({

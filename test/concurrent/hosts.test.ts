@@ -11,11 +11,11 @@ import http from 'node:http';
 import net from 'node:net';
 import { text } from 'node:stream/consumers';
 import tls from 'node:tls';
-import { gzipSync } from 'node:zlib';
+import { deflateRawSync, gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import type { Env, HostFault } from '../../concurrent/concurrent.ts';
 import { idempotencyTest } from '../../examples/services/idempotency.ts';
-import { check, contentOf, expectBugAndFix, simulate, sleep, summary } from './support.ts';
+import { check, contentOf, expectBugAndFix, few, simulate, sleep, summary } from './support.ts';
 
 const echo = () =>
   net.createServer((socket) => socket.on('error', () => {}).pipe(socket)).listen(7);
@@ -32,9 +32,9 @@ test('the HTTP example has the report that the manual shows, and its fix passes'
   ).toContain(story.split('\n\n')[0]);
 });
 
-test('a token of version 1 repeats its run with a fault, step for step', async () => {
+test('a stored token repeats its run with a fault, step for step', async () => {
   const replay =
-    'bcwxCgJRDEXRvQTLEH5eIupaQoopnmAzjH6mcPdi_4vbnOKW6xV33B5aVa5ybF_Rksu5v94npbu1CgvXiqXm6tEqE9Pp9g_PYeMz6JaEOWEgLGYwzBmGmUxzpkH6Bw';
+    'bYwxCsNADAT_IlwKcbdSsPMWocKFAmmM48NFfh-lv2JhdhbWwQ9sWJ_s7p3p3L_ETst9vD93UkTUgIln16m12UcwDYyeXf7Bq0m7WpElykBQ0aGp1VQwLK3IBBQ_';
   const result = await check({ ...idempotencyTest(false), replay });
   expect(result).toMatchObject({ kind: 'not linearizable', rows: 28 });
   expect(contentOf(result.token)).toBe(contentOf(replay));
@@ -84,6 +84,33 @@ test('HTTP and fetch give the same results as without the simulation', async () 
   expect(
     await simulate(async (env) => expect((await env.host('a', observe)).app).toEqual(real)),
   ).toBe('[ok]');
+});
+
+test('a server listens on a name of its own', async () => {
+  const result = await check({
+    ...few,
+    async create(env) {
+      const server = () => http.createServer((_, response) => response.end());
+      await env.host('api', () => once(server().listen(8080, 'api.internal'), 'listening'));
+      return { work: async () => (await fetch('http://api:8080')).status };
+    },
+  });
+  expect(summary(result)).toBe('[ok]');
+  expect(result.remarks).toContainEqual(expect.stringContaining('api.internal'));
+});
+
+test('a token of version 1 is refused in a test with a host', async () => {
+  const create = (env: Env) => env.host('api', () => {}).then(() => ({ work: () => env.work() }));
+  const replaying = (version: number) => {
+    const stored = JSON.stringify([version, 0, [[[1, 'work', []]]], 's1']);
+    return check({
+      calls: few.calls,
+      create,
+      replay: deflateRawSync(stored).toString('base64url'),
+    });
+  };
+  await expect(replaying(1)).rejects.toThrow(/version 1.*hosts or databases.*search again/);
+  expect(summary(await replaying(2))).toBe('[ok]');
 });
 
 describe('faults that the test injects', () => {

@@ -13,7 +13,7 @@ import { markSequences } from '../../concurrent/services/databases/postgres-tabl
 import { onRealClock, onVirtualClock } from '../../concurrent/services/databases/sql-time.ts';
 import { isInstalled, startPostgres, startRedis } from '../../scripts/dev/bench/databases.ts';
 import { serve, url, useEmptyCache } from './servers.ts';
-import { check, simulate } from './support.ts';
+import { check, few, simulate, summary } from './support.ts';
 
 useEmptyCache();
 
@@ -159,6 +159,22 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
     expect(await sql('shop_development', 'table item')).toBe(3);
     const { remarks } = await check({ create: seeding('store'), calls: { act: {} }, runs: 4 });
     expect(remarks).toContainEqual(expect.stringContaining('"store"'));
+  });
+
+  test("create migrates before env.database, and the URL has Prisma's usual parameters", async () => {
+    const result = await check({
+      ...few,
+      async create(env) {
+        const client = new pg.Client(url);
+        await client.connect();
+        await client.query('create table if not exists item ()').finally(() => client.end());
+        await env.database(`${url}?schema=public&connection_limit=1`, {
+          reset: 'delete from item',
+        });
+        return { work: () => env.work() };
+      },
+    });
+    expect(summary(result)).toBe('[ok]');
   });
 
   test('a restarted sequence gets its value back after it was marked', async () => {

@@ -244,7 +244,7 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
     );
   });
 
-  test('a token of version 1 still repeats its run', async () => {
+  test('a stored token repeats its run', async () => {
     const open = () => async () => {
       const client = await connect();
       await client.query('update c set n = n');
@@ -252,7 +252,7 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
       return client.query('update c set n = $1', [n + 1]).then(() => n + 1);
     };
     const replay =
-      'TYfBCYAwEAR7yftY2FUTreW4h5CtwP5BzMvHMDPJGJ1UZCaj3XO2yKqKTP22oj18ZIIWaOLrzYKs5d3CYWI3l7uJYaFbGCZOa3G1egE';
+      'Tci7CcAwDATQXVQLwym2nMwiVATsCbw_5NSleNwnTKcDphEBlXct0chMbvvNVDk4ttGwjdCqX-xGlZ0Gv06VTpOf02S_meWR_AA';
     const report = await count({ reset }, open, { replay });
     expect(report).toMatch(/^\[violation]/);
     expect(contentOf(/replay: '(.*)'/.exec(report)?.[1])).toBe(contentOf(replay));

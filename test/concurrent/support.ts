@@ -22,6 +22,9 @@ export function check<T>(options: Options<T>): Promise<Result> {
   return checkConcurrent({ ...(options.scenario ? {} : { runs: 60 }), ...options });
 }
 
+/** The options of a very short check of a method `work`. */
+export const few = { calls: { work: {} }, clients: 2, runs: 4, shrink: false };
+
 export const key = fc.constantFrom('x', 'y');
 export const asStore = { calls: { get: { key }, put: { key, value: unique } }, object: kv };
 

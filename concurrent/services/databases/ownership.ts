@@ -120,10 +120,9 @@ export class Ownership {
     );
   }
 
-  /** An older note has no identity. */
   async #hasOnlyLeftovers({ size, identity, isShared }: Inspection): Promise<boolean> {
     const note = await readFile(this.#note, 'utf8').catch(() => '');
-    const [, left = Number.NaN, noted = identity] = /^(\d+)(?:\n(.*))?$/s.exec(note) ?? [];
+    const [, left = Number.NaN, noted] = /^(\d+)\n(.*)$/s.exec(note) ?? [];
     // Beside large fixtures, other tests may have added or removed a few rows.
     const isLarge = Number(left) > leftoversMax;
     const tolerance = isLarge && !isShared ? Math.min(leftoversMax, Number(left) / 10) : 0;

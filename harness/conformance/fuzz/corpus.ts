@@ -24,10 +24,7 @@ interface Entry {
 }
 
 /** The runs that have reached one predicate of the model's `sometimes` have a view of their own. */
-type PredicateView = `sometimes ${string}`;
-
-/** The corpus of a campaign has the one view `projection`. */
-type CorpusView = View | PredicateView | 'projection';
+export type PredicateView = `sometimes ${string}`;
 
 interface States {
   readonly byState: Map<Feature, Entry>;
@@ -56,7 +53,7 @@ export function costOf({ world }: Pick<Place, 'world'>): number {
 }
 
 export class Corpus {
-  readonly #views = new Map<CorpusView, States>();
+  readonly #views = new Map<View | PredicateView, States>();
   readonly #onState: ((state: Feature) => void) | undefined;
   readonly #kept: (Trail | undefined)[] = [];
   size = 0;
@@ -66,16 +63,13 @@ export class Corpus {
     this.#onState = onState;
   }
 
-  /**
-   * Records a place, and returns the number of visits of its state. `cost` is `costOf(place)`. If
-   * the state is known, its number grows by `visits`.
-   */
-  add(view: CorpusView, state: Feature, place: Place, cost: number, visits = 1): number {
+  /** Records a visit. Returns the number of visits. `cost` is `costOf(place)`. */
+  add(view: View | PredicateView, state: Feature, place: Place, cost: number): number {
     if (!this.#views.has(view)) this.#views.set(view, { byState: new Map(), entries: [] });
     const { byState, entries } = this.#views.get(view) as States;
     const known = byState.get(state);
     if (known !== undefined) {
-      known.visits += visits;
+      known.visits += 1;
       if (cost < known.cost + slack) known.latest = place;
       if (cost < known.cost) {
         known.place = place;
@@ -104,7 +98,7 @@ export class Corpus {
   }
 
   /** The world of the best among a few states of one view. Undefined if that view has none. */
-  choose(view: CorpusView, { chance, pick }: Random): Place | undefined {
+  choose(view: View | PredicateView, { chance, pick }: Random): Place | undefined {
     const entries = this.#views.get(view)?.entries ?? [];
     let best = pick(entries);
     if (best === undefined) return undefined;

@@ -52,5 +52,6 @@ export function read(
 function holdOldMessages(walk: Walk, cut: Cut): void {
   walk.delay();
   walk.repair();
-  walk.resumeConnections(cut);
+  // A delayed message would block its connection.
+  walk.isReleased = (message) => walk.isOrdered(message) && !cut(message);
 }

@@ -17,8 +17,7 @@ import { createRandom, type Random, seedOf } from '../run/random.ts';
 import { checksOf, type Run, runEvents } from '../run/run.ts';
 import { type Stage, stageOf } from '../run/stage.ts';
 import { inVariation, varies } from '../run/variation.ts';
-import { Campaign } from './campaign.ts';
-import { canExplore, Explorer, type ExplorerOptions, type Outcome } from './explorer.ts';
+import { canExplore, Explorer, type Outcome } from './explorer.ts';
 import { focusOf } from './focus.ts';
 import { batchOf, type HistoryKind } from './history-kinds.ts';
 import { odds } from './odds.ts';
@@ -57,8 +56,6 @@ const shares = {
   // client history.
   preempted: 10,
   converging: 15,
-  // Campaigns, each of which covers the joint states of a few fields.
-  campaigns: 90,
 };
 export type Search = keyof typeof shares;
 
@@ -70,13 +67,6 @@ const allSearches = Object.keys(shares) as readonly Search[];
  */
 const checkedEffort = 12;
 const settledEffort = 4;
-
-/**
- * A campaign needs thousands of events to reach anything deep. So that a short search is not spent
- * on half a campaign, an event of a campaign counts for more during the first events.
- */
-const shortEvents = 10_000;
-const earlyEffort = 9;
 /** The effort of drawing a batch that has no history of its kind. */
 const emptyBatchEffort = 5_000;
 /**
@@ -128,9 +118,6 @@ export class Fuzzer {
   readonly #preemptions: Generator<Outcome, never>;
   #setting: Guided | undefined;
   readonly #converging: Guided;
-  /** Campaigns have their own stream too, because short searches give them few turns. */
-  readonly #campaignRandom: Random;
-  #campaign: { readonly guided: Guided; readonly walks: Campaign } | undefined;
   readonly #batches = new Map<HistoryKind, Iterator<Staged>>();
   /** The latest walk of each kind that has had no checked run. */
   readonly #waiting = new Map<Outcome['kind'], readonly [Guided, Outcome]>();
@@ -161,7 +148,6 @@ export class Fuzzer {
       focus: 'nodes',
     });
     this.#converging = { ...this.#fixed, explorer };
-    this.#campaignRandom = createRandom(seedOf(options.seed, 1, 'model'));
   }
 
   get effort(): number {
@@ -189,7 +175,6 @@ export class Fuzzer {
       drawn: [() => this.#playHistory('drawn'), checkedEffort] as const,
       timed: [() => this.#playHistory('timed'), checkedEffort] as const,
       converging: [() => this.#explore(this.#converging), 1] as const,
-      campaigns: [() => this.#exploreCampaign(), before < shortEvents ? earlyEffort : 1] as const,
       fixed: [() => this.#explore(this.#fixed), 1] as const,
       setting: [() => this.#exploreSetting(), 1] as const,
       settled: [() => this.#settle(...this.#nextWaiting()), settledEffort] as const,
@@ -234,7 +219,7 @@ export class Fuzzer {
     if (this.#options.isGuided === false) return false;
     if (search === 'converging') return canExplore(model) && focusOf(model) === 'clients';
     if (search === 'checked' && !hasSpecification(model.replay)) return false;
-    if (search === 'fixed' || search === 'campaigns') return canExplore(model);
+    if (search === 'fixed') return canExplore(model);
     if (search === 'preempted')
       return canExplore(model) && model.replay.protocol.clients.length > 1;
     if (search !== 'setting') return this.#waiting.size > 0;
@@ -265,62 +250,27 @@ export class Fuzzer {
     // A setting in which nothing can happen must not keep the turn.
     const spent = this.#setting?.explorer.events ?? 0;
     if (this.#setting === undefined || spent === 0 || spent > eventsMax) {
-      this.#setting = this.#drawSetting(this.#random, this.#options);
+      const setting = drawSetting(this.#fixed.model, this.#random.below(2 ** 31));
+      const model = inVariation(this.#fixed.model, { setting });
+      const hasClock = setting === undefined || this.#random.chance(model.replay.clock?.share ?? 0);
+      const explorer = new Explorer(this.ledger.counting(model), this.#random, {
+        ...this.#options,
+        hasClock,
+      });
+      this.#setting = { model, explorer };
     }
     this.#explore(canExplore(this.#setting.model) ? this.#setting : this.#fixed);
   }
 
-  #drawSetting(random: Random, options: ExplorerOptions): Guided {
-    const setting = drawSetting(this.#fixed.model, random.below(2 ** 31));
-    const model = inVariation(this.#fixed.model, { setting });
-    const hasClock = setting === undefined || random.chance(model.replay.clock?.share ?? 0);
-    const explorer = new Explorer(this.ledger.counting(model), random, { ...options, hasClock });
-    return { model, explorer };
-  }
-
-  #exploreCampaign(): void {
-    const random = this.#campaignRandom;
-    const last = this.#campaign;
-    let current = last;
-    if (current === undefined || current.walks.isOver) {
-      const continued = random.chance(odds.continueCampaign) ? last : undefined;
-      const guided = continued?.guided ?? this.#drawCampaignScope();
-      current = { guided, walks: new Campaign(guided.explorer, random, continued?.walks) };
-      this.#campaign = current;
-    }
-    const { guided, walks } = current;
-    this.#explore(guided, () => walks.explore());
-  }
-
-  /** The first campaign has the fixed scope, so that a short search compiles no specification. */
-  #drawCampaignScope(): Guided {
-    const random = this.#campaignRandom;
-    const { model } = this.#fixed;
-    const isLater = this.#campaign !== undefined;
-    const awaitsSettled = isLater && model.replay.settled && random.chance(odds.campaignOnNodes);
-    const options: ExplorerOptions = awaitsSettled ? { focus: 'nodes' } : {};
-    if (isLater && this.#isPossible('setting') && random.chance(odds.campaignInSetting)) {
-      const drawn = this.#drawSetting(random, options);
-      if (canExplore(drawn.model)) return drawn;
-    }
-    return { ...this.#fixed, explorer: new Explorer(this.ledger.counting(model), random, options) };
-  }
-
-  #explore(guided: Guided, walk = (): Outcome => guided.explorer.explore()): void {
-    const outcome = this.#walk(guided, walk);
+  #explore(guided: Guided): void {
+    const outcome = this.#walk(guided, () => guided.explorer.explore());
     const { kind } = outcome;
     const { events } = this.counts;
     if (kind === 'unsettled' && this.#confirmationEvents <= confirmationShare * events) {
       this.#settle(guided, outcome);
       this.#confirmationEvents += this.counts.events - events;
-    } else if (kind !== 'suspect' && guided !== this.#converging) this.#enqueue(guided, outcome);
-  }
-
-  /** The walks of campaigns are short and many, so they never replace one that is waiting. */
-  #enqueue(guided: Guided, outcome: Outcome): void {
-    const kind = outcome.kind === 'unsettled' ? 'stuck' : outcome.kind;
-    if (guided === this.#campaign?.guided && this.#waiting.has(kind)) return;
-    this.#waiting.set(kind, [guided, outcome]);
+    } else if (kind !== 'suspect' && guided !== this.#converging)
+      this.#waiting.set(kind === 'unsettled' ? 'stuck' : kind, [guided, outcome]);
   }
 
   /** Counts one walk, and checks it in full if it is suspect. */

@@ -49,20 +49,6 @@ export const odds = {
   delayPreempted: 0.7, // messages between servers wait too, or they would finish the call
   losePreempted: 0.5, // its messages are lost, so that it resumes by a retry
   otherCallWrites: 0.8, // another call is a write, since reads seldom conflict with it
-  // A campaign
-  continueCampaign: 0.5, // starts from the last one's worlds, which are deeper than its own
-  campaignInSetting: 0.4, // has a drawn setting or a clock, since some flaws need one
-  campaignOnNodes: 0.25, // waits for `settled` although the model has a client history
-  // A walk of a campaign
-  readAfterNewProjection: 0.15, // ends in calls after a new state, which no client has seen yet
-  readAfterKnownProjection: 0.01, // or after a known one; seldom, since most walks end in one
-  firstCallReads: 0.7, // begins those with a read; not always, since a write may do the harm
-  recoverInCampaign: 0.005, // ends without faults; seldom, since that takes as long as ten walks
-  // In a round,
-  answerClients: 0.8, // clients get their messages, since only what they saw can be contradicted
-  resumeConnections: 0.6, // old messages on ordered links arrive, since they block the new ones
-  loseOnConnections: 0.3, // held messages on ordered links are lost, since none can overtake them
-  roundWithAllServers: 0.3, // a whole call may reach every server, since some protocols need all
   // A checked run
   stuckFirst: 0.7, // prefers a walk without progress; not always, since a model may allow that
 } as const;

@@ -24,22 +24,19 @@ interface Timing {
 export class TimerOrder {
   readonly #scope: FaultScope;
   readonly #isHeld: Cut;
-  readonly #idle: readonly NodeId[];
   readonly #timings: Timing[] = [];
   #now = 0;
   #changes = 0;
 
-  constructor(scope: FaultScope, isHeld: Cut, idle: readonly NodeId[]) {
+  constructor(scope: FaultScope, isHeld: Cut) {
     this.#scope = scope;
     this.#isHeld = isHeld;
-    this.#idle = idle;
   }
 
   next(world: World): Event | undefined {
     if (world.clock !== undefined) return nextOnClock(world);
     let [first, earliest]: [Event | undefined, number] = [undefined, Infinity];
     for (const event of enabledTimers(world, this.#scope)) {
-      if (this.#idle.includes(event.node)) continue;
       const { startedAt, firedAt } = this.#timingOf(event.node, event.timer);
       const due = startedAt + (world.nodes.get(event.node)?.timers.get(event.timer) ?? 0);
       // To a program that reads the clock, no two timeouts are the same.

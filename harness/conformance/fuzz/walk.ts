@@ -47,8 +47,6 @@ export interface Route {
    * so a quorum is minimal.
    */
   readonly order?: readonly NodeId[];
-  /** The nodes whose timers do not fire. On a clock, every timer fires when it is due. */
-  readonly idle?: readonly NodeId[];
 }
 
 export class Walk {
@@ -221,19 +219,6 @@ export class Walk {
     return ready;
   }
 
-  /** The delayed messages that could arrive next, oldest first. It ends any release. */
-  releasable(): readonly Envelope[] {
-    this.isReleased = () => true;
-    const ready = this.arrivals(() => true, Number.POSITIVE_INFINITY);
-    this.isReleased = undefined;
-    return ready;
-  }
-
-  /** Releases the delayed messages of ordered links, which would block the later ones. */
-  resumeConnections(cut: Cut): void {
-    this.isReleased = (message) => this.isOrdered(message) && !cut(message);
-  }
-
   /** The oldest pending sync of the first node that has one, other than `slow`. */
   nextSync(slow?: NodeId): Event | undefined {
     if (!this.#maySync) return undefined;
@@ -259,9 +244,9 @@ export class Walk {
   proceed(
     isDone: (world: World) => boolean,
     eventsMax: number,
-    { cut = noCut, order, idle = [] }: Route = {},
+    { cut = noCut, order }: Route = {},
   ): boolean {
-    const timers = new TimerOrder(this.scope, cut, idle);
+    const timers = new TimerOrder(this.scope, cut);
     for (let left = eventsMax; left > 0 && !isDone(this.world); left--) {
       const message = order
         ? fastest(this.arrivals(cut, Infinity), order)

@@ -85,7 +85,6 @@ const strategies: Record<Search, Way> = {
   setting: [notInWalks, fuzzBy(['setting'], { settings })],
   preempted: [notInWalks, fuzzBy(['preempted'])],
   converging: [notInWalks.filter((kind) => kind !== 'settled'), fuzzBy(['converging'])],
-  campaigns: [notInWalks, fuzzBy(['campaigns'])],
   settled: [[...notInRuns, ...ofSpecification, 'timed'], fuzzBy(['fixed', 'settled'])],
   checked: [[...notInRuns, 'timed'], fuzzBy(['fixed', 'checked'])],
 };

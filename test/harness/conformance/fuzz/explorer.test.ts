@@ -4,7 +4,6 @@
  */
 import { expect, test } from 'vitest';
 import { model as replication } from '../../../../examples/viewstamped-replication/model.ts';
-import { Campaign } from '../../../../harness/conformance/fuzz/campaign.ts';
 import { Explorer } from '../../../../harness/conformance/fuzz/explorer.ts';
 import { preemptions } from '../../../../harness/conformance/fuzz/preemptions.ts';
 import { restore, stored } from '../../../../harness/conformance/fuzz/stored-corpus.ts';
@@ -51,21 +50,6 @@ function preemptedRuns(model: Model, length: number) {
   return Array.from({ length }, () => run(explorer.initial, eventsOf(walks.next().value.trail)));
 }
 
-/** The last walks of several campaigns, each of which continues the one before. */
-function campaignRuns(model: Model) {
-  const explorer = explored(model, 0);
-  const random = createRandom(1);
-  let campaign: Campaign | undefined;
-  return Array.from({ length: 12 }, () => {
-    campaign = new Campaign(explorer, random, campaign);
-    for (let count = 0; count < 20; count++) campaign.explore();
-    const events = eventsOf(campaign.explore().trail);
-    const steps = run(explorer.initial, events);
-    expect(steps).toHaveLength(events.length);
-    return steps;
-  });
-}
-
 const kindOf = (event: Event): string => ('crashAfter' in event ? 'interrupted' : event.type);
 const faultsIn = (explorer: Explorer): readonly string[] =>
   [...new Set(runsOf(explorer, 1000).flatMap(({ events }) => events.map(kindOf)))]
@@ -89,8 +73,7 @@ test.each<[string, Model, readonly string[]]>([
     expect(steps).toHaveLength(events.length);
     expect(steps.at(-1)?.after.nodes).toEqual(place.world.nodes);
   }
-  const others = [...preemptedRuns(model, 10), ...campaignRuns(model)];
-  for (const steps of [...runs.map((each) => each.steps), ...others]) {
+  for (const steps of [...runs.map((each) => each.steps), ...preemptedRuns(model, 10)]) {
     for (const { event, before } of steps) {
       const calls = scope.workload(before);
       const cut = calls.flatMap((call) => crashPointsOf(before, call, scope));

@@ -118,9 +118,7 @@ async function checkTrace(
   const { spec, config } = await source.load(opened.header);
   const { trace, remarks, skipped, reading, merge } = opened.read(asRecorded(spec));
   const emit = (folder: string): string =>
-    writeEmitted(emitTrace(spec.specification, trace, config), folder, [
-      ...spec.specification.texts.keys(),
-    ]);
+    writeEmitted(emitTrace(spec.specification, trace, config), folder);
   const emitted = options.emit === undefined ? {} : { emitted: emit(options.emit) };
   const limits = { onProgress, ...(frontier === undefined ? {} : { frontierMax: frontier }) };
   const checked = validateTrace(spec, trace, {

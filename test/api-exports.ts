@@ -6,8 +6,6 @@ import { root } from '../scripts/repository.ts';
 
 export interface Export {
   readonly name: string;
-  /** The name in the defining file. It differs from `name` for a renamed export. */
-  readonly declared: string;
   readonly file: string;
   /** The doc comment without its delimiters and tags; empty if there is none. */
   readonly comment: string;
@@ -52,5 +50,5 @@ function declared(file: string, statement: ts.Statement): readonly Export[] {
   const doc = ts.getJSDocCommentsAndTags(node).findLast(ts.isJSDoc);
   // The header of a file is not the comment of its first declaration.
   const comment = doc === undefined || doc.pos === 0 ? '' : ts.getTextOfJSDocComment(doc.comment);
-  return [{ name, declared: name, file, comment: comment ?? '' }];
+  return [{ name, file, comment: comment ?? '' }];
 }

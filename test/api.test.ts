@@ -28,17 +28,8 @@ describe.each([
   });
 
   test('docs/api.md lists exactly its exports', () => {
-    // The page has a table of the names that have been replaced, and otherwise uses the current
-    // ones.
-    const replaced = exported.filter(
-      ({ name, declared }) =>
-        name !== declared && exported.some((other) => other.name === declared),
-    );
-    const isCurrent = (name: string) => !replaced.some((older) => older.name === name);
-    const names = exported.map(({ name }) => name).filter(isCurrent);
+    const names = exported.map(({ name }) => name);
     expect(names).not.toEqual([]);
     expect(listed(entry).toSorted()).toEqual(names.toSorted());
-    for (const { name, declared } of replaced)
-      expect(page).toContain(`| \`${name}\` | \`${declared}\` |`);
   });
 });

@@ -327,7 +327,6 @@ const cases: readonly Case[] = [
     ],
     clean: {
       'docs/a.md': 'A 64-bit history outside the bounds.\n```ts\nconst home = 1;\n```',
-      'docs/b.md': '## Older names\n`outside`\n## Next',
       'specs/lamp/README.md': 'patience',
     },
   },

@@ -15,8 +15,7 @@ jobs:
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
-        # test/concurrent/releases.test.ts reads the released commits.
-        with: { persist-credentials: false, fetch-depth: 0 }
+        with: { persist-credentials: false }
       - uses: actions/setup-node@v5
         with: { node-version: 24, check-latest: true, cache: npm }
       - run: npm ci

@@ -32,7 +32,7 @@ jobs:
       - uses: actions/setup-node@v5
         with: { node-version: 24, check-latest: true, package-manager-cache: false }
       - run: npm ci
-      - run: npm run test:all -- test/package test/promises.test.ts
+      - run: npm run test:all -- test/package test/api.test.ts test/released.test.ts
 
   publish:
     needs: [tarballs, test]

@@ -1,7 +1,9 @@
 /** `lockstep fuzz`, as a user runs it. */
-import { readdirSync } from 'node:fs';
+
+import { cpSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { root } from '../../scripts/repository.ts';
 import { OwnFolder } from './own-folder.ts';
 
 let own: OwnFolder;
@@ -40,6 +42,19 @@ test('a search continues from its corpus, and replaces only its own files', asyn
     stderr: expect.stringContaining('0123456789ab.json is not a corpus'),
   });
 });
+
+const corpora = join(root, 'test/recorded/corpora');
+
+test.each(readdirSync(corpora))(
+  'a search continues from a corpus of version %s',
+  async (version) => {
+    await own.run('new', 'tally', '--no-spec');
+    cpSync(join(corpora, version), join(own.path, 'kept'), { recursive: true });
+    const { stdout } = await fuzz('--events', '1', '--corpus', 'kept', '--json');
+    // The search that wrote the corpus reported this number.
+    expect(JSON.parse(stdout).states).toBeGreaterThanOrEqual(15);
+  },
+);
 
 test('a search in which no operation completes is vacuous', async () => {
   await own.run('new', 'tally', '--no-spec');

@@ -99,17 +99,6 @@ describe('--emit', () => {
     expect(read('tlc/Count.tla')).toContain(changed);
   });
 
-  test('replaces the unmarked copy of version 0.3.0, also after a run that changed nothing', async () => {
-    await run(`${emit} tlc`);
-    for (const file of ['tlc/Count.tla', 'tlc/TraceCount.tla'])
-      write({ [file]: read(file).replace(/(?<====\n).*\n$/, '') });
-    expect(read('tlc/Count.tla')).toBe(count);
-    await run(`${emit} tlc`);
-    write({ 'Count.tla': changed });
-    expect(await run(`${emit} tlc`)).toMatchObject({ status: 0 });
-    expect(read('tlc/Count.tla')).toContain(changed);
-  });
-
   test('keeps another module of the same name, even beside an earlier output', async () => {
     await run(`${emit} .`);
     write({ 'v2/Count.tla': changed, 'v2/Count.cfg': inputs['Count.cfg'] });

@@ -124,6 +124,7 @@ test.each(snippets)('snippet $number, in $page, runs', async ({ page, number, co
 
 const contributorPages = [
   'ARCHITECTURE.md',
+  'CHANGELOG.md',
   'CONTRIBUTING.md',
   'harness/conformance/README.md',
   'harness/consistency/INVARIANTS.md',

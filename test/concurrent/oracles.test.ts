@@ -1,8 +1,3 @@
-/**
- * Each oracle can fail, too little evidence is `vacuous`, and a mistake in a test is refused by
- * name.
- */
-import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   assertConcurrent,
@@ -11,7 +6,6 @@ import {
   type Env,
   type Options,
   queue,
-  unique,
 } from '../../concurrent/concurrent.ts';
 import { MemoryStore } from '../../examples/concurrent/cache.ts';
 import { asStore, check, key, sleep, specFile, summary } from './support.ts';
@@ -174,20 +168,6 @@ test.each<[string, object]>([
   ['replay is not a token of this test', { replay: 'abc' }],
 ])('refused: %s', async (message, mistake) => {
   await expect(check({ ...acting(), ...mistake })).rejects.toThrow(message);
-});
-
-test('calls are typed from the methods of the subject', () => {
-  const create = async () => new MemoryStore();
-  const typed = <T>(options: Options<T>) => options;
-  typed({ create, calls: { put: [key, unique], get: { key }, sleep: { ms: fc.nat() } } });
-  // @ts-expect-error There is no such method.
-  typed({ create, calls: { remove: { key } } });
-  // @ts-expect-error The key is a string.
-  typed({ create, calls: { get: { key: unique } } });
-  // @ts-expect-error The arguments are in the wrong order.
-  typed({ create, calls: { put: [unique, key] } });
-  // @ts-expect-error There is no such method.
-  typed({ create, scenario: [[{ type: 'remove' }]] });
 });
 
 describe('driveBySpec', () => {

@@ -29,8 +29,8 @@ const replacements: readonly (readonly [retired: RegExp, replacement: string])[]
   [/`doing`/g, 'status'],
 ];
 
-/** Code blocks, and a section `Older names`, which must mention them. */
-const exempt = /^```[\s\S]*?^```|^## Older names\n(?:(?!## ).*\n?)*?(?=^## |(?![\s\S]))/gm;
+/** Code blocks, and the table of the fields of `--json`. */
+const exempt = /^```[\s\S]*?^```|^\| `(?:realised|excused|story)`/gm;
 
 export function retiredWords(tree: Tree): readonly Finding[] {
   const pages = filesLike(tree, /^(?:README|ARCHITECTURE|CONTRIBUTING|docs\/.*)\.md$/);

@@ -73,7 +73,6 @@ export interface Account {
 }
 
 export interface Accounted {
-  /** Absent in the results of earlier versions. */
   readonly accounts?: readonly Account[];
 }
 

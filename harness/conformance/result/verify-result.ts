@@ -43,7 +43,6 @@ export interface ProtocolResult extends Accounted {
   readonly omitted?: readonly string[];
   readonly check: readonly CheckResult[];
   readonly replay: ReplayResult;
-  /** Absent in the results of versions before 0.2.0. */
   readonly fuzz?: FuzzResult;
   readonly refine: RefineResult;
   /** Present only with `--thorough`. */

@@ -1,4 +1,4 @@
-/** `role` and `TypesOf`. The type check enforces each `@ts-expect-error` and `expectTypeOf`. */
+/** `role` and `TypesOf`. test/types/ compiles this file, for its assertions about types. */
 import { expect, expectTypeOf, test } from 'vitest';
 import {
   apply,

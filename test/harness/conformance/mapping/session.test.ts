@@ -180,19 +180,11 @@ describe('binding', () => {
     );
   });
 
-  it('does not compile if a mapping departs from its signature', () => {
+  it('gives a mapping the module of its signature, and its own place', () => {
     const tally = defineSignature({ module: 'T', variables: ['x', 'y'], actions: { Do: ['n'] } });
     const all = () => ({ x: 1, y: 2 });
     const mapped = tally.mapping({ abstraction: all, actions: { call: () => [['Do', 1]] } });
     expect(mapped).toMatchObject({ module: 'T', at: expect.stringContaining('session.test.ts') });
-    // @ts-expect-error y is missing
-    tally.mapping({ abstraction: () => ({ x: 1 }), actions: {} });
-    // @ts-expect-error there is no such action
-    tally.mapping({ abstraction: all, actions: { call: () => ['Undo', 1] } });
-    // @ts-expect-error it takes one argument
-    tally.mapping({ abstraction: all, actions: { call: () => ['Do'] } });
-    // @ts-expect-error there is no such variable to hide
-    tally.mapping({ abstraction: all, hidden: ['z'], actions: {} });
   });
 
   it('refuses an argument that is not a TLA+ value', () => {

@@ -252,7 +252,7 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
       return client.query('update c set n = $1', [n + 1]).then(() => n + 1);
     };
     const replay =
-      'Tci7CcAwDATQXVQLwym2nMwiVATsCbw_5NSleNwnTKcDphEBlXct0chMbvvNVDk4ttGwjdCqX-xGlZ0Gv06VTpOf02S_meWR_AA';
+      'Tci7CcAwDATQXVQLwym2nMwiVATsCbw_5NSleNwnTKcDphEBlXct0chMbvvNVDk4ttGwjdCqX-xGlZ0Gv06VTpOfU-VNj-QH';
     const report = await count({ reset }, open, { replay });
     expect(report).toMatch(/^\[violation]/);
     expect(contentOf(/replay: '(.*)'/.exec(report)?.[1])).toBe(contentOf(replay));

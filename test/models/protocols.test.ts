@@ -92,11 +92,7 @@ async function verify(protocol: string): Promise<void> {
 
 const unchanged = selectedProtocols.filter((name) => !verifiedProtocols.includes(name));
 
-const withTextbook = (name: string) => [name, ...textbookOf(name)];
-const names = [
-  ...verifiedProtocols.flatMap(withTextbook),
-  ...(isNightly ? unchanged.flatMap(withTextbook) : unchanged),
-];
+const names = [...verifiedProtocols, ...unchanged].flatMap((name) => [name, ...textbookOf(name)]);
 
 for (const name of names)
   describe.concurrent(name, () => {

@@ -1,5 +1,6 @@
 /**
- * `npm run readme` regenerates the manual's tables from the help, the doc comments and the models.
+ * `npm run readme` regenerates the manual's tables from the help, the doc comments and the models,
+ * and the excerpts in the lessons from the sources.
  * The two files of results need a `verify` of all protocols (out/latest/verify.json), and are left
  * as they are without one.
  */
@@ -22,6 +23,7 @@ import {
   resultsFile,
 } from './readme/data-files.ts';
 import { guarantees } from './readme/guarantees.ts';
+import { catalogue, lessonReadmes } from './readme/lessons.ts';
 import { reasonSections } from './readme/reason-tables.ts';
 import {
   bookTable,
@@ -48,6 +50,7 @@ export async function readme(program: Command, { check, json }: ReadmeOptions): 
   const { fieldTables } = await import('./readme/field-tables.ts');
   const book = bookFile(readText('docs/data/book.csv'), models);
   const pages = Object.entries({
+    ...page('README.md', { catalogue: catalogue(models) }),
     ...page('docs/commands.md', { commands: commandList(program) }),
     ...page('docs/options.md', { options: optionTables(program) }),
     ...page('docs/fields.md', { fields: fieldTables() }),
@@ -61,6 +64,7 @@ export async function readme(program: Command, { check, json }: ReadmeOptions): 
     'docs/data/guarantees.csv': guaranteesFile(models),
     ...resultFiles(models),
     'docs/data/anomalies.csv': anomaliesFile(),
+    ...(await lessonReadmes()),
   }).map(([file, text]) => {
     const before = textOf(file);
     return { file, text, before, isStale: text !== before };
@@ -72,10 +76,9 @@ export async function readme(program: Command, { check, json }: ReadmeOptions): 
   const files = pages.map(({ file, isStale }) => ({ file, state: stateOf(isStale) }));
   const exitCode = check === true && stale.length > 0 ? exitCodes.disagreement : exitCodes.ok;
   const verdict = exitCode === exitCodes.ok ? 'ok' : 'violation';
-  // `file` and `state` predate `files`; `state` now summarises all files.
-  const summary = { file: 'README.md', state: stateOf(stale.length > 0), files };
-  if (json === true) printJson({ verdict, exitCode, ...summary });
-  else for (const { file, state } of files) print(`${file} is ${state}`);
+  if (json === true) printJson({ verdict, exitCode, files });
+  else if (stale.length === 0) print('all files are up to date');
+  else for (const { file } of stale) print(`${file} is ${stateOf(true)}`);
   return exitCode;
 }
 

@@ -20,7 +20,7 @@ import type { ProjectPaths } from '../../harness/project-paths.ts';
 import type { ConfigData } from '../player/data.ts';
 
 export interface Sources {
-  /** Empty if there is none. */
+  /** Without the blocks that `npm run readme` has written. Empty if there is none. */
   readonly readme: string;
   /** The folder of the README. */
   readonly folder: string;
@@ -31,6 +31,13 @@ export interface Sources {
 /** A README may link to any file. Only these kinds are shown, and no hidden ones. */
 const linkable = /^(?!\.|.*\/\.).*\.(tla|cfg|ts|txt)$/;
 
+/** Marks a part of a README as written by `npm run readme`. A blank line must precede it. */
+export function generatedBlock(markdown: string): string {
+  return `<!-- sources: npm run readme -->\n\n${markdown}\n\n<!-- /sources -->`;
+}
+
+const generated = /\n\n<!-- sources: npm run readme -->\n[\s\S]*?\n<!-- \/sources -->/g;
+
 export function sourcesOf(model: Model, project: ProjectPaths): Sources {
   const { specs, sources = [], root = '.' } = project;
   const nameOf = (path: string): string => {
@@ -38,7 +45,7 @@ export function sourcesOf(model: Model, project: ProjectPaths): Sources {
   };
   const read = (file: string) =>
     file.startsWith('harness/') ? undefined : textOf(join(root, file));
-  const readme = withLineFeeds(textOf(join(specs, 'README.md')) ?? '');
+  const readme = withLineFeeds(textOf(join(specs, 'README.md')) ?? '').replace(generated, '');
   const folder = pathFrom(root, specs);
   const linked = [...readme.matchAll(/\]\(([^)#\s:]+)/g)]
     .map(([, href = '']) => posix.join(folder, href))

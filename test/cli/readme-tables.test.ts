@@ -37,10 +37,13 @@ test('a protocol without a guarantee is refused', () => {
   expect(() => protocolList([{ name: 'lamp' }], new Map())).toThrow('lamp has no guarantee');
 });
 
-test('the tables of the manual are current', async () => {
+const lessons = protocolNames().map((name) => `specs/${name}/README.md`);
+
+test('the tables of the manual and the excerpts in the lessons are current', async () => {
   const own = new OwnFolder();
   try {
-    cpSync(join(root, 'docs'), join(own.path, 'docs'), { recursive: true });
+    for (const path of ['docs', 'README.md', ...lessons])
+      cpSync(join(root, path), join(own.path, path), { recursive: true });
     const { status, stdout } = await own.run('readme', '--check');
     expect(status, `${stdout}Regenerate them with npm run readme`).toBe(0);
   } finally {
@@ -76,6 +79,10 @@ test('the command writes all pages, and --check only reports', async () => {
       writeFileSync(join(own.path, `docs/${name}.md`), marked(name) + marked('faults'));
     writeFileSync(join(own.path, 'docs/reference/reasons.md'), marked('reasons'));
     writeFileSync(join(own.path, 'docs/data/book.csv'), '13.2,Sagas,old,\n');
+    writeFileSync(join(own.path, 'README.md'), marked('catalogue'));
+    for (const path of lessons) cpSync(join(root, path), join(own.path, path));
+    const lesson = readFileSync(join(root, 'specs/saga/README.md'), 'utf8');
+    own.change('specs/saga/README.md', /```tla\n[^`]*```/.exec(lesson)![0], 'an outdated excerpt');
     own.write('out/latest/verify.json', { protocols: [] });
     expect((await own.run('readme', '--check')).stderr).toContain(
       'the last verify did not include',
@@ -83,7 +90,10 @@ test('the command writes all pages, and --check only reports', async () => {
     const protocols = protocolNames().map((name) => ({ ...lamp, name }));
     own.write('out/latest/verify.json', { protocols });
     expect((await own.run('readme', '--check')).status).toBe(4);
-    expect((await own.run('readme')).stdout).toMatch(/^(docs\S+ is written\n){11}$/);
+    expect((await own.run('readme')).stdout).toMatch(/^(\S+ is written\n){13}$/);
+    expect(readFileSync(join(own.path, 'specs/saga/README.md'), 'utf8')).toBe(lesson);
+    const front = readFileSync(join(own.path, 'README.md'), 'utf8');
+    expect(front.match(/specs\/.*?README.md/g)?.toSorted()).toEqual(lessons.toSorted());
     const page = (name: string) => readFileSync(join(own.path, `docs/${name}.md`), 'utf8');
     expect(page('fields')).toMatch(/^\| `clients\?` \| `number` \| [^|:]+ \| 3 \|$/m);
     expect(page('fields')).toContain('| `replay.histories` |');
@@ -91,7 +101,7 @@ test('the command writes all pages, and --check only reports', async () => {
     expect(page('book')).toContain('| 13.2 | Sagas | [saga](../specs/saga) |');
     expect(readFileSync(join(own.path, 'docs/data/book.csv'), 'utf8')).toBe('13.2,Sagas,saga,\n');
     const checked = await own.run('readme', '--check', '--json');
-    expect(JSON.parse(checked.stdout)).toMatchObject({ exitCode: 0, state: 'up to date' });
+    expect(JSON.parse(checked.stdout)).toMatchObject({ exitCode: 0 });
   } finally {
     own.remove();
   }

@@ -31,6 +31,8 @@ test.each(selectedProtocols)(
     const mutants = [model, ...textbooks].flatMap((each) => each.mutants);
     const [lesson = ''] = readme.split('\n# Reference');
     expect(lesson).toContain('<!-- pair:');
+    // The page draws each pair itself, and must not repeat the README's excerpts.
+    expect(readme).not.toContain('npm run readme');
     for (const rule of lesson.split('\n## ').filter((each) => /^Rule \d/.test(each)))
       expect(rule).toMatch(/<!-- pair:[\s\S]*\swithout: /);
     for (const [comment] of readme.matchAll(/<!-- pair:[\s\S]*?-->/g)) {

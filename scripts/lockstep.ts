@@ -19,6 +19,7 @@ import {
   addPartProcess,
   addReplay,
   addSoak,
+  addValidate,
   addVerify,
 } from './definitions/protocols.ts';
 import { addRace } from './definitions/services.ts';
@@ -63,45 +64,48 @@ function withTlcFlags(argv: readonly string[]): TlcWords & { readonly words: rea
   return argv[2] === 'tlc' ? readTlcFlags(argv) : { words: argv };
 }
 
-const introduction = `Finds bugs in distributed protocols, TLA+ specifications and recorded histories.
+const introduction = `The protocols of Understanding Distributed Systems, as TLA+ specifications and as
+TypeScript, with the tools that check the code against the specification.
 
 Start with one of these:
-  $ lockstep new counter      write a small protocol to start from
-  $ lockstep fuzz counter     search its code for a failing run
-  $ lockstep verify counter   run every check on it
-  $ lockstep check Spec.tla   model-check TLA+ or PlusCal
+  $ lockstep verify saga        run every check of a protocol
+  $ lockstep tlc saga           run the official TLC on its specification
+  $ lockstep study saga --open  open its lesson in a browser
+  $ lockstep new counter        write a small protocol of your own
 
-The manual is in the package: docs/getting-started.md, or docs/agents.md for a
-coding agent. To test ordinary async code, see docs/concurrent.md.`;
+The manual is in the package: docs/README.md, or docs/agents.md for a coding
+agent. To test ordinary async code, see docs/concurrent.md.`;
 
 function commands(json: boolean, tlc: TlcWords): Command {
   const program = newProgram(introduction, json).configureHelp({ subcommandTerm });
   startGroup(program, 'Verify a protocol', 'verify saga');
   addList(program);
   addVerify(program);
+  addAnalyze(program);
+  addNew(program);
+  addPartProcess(program);
+  startGroup(program, 'Run one part of verify', 'replay saga');
   addReplay(program);
   addFuzz(program);
   addConformance(program);
   addSoak(program);
   addMutants(program);
-  addAnalyze(program);
-  addNew(program);
-  addPartProcess(program);
   startGroup(program, 'Check a TLA+ specification', 'check Spec.tla --config MC.cfg');
   addModelChecking(program, tlc);
   addTranslate(program, tlc);
   addRepl(program);
   addLsp(program);
   addSearchThread(program);
-  startGroup(program, 'Check a history', 'judge history.edn --object register');
-  addJudge(program);
-  startGroup(program, 'Test a service', 'race -- npm test');
-  addRace(program);
-  startGroup(program, 'Run a cluster', 'run raft');
-  addClusters(program);
   startGroup(program, 'Study', 'study two-phase-commit --open');
   addStudy(program);
   addReadme(program);
+  startGroup(program, 'Run a cluster', 'run raft');
+  addClusters(program);
+  startGroup(program, 'Test a service', 'race -- npm test');
+  addRace(program);
+  startGroup(program, 'Check logs or a history', 'judge history.edn --object register');
+  addValidate(program);
+  addJudge(program);
   program.commandsGroup('Help:').helpCommand('help [command]', 'show the options of a command');
   return program;
 }

@@ -61,21 +61,18 @@ test('--help leads with four commands, and then groups all by task, with an exam
   const { status, stdout } = await lockstep(['--help']);
   expect(status).toBe(0);
   const [start = '', rest = ''] = stdout.split('Options:');
-  expect(start.match(/(?<=\$ lockstep )\w+/g)).toEqual(['new', 'fuzz', 'verify', 'check']);
+  expect(start.match(/(?<=\$ lockstep )\w+/g)).toEqual(['verify', 'tlc', 'study', 'new']);
   const groups = [...rest.matchAll(/^(\S.*):\n {2}\$ lockstep (\S+).*\n((?: .*\n)+)/gm)].map(
     ([, title, example, rows = '']) => [title, example, rows.match(/(?<=^ {2})\S+/gm)?.join(' ')],
   );
   expect(groups).toEqual([
-    [
-      'Verify a protocol',
-      'verify',
-      'list verify replay fuzz refine drive validate soak mutants analyze new',
-    ],
+    ['Verify a protocol', 'verify', 'list verify analyze new'],
+    ['Run one part of verify', 'replay', 'replay fuzz refine drive soak mutants'],
     ['Check a TLA+ specification', 'check', 'check tlc translate repl lsp'],
-    ['Check a history', 'judge', 'judge'],
-    ['Test a service', 'race', 'race'],
-    ['Run a cluster', 'run', 'run call test-drive'],
     ['Study', 'study', 'study'],
+    ['Run a cluster', 'run', 'run call test-drive'],
+    ['Test a service', 'race', 'race'],
+    ['Check logs or a history', 'judge', 'validate judge'],
   ]);
 });
 

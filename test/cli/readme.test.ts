@@ -74,8 +74,9 @@ test("the README's action and function are those of the files that it links to",
     expect(readFileSync(join(root, file), 'utf8')).toContain(code);
 });
 
-test("the README's cache fails with the report that it shows", async () => {
-  const [, code = '', shown = ''] = /```js\n(.*?)```.*?```text\n(.*?)\n```/s.exec(readme) ?? [];
+test('the cache that tries an installation fails with the report that the manual shows', async () => {
+  const page = readFileSync(join(root, 'docs/installing.md'), 'utf8');
+  const [, code = '', shown = ''] = /```js\n(.*?)```.*?```text\n(.*?)\n```/s.exec(page) ?? [];
   const own = new OwnFolder();
   try {
     const file = join(own.path, 'demo.mjs');

@@ -12,19 +12,17 @@ import { copyRepository, run, succeed } from './install.ts';
 
 const milliseconds = 1_800_000;
 const read = (file: string): string => readFileSync(join(root, file), 'utf8');
-const readme = read('README.md');
-const [, build = ''] = /^(npm .*?) +# in a checkout$/m.exec(readme) ?? [];
-const [, install = ''] = /^(npm .*?) +# in your project/m.exec(readme) ?? [];
-const [, example = ''] = /```js\n(.*?)```/s.exec(readme) ?? [];
-const rows = read('docs/installing.md').matchAll(/^\| p?npm \| `(.*)` \|$/gm);
+const guide = read('docs/installing.md');
+const [, build = ''] = /```sh\n(npm .*)\n```/.exec(guide) ?? [];
+const [, example = ''] = /```js\n(.*?)```/s.exec(guide) ?? [];
+const rows = guide.matchAll(/^\| p?npm \| `(.*)` \|$/gm);
 const commands = [...rows].map(([, command = '']) => command);
 
 test('the manual installs a tarball of this version and a git URL, each with npm and pnpm', () => {
   const { version } = JSON.parse(read('package.json'));
   expect(commands).toHaveLength(4);
-  expect(commands).toContain(install);
-  expect(read('docs/installing.md')).toContain(`\n${build}\n`);
-  for (const page of ['README', 'docs/installing', 'docs/concurrent', 'docs/getting-started'])
+  expect(build).toContain('npm pack');
+  for (const page of ['docs/installing', 'docs/concurrent', 'docs/getting-started'])
     expect(new Set(read(`${page}.md`).match(/lockstep-[\d.]+tgz/g)), page).toEqual(
       new Set([`lockstep-${version}.tgz`]),
     );

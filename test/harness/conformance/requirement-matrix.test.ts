@@ -206,9 +206,9 @@ describe.each(Object.entries(ways))('%s', (_, [leavesOut, run]) => {
 });
 
 test('every command that verifies a protocol has a row, or gives no verdict on its requirements', async () => {
-  const without = ['list', 'new', 'validate', 'mutants', 'analyze'];
+  const without = ['list', 'new', 'mutants', 'analyze'];
   const [, group = ''] =
-    /Verify a protocol:(.*?)\n\n/s.exec((await lockstep(['--help'])).stdout) ?? [];
+    /Verify a protocol:(.*?)\nCheck a TLA/s.exec((await lockstep(['--help'])).stdout) ?? [];
   const rows = Object.keys(ways).map((way) => way.split(' ')[0]);
   const commands = group.match(/(?<=^ {2})[a-z-]+/gm) ?? [];
   expect(commands.filter((name) => !rows.includes(name)).sort()).toEqual(without.sort());

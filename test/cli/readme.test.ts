@@ -149,9 +149,8 @@ function anchorsOf(path: string): readonly string[] {
 }
 
 function linksOf(page: string): readonly RegExpExecArray[] {
-  return [
-    ...readFileSync(join(root, page), 'utf8').matchAll(/\[[^\]\n]+\]\(([^)#:\s]*)(?:#([^)]*))?\)/g),
-  ];
+  const prose = readFileSync(join(root, page), 'utf8').replace(/^```[\s\S]*?^```/gm, '');
+  return [...prose.matchAll(/\[[^\]\n]+\]\(([^)#:\s]*)(?:#([^)]*))?\)/g)];
 }
 
 test('no page of the package links to a file that the package lacks', () => {

@@ -32,6 +32,13 @@ export async function requireOwnDatabase(
   }
 }
 
+/** Notes what the suite has left in an admitted database, so that the next run is admitted too. */
+export async function noteLeftovers(adapter: Adapter): Promise<void> {
+  const server = await adapter.server().catch(() => {});
+  if (server !== undefined)
+    await new Ownership(server).noteLeftovers().finally(() => server.close());
+}
+
 /**
  * Throws a Refusal if a connection can write past the proxy, because it is encrypted or belongs to
  * another program. Such a write would be lost when the rows are put back.

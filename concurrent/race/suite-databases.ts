@@ -9,7 +9,7 @@ import { Refusal } from '../services/databases/server.ts';
 import { type Address, showAddress } from '../services/network.ts';
 import type { Adapter } from './databases/adapter.ts';
 import { adapterFor } from './databases/adapters.ts';
-import { requireOwnDatabase } from './guard.ts';
+import { noteLeftovers, requireOwnDatabase } from './guard.ts';
 import type { Held, Link } from './link.ts';
 import { serverKey } from './protocol.ts';
 import type { Endpoint } from './proxy.ts';
@@ -126,6 +126,13 @@ export class SuiteDatabases {
     if (named && this.#isNamed(address, database ?? named.database)) return { adapter: named };
     if (database === undefined) return undefined;
     return this.#admissions.get(keyOf(address, database)) ?? refusedAsUnnamed(database);
+  }
+
+  /** Ends the run. A disposable database has not passed the guard, so its rows may be anybody's. */
+  async leave(): Promise<void> {
+    if (this.#isDisposable) return;
+    for (const admitted of [this.named, ...this.#admissions.values()])
+      if (admitted?.adapter !== undefined) await noteLeftovers(admitted.adapter);
   }
 
   #isNamed(address: Address, database: string): boolean {

@@ -288,6 +288,8 @@ describe.runIf(isInstalled('redis-server'))('Redis', () => {
       return seen;
     }
     const real = await play(new Redis(url));
+    const direct = new Redis(url);
+    await direct.flushdb().finally(() => direct.quit());
     expect(await withRedis(async (redis) => expect(await play(redis)).toEqual(real))).toBe('[ok]');
   });
 

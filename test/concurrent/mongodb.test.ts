@@ -90,7 +90,7 @@ describe.runIf(findServer('mongod'))('MongoDB', () => {
       'database "other"',
       (counter) => counter.aggregate([{ $out: { db: 'other', coll: 'a' } }]).toArray(),
     ],
-    ['all databases', (_, client) => client.db('admin').command({ profile: -1 })],
+    ['any database', (_, client) => client.db('admin').command({ profile: -1 })],
     [
       'no unique index',
       async (counter) => {
@@ -134,16 +134,16 @@ describe.runIf(findServer('mongod'))('MongoDB', () => {
   test("a database that looks like somebody's work is refused, unless it was disposable", async () => {
     const to = url.replace(/lockstep$/, 'shop');
     const fill = () =>
-      directly((counter) => counter.insertMany(Array.from({ length: 101 }, () => ({}))), to);
+      directly((counter) => counter.insertMany(Array.from({ length: 3 }, () => ({}))), to);
     const use = (more = {}) => simulate((env) => env.database(to, { reset, ...more }));
     await fill();
-    await expect(use()).rejects.toThrow(/somebody's work: it has more than 100 documents/);
-    expect(await directly((counter) => counter.countDocuments(), to)).toBe(101);
+    await expect(use()).rejects.toThrow(/somebody's work: it has 3 documents/);
+    expect(await directly((counter) => counter.countDocuments(), to)).toBe(3);
     expect([await use({ disposable: true }), await fill().then(() => use())]).toEqual([
       '[ok]',
       '[ok]',
     ]);
-    expect(await simulate(() => directly(atomic, `${to}_dev`))).toMatch(/^\[unknown].*"shop_dev"/);
+    expect(await simulate(() => directly(atomic, to))).toMatch(/^\[unknown].*"shop" without/);
   });
 
   test.runIf(isNightly).each([

@@ -141,6 +141,7 @@ for (const { name: product, isPresent, start } of mysqlServers)
         'delete from `shop_dev` . item',
         'do 0; /*!40000 use shop_dev */; delete from item',
         'drop database if exists shop_dev',
+        "prepare wipe from 'delete from shop_dev.item'; execute wipe",
       ])
         expect(await once(text)).toMatch(/^\[unknown].*uses database "shop_dev"/);
       expect(await once("select shop_dev.n, 'shop_dev.item' from counter shop_dev")).toBe('[ok]');
@@ -163,6 +164,7 @@ for (const { name: product, isPresent, start } of mysqlServers)
         'trigger',
         'create table item (n int); create trigger copy after delete on item for each row delete from trigger_live.item',
       ],
+      ['routine', 'create procedure wipe() delete from routine_live.item'],
     ])('a %s must not lead to a database that may be in use', async (kind, link) => {
       await createDatabase(
         `${kind}_live`,
@@ -171,8 +173,32 @@ for (const { name: product, isPresent, start } of mysqlServers)
       await createDatabase(`${kind}_test`, link);
       await expect(
         simulate((env) => env.database(urlOf(`${kind}_test`), { reset: 'delete from item' })),
-      ).rejects.toThrow(`can change "${kind}_live"`);
+      ).rejects.toThrow(/can change database "\w+_(live|dev)"/);
       expect(await sql('select * from item', urlOf(`${kind}_live`))).toHaveLength(1);
+    });
+
+    test('computed SQL and early connections do not reach a small database', async () => {
+      await createDatabase('store', 'create table item (n int); insert into item values (1)');
+      const computed =
+        "set @sql = concat('delete from st', 'ore.item'); prepare s from @sql; execute s";
+      expect(await once(computed)).toMatch(/^\[unknown].*computes SQL/);
+      expect(await once("prepare s from 'delete from counter'; execute s")).toBe('[ok]');
+      await createDatabase('computed_test', 'do 0');
+      await sql(`create procedure wipe() begin ${computed}; end`, urlOf('computed_test'));
+      const use = (name: string, reset: string) =>
+        simulate((env) => env.database(urlOf(name), { reset }));
+      await expect(use('computed_test', 'call wipe()')).rejects.toThrow('can change database');
+      await expect(use('store', 'delete from item')).rejects.toThrow('it has 1 row');
+      for (const early of [
+        () => sql('delete from item', urlOf('store')),
+        () => sql('use store; delete from item'),
+        () => sql('delete from store.item'),
+        () => sql(computed),
+      ])
+        expect(await simulate(early)).toMatch(/^\[unknown].*without env.database/);
+      const migration = 'select c.n from counter c; select 1 from information_schema.tables';
+      expect(await simulate(() => sql(migration))).toBe('[ok]');
+      expect(await sql('select * from item', urlOf('store'))).toHaveLength(1);
     });
 
     test('a disposable database stays marked', async () => {

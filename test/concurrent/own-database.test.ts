@@ -49,7 +49,8 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
     ['proddb', 3, false, 'its name'],
     ['blog_stage', 3, false, 'its name'],
     ['ab_tests_production', 3, false, 'its name'],
-    ['blog', 3, true, 'another program'],
+    ['webshop', 80, false, '80 rows'],
+    ['blog', 1, true, '1 row'],
     ['team_test', 500, true, 'another program'],
   ])(
     '%s with %i rows is refused, unless it is disposable',
@@ -74,21 +75,19 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
       create user mapping for public server s options (user '${username}');
       create foreign table item (n int) server s`,
     );
-    await expect(use('depot_test')).rejects.toThrow(/can change "depot"/);
+    await expect(use('depot_test')).rejects.toThrow(/can change database "depot"/);
     expect(await sql('depot', 'table item')).toBe(200);
   });
 
   test("leftovers, fixtures and the test's own connections are admitted", async () => {
     await fill('blog_test', 500);
     expect(await use('blog_test')).toBe('[ok]');
-    await fill('mine', 20);
+    await fill('mine', 0);
     const own = new pg.Client(urlOf('mine'));
     await own.connect();
     onTestFinished(() => own.end());
     const seed = 'insert into item select generate_series(1, 500)';
     for (const _ of [1, 2]) expect(await use('mine', { reset: `${reset}; ${seed}` })).toBe('[ok]');
-    await own.query(seed);
-    await expect(use('mine')).rejects.toThrow("somebody's work");
   });
 
   test('rows that were entered since the last check are not its leftovers', async () => {
@@ -97,6 +96,35 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
     for (const _ of [1, 2]) expect(await use('app_dev', seeded)).toBe('[ok]');
     await sql('app_dev', 'create table immigrations as select generate_series(1, 9)');
     await expect(use('app_dev')).rejects.toThrow('10 rows');
+  });
+
+  test('as many rows as the last check has left are refused if they are other rows', async () => {
+    await fill('notes', 0);
+    const seeded = { reset: `${reset}; insert into item values (1)` };
+    for (const _ of [1, 2]) expect(await use('notes', seeded)).toBe('[ok]');
+    await sql('notes', 'update item set n = 2');
+    await expect(use('notes')).rejects.toThrow('1 row');
+  });
+
+  test('dynamic SQL, dblink and DROP DATABASE do not reach another database', async () => {
+    await Promise.all([fill('ledger', 3), fill('ledger_test', 0)]);
+    await sql('ledger_test', 'create extension dblink');
+    const wipe = `dblink_exec('${urlOf('ledger')}', '${reset}')`;
+    const dynamic = `begin execute $sql$ select ${wipe} $sql$; end`;
+    for (const text of [
+      `select ${wipe}`,
+      `do $$ ${dynamic} $$`,
+      'DROP DATABASE IF EXISTS Ledger',
+    ]) {
+      const run = () => sql('ledger_test', text);
+      const later = (env: Env) => env.database(urlOf('ledger_test'), { reset }).then(run);
+      for (const start of [run, later]) expect(await simulate(start)).toMatch(/other-data/);
+      expect(await use('ledger_test', { reset: text })).toMatch(/other-data/);
+    }
+    expect(await use('ledger_test')).toBe('[ok]');
+    await sql('ledger_test', `create procedure wipe() language plpgsql as $$ ${dynamic} $$`);
+    await expect(use('ledger_test', { reset: 'call wipe()' })).rejects.toThrow('any database');
+    expect(await sql('ledger', 'table item')).toBe(3);
   });
 
   test('a database that the test has filled, or that was disposable, is marked, and its copy is not', async () => {
@@ -122,11 +150,11 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
   });
 
   test('the note of the last check does not admit another database of that name', async () => {
-    await fill('again', 1);
-    const seed = 'insert into item select generate_series(1, 500)';
+    await fill('again', 0);
+    const seed = 'insert into item values (1)';
     expect(await use('again', { reset: `${reset}; ${seed}` })).toBe('[ok]');
     await sql('postgres', 'drop database again with (force)');
-    await fill('again', 500);
+    await fill('again', 1);
     await expect(use('again')).rejects.toThrow("somebody's work");
   });
 
@@ -144,24 +172,25 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
     await sql('shop', 'create schema test; create table test.item ()');
     await expect(use('shop?schema=test')).rejects.toThrow('options=-csearch_path=test');
     await expect(use('shop?dbname=shop_test')).rejects.toThrow('parameter "dbname"');
-    expect(await use('shop?schema=test&options=-csearch_path=test')).toBe('[ok]');
+    const inSchema = 'shop?schema=test&options=-csearch_path=test';
+    expect(await use(inSchema, { disposable: true })).toBe('[ok]');
     expect(await sql('shop', 'table item')).toBe(3);
   });
 
-  test('a connection before env.database is stopped by its name, or else remarked on', async () => {
-    const seeding = (name: string) => async (env: Env) => {
-      await sql(name, reset);
-      await env.database(url, { reset: '' });
-      return { act: () => env.work() };
-    };
-    await Promise.all([fill('shop_development', 3), fill('store', 3)]);
-    expect(await simulate(seeding('shop_development'))).toMatch(/^\[unknown].*shop_development/);
-    expect(await sql('shop_development', 'table item')).toBe(3);
-    const { remarks } = await check({ create: seeding('store'), calls: { act: {} }, runs: 4 });
-    expect(remarks).toContainEqual(expect.stringContaining('"store"'));
-  });
+  test.each(['shop_development', 'store', 'postgres'])(
+    'a connection to %s before env.database is stopped',
+    async (name) => {
+      if (name === 'postgres') await sql(name, 'create table item as select generate_series(1, 3)');
+      else await fill(name, 3);
+      const seeding = (env: Env) => sql(name, reset).then(() => env.database(url, { reset: '' }));
+      expect(await simulate(seeding)).toMatch(new RegExp(`^\\[unknown].*"${name}" without`));
+      expect(await sql(name, 'table item')).toBe(3);
+    },
+  );
 
   test("create migrates before env.database, and the URL has Prisma's usual parameters", async () => {
+    await sql('postgres', 'create database prisma_test');
+    const url = urlOf('prisma_test');
     const result = await check({
       ...few,
       async create(env) {
@@ -299,9 +328,14 @@ describe.runIf(isInstalled('redis-server'))('Redis', () => {
     ]);
   });
 
-  test('many keys are refused', async () => {
-    await zero.eval("for key = 1, 100 do redis.call('set', key, 1) end", 0);
-    await expect(use('', 'FLUSHDB')).rejects.toThrow('more than 100 keys');
+  test('a database with one key is refused', async () => {
+    await expect(use('', 'FLUSHDB')).rejects.toThrow(/it has 1 key.*disposable: true/);
+  });
+
+  test('a connection before env.database is stopped', async () => {
+    const flush = () =>
+      new Redis(url, { retryStrategy: () => null }).on('error', () => {}).flushdb();
+    expect(await simulate(flush)).toMatch(/^\[unknown].*a Redis database without env.database/);
   });
 
   test("another program's database is refused, and its neighbour is not", async () => {
@@ -309,7 +343,7 @@ describe.runIf(isInstalled('redis-server'))('Redis', () => {
     const own = new Redis(`${url}/2`);
     onTestFinished(() => own.disconnect());
     await own.ping();
-    await expect(use('', 'FLUSHDB')).rejects.toThrow('1 key, and another program');
+    await expect(use('', 'FLUSHDB')).rejects.toThrow('1 key');
     for (const _ of [1, 2]) expect(await use('/1', 'SET k 1')).toBe('[ok]');
   });
 });

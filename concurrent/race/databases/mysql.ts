@@ -113,12 +113,12 @@ export function mysqlAdapter(url: string): Adapter<SavedRows> {
   let catalogue: Catalogue = new Map();
   let isCatalogueCurrent = false;
   const save = async (): Promise<SavedRows> => {
-    if (!isCatalogueCurrent) catalogue = await readCatalogue(admin, true);
+    if (!isCatalogueCurrent) catalogue = await readCatalogue(admin);
     isCatalogueCurrent = true;
     return rows.save();
   };
   const rehearse = async (state: SavedRows): Promise<void> => {
-    const [linked] = await linkedDatabases(admin, true);
+    const [linked] = await linkedDatabases(admin);
     if (linked !== undefined)
       throw new Refusal(`a view, a trigger or a routine may write to the database ${linked}`);
     await rows.rehearse(state);

@@ -108,14 +108,13 @@ export function* messagesOf(backlog: Backlog): Generator<Message> {
   }
 }
 
-/** The database of a command, or `undefined` for other bytes. */
-export function databaseOfCommand(bytes: Buffer): string | undefined {
+/** The databases of a command. Other bytes have none. */
+export function databasesOfCommand(bytes: Buffer): readonly string[] {
   const isMessage =
     bytes.length > headerBytes &&
     bytes.readUInt32LE(0) === bytes.length &&
     bytes.readInt32LE(12) === opMsg;
-  const message = isMessage ? parse(bytes) : undefined;
-  return message && databasesOf(message).find((name) => name !== '*');
+  return isMessage ? databasesOf(parse(bytes)) : [];
 }
 
 /** Drivers send these by themselves, to log in and to watch the server. */

@@ -1,6 +1,7 @@
 /** The other databases of a MySQL server, and which of them this database can change. */
 import type { MysqlAdmin } from './mysql-admin.ts';
-import type { Catalogue } from './mysql-text.ts';
+import { applicationDatabases, type Catalogue, namedDatabases } from './mysql-text.ts';
+import { anyDatabase } from './server.ts';
 
 /** Drivers and ORMs read the system's databases. */
 const catalogueQuery = `select schema_name, table_name from information_schema.schemata
@@ -10,35 +11,33 @@ const catalogueQuery = `select schema_name, table_name from information_schema.s
 const routinesQuery = `select routine_schema, routine_name from information_schema.routines
   where routine_schema not in ('sys', database())`;
 
-export async function readCatalogue(admin: MysqlAdmin, withRoutines = false): Promise<Catalogue> {
+export async function readCatalogue(admin: MysqlAdmin): Promise<Catalogue> {
   const catalogue = new Map<string, Set<string>>();
-  const queries = withRoutines ? `${catalogueQuery}; ${routinesQuery}` : catalogueQuery;
-  for (const row of (await admin.all(queries)).flat()) {
+  for (const row of (await admin.all(`${catalogueQuery}; ${routinesQuery}`)).flat()) {
     const [database = '', table = ''] = row.map((name) => name?.toLowerCase());
     catalogue.set(database, (catalogue.get(database) ?? new Set<string>()).add(table));
   }
   return catalogue;
 }
 
+/** The empty procedure that marks a test's database. */
+export const markName = 'lockstep_disposable';
+
 const definitionsQuery = `select view_definition from information_schema.views
     where table_schema = database() and is_updatable = 'YES'
-  union all select action_statement from information_schema.triggers where trigger_schema = database()`;
+  union all select action_statement from information_schema.triggers where trigger_schema = database();
+  select routine_definition from information_schema.routines
+    where routine_schema = database() and routine_name <> '${markName}'`;
 
-const bodiesQuery =
-  'select routine_definition from information_schema.routines where routine_schema = database()';
-
-/** The other databases whose tables an updatable view, a trigger or optionally a routine names. */
-export async function linkedDatabases(
-  admin: MysqlAdmin,
-  withRoutines = false,
-): Promise<readonly string[]> {
-  const queries = withRoutines ? `${definitionsQuery}; ${bodiesQuery}` : definitionsQuery;
-  const definitions = (await admin.all(queries)).flat().join(' ').toLowerCase();
-  if (definitions === '') return [];
-  const catalogue = await readCatalogue(admin, withRoutines);
-  return [...definitions.matchAll(/(`[^`]+`|[\w$]+)\s*\.\s*(`[^`]+`|[\w$]+)/g)]
-    .map((names) => names.map((name) => name.replaceAll('`', '')))
-    .flatMap(([, database = '', table = '']) =>
-      catalogue.get(database)?.has(table) ? [database] : [],
-    );
+/**
+ * The other databases that an updatable view, a trigger or a routine names. One that computes SQL,
+ * or whose text the user may not read, may change any.
+ */
+export async function linkedDatabases(admin: MysqlAdmin): Promise<readonly string[]> {
+  const definitions = (await admin.all(definitionsQuery)).flat();
+  if (definitions.length === 0) return [];
+  const catalogue = await readCatalogue(admin);
+  return definitions
+    .flatMap(([sql]) => (sql ? namedDatabases(sql, catalogue) : anyDatabase))
+    .flatMap((name) => (name === anyDatabase ? applicationDatabases(catalogue) : name));
 }

@@ -114,13 +114,14 @@ export function loginOf(payload: Buffer): Login {
   return { flags, extended, database: database || undefined };
 }
 
-/** The database of a login, or `undefined` for other bytes. */
-export function databaseOfLogin(bytes: Buffer): string | undefined {
+/** The login in these bytes, if they are one. It is the second packet if the first asks for TLS. */
+export function loginIn(bytes: Buffer): Login | undefined {
   const isLogin =
     bytes.length > 36 &&
-    bytes.readUInt32LE(0) === (1 << 24) + bytes.length - 4 &&
+    bytes.readUIntLE(0, 3) === bytes.length - 4 &&
+    [1, 2].includes(bytes[3]!) &&
     bytes.subarray(13, 32).every((byte) => byte === 0);
-  return isLogin ? loginOf(bytes.subarray(4)).database : undefined;
+  return isLogin ? loginOf(bytes.subarray(4)) : undefined;
 }
 
 const integerBytes: Readonly<Record<number, number>> = { 1: 1, 2: 2, 3: 4, 8: 8, 9: 4, 13: 2 };

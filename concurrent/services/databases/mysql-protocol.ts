@@ -19,7 +19,7 @@ import {
   type Packet,
   packetsOf,
 } from './mysql-packets.ts';
-import { tokensOf, usedDatabase } from './mysql-text.ts';
+import { namedDatabases, tokensOf, usedDatabase } from './mysql-text.ts';
 import type { Backlog } from './server.ts';
 
 export interface Command {
@@ -65,6 +65,15 @@ const hasParameterCount = 8;
 
 const login = (reader: AnswerReader): Reading => reader.login();
 const single = (reader: AnswerReader): Reading => reader.single();
+
+/** The databases that a client's packet names, for an observer who does not see the answers. */
+export function databasesOfPacket(bytes: Buffer): readonly string[] {
+  const code = bytes[3] === 0 ? bytes[4] : undefined;
+  if (code === codes.useDatabase) return [bytes.toString('utf8', 5)];
+  if (code !== codes.query && code !== codes.prepare) return [];
+  // Two bytes may precede the SQL, to say that it has no attributes.
+  return namedDatabases(bytes.toString('utf8', bytes[5] === 0 ? 7 : 5));
+}
 
 export class MysqlProtocol {
   /** The server's number for the connection. */

@@ -3,14 +3,24 @@
  */
 import type { Address } from '../network.ts';
 import { type Command, MysqlProtocol } from './mysql-protocol.ts';
-import { type Catalogue, described, keywordsOf, namedDatabases } from './mysql-text.ts';
 import {
+  applicationDatabases,
+  type Catalogue,
+  described,
+  keywordsOf,
+  namedDatabases,
+} from './mysql-text.ts';
+import { isNamedForTests } from './ownership.ts';
+import {
+  anyDatabase,
   type Backlog,
   notSupported,
+  Refusal,
   type Request,
   type RunContext,
   requireNamed,
   Session,
+  showDatabase,
 } from './server.ts';
 
 export interface Settings {
@@ -29,10 +39,25 @@ const realClockAdvice = "To test it on the real clock, give env.database the opt
 export const timeSetting = (millis: number): string =>
   `set timestamp = ${(millis / 1000).toFixed(3)}`;
 
+/** SQL that the server computes can name each database that the user sees. */
+function requireNoOtherData(catalogue: Catalogue, { named }: RunContext): void {
+  const other = applicationDatabases(catalogue).find(
+    (name) => !named.has(name) && !isNamedForTests(name),
+  );
+  if (other === undefined) return;
+  throw new Refusal(
+    `it computes SQL, which could change ${showDatabase(other)}, so it was stopped. ` +
+      "Log in as a user who has privileges only on the test's databases.",
+    'other-data',
+  );
+}
+
 /** Throws a Refusal for SQL that may not reach the server, and notes how it uses time. */
 export function examine(sql: string, settings: Settings, run: RunContext): void {
   const keywords = keywordsOf(sql);
-  for (const database of namedDatabases(sql, settings.catalogue)) requireNamed(run.named, database);
+  for (const database of namedDatabases(sql, settings.catalogue))
+    if (database === anyDatabase) requireNoOtherData(settings.catalogue, run);
+    else requireNamed(run.named, database);
   if (/\blocal infile\b/.test(keywords)) throw notSupported('LOAD DATA LOCAL');
   if (settings.hasRealClock) return;
   settings.hasReadClock ||= readsClock.test(keywords);

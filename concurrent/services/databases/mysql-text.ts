@@ -1,4 +1,5 @@
 /** Reads MySQL's SQL as tokens, to describe a statement and to find the databases that it names. */
+import { anyDatabase } from './server.ts';
 import { shortened } from './sql-text.ts';
 
 export interface Token {
@@ -85,21 +86,60 @@ const beforeDatabase = /\b(create|replace|drop|alter) (database|schema)( if( not
 const databaseOption = /^(default|character|charset|collate|comment|encryption|read)$/;
 const beforeObject = /^(table|view|exists|to|as|call|procedure|function|trigger|event|sequence)$/;
 
+const beforeTable = /^(from|into|update|join|truncate|ignore)$/;
+const systemDatabase = /^(information_schema|performance_schema|sys)$/i;
+
+/** The text of a string. The escapes of control characters become spaces. */
+function contentOf({ text }: Token): string {
+  const quote = text[0]!;
+  return text
+    .slice(1, -1)
+    .replaceAll(quote + quote, quote)
+    .replace(/\\(.)/gs, (_, escaped) => (/[nrt]/.test(escaped) ? ' ' : escaped));
+}
+
+/** The SQL that each PREPARE or EXECUTE IMMEDIATE runs, or `undefined` if it is computed. */
+function dynamicSql(tokens: readonly Token[]): readonly (string | undefined)[] {
+  const words = wordsOf(tokens);
+  return tokens.flatMap((token, at) => {
+    const isPrepared = words[at - 3] === 'prepare' && words[at - 1] === 'from';
+    const isExecuted = words[at - 2] === 'execute' && words[at - 1] === 'immediate';
+    if (!isPrepared && !isExecuted) return [];
+    const isLiteral = /^['"]/.test(token.text) && /^(;|using)$/.test(words[at + 1] ?? ';');
+    return [isLiteral ? contentOf(token) : undefined];
+  });
+}
+
 /**
- * The databases that the SQL names. In `a.b`, `a` may also be an alias, so the catalogue decides.
+ * The databases that the SQL names, with `anyDatabase` if it computes a statement. In `a.b`, `a` may
+ * also be an alias. The catalogue decides that, and without one the preceding keyword does.
  */
-export function namedDatabases(sql: string, catalogue: Catalogue): readonly string[] {
+export function namedDatabases(sql: string, catalogue?: Catalogue): readonly string[] {
   const tokens = tokensOf(sql);
   const words = wordsOf(tokens);
   const isDatabase = ({ name }: Token, at: number): boolean => {
     const before = words.slice(Math.max(0, at - 5), at).join(' ');
     if (beforeDatabase.test(before)) return words[at] !== 'if' && !databaseOption.test(words[at]!);
-    const tables = words[at + 1] === '.' ? catalogue.get(name.toLowerCase()) : undefined;
+    if (words[at + 1] !== '.') return false;
+    const isObject = beforeObject.test(words[at - 1] ?? '');
+    if (catalogue === undefined)
+      return !systemDatabase.test(name) && (isObject || beforeTable.test(words[at - 1] ?? ''));
+    const tables = catalogue.get(name.toLowerCase());
     return (
-      tables !== undefined &&
-      (tables.has(tokens[at + 2]?.name.toLowerCase() ?? '') ||
-        beforeObject.test(words[at - 1] ?? ''))
+      tables !== undefined && (isObject || tables.has(`${tokens[at + 2]?.name}`.toLowerCase()))
     );
   };
-  return [...usedDatabases(tokens), ...tokens.filter(isDatabase).map(({ name }) => name)];
+  return [
+    ...usedDatabases(tokens),
+    ...tokens.filter(isDatabase).map(({ name }) => name),
+    ...dynamicSql(tokens).flatMap((text) =>
+      text === undefined ? [anyDatabase] : namedDatabases(text, catalogue),
+    ),
+  ];
 }
+
+/** The databases of the catalogue that may hold an application's data. */
+export const applicationDatabases = (catalogue: Catalogue): readonly string[] =>
+  [...catalogue].flatMap(([name, tables]) =>
+    name !== 'mysql' && [...tables].some(Boolean) ? name : [],
+  );

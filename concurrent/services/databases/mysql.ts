@@ -3,7 +3,7 @@
  * statements wait for locks.
  */
 import { MysqlAdmin, quoted } from './mysql-admin.ts';
-import { linkedDatabases, readCatalogue } from './mysql-catalogue.ts';
+import { linkedDatabases, markName, readCatalogue } from './mysql-catalogue.ts';
 import { MysqlRows, type SavedRows } from './mysql-rows.ts';
 import { tableFilter } from './mysql-schema.ts';
 import { examine, MysqlSession, type Settings, timeSetting } from './mysql-session.ts';
@@ -16,7 +16,6 @@ import { Refusal, type RunContext, realYears, type Server } from './server.ts';
  * MySQL has no comment on a database, so the mark is that of an empty procedure. It names the
  * server and the database, so a copy is not marked.
  */
-const markName = 'lockstep_disposable';
 const markQueries = `select concat('Lockstep: tests may reset ', database(), ' (', sha2(concat(@@hostname, @@datadir), 256), ').');
   select routine_comment from information_schema.routines where routine_schema = database() and routine_name = '${markName}'`;
 

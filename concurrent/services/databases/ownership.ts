@@ -1,9 +1,10 @@
 /**
  * Decides, before the first reset, whether a database is the test's own. A wrong URL must not cost
- * anybody's data. A database gets a mark if it was `disposable`, or if it was empty and the check
- * has filled it. Being empty once is not enough: so is every new database that later holds real
- * data. If a check leaves more data than would be admitted, it notes the amount in the user's cache
- * folder for the next one.
+ * anybody's data, so a database with a row needs a name for tests, a mark, or a note.
+ *
+ * A database gets a mark if it was `disposable`, or if it was empty and the check has filled it.
+ * Being empty once is not enough: so is every new database that later holds real data. A note in
+ * the user's cache folder describes the data that the last check has left.
  */
 import { createHash } from 'node:crypto';
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
@@ -11,13 +12,14 @@ import type { Socket } from 'node:net';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { contentKey } from '../../../harness/consistency/plain.ts';
 import { realProcess } from '../../control/real-process.ts';
 import { show } from '../../data.ts';
 import { type Address, showAddress } from '../network.ts';
-import type { Server } from './server.ts';
+import { type Server, showDatabase } from './server.ts';
 
-/** The rows or keys that the last run of a test may have left. */
-const leftoversMax = 100;
+/** A database with more rows or keys than this is large. */
+const smallSizeMax = 100;
 /** A server still lists a connection for a moment after its client has closed it. */
 const closingMillis = 300;
 /** Counting stops here, so that a wrong URL does not scan a large database. */
@@ -32,7 +34,10 @@ const workWords = /\b(dev|development|prd|prod|production|stage$|staging|live)(d
 const wordsOf = (name: string): string => name.replace(/[_\d]|(?<=[a-z])(?=[A-Z])/g, ' ');
 
 export const isNamedForWork = (database: string): boolean => workWords.test(wordsOf(database));
-const isNamedForTests = (database: string): boolean => testWords.test(wordsOf(database));
+export const isNamedForTests = (database: string): boolean =>
+  testWords.test(wordsOf(database)) && !isNamedForWork(database);
+
+const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex');
 
 interface Inspection {
   readonly size: number;
@@ -53,10 +58,10 @@ export class Ownership {
   #wasEmpty = false;
 
   constructor(server: Server) {
-    const id = createHash('sha256').update(`${showAddress(server.address)}/${server.database}`);
+    const id = hashOf(`${showAddress(server.address)}/${server.database}`);
     const cache = process.env.XDG_CACHE_HOME || join(homedir(), '.cache');
     this.#server = server;
-    this.#note = join(cache, 'lockstep', 'databases', id.digest('hex'));
+    this.#note = join(cache, 'lockstep', 'databases', id);
   }
 
   /** Calls `reset`, or rejects if the database looked like somebody's work when the check began. */
@@ -72,7 +77,7 @@ export class Ownership {
     if (this.#isAdmitted) return;
     this.#isAdmitted = true;
     // The check may be interrupted before its end.
-    await this.#noteLeftovers();
+    await this.noteLeftovers();
   }
 
   /**
@@ -81,28 +86,30 @@ export class Ownership {
    */
   async leave(): Promise<void> {
     await this.#markIfDeserved().catch(() => {});
-    await this.#noteLeftovers();
+    if (this.#isAdmitted) await this.noteLeftovers();
   }
 
   async #markIfDeserved(): Promise<void> {
-    const isFilled = this.#wasEmpty && (await this.#server.usage()).size > leftoversMax;
+    const isFilled = this.#wasEmpty && (await this.#server.usage()).size > smallSizeMax;
     if (this.#deservesMark || isFilled) await this.#server.mark();
   }
 
-  async #noteLeftovers(): Promise<void> {
-    if (!this.#isAdmitted) return;
+  /** Notes that the present data is a test's. The database must have passed the guard. */
+  async noteLeftovers(): Promise<void> {
     try {
       const { size, identity, objection } = await this.#inspect();
       if (objection === undefined) return await rm(this.#note, { force: true });
       await mkdir(dirname(this.#note), { recursive: true });
-      await writeFile(this.#note, `${size}\n${identity}`);
+      await writeFile(this.#note, `${size} ${await this.#digest(size)}\n${identity}`);
     } catch {}
   }
 
   async #admit(): Promise<void> {
     const first = await this.#inspect();
     if (first.reached !== undefined)
-      this.#refuse(`a view, trigger or foreign table in it can change ${show(first.reached)}`);
+      this.#refuse(
+        `a view, trigger, routine or foreign table in it can change ${showDatabase(first.reached)}`,
+      );
     if (first.objection !== undefined && !(await this.#hasOnlyLeftovers(first))) {
       await sleep(closingMillis);
       const { objection } = await this.#inspect();
@@ -122,32 +129,40 @@ export class Ownership {
 
   async #hasOnlyLeftovers({ size, identity, isShared }: Inspection): Promise<boolean> {
     const note = await readFile(this.#note, 'utf8').catch(() => '');
-    const [, left = Number.NaN, noted] = /^(\d+)\n(.*)$/s.exec(note) ?? [];
+    const [, left = Number.NaN, digest, noted] = /^(\d+) ?(\w*)\n(.*)$/s.exec(note) ?? [];
     // Beside large fixtures, other tests may have added or removed a few rows.
-    const isLarge = Number(left) > leftoversMax;
-    const tolerance = isLarge && !isShared ? Math.min(leftoversMax, Number(left) / 10) : 0;
-    return noted === identity && Math.abs(size - Number(left)) <= tolerance;
+    const isLarge = Number(left) > smallSizeMax;
+    const tolerance = isLarge && !isShared ? Math.min(smallSizeMax, Number(left) / 10) : 0;
+    const hasSameSize = noted === identity && Math.abs(size - Number(left)) <= tolerance;
+    return hasSameSize && (digest === '' || digest === (await this.#digest(size)));
+  }
+
+  /**
+   * The hash of a small database's rows, because a few real rows can easily be as many as a check
+   * has left. It is empty if the user may not read them all.
+   */
+  async #digest(size: number): Promise<string> {
+    const tables = size > smallSizeMax ? undefined : await this.#server.tables().catch(() => {});
+    if (tables === undefined) return '';
+    const rows = Object.entries(tables)
+      .filter(([name]) => !migrationLogs.test(name))
+      .flatMap(([name, all]) => all.map((row) => contentKey([name, row])));
+    return hashOf(rows.sort().join());
   }
 
   async #inspect(): Promise<Inspection> {
     const { database, address } = this.#server;
     const { size, unit, clientPorts, identity, isMarked, linked } = await this.#server.usage();
-    const isLarge = size > leftoversMax;
+    const isLarge = size > smallSizeMax;
     const isShared = hasOtherClient(address, clientPorts);
-    const isForTests = isMarked || isNamedForTests(database);
-    const isWork = isNamedForWork(database)
-      ? size > 0
-      : isForTests
-        ? isLarge && isShared
-        : isLarge || (size > 0 && isShared);
-    const amount = isLarge ? `more than ${leftoversMax}` : size;
-    const sign = isShared
+    const isForTests = isNamedForTests(database) || (isMarked && !isNamedForWork(database));
+    const isWork = isForTests ? isLarge && isShared : size > 0;
+    const amount = isLarge ? `more than ${smallSizeMax}` : size;
+    const sign = isForTests
       ? ', and another program is connected'
-      : isNamedForWork(database)
-        ? ', and its name is not that of a test database'
-        : '';
+      : ', and its name is not that of a test database';
     const objection = `it has ${amount} ${unit}${size === 1 ? '' : 's'}${sign}`;
-    const reached = linked?.find((name) => isNamedForWork(name) || !isNamedForTests(name));
+    const reached = linked?.find((name) => !isNamedForTests(name));
     const found = { size, identity, isMarked, isShared, reached };
     return { ...found, objection: isWork ? objection : undefined };
   }

@@ -2,7 +2,8 @@
 import type { Client } from 'pg';
 import { sequenceMark, type Tables } from '../../oracles/generated.ts';
 import { countedRowsMax, migrationLogs } from './ownership.ts';
-import { Refusal, realYears } from './server.ts';
+import { remoteSql } from './postgres-scope.ts';
+import { anyDatabase, Refusal, realYears } from './server.ts';
 import { schema } from './sql-time.ts';
 
 interface Table {
@@ -64,13 +65,23 @@ export async function countRows(admin: Client): Promise<number> {
   return Math.max(own, await countIn(admin, 'm'));
 }
 
-/** The databases behind foreign tables, where their server names one. */
+/** The user's routines, views and rules whose text matches a pattern. */
+const definitionsQuery = `select from pg_proc p where oid >= 16384
+    and not exists (select from pg_depend where classid = 'pg_proc'::regclass and objid = p.oid and deptype = 'e')
+    and case when prokind in ('f', 'p') then pg_get_functiondef(oid) ~* $1 end
+  union all select from pg_rewrite where oid >= 16384 and pg_get_ruledef(oid) ~* $1`;
+
+/**
+ * The databases behind foreign tables, where their server names one. A definition that uses `dblink`
+ * may reach any.
+ */
 export async function linkedDatabases(admin: Client): Promise<readonly string[]> {
   const { rows } = await admin.query(`select distinct option_value as name
     from pg_foreign_table join pg_foreign_server s on s.oid = ftserver, pg_options_to_table(srvoptions)
     where option_name = 'dbname' and option_value <> current_database()
       and has_table_privilege(ftrelid, 'insert, update, delete, truncate')`);
-  return rows.map(({ name }) => name);
+  const { rowCount } = await admin.query(definitionsQuery, [remoteSql]);
+  return [...rows.map(({ name }) => name), ...(rowCount ? [anyDatabase] : [])];
 }
 
 /** Whether a row, or the bound of a partition, has a date of the real year or its neighbours. */

@@ -6,6 +6,7 @@ import type { Client } from 'pg';
 import { driverModules } from './drivers.ts';
 import { PostgresClock } from './postgres-clock.ts';
 import { readMark, writeMark } from './postgres-mark.ts';
+import { otherDatabases } from './postgres-scope.ts';
 import { PostgresSession, type Settings } from './postgres-session.ts';
 import {
   countRows,
@@ -14,7 +15,7 @@ import {
   markSequences,
   readTables,
 } from './postgres-tables.ts';
-import type { RunContext, Server, Session } from './server.ts';
+import { type RunContext, requireNamed, type Server, type Session } from './server.ts';
 
 function clientFor(url: string): Client {
   const driver = driverModules('pg', 'PostgreSQL')('pg');
@@ -131,6 +132,7 @@ export function openPostgres(url: string, hasRealClock: boolean): Server {
     async reset(commands, context) {
       run = context;
       sessions.length = 0;
+      for (const other of otherDatabases(String(commands))) requireNamed(run.named, other);
       await ready;
       await unmark();
       await clock.reset(String(commands), run.clock);

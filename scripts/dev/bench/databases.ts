@@ -10,6 +10,7 @@ import { connect } from 'node:net';
 import { homedir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { openPostgres } from '../../../concurrent/services/databases/postgres.ts';
 import { system as postgres } from '../../../examples/systems/postgres.ts';
 import { system as redis } from '../../../examples/systems/redis.ts';
 import type { System } from '../../../harness/system.ts';
@@ -63,9 +64,14 @@ async function start(system: System, urlOf: (port: number) => string): Promise<D
   return { url: urlOf(deployment.site.port(system.nodes[0]!)), close };
 }
 
-export function startPostgres(): Promise<Database> {
+/** The database is marked as a test's, because its name does not say so. */
+export async function startPostgres(): Promise<Database> {
   const system = postgres({ workload: 'list-append' });
-  return start(system, (port) => `postgres://lockstep@127.0.0.1:${port}/postgres`);
+  const database = await start(system, (port) => `postgres://lockstep@127.0.0.1:${port}/postgres`);
+  const server = openPostgres(database.url, true);
+  await server.usage();
+  await server.mark().finally(() => server.close());
+  return database;
 }
 
 export function startRedis(): Promise<Database> {

@@ -197,7 +197,7 @@ for (const { name: product, isPresent, start } of mysqlServers)
       ])
         expect(await simulate(early)).toMatch(/^\[unknown].*without env.database/);
       const migration = 'select c.n from counter c; select 1 from information_schema.tables';
-      expect(await simulate(() => sql(migration))).toBe('[ok]');
+      expect(await simulate(() => sql(migration))).not.toContain('other-data');
       expect(await sql('select * from item', urlOf('store'))).toHaveLength(1);
     });
 

@@ -1,6 +1,6 @@
 /**
  * `lockstep check`: runs the model checker on a .tla file, a Toolbox model, or every configuration
- * of a protocol.
+ * of a protocol or a folder.
  */
 
 import { existsSync } from 'node:fs';
@@ -13,11 +13,12 @@ import {
   unexpectedResults,
   verdictOfChecks,
   withCountsAsRemarks,
-  withExpectation,
 } from '../harness/conformance/api.ts';
 import { moduleFolders } from '../harness/files.ts';
-import { hasCheckpoints, ineffectiveFlags, workerCount } from './check/check-input.ts';
+import { hasCheckpoints, ineffectiveFlags } from './check/check-input.ts';
 import type { CheckOptions } from './check/check-options.ts';
+import { checkSuite, suiteOptions } from './check/check-suite.ts';
+import { checkTarget, exitCodeOfAll } from './check/check-target.ts';
 import { checkFileOrTool } from './check/check-tool.ts';
 import { countsOf, updateExpected } from './check/update-expected.ts';
 import { watch } from './check/watch.ts';
@@ -28,10 +29,10 @@ import { colors, command, plain, plural, print, printJson, printReason } from '.
 import { progressUnless } from './command/progress.ts';
 import { searchLine } from './command/search-line.ts';
 import { exitCodeOfCheck, reported, verdictOf } from './command/verdict-codes.ts';
-import { runEngine } from './engine/engine.ts';
 import { holdingInterrupts } from './engine/held-interrupts.ts';
 import { specOfLaunch } from './engine/launch-file.ts';
-import { findTargets, specFile, type Target } from './engine/target.ts';
+import { suiteTargets } from './engine/suite.ts';
+import { findSuite, findTargets, specFile, type Target } from './engine/target.ts';
 import { locateModel, modelFile } from './models/located-model.ts';
 import { protocolOf, shortPath } from './repository.ts';
 import { changedCountLines } from './verify/check-report.ts';
@@ -72,6 +73,7 @@ export async function check(
     return checkFileOrTool(file, others);
   }
   const { deadlock, workers: _, tlc, ...typed } = options;
+  const suite = findSuite(argument);
   refuseIgnored(
     {
       ...typed,
@@ -81,11 +83,13 @@ export async function check(
       postCondition: tlc?.postCondition,
       invlevel: tlc?.levelMax,
     },
-    ['config', 'thorough', 'json', 'update'],
-    'for a protocol: its model defines how it is checked',
+    suite === undefined ? ['config', 'thorough', 'json', 'update'] : suiteOptions,
+    suite === undefined ? 'for a protocol: its model defines how it is checked' : 'for a folder',
   );
   const remarks = tlc?.noWarnings === true ? [] : ineffectiveFlags(options);
   if (options.json !== true) for (const remark of remarks) print(plain(remark));
+  if (suite !== undefined)
+    return checkSuite(argument, suiteTargets(suite, options.config), options);
   const targets = await findTargets(argument, options);
   return holdingInterrupts(() => checkTargets({ argument, targets, remarks }, options));
 }
@@ -128,12 +132,6 @@ async function checkTargets(
     if (failed !== undefined) print(reproduce(failed));
   }
   return exitCode;
-}
-
-function exitCodeOfAll(results: readonly CheckResult[]): number {
-  if (results.at(-1)?.exitCode === exitCodes.interrupted) return exitCodes.interrupted;
-  const [unexpected] = unexpectedResults(results);
-  return unexpected === undefined ? exitCodes.ok : exitCodeOfCheck(unexpected);
 }
 
 /** Returns the exit code: 0 if every configuration now matches its recorded result. */
@@ -179,9 +177,10 @@ async function foldersOf(
   const model = modelFile(argument);
   const found =
     file === undefined
-      ? (await findTargets(argument, config === undefined ? {} : { config })).map(
-          ({ spec }) => spec,
-        )
+      ? (await findTargets(argument, config === undefined ? {} : { config })).flatMap((target) => [
+          target.spec,
+          target.config,
+        ])
       : [file];
   const files = [...found, ...(config === undefined ? [] : [resolve(config)]), model ?? []].flat();
   const folders = [
@@ -194,23 +193,25 @@ async function foldersOf(
 
 /** `earlier`: the results of the protocol's configurations before this one. */
 async function checkOne(
-  { spec, config, expected, bundled }: Target,
+  target: Target,
   earlier: readonly CheckResult[],
   { json, workers, update }: CheckCommandOptions,
 ): Promise<CheckResult> {
+  const { config, expected, bundled } = target;
   // `--update` records a search of any size, and needs to see the differences.
   const isLenient = bundled === true && update !== true;
   const statesMax = isLenient ? statesMaxOf(config, expected, earlier) : undefined;
   const line = progressUnless(json, `check ${shortPath(config)}`);
-  const result = await runEngine(spec, config, {
-    onProgress: line.update,
-    interruptible: true,
-    defersLiveness: expected !== undefined,
-    workers: workerCount(workers),
-    ...(statesMax !== undefined && { statesMax }),
-  });
+  const { result: compared } = await checkTarget(
+    { target, options: { ...(workers !== undefined && { workers }) } },
+    {
+      onProgress: line.update,
+      interruptible: true,
+      defersLiveness: expected !== undefined,
+      ...(statesMax !== undefined && { statesMax }),
+    },
+  );
   line.clear();
-  const compared = withExpectation(result, expected);
   return isLenient ? withCountsAsRemarks(compared, statesMax) : compared;
 }
 

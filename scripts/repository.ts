@@ -24,7 +24,9 @@ export const library = join(root, 'specs', 'lib');
 /**
  * A folder under `out/` in the working folder. Lockstep's own folder may belong to another user.
  */
-export function outFolder(name: 'latest' | 'failures' | 'run' | 'test-drive' | 'race'): string {
+export function outFolder(
+  name: 'check' | 'latest' | 'failures' | 'run' | 'test-drive' | 'race',
+): string {
   return resolve('out', name);
 }
 

@@ -7,48 +7,32 @@
 import { availableParallelism } from 'node:os';
 import { dirname } from 'node:path';
 import {
-  type CheckResult,
-  checkResult,
   isAsExpected,
   reasonOfChecks,
   withCountsAsRemarks,
   withExpectation,
 } from '../harness/conformance/api.ts';
 import { refuseOutputsOfTlc } from './check/check-flags.ts';
+import { remarksOnExpected } from './check/expect-remark.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodes } from './command/exit-codes.ts';
-import {
-  colors,
-  command,
-  count,
-  duration,
-  plain,
-  print,
-  printJson,
-  printReason,
-  table,
-} from './command/output.ts';
+import { command, plain, print, printJson, printReason } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
-import { searchLine } from './command/search-line.ts';
 import { exitCodeOfCheck, reported, verdictOf } from './command/verdict-codes.ts';
-import { type EngineInput, inputOfFiles, runFile } from './engine/engine.ts';
-import { findTargets, type Target } from './engine/target.ts';
+import { inputOfFiles } from './engine/engine.ts';
+import { defaultTargets, findTargets, splitByEffort, type Target } from './engine/target.ts';
 import { shortPath } from './repository.ts';
-import { type Caveat, caveatsOn, javaObstacle } from './tlc/caveats.ts';
-import { disagreements } from './tlc/compare.ts';
+import { caveatsOn } from './tlc/caveats.ts';
+import { isLasso, withViolated } from './tlc/compare.ts';
+import { type Comparison, printComparison, printSummary } from './tlc/comparison-report.ts';
 import { type DistributedCommandOptions, distributed } from './tlc/distributed-command.ts';
 import { dryRunFolder, javaIn, preparation } from './tlc/dry-run.ts';
-import {
-  type ForwardedFlags,
-  forwardedFlags,
-  librariesOf,
-  missingModule,
-} from './tlc/forwarded-flags.ts';
+import { compareWithEngine } from './tlc/engine-comparison.ts';
+import { type ForwardedFlags, forwardedFlags, librariesOf } from './tlc/forwarded-flags.ts';
 import { interruption } from './tlc/interruption.ts';
 import { downloadFile, findJar, type Jar } from './tlc/jar.ts';
 import { findJava } from './tlc/java.ts';
 import { describeKept } from './tlc/kept-states.ts';
-import type { TlcResult } from './tlc/outcome.ts';
 import { runTlc, type TlcOptions, tlcArguments } from './tlc/run.ts';
 import { isForJava, type TypedFlag, wordsOf } from './tlc/tlc-flags.ts';
 
@@ -64,16 +48,6 @@ export interface TlcCommandOptions extends DistributedCommandOptions {
   readonly compare: boolean;
 }
 
-/** TLC's result for one configuration, and the engine's. */
-interface Comparison {
-  readonly target: Target;
-  readonly tlc: TlcResult;
-  readonly engine?: CheckResult;
-  readonly differences: readonly string[];
-  /** Why the results were not compared, what TLC lacks, and why its verdict was withdrawn. */
-  readonly remarks: readonly string[];
-}
-
 /** What all runs have in common. */
 interface Common {
   readonly java: string;
@@ -82,11 +56,20 @@ interface Common {
   readonly modules: ReturnType<typeof librariesOf>;
 }
 
-/** Returns the exit code. */
-export async function tlc(argument: string, options: TlcCommandOptions): Promise<number> {
+/** Without an argument, runs the default configuration of every model. Returns the exit code. */
+export async function tlc(
+  argument: string | undefined,
+  options: TlcCommandOptions,
+): Promise<number> {
   const { flags = [] } = options;
   const named = flags.find(({ name }) => name === '-config')?.value ?? options.config;
-  const targets = await findTargets(argument, { ...options, config: named });
+  if (argument === undefined && named !== undefined)
+    throw new CommandError(exitCodes.usage, `name the .tla file, folder or protocol of ${named}`);
+  const wanted = { ...options, config: named };
+  const all = await (argument === undefined
+    ? defaultTargets(wanted)
+    : findTargets(argument, wanted));
+  const { targets, skipped } = splitByEffort(all, wanted);
   for (const target of targets) refuseToolboxModel(target);
   if (options.dryRun !== true)
     for (const { spec } of targets) refuseOutputsOfTlc(flags, dirname(spec));
@@ -105,8 +88,9 @@ export async function tlc(argument: string, options: TlcCommandOptions): Promise
     return distributed(targets, common, { ...options, ...distributedFlags(flags) });
   if (options.dryRun === true) return dryRun(targets, common);
   const comparisons: Comparison[] = [];
-  for (const target of targets) {
-    const comparison = await compareOne(target, common, options);
+  for (const [i, target] of targets.entries()) {
+    const position = targets.length > 1 ? `${i + 1}/${targets.length} ` : '';
+    const comparison = await compareOne(target, { ...common, position }, options);
     comparisons.push(comparison);
     if (options.json !== true) printComparison(comparison, targets.length === 1);
   }
@@ -117,12 +101,19 @@ export async function tlc(argument: string, options: TlcCommandOptions): Promise
     comparisons.map((one) => one.tlc),
   );
   if (options.json === true) {
-    printJson({ verdict, reasonCode, exitCode, jar, results: comparisons.map(toJson) });
+    printJson({
+      verdict,
+      reasonCode,
+      exitCode,
+      jar,
+      results: comparisons.map(toJson),
+      ...(skipped.length > 0 && { skipped: skipped.map(({ name }) => name) }),
+    });
     return exitCode;
   }
-  printSummary(comparisons);
+  printSummary(comparisons, skipped);
   printReason(reasonCode);
-  if (exitCode !== exitCodes.ok) print(reproduce(comparisons, argument, common.repeated));
+  if (exitCode !== exitCodes.ok) print(reproduce(comparisons, common.repeated));
   return exitCode;
 }
 
@@ -159,13 +150,14 @@ function distributedFlags(flags: readonly TypedFlag[]): Partial<DistributedComma
 
 async function compareOne(
   target: Target,
-  common: Common,
+  common: Common & { readonly position: string },
   options: TlcCommandOptions,
 ): Promise<Comparison> {
   const { modules, typed } = common;
   const { spec, config, expected } = target;
   const label = shortPath(config);
-  const line = progressUnless(options.json, `tlc ${label}`);
+  const line = progressUnless(options.json, `tlc ${common.position}${label}`);
+  line.update({ done: 0, unit: 'states' });
   const { signal, done } = interruption();
   const kept: string[] = [];
   const onKept = (folder: string): void => {
@@ -192,65 +184,24 @@ async function compareOne(
   const caveats = [...(await caveatsOn(found, input, modules.libraries)), ...ofEngine];
   const verdict =
     found.verdict === 'ok' ? caveats.find((each) => each.verdict)?.verdict : undefined;
-  const result =
-    verdict === undefined ? found : { ...found, verdict, exitCode: exitCodes[verdict] };
-  const remarks = [...new Set(caveats.map(({ remark }) => remark)), ...kept];
+  const result = {
+    ...withViolated(found, compared.engine, input.config.text),
+    ...(verdict !== undefined && { verdict, exitCode: exitCodes[verdict] }),
+    config: target.name ?? found.config,
+  };
+  const isSingle = target.name === undefined && expected === undefined && !typed.incomparable;
+  const unmet = isSingle ? remarksOnExpected(input.config, result) : [];
+  const remarks = [...new Set(caveats.map(({ remark }) => remark)), ...unmet, ...kept];
   // A checkpoint of TLC does not have the number of generated states.
   const isResumed = typed.words.includes('-recover') && expected && 'generated' in expected;
-  const wanted = isResumed ? { ...expected, generated: result.generated } : expected;
+  const counted = isResumed ? { ...expected, generated: result.generated } : expected;
+  const wanted =
+    isLasso(found) && counted && 'violation' in counted
+      ? { violation: counted.violation }
+      : counted;
   const strict = withExpectation(result, wanted);
   const tlc = { ...result, ...(target.bundled ? withCountsAsRemarks(strict) : strict) };
   return { target, tlc, ...compared, remarks };
-}
-
-async function compareWithEngine(
-  result: TlcResult,
-  input: EngineInput,
-  { modules, typed }: Common,
-  options: TlcCommandOptions,
-): Promise<Pick<Comparison, 'engine' | 'differences'> & { readonly caveats: readonly Caveat[] }> {
-  const missing = missingModule(result.verdict === 'unknown' ? result.error : undefined);
-  const other =
-    result.exitCode === exitCodes.system
-      ? 'TLC did not finish'
-      : (typed.incomparable ?? (await javaObstacle(input, modules.libraries)));
-  if (!options.compare || missing !== undefined || other !== undefined) {
-    const remarks = [
-      ...(missing === undefined ? [] : [missing]),
-      ...(other === undefined || !options.compare
-        ? []
-        : [`not compared with the engine: ${other}`]),
-      ...(other === '-recover' && result.verdict === 'ok'
-        ? ['TLC does not check the recovered states again, so the files must not have changed']
-        : []),
-      ...(other === '-simulate' && result.exitCode === exitCodes.unknown
-        ? ['a simulation that finds no violation is not a proof']
-        : []),
-    ];
-    return { differences: [], caveats: remarks.map((remark) => ({ remark })) };
-  }
-  const line = progressUnless(options.json, `engine ${input.config.file}`);
-  // The engine must read the same text as TLC.
-  const run = await runFile(
-    { ...input, keepsTranslation: true },
-    { onProgress: line.update, libraries: modules.libraries },
-  );
-  line.clear();
-  const engine = checkResult(run, result.config, result.module);
-  const { overBudget, remarks = [] } = 'outcome' in run ? run.outcome : {};
-  if (engine.exitCode === exitCodes.unknown) {
-    const remark = `not compared with the engine: ${engine.error}`;
-    return { differences: [], caveats: [{ remark, verdict: overBudget ? undefined : 'unknown' }] };
-  }
-  // TLC has no verdict `vacuous`.
-  const isVacuous = engine.verdict === 'vacuous';
-  const asTlc: CheckResult = isVacuous
-    ? { ...engine, verdict: 'ok', exitCode: exitCodes.ok }
-    : engine;
-  const caveats = isVacuous
-    ? remarks.map((remark): Caveat => ({ remark, verdict: 'vacuous' }))
-    : [];
-  return { engine, differences: disagreements(result, asTlc, typed.workers), caveats };
 }
 
 function runOf({ spec, config }: Target, { java, jar, typed, modules }: Common): TlcOptions {
@@ -263,50 +214,6 @@ function runOf({ spec, config }: Target, { java, jar, typed, modules }: Common):
     javaFlags: typed.javaWords,
     ...modules,
   };
-}
-
-function printComparison(comparison: Comparison, alone: boolean): void {
-  const { tlc: result, engine, differences, remarks } = comparison;
-  print(searchLine(result.config, result.violated, reported(result)));
-  for (const warning of result.warnings) print(indent(plain(`TLC warns: ${warning}`)));
-  if (result.error !== undefined && !isAsExpected(result)) print(indent(plain(result.error)));
-  if (alone && result.story !== undefined && !isAsExpected(result))
-    print(indent(plain(result.story)));
-  for (const difference of result.differences ?? []) print(`  ${colors.red(plain(difference))}`);
-  for (const difference of differences) print(`  ${colors.red(plain(difference))}`);
-  for (const remark of [...(result.changedCounts ?? []), ...remarks]) print(`  ${plain(remark)}`);
-  if (engine !== undefined && differences.length === 0) {
-    print(colors.dim(`  the engine agrees, in ${duration(engine.seconds)}`));
-  }
-}
-
-function printSummary(comparisons: readonly Comparison[]): void {
-  if (comparisons.length < 2) return;
-  print();
-  print(
-    table(
-      [
-        { title: 'configuration' },
-        { title: 'verdict' },
-        { title: 'distinct', align: 'right' },
-        { title: 'generated', align: 'right' },
-        { title: 'depth', align: 'right' },
-        { title: 'TLC', align: 'right' },
-        { title: 'engine', align: 'right' },
-        { title: '' },
-      ],
-      comparisons.map(({ tlc: result, engine, differences }) => [
-        plain(result.config),
-        reported(result).verdict,
-        count(result.distinct),
-        count(result.generated),
-        count(result.depth),
-        duration(result.seconds),
-        engine === undefined ? '' : duration(engine.seconds),
-        engine === undefined ? '' : differences.length === 0 ? 'agree' : colors.red('differ'),
-      ]),
-    ),
-  );
 }
 
 // A disagreement takes precedence, since it casts doubt on every verdict. Otherwise the first
@@ -338,16 +245,11 @@ function repeatedFlags(options: TlcCommandOptions): readonly string[] {
   ];
 }
 
-function reproduce(
-  comparisons: readonly Comparison[],
-  argument: string,
-  only: readonly string[],
-): string {
-  const bad = comparisons.find(
-    ({ tlc: result, differences }) => differences.length > 0 || !isAsExpected(result),
-  );
-  if (bad === undefined) return command('npx', 'lockstep', 'tlc', argument, ...only);
-  const { spec, config } = bad.target;
+function reproduce(comparisons: readonly Comparison[], only: readonly string[]): string {
+  const bad =
+    comparisons.find(({ differences }) => differences.length > 0) ??
+    comparisons.find(({ tlc: result }) => !isAsExpected(result));
+  const { spec, config } = (bad as Comparison).target;
   return command('npx', 'lockstep', 'tlc', shortPath(spec), '--config', shortPath(config), ...only);
 }
 
@@ -360,8 +262,4 @@ function dryRun(targets: readonly Target[], common: Common): number {
     print(javaIn(dirname(target.spec), common.java, words));
   }
   return exitCodes.ok;
-}
-
-function indent(text: string): string {
-  return text.replaceAll(/^(?=.)/gm, '  ');
 }

@@ -82,6 +82,7 @@ export { junit, junitOf } from './report/junit.ts';
 export { mermaid } from './report/mermaid.ts';
 export { reportPage } from './report/page.ts';
 export {
+  caseOfConfig,
   noMutants,
   survivingSides,
   type Flags,

@@ -4,7 +4,7 @@
  */
 
 import { resolve } from 'node:path';
-import { reasonOfSearch } from '../../harness/conformance/api.ts';
+import { checkResult, reasonOfSearch } from '../../harness/conformance/api.ts';
 import { grammarFiles } from '../../harness/files.ts';
 import {
   type CheckOutcome,
@@ -50,6 +50,7 @@ import type { CheckOptions } from './check-options.ts';
 import { behaviourWriter, lineWriter, refuseOutputs, writeFiles } from './check-outputs.ts';
 import { writePage } from './check-page.ts';
 import { judgeTraceFile } from './check-trace.ts';
+import { remarksOnExpected } from './expect-remark.ts';
 import { pluscalRemarks } from './pluscal-remarks.ts';
 import type { ToolReport } from './tool-report.ts';
 
@@ -97,7 +98,11 @@ async function searchAndReport(
   const pluscal = pluscalOf(run, input, options);
   const skipsAlgorithm =
     pluscal.length > 0 && 'outcome' in run && run.specification.init === undefined;
-  const all = [...remarks, ...late, ...pluscal];
+  // Flags that change the configuration or the search make it a different check.
+  const isAsWritten =
+    hasCheckpoints(options) && !options.const && !options.inv && !options.continue;
+  const unmet = isAsWritten ? remarksOnExpected(input.config, checkResult(run, '', '')) : [];
+  const all = [...remarks, ...late, ...pluscal, ...unmet];
   const folder = 'outcome' in run ? run.checkpoint : undefined;
   const checkpoint = folder && {
     folder: shortPath(resolve(folder)),

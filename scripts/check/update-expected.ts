@@ -11,8 +11,8 @@ import {
   loadCompiler,
   withImports,
 } from '../../harness/conformance/api.ts';
+import { withStatedLength } from '../../harness/expect-comment.ts';
 import { locateConfig, textOf } from '../../harness/files.ts';
-import { withStatedLength } from '../../harness/stated-configs.ts';
 import { editFile } from '../command/owned-path.ts';
 import type { LocatedModel } from '../models/located-model.ts';
 import { recorderOf } from '../models/recorded-file.ts';

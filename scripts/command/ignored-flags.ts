@@ -14,7 +14,7 @@ export function refuseIgnored(options: object, read: readonly string[], why: str
   throw new CommandError(
     exitCodes.usage,
     `${ignored.join(' and ')} would have no effect ${why}`,
-    `Options that apply: ${read.map((name) => flagOf(name, name !== 'shrink')).join(', ') || 'none'}`,
+    `Options that apply: ${read.map((name) => flagOf(name, name !== 'shrink' && name !== 'deadlock')).join(', ') || 'none'}`,
   );
 }
 

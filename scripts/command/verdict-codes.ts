@@ -41,6 +41,6 @@ export function exitCodeOfCheck(result: CheckResult): number {
   if (isAsExpected(result)) return exitCodes.ok;
   const failureExpected = result.expected !== undefined && 'violation' in result.expected;
   if (result.verdict === 'ok') return exitCodes.disagreement;
-  if (result.verdict === 'violation' && failureExpected) return exitCodes.disagreement;
+  if (reported(result).verdict === 'violation' && failureExpected) return exitCodes.disagreement;
   return result.exitCode;
 }

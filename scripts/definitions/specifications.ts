@@ -22,14 +22,14 @@ export function addModelChecking(program: Command, { extras, flags = [] }: TlcWo
     jsonCommand(
       program,
       'check <target>',
-      'model-check a .tla or .launch file, or the configurations of a protocol',
+      'model-check a .tla or .launch file, or the configurations of a folder or protocol',
     ),
   )
     .option(
       '--config <file>',
-      'a .cfg, a .tla with a CONFIG section or a Toolbox .launch file; for a protocol: only this .cfg',
+      'a .cfg, a .tla with a CONFIG section or a Toolbox .launch file; for a folder or protocol: only this .cfg',
     )
-    .option('--thorough', "include the protocol's large configurations")
+    .option('--thorough', 'include the large configurations of a folder or protocol')
     .option('--watch', 'check again whenever an input file changes')
     .option('--update', "record the resulting state counts in the protocol's model")
     .action(async (target, options) => {
@@ -38,11 +38,11 @@ export function addModelChecking(program: Command, { extras, flags = [] }: TlcWo
     });
   jsonCommand(
     program,
-    'tlc <target>',
-    'run the official TLC on the same files, and compare the results',
+    'tlc [target]',
+    'run the official TLC on the same files (default: every protocol), and compare the results',
   )
-    .option('--config <file>', 'the .cfg file; for a protocol: only this one')
-    .option('--thorough', "include the protocol's large configurations")
+    .option('--config <file>', 'the .cfg file; for a folder or protocol: only this one')
+    .option('--thorough', 'include the large configurations of a folder or protocol')
     .option('--jar <file>', 'tla2tools.jar (default: TLA2TOOLS_JAR, the cache, or a download)')
     .option('--java <file>', 'the java command (default: from JAVA_HOME or the PATH)')
     .option('--library <path>', 'a folder or jar with modules (repeatable)', repeated)
@@ -122,7 +122,10 @@ function withModes(command: Command): Command {
     )
     .option('--library <folder>', 'another folder to search for modules (repeatable)', repeated)
     .option('--no-deadlock', 'do not check for deadlock (TLC: -deadlock)')
-    .option('--workers <n>', "search with n threads, or with all cores for 'auto' (default: 1)")
+    .option(
+      '--workers <n>',
+      "search with n threads, or with all cores for 'auto' (default: 1; for a folder: auto)",
+    )
     .option('--tool', "write TLC's -tool messages, for VS Code")
     .option('--states <n>', 'stop after n distinct states', natural)
     .option('--depth <n>', 'stop at this depth', natural)

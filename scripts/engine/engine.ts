@@ -2,8 +2,8 @@
  * The interface between the command line and the engine: files in, a plain result out. Errors in
  * the input are returned as results, with TLC's exit code and a location. Nothing here prints.
  */
-import { basename, dirname, join } from 'node:path';
-import { type CheckResult, checkResult, type OnProgress } from '../../harness/conformance/api.ts';
+import { dirname, join } from 'node:path';
+import type { OnProgress } from '../../harness/conformance/api.ts';
 import { fileResolver, grammarFiles, locateConfig } from '../../harness/files.ts';
 import {
   type CheckOptions,
@@ -84,19 +84,6 @@ export type EngineRun =
       readonly exitCode: number;
     };
 
-/**
- * Model-checks one specification with one configuration. Errors in the texts are results, not
- * exceptions.
- */
-export async function runEngine(
-  specPath: string,
-  configPath: string,
-  options: EngineOptions = {},
-): Promise<CheckResult> {
-  const run = await runFile(inputOfFiles(specPath, configPath), options);
-  return checkResult(run, basename(configPath), basename(specPath, '.tla'));
-}
-
 /** `deadlock`: false acts like TLC's -deadlock, whatever the configuration says. */
 export function inputOfFiles(specPath: string, configPath: string, deadlock = true): EngineInput {
   const read = readConfig(configPath);
@@ -104,7 +91,10 @@ export function inputOfFiles(specPath: string, configPath: string, deadlock = tr
   return { specPath, config, folders: [dirname(configPath)] };
 }
 
-/** Like `runEngine`, but takes the configuration as text and returns the full outcome. */
+/**
+ * Model-checks one specification with one configuration. Errors in the texts are results, not
+ * exceptions.
+ */
 export async function runFile(input: EngineInput, options: EngineOptions = {}): Promise<EngineRun> {
   await loadGrammar(grammarFiles);
   return runTexts(filesOfInput(input, options.libraries ?? []), options);

@@ -1,24 +1,38 @@
 /**
- * The target of `check` and `tlc`: a .tla file with its .cfg, or a protocol with the configurations
- * of its model. Large configurations (`...Large.cfg`) are included only with `--thorough`.
+ * The target of `check` and `tlc`: a .tla file with its .cfg, a folder of configurations, or a
+ * protocol with the configurations of its model. A protocol's large configurations (`...Large.cfg`)
+ * are included only with `--thorough`.
  */
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import type { Expected, Model } from '../../harness/conformance/api.ts';
-import { configBeside, configsIn, locateConfig, locateModule } from '../../harness/files.ts';
+import { type Expected, hasSpecification, type Model } from '../../harness/conformance/api.ts';
+import { configBeside, isInside, locateConfig, locateModule } from '../../harness/files.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
-import { locateSpecified, modelFile } from '../models/located-model.ts';
-import { isBundled, protocolNames, rootModule, shortPath, specFolder } from '../repository.ts';
+import { allModels, locateModel, locateSpecified, modelFile } from '../models/located-model.ts';
+import {
+  isBundled,
+  protocolNames,
+  root,
+  rootModule,
+  shortPath,
+  specFolder,
+  textbookOf,
+} from '../repository.ts';
+import { type Suite, suiteIn, suiteTargets } from './suite.ts';
 
 export interface Target {
   /** Absolute paths. */
   readonly spec: string;
   readonly config: string;
-  /** The expected result, if a model lists this configuration. */
+  /** The expected result, if a model or a comment states more than that it passes. */
   readonly expected?: Expected;
   /** Set for a configuration of a bundled protocol, where a changed count is only a remark. */
   readonly bundled?: boolean;
+  /** The name in reports, if it is not just the file's: in a suite, the path from its folder. */
+  readonly name?: string;
+  /** In a suite: the comment says `thorough only`. */
+  readonly thoroughOnly?: true;
 }
 
 export interface TargetOptions {
@@ -33,6 +47,32 @@ export function specFile(argument: string): string | undefined {
   return existsSync(file) ? file : undefined;
 }
 
+/**
+ * The suite that the argument names. A folder of the user's comes before a bundled protocol of the
+ * same name, and a specification or a model comes before both.
+ */
+export function findSuite(argument: string): Suite | undefined {
+  if (specFile(argument) !== undefined || modelFile(argument) !== undefined) return undefined;
+  if (isBundled(argument)) return isInside(root, '.') ? undefined : suiteIn(argument);
+  return suiteIn(argument) ?? suiteIn(specFolder(argument) ?? '');
+}
+
+/** The targets to check, and those of a suite that need `--thorough`. Throws CommandError. */
+export function splitByEffort(
+  all: readonly Target[],
+  { thorough, config }: TargetOptions,
+): { readonly targets: readonly Target[]; readonly skipped: readonly Target[] } {
+  const isSkipped = ({ thoroughOnly }: Target): boolean =>
+    thoroughOnly === true && thorough !== true && config === undefined;
+  if (all.length > 0 && all.every(isSkipped))
+    throw new CommandError(
+      exitCodes.usage,
+      'every configuration is marked "thorough only"',
+      'Add --thorough.',
+    );
+  return { targets: all.filter((each) => !isSkipped(each)), skipped: all.filter(isSkipped) };
+}
+
 /** Throws CommandError when the argument names nothing. */
 export async function findTargets(
   argument: string,
@@ -40,21 +80,46 @@ export async function findTargets(
 ): Promise<readonly Target[]> {
   const file = specFile(argument);
   if (file !== undefined) return [fileTarget(file, options.config)];
+  const suite = findSuite(argument);
+  if (suite !== undefined) return suiteTargets(suite, options.config);
   if (modelFile(argument) !== undefined || isBundled(argument)) {
     const model = await locateSpecified(argument, 'model checking');
     const { specs, bundled } = model.project;
     const targets = modelTargets(model, resolve(specs), options);
     return bundled ? targets.map((target) => ({ ...target, bundled })) : targets;
   }
-  const folder = specFolder(argument);
-  if (folder === undefined) {
-    throw new CommandError(
-      exitCodes.usage,
-      `${JSON.stringify(argument)} is neither a .tla file, nor a protocol, nor a folder with a model.ts`,
-      `Protocols: ${protocolNames().join(', ') || 'none'}`,
-    );
+  throw new CommandError(
+    exitCodes.usage,
+    `${JSON.stringify(argument)} is neither a .tla file, nor a protocol, nor a folder with .cfg files or a model.ts`,
+    `Protocols: ${protocolNames().join(', ') || 'none'}`,
+  );
+}
+
+/**
+ * One configuration for every protocol and textbook version: of those that must pass, the one with
+ * the shortest name that contains the name of the model's module. With `--thorough`, all of them.
+ */
+export async function defaultTargets(options: TargetOptions): Promise<readonly Target[]> {
+  const found: Target[] = [];
+  for (const word of allModels().flatMap((name) => [name, ...textbookOf(name)])) {
+    const model = await locateModel(word);
+    if (!hasSpecification(model.replay)) continue;
+    const all = await findTargets(word, options);
+    const module = model.mapping.module.replace(/Replay$/, '');
+    const passing = all
+      .filter(({ expected }) => !(expected && 'violation' in expected))
+      .sort((a, b) => basename(a.config).length - basename(b.config).length);
+    const first = passing.find(({ config }) => basename(config).includes(module)) ?? passing[0];
+    for (const target of options.thorough === true ? all : [first ?? []].flat())
+      if (!found.some(({ config }) => config === target.config))
+        found.push({ ...target, name: `${word.split('/textbook')[0]}/${basename(target.config)}` });
   }
-  return folderTargets(folder, options);
+  if (found.length > 0) return found;
+  throw new CommandError(
+    exitCodes.noInput,
+    'there is no model.ts with a configuration in this folder or its subfolders',
+    'Name a .tla file, or a folder with .cfg files.',
+  );
 }
 
 /**
@@ -83,18 +148,6 @@ export function modelTargets(
       const config = existing(locateConfig(join(folder, file)));
       return { spec: rootModule(config), config, ...(expected === undefined ? {} : { expected }) };
     });
-}
-
-function folderTargets(folder: string, options: TargetOptions): readonly Target[] {
-  if (options.config !== undefined) {
-    const config = existing(locateConfig(join(folder, basename(options.config))));
-    return [{ spec: rootModule(config), config }];
-  }
-  const configs = configsIn(folder).filter((file) => isWanted(file, options));
-  if (configs.length === 0) {
-    throw new CommandError(exitCodes.noInput, `there is no .cfg file in ${shortPath(folder)}`);
-  }
-  return configs.map((config) => ({ spec: rootModule(config), config }));
 }
 
 function fileTarget(spec: string, config: string | undefined): Target {

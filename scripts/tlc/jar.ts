@@ -6,6 +6,7 @@
 
 import { createHash } from 'node:crypto';
 import { mkdir, readFile } from 'node:fs/promises';
+import http from 'node:http';
 import { homedir } from 'node:os';
 import { dirname, resolve } from 'node:path';
 import { CommandError } from '../command/command-error.ts';
@@ -61,12 +62,29 @@ export function cachedJar(env: NodeJS.ProcessEnv = process.env): string {
   return resolve(folder, 'lockstep', `tla2tools-${release}.jar`);
 }
 
-/** Downloads over HTTPS with a timeout. Rejects with the cause of a failure. */
+/**
+ * Downloads with a timeout, through the proxy that the environment names if this Node can do that.
+ * Rejects with the cause of a failure.
+ */
 export async function downloadFile(url: string): Promise<Uint8Array> {
-  const response = await fetch(url, { signal: AbortSignal.timeout(downloadMilliseconds) });
-  if (!response.ok) throw new Error(`HTTP ${response.status} ${response.statusText}`);
-  return new Uint8Array(await response.arrayBuffer());
+  const { setGlobalProxyFromEnv } = http as { setGlobalProxyFromEnv?: () => () => void };
+  const restore = setGlobalProxyFromEnv?.();
+  try {
+    const response = await fetch(url, { signal: AbortSignal.timeout(downloadMilliseconds) });
+    if (!response.ok) throw new Error(`HTTP ${response.status} ${response.statusText}`);
+    return new Uint8Array(await response.arrayBuffer());
+  } catch (error) {
+    const variable = proxyVariables.find((name) => process.env[name]);
+    if (variable === undefined || restore !== undefined) throw error;
+    throw new Error(
+      `${messageWithCause(error as Error)}. This Node does not use the proxy in ${variable} by itself: set NODE_USE_ENV_PROXY=1 (Node 22.21 or later), or download with curl`,
+    );
+  } finally {
+    restore?.();
+  }
 }
+
+const proxyVariables = ['HTTPS_PROXY', 'https_proxy', 'HTTP_PROXY', 'http_proxy'];
 
 async function namedJar(path: string, by: string): Promise<Jar> {
   const bytes = await readIfThere(path);

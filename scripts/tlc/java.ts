@@ -26,7 +26,7 @@ export function findJava({ java, env = process.env }: JavaOptions = {}): string 
 }
 
 const startFailure =
-  /^(?:Error: (?:Could not (?:find or load main class|create the Java)|LinkageError|A JNI error|Unable to initialize main class)|Error occurred during initialization of ).*(?:\n.+)?/m;
+  /^(?:Error: (?:Could not (?:find or load main class|create the Java)|LinkageError|A JNI error|Unable to initialize main class)|Error occurred during initialization of |Exception in thread "main" ).*(?:\n.+)?/m;
 
 /**
  * Throws CommandError if this output of a failed run shows that Java never reached the program in

@@ -175,8 +175,6 @@ function violatedText(messages: readonly TlcMessage[]): string | undefined {
         return /^Action property (.+?) is violated/.exec(text)?.[1];
       case codes.propertyViolatedInitially:
         return /^Property (.+?) is violated/.exec(text)?.[1];
-      case codes.invariantEvaluationFailed:
-        return /^Evaluating invariant (.+?) failed/.exec(text)?.[1];
       case codes.assumptionFalse:
         return 'Assumption';
     }
@@ -207,9 +205,16 @@ function errorText({ messages, lines, exitCode }: TlcRun): string {
     return `TLC failed with a ${name}: raise -Xss or -Xmx, as in -Xss64m, or look for endless recursion`;
   }
   const inner = messages.filter(({ code }) => code >= 5001 && code <= 5006);
-  const texts = [...inner, ...errors.filter(({ code }) => !frames.includes(code))];
-  if (texts.length > 0) return texts.map(({ text }) => text.trim()).join('\n');
-  if (errors.length > 0) return errors.map(({ text }) => text.trim()).join('\n');
+  const specific = errors.filter(
+    ({ code, cause }) => !frames.includes(code) || cause !== undefined,
+  );
+  const texts =
+    inner.length > 0
+      ? [...inner, ...specific.filter(({ code }) => !frames.includes(code))]
+      : specific;
+  const shown = texts.length > 0 ? texts : errors;
+  if (shown.length > 0)
+    return shown.flatMap(({ text, cause = [] }) => [text.trim(), cause].flat()).join('\n');
   if (exitCode === null) return 'TLC was killed by a signal';
   return lines
     .filter((line) => !isOfSany(line))

@@ -4,7 +4,7 @@ import type { Model } from '../../harness/conformance/model/model.ts';
 import { hasSpecification } from '../../harness/conformance/model/no-specification.ts';
 import { withExpectation } from '../../harness/conformance/result/expectation.ts';
 import type { CheckResult } from '../../harness/conformance/result/result.ts';
-import { runEngine } from '../../scripts/engine/engine.ts';
+import { checkTarget } from '../../scripts/check/check-target.ts';
 import { modelTargets, type Target } from '../../scripts/engine/target.ts';
 import { protocolOf, specFolder } from '../../scripts/repository.ts';
 import { disagreements } from '../../scripts/tlc/compare.ts';
@@ -58,7 +58,8 @@ async function ask({ spec, config }: Target): Promise<CheckResult> {
 describe.skipIf(!isWhole)('TLC and the engine agree', () => {
   test.concurrent.for(cases)('$name', async (target, { skip }) => {
     const { spec, config, expected, records, recorded, isAsked } = target;
-    const ours = await runEngine(spec, config, { defersLiveness: true });
+    const job = { target: { spec, config }, options: {} };
+    const { result: ours } = await checkTarget(job, { defersLiveness: true });
     expect(withExpectation(ours, expected).differences ?? []).toEqual([]);
     const theirs = isAsked ? await ask(target) : recorded;
     if (theirs === undefined) return skip('TLC was never asked, and is not here');

@@ -83,7 +83,8 @@ export const partTable: { readonly [P in CheckingPart]: Entry<PartResult<P>> } =
     claim: 'The specification has the properties of its configuration, with the recorded counts.',
     codes: { unknown: 'no-result', vacuous: 'holds-vacuously' },
     view: checkPart,
-    cases: (all) => (all.length === 0 ? [empty('check has nothing to run')] : all.map(ofConfig)),
+    cases: (all) =>
+      all.length === 0 ? [empty('check has nothing to run')] : all.map(caseOfConfig),
     flags: (all) => ({ config: unexpectedResults(all)[0]?.config }),
   },
   replay: {
@@ -210,7 +211,7 @@ function gravestFirst({ failures, bounds }: SoakResult): readonly SoakFailure[] 
   return failures.toSorted((a, b) => isBound(a) - isBound(b));
 }
 
-function ofConfig(result: CheckResult): Case {
+export function caseOfConfig(result: CheckResult): Case {
   const { config, seconds, differences, at = `'${config}'`, flow } = result;
   const summary = `${config}: ${differences?.join('; ') ?? describeFinding(result)}`;
   const report = [summary, result.error ?? [], result.story ?? []].flat().join('\n');

@@ -2,6 +2,7 @@
  * Compares the result of a check with the model's expectation. A changed state count is a finding
  * even if no property is violated: the specification, the engine or the configuration has changed.
  */
+import { verdictOfExitCode } from '../../tla/exit-verdict.ts';
 import { type CheckResult, type Verdict, worst } from './result.ts';
 
 /** The expected result of a check. */
@@ -13,22 +14,33 @@ export function differencesFrom(expected: Expected, result: CheckResult): readon
   if (result.verdict !== 'ok') {
     return [`${describeFinding(result)}, but no violation is expected`];
   }
+  const wanted: Partial<Pick<CheckResult, 'distinct' | 'generated' | 'depth'>> = expected;
   return (['distinct', 'generated', 'depth'] as const)
-    .filter((name) => result[name] !== expected[name])
-    .map((name) => `${name} ${count(result[name])}, ${recorded(expected[name])}`);
+    .filter((name) => name === 'distinct' || !('onlyDistinct' in expected))
+    .filter((name) => result[name] !== wanted[name])
+    .map((name) => `${name} ${count(result[name])}, ${recorded(wanted[name])}`);
 }
 
 function differencesFromViolation(
   expected: Extract<Expected, { violation: string }>,
   result: CheckResult,
 ): readonly string[] {
-  if (result.verdict !== 'violation') {
+  const error = errorOf(result);
+  if (result.verdict !== 'violation' || (error !== undefined && error !== expected.violation)) {
     return [`${describeFinding(result)}, but a violation of ${expected.violation} is expected`];
   }
   const differences: string[] = [];
   if (result.violated !== undefined && result.violated !== expected.violation) {
     differences.push(`violates ${result.violated}, expected ${expected.violation}`);
   }
+  const { violated, properties } = result;
+  if (
+    violated === undefined &&
+    !error &&
+    properties.length > 0 &&
+    !properties.includes(expected.violation)
+  )
+    differences.push(`violates one of ${properties.join(', ')}, expected ${expected.violation}`);
   if (expected.states !== undefined && result.traceLength !== expected.states) {
     const length = result.traceLength ?? 0;
     differences.push(`counterexample of ${length} states, expected ${expected.states}`);
@@ -36,10 +48,24 @@ function differencesFromViolation(
   return differences;
 }
 
+/** An error belongs to no property, so it meets only an expectation that has its own name. */
+function errorOf({ verdict, violated, exitCode }: CheckResult): string | undefined {
+  if (verdict !== 'violation' || violated !== undefined) return undefined;
+  if (exitCode === assertionExitCode) return 'Assert';
+  const isError = exitCode === assumptionExitCode || verdictOfExitCode(exitCode) === 'error';
+  return isError ? 'Evaluation' : undefined;
+}
+
+/** TLC gives an assumption without a value the code of a false one, but names no violation. */
+const assumptionExitCode = 10;
+const assertionExitCode = 14;
+
 /** `violates TypeOK`, `no violation found` or `could not be checked`. */
 export function describeFinding(result: CheckResult): string {
   if (result.verdict === 'ok') return 'no violation found';
-  if (result.verdict === 'violation') return `violates ${result.violated ?? 'a property'}`;
+  const error = errorOf(result);
+  if (error === 'Evaluation') return 'has an evaluation error';
+  if (result.verdict === 'violation') return `violates ${result.violated ?? error ?? 'a property'}`;
   return 'could not be checked';
 }
 

@@ -57,6 +57,13 @@ export interface ExpectedViolation {
   readonly states?: undefined;
 }
 
+/** The expectation of a comment `EXPECT ok with 672 states`. */
+export interface ExpectedStates {
+  readonly verdict: 'ok';
+  readonly distinct: number;
+  readonly onlyDistinct: true;
+}
+
 /** The result of model-checking one configuration, with our engine or with TLC. */
 export interface CheckResult {
   /** The file name: `MCTwoPhaseCommit.cfg`. */
@@ -100,7 +107,7 @@ export interface CheckResult {
   readonly at?: Place;
   readonly flow?: readonly { readonly text: string; readonly at?: Place }[];
   /** The model's expectation. Absent if a file was checked on its own. */
-  readonly expected?: Expectation | ExpectedViolation;
+  readonly expected?: Expectation | ExpectedViolation | ExpectedStates;
   /**
    * Each difference from `expected`, such as `distinct 672, expected 673`. Empty if there is none.
    */

@@ -3,8 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Model } from '../../../harness/conformance/model/model.ts';
-import { findTargets, modelTargets } from '../../../scripts/engine/target.ts';
-import { root, rootModule } from '../../../scripts/repository.ts';
+import { defaultTargets, findTargets, modelTargets } from '../../../scripts/engine/target.ts';
+import { protocolNames, root, rootModule, textbookOf } from '../../../scripts/repository.ts';
+import { isNightly } from '../../effort.ts';
 
 let folder = '';
 beforeAll(() => {
@@ -65,7 +66,6 @@ test.each([
   ['raftt', 64],
   ['', 64],
   ['../specs', 64],
-  ['..', 64],
   ['lib', 64],
   ['__proto__', 64],
 ])('%j names nothing to check', async (argument, exitCode) => {
@@ -90,3 +90,15 @@ test.each([
   if (config.endsWith('.cfg'))
     expect(await findTargets('saga', { config })).toMatchObject(expected);
 });
+
+// Loading every model takes several seconds.
+test.runIf(isNightly)(
+  'without a target, every protocol and textbook version has one configuration',
+  async () => {
+    const names = (await defaultTargets({})).map(({ name }) => name);
+    expect(names).toHaveLength(
+      protocolNames().flatMap((name) => [name, ...textbookOf(name)]).length,
+    );
+    expect(names).toEqual(expect.arrayContaining(['raft/MCRaft.cfg', 'raft/MCTextbookRaft.cfg']));
+  },
+);

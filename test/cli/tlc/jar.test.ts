@@ -1,9 +1,18 @@
 import { createHash } from 'node:crypto';
+import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
-import { cachedJar, findJar, releaseHash, releaseUrl } from '../../../scripts/tlc/jar.ts';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import {
+  cachedJar,
+  downloadFile,
+  findJar,
+  releaseHash,
+  releaseUrl,
+} from '../../../scripts/tlc/jar.ts';
 
 let folder = '';
 beforeEach(() => {
@@ -84,4 +93,28 @@ test.skipIf(!existsSync(cached))('the release is kept in the cache and found the
 test('the cache folder is under XDG_CACHE_HOME, or .cache at home', () => {
   expect(cachedJar({ XDG_CACHE_HOME: '/x' })).toBe('/x/lockstep/tla2tools-1.7.4.jar');
   expect(cachedJar({})).toMatch(/\.cache\/lockstep\/tla2tools-1\.7\.4\.jar$/);
+});
+
+test('a download uses the proxy of the environment, or says how it can', async () => {
+  let isUsed = false;
+  const origin = createServer((_, response) => response.writeHead(403).end());
+  const proxy = createServer((_, response) => {
+    isUsed = true;
+    response.writeHead(403).end();
+  }).on('connect', (_, socket) => {
+    isUsed = true;
+    socket.end('HTTP/1.1 403 Forbidden\r\n\r\n');
+  });
+  const [from, through] = await Promise.all(
+    [origin, proxy].map(async (server) => {
+      await once(server.listen(0, '127.0.0.1'), 'listening');
+      return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    }),
+  );
+  for (const name of ['HTTP_PROXY', 'http_proxy']) vi.stubEnv(name, through);
+  for (const name of ['NO_PROXY', 'no_proxy']) vi.stubEnv(name, '');
+  const message = await downloadFile(`${from}/a.jar`).then(String, String);
+  vi.unstubAllEnvs();
+  for (const server of [origin, proxy]) server.close().closeAllConnections();
+  expect(message.includes('NODE_USE_ENV_PROXY=1')).toBe(!isUsed);
 });

@@ -37,4 +37,7 @@ WrongInv == IF count = 1 THEN count = "one" ELSE TRUE
 GrowsProp == [][count' = count + 1 /\ count' # 2]_vars
 ClimbsProp == lit = FALSE /\ [][count' # 2]_vars
 LitProp == <>[]lit
+HeadInv == count < 2 \/ Head(<<>>) = 1
+StartInv == <<1, 2>>[count] > 0
+WrongProp == []<>(<<1, 2>>[count + 1] > 0)
 ==============================================================================

@@ -1,0 +1,51 @@
+/** Checks one configuration of a protocol or a suite, and compares it with its expected result. */
+import { basename } from 'node:path';
+import {
+  type CheckResult,
+  checkResult,
+  unexpectedResults,
+  withExpectation,
+} from '../../harness/conformance/api.ts';
+import { exitCodes } from '../command/exit-codes.ts';
+import { exitCodeOfCheck } from '../command/verdict-codes.ts';
+import { type EngineOptions, inputOfFiles, runFile } from '../engine/engine.ts';
+import { filesWith } from '../engine/spec-files.ts';
+import type { Target } from '../engine/target.ts';
+import { engineOptions } from './check-input.ts';
+import type { CheckOptions } from './check-options.ts';
+
+/** Plain data, so that a worker process can take it. */
+export interface TargetJob {
+  readonly target: Target;
+  readonly options: CheckOptions;
+}
+
+export interface CheckedTarget {
+  readonly result: CheckResult;
+  readonly remarks: readonly string[];
+}
+
+export async function checkTarget(
+  { target, options }: TargetJob,
+  more: EngineOptions = {},
+): Promise<CheckedTarget> {
+  const { spec, config, expected, name = basename(config) } = target;
+  const input = inputOfFiles(spec, config, options.deadlock);
+  const run = await runFile(
+    { ...input, keepsTranslation: options.keepTranslation },
+    {
+      ...engineOptions(options),
+      host: filesWith(options),
+      ...more,
+    },
+  );
+  const result = withExpectation(checkResult(run, name, basename(spec, '.tla')), expected);
+  return { result, remarks: ('outcome' in run && run.outcome.remarks) || [] };
+}
+
+/** The exit code of the most telling configuration with an unexpected result. */
+export function exitCodeOfAll(results: readonly CheckResult[]): number {
+  if (results.at(-1)?.exitCode === exitCodes.interrupted) return exitCodes.interrupted;
+  const [unexpected] = unexpectedResults(results);
+  return unexpected === undefined ? exitCodes.ok : exitCodeOfCheck(unexpected);
+}

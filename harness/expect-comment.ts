@@ -19,7 +19,8 @@ const failing = /^violation of (\S+)(?: in (\d+) states?)?$/;
 
 /**
  * Undefined if the text has no such comment. Throws ProjectFileError for a malformed one.
- * `isOkImplied`: the configuration must pass even without a comment, so a misspelt `ok` is harmless.
+ * `isOkImplied`: the configuration must pass even without a comment, so a misspelt `ok` is
+ * harmless.
  */
 export function expectComment(
   text: string,

@@ -148,6 +148,9 @@ function distributedFlags(flags: readonly TypedFlag[]): Partial<DistributedComma
   };
 }
 
+/** Up to this size, most of TLC's time is the start of Java. */
+const smallStates = 20_000;
+
 async function compareOne(
   target: Target,
   common: Common & { readonly position: string },
@@ -165,7 +168,9 @@ async function compareOne(
     const words = [shortPath(spec), '--config', label, ...repeatedFlags({ ...options, flags })];
     kept.push(describeKept(folder, words));
   };
-  const run = { ...runOf(target, common), onProgress: line.update, onKept, signal };
+  const small =
+    expected !== undefined && 'distinct' in expected && expected.distinct <= smallStates;
+  const run = { ...runOf(target, common), small, onProgress: line.update, onKept, signal };
   const found = await runTlc(run)
     .catch((error) => {
       throw error === signal.reason

@@ -73,8 +73,8 @@ export function livenessVerdict(
 }
 
 /**
- * The fields of the outcome that name the fair actions which a constraint cuts off, after a complete
- * search that found no counterexample. They never change the verdict.
+ * The fields of the outcome that name the fair actions which a constraint cuts off, after a
+ * complete search that found no counterexample. They never change the verdict.
  */
 export function cutOffFinding(
   spec: Specification,

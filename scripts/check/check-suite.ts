@@ -1,6 +1,6 @@
 /**
- * `lockstep check <folder>`: checks the configurations of a suite in a pool of processes, prints one
- * table, and writes out/check/junit.xml.
+ * `lockstep check <folder>`: checks the configurations of a suite in a pool of processes, prints
+ * one table, and writes out/check/junit.xml.
  */
 import { mkdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';

@@ -103,7 +103,9 @@ function foldersAbove(config: string, folder: string): readonly string[] {
   return [above, ...foldersAbove(above, folder)];
 }
 
-/** The longest prefix of the configuration's name, or else the only module, in the nearest folder. */
+/**
+ * The longest prefix of the configuration's name, or else the only module, in the nearest folder.
+ */
 function impliedModule(config: string, suite: Suite): string {
   const folders = foldersAbove(config, suite.folder);
   const modulesIn = (folder: string) => suite.modules.filter((each) => dirname(each) === folder);

@@ -43,7 +43,7 @@ export interface LivenessFinding {
 /** A search result, with the data that liveness checking needs. */
 export interface Searched extends Found {
   readonly bytes: number;
-  /** Absent for a depth-first search, and where the specification never calls TLCGet. */
+  /** Absent for a simulation, and where the specification never calls TLCGet. */
   readonly recording?: Recording | undefined;
 }
 
@@ -134,7 +134,7 @@ function recordedAnswers(
       if (recording !== undefined && current !== undefined)
         return recording.getAt(current, register);
       throw new UnknownAnswer(
-        `temporal properties cannot be checked: the value of TLCGet(${JSON.stringify(register)}) in each state is known only in a breadth-first search that merges no states`,
+        `temporal properties cannot be checked: the value of TLCGet(${JSON.stringify(register)}) in each state is known only in an exhaustive search that merges no states`,
       );
     },
   };

@@ -72,7 +72,7 @@ export class PartialLiveness {
    */
   afterSearch(found: Searched & SearchResult): LivenessFinding | undefined {
     const { secondsMax, bytesMax } = this.options;
-    const expanded = found.distinct - found.queue;
+    const expanded = found.prefix ?? found.distinct - found.queue;
     const limits = this.extendedLimits(found.bytes);
     let size =
       secondsMax === undefined && bytesMax === undefined

@@ -5,6 +5,7 @@
 
 import type { EvaluationError } from './diagnostic.ts';
 import type { DisabledAction } from './explore/deadlock.ts';
+import type { Rejection, Violation } from './explore/violation.ts';
 import type { CheckOutcome, Counterexample } from './outcomes.ts';
 import { sourceText } from './source-text.ts';
 import type { Falsehood } from './spec.ts';
@@ -60,8 +61,28 @@ function describeCounterexample(
   if (violation.falsehood !== undefined) lines.push(...formatFalsehood(violation.falsehood));
   if (violation.error !== undefined)
     lines.push(...describeError(spec, violation.error, violation.bindings));
-  for (const disabled of violation.disabled ?? []) lines.push(...formatDisabled(disabled));
-  return lines;
+  return [...lines, ...describeDisabled(violation)];
+}
+
+/** Why no action is enabled, after a deadlock or at the line at which a log is rejected. */
+function describeDisabled({ disabled = [], rejection }: Violation): string[] {
+  const actions = disabled.flatMap(formatDisabled);
+  if (rejection === undefined) return actions;
+  const { others } = rejection;
+  const more = others.length > othersMax ? `, and ${others.length - othersMax} more` : '';
+  const names = `${others.slice(0, othersMax).join(', ')}${more}`;
+  const rest = others.length === 0 ? [] : [`  for other kinds of line: ${names}`];
+  return ['', ...formatRejection(rejection), ...actions, ...rest];
+}
+
+const othersMax = 6;
+
+function formatRejection({ from, depth, line }: Rejection): string[] {
+  const state = from === 'last' ? 'the last state' : `the furthest state, at depth ${depth}`;
+  if (line === undefined) return [`No step is possible from ${state}:`];
+  const { log, number, count, value } = line;
+  const subject = from === 'last' ? 'No step from the last state' : 'No step';
+  return [`${subject} matches line ${number} of ${count}:`, `  ${log}[${number}] = ${show(value)}`];
 }
 
 function formatDisabled({ action, guard, tried }: DisabledAction): string[] {

@@ -15,7 +15,13 @@ import {
 } from '../command/output-kinds.ts';
 import { refuseForeign } from '../command/owned-path.ts';
 import type { CheckpointFlags } from '../engine/long-search.ts';
-import { type FlagName, type Read, type TypedFlag, wordsOf } from '../tlc/tlc-flags.ts';
+import {
+  type FlagName,
+  queueProperty,
+  type Read,
+  type TypedFlag,
+  wordsOf,
+} from '../tlc/tlc-flags.ts';
 
 /** A file in TLC's format. */
 export type TlcFile =
@@ -43,6 +49,8 @@ export interface TlcExtras {
   readonly levelMax?: number;
   readonly defersLiveness?: true;
   readonly noWarnings?: true;
+  /** TLC's depth-first queue. Unlike `--dfs` alone, it has no limit of depth. */
+  readonly isStack?: true;
   /** They apply only to a breadth-first search of a file, so their flags are in `idle` too. */
   readonly checkpoints?: CheckpointFlags;
   /** The given flags that have no effect. */
@@ -53,7 +61,7 @@ export interface TlcExtras {
 
 const silent: readonly FlagName[] = [
   ...(['-difftrace', '-modelcheck', '-noGenerateSpecTE', '-noGenerateSpecTEBin'] as const),
-  ...(['-noTE', '-noTEBin'] as const),
+  ...(['-noTE', '-noTEBin', '-Dtlc2.tool.impl.Tool.cdot='] as const),
 ];
 
 type Part = Partial<Omit<TlcExtras, 'idle' | 'typed'>>;
@@ -92,6 +100,8 @@ function extraOf({ name, format = '', value = '' }: TypedFlag): Part | undefined
       return { postCondition: value };
     case '-coverage':
       return { onlyCounts: true };
+    case queueProperty:
+      return value === 'StateDeque' ? { isStack: true } : undefined;
     case '-nowarning':
       return { noWarnings: true };
     default:
@@ -181,6 +191,8 @@ function optionOf(
       return ['--coverage'];
     case '-dfid':
       return ['--dfs', '--depth', value];
+    case queueProperty:
+      return value === 'StateDeque' && !simulates ? ['--dfs'] : undefined;
     case '-depth':
       return simulates ? ['--depth', value] : undefined;
     case '-loadTrace':

@@ -127,9 +127,9 @@ export function ineffectiveFlags(
   { tlc }: CheckOptions,
   usesCheckpoints = false,
 ): readonly string[] {
-  const idle = (tlc?.idle ?? []).filter(
-    (flag) => !(usesCheckpoints && checkpointFlags.includes(flag)),
-  );
+  const idle = (tlc?.idle ?? [])
+    .filter((flag) => !(usesCheckpoints && checkpointFlags.includes(flag)))
+    .map((flag) => flag.replace(/=$/, ''));
   if (idle.length === 0) return [];
   const last = idle.slice(-2).join(' and ');
   const all = [...idle.slice(0, -2), last].join(', ');
@@ -226,7 +226,9 @@ export function workerCount(text = '1'): number {
 export function engineOptions(options: CheckOptions): EngineOptions {
   const mode =
     options.simulate === true ? 'simulate' : options.dfs === true ? 'depthFirst' : 'breadthFirst';
-  const { states, depth, seconds, memory, count: traces, seed } = options;
+  const { states, seconds, memory, count: traces, seed, tlc } = options;
+  const { depth = mode === 'depthFirst' && tlc?.isStack ? Number.POSITIVE_INFINITY : undefined } =
+    options;
   return {
     mode,
     ...(states === undefined ? {} : { statesMax: states }),
@@ -235,7 +237,7 @@ export function engineOptions(options: CheckOptions): EngineOptions {
     ...(memory === undefined ? {} : { bytesMax: memory * 2 ** 20 }),
     simulation: {
       ...(traces === undefined ? {} : { traces }),
-      ...(depth === undefined ? {} : { depth }),
+      ...(options.depth === undefined ? {} : { depth: options.depth }),
     },
     seed: seed ?? 0,
     workers: workerCount(options.workers),
@@ -296,5 +298,6 @@ export function continuation(spec: string, options: CheckOptions, folder: string
 /** Whether a TLC flag in the command already implies this option. */
 function isSaidByTlc(name: string, { tlc }: CheckOptions): boolean {
   if (name === 'coverage') return tlc?.onlyCounts === true;
+  if (name === 'dfs') return tlc?.isStack === true;
   return (name === 'simulate' || name === 'count') && tlc?.behaviours !== undefined;
 }

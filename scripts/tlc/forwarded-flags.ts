@@ -9,11 +9,18 @@ import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { shortPath } from '../repository.ts';
 import { type Jar, release } from './jar.ts';
-import { isForJava, isLater, namesFile, type TypedFlag, wordsOf } from './tlc-flags.ts';
+import {
+  isForJava,
+  isLater,
+  namesFile,
+  queueProperty,
+  type TypedFlag,
+  wordsOf,
+} from './tlc-flags.ts';
 
 export interface ForwardedFlags {
   readonly words: readonly string[];
-  /** The sizes of heap and stack. */
+  /** The sizes of heap and stack, and system properties. */
   readonly javaWords: readonly string[];
   /** The file of -config. */
   readonly config?: string;
@@ -37,6 +44,7 @@ const incomparable = [
   '-postCondition',
   '-recover',
   '-simulate',
+  queueProperty,
 ];
 
 /** Flags that request what release 1.7.4 does by default. */

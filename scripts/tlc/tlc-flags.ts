@@ -67,10 +67,16 @@ const table = {
   '-teSpecOutDir': { takes: 'file' },
 } as const satisfies Readonly<Record<string, Flag>>;
 
-/** The sizes of Java's heap and stack. The size is part of the word, as in `-Xmx8g`. */
-const javaFlag = /^(-Xmx|-Xms|-Xss)(.*)$/;
+/**
+ * The sizes of Java's heap and stack, and its system properties. The value is part of the word, as
+ * in `-Xmx8g`. A property is told from `-Deadlock` by its `=`.
+ */
+const javaFlag = /^(-Xmx|-Xms|-Xss|-D[\w.-]+=)(.*)$/;
 
-export type FlagName = keyof typeof table | '-Xmx' | '-Xms' | '-Xss';
+export type FlagName = keyof typeof table | '-Xmx' | '-Xms' | '-Xss' | `-D${string}=`;
+
+/** With the value `StateDeque`, TLC searches depth-first. */
+export const queueProperty = '-Dtlc2.tool.queue.IStateQueue=';
 
 export const isForJava = ({ name }: TypedFlag): boolean => javaFlag.test(name);
 
@@ -118,7 +124,7 @@ export function readTlcFlags(typed: readonly string[]): Read {
     const word = typed[i] as string;
     const [, sized, size = ''] = javaFlag.exec(word) ?? [];
     if (sized !== undefined) {
-      refuseUnfit(sized as FlagName, 'size', size, false);
+      if (!sized.endsWith('=')) refuseUnfit(sized as FlagName, 'size', size, false);
       flags.push({ name: sized as FlagName, value: size });
       continue;
     }

@@ -48,7 +48,7 @@ export interface SearchResources {
   /** Receives a function that returns the search's progress, for TLCGet. */
   readonly watch?: (progress: () => SearchProgress) => void;
   /** Called when a state has all its successors. */
-  readonly onExpanded?: (() => void) | undefined;
+  readonly onExpanded?: ((row: number) => void) | undefined;
   /** Polled before each state, because the specification may end the search. */
   readonly isOver?: () => boolean;
   readonly pauses?: Pauses | undefined;
@@ -75,6 +75,11 @@ export interface Pauses {
     expanded: number,
   ) => void;
 }
+
+/** A search only adds to its steps, so a depth-first search can collect them in its own way. */
+type Resources = Omit<SearchResources, 'steps'> & {
+  readonly steps?: Pick<FoundSteps, 'begin' | 'add' | 'bytes'> | undefined;
+};
 
 export interface NamedEntry {
   readonly name: string;
@@ -123,7 +128,7 @@ export function searchStepwise(
 
 /**
  * The state of one search. A parallel search takes the same steps, with successors that other
- * threads computed.
+ * threads computed, and a depth-first search takes them in another order.
  */
 export class BreadthFirstSearch {
   readonly taken: number[];
@@ -141,18 +146,22 @@ export class BreadthFirstSearch {
   levelEnd = Number.POSITIVE_INFINITY;
   /** The row before which the search pauses next, or -1. */
   pause: number;
+  protected readonly options: SearchOptions;
+  protected failing: ReturnType<typeof predicatesOf>['failing'];
+  protected phase: Phase = 'initial';
+  protected dequeued = 0;
   private readonly plan: SearchPlan;
-  private readonly resources: SearchResources;
-  private readonly options: SearchOptions;
+  private readonly resources: Resources;
   private readonly fresh: number[];
-  private readonly failing: ReturnType<typeof predicatesOf>['failing'];
   private readonly checkLimits: ReturnType<typeof limitsOf>;
   private readonly milliseconds: () => number;
-  private phase: Phase = 'initial';
-  private dequeued = 0;
   private initialStates = 0;
+  /** How many initial states were generated, with repetitions. */
+  private initialGenerated = 0;
+  /** The value of `generated` when the newest row was found. */
+  private newestAt = 0;
 
-  constructor(plan: SearchPlan, resources: SearchResources, options: SearchOptions) {
+  constructor(plan: SearchPlan, resources: Resources, options: SearchOptions) {
     this.plan = plan;
     this.resources = resources;
     this.table = resources.table;
@@ -193,6 +202,7 @@ export class BreadthFirstSearch {
     this.depth = position.depth;
     this.levelEnd = position.levelEnd;
     this.initialStates = position.initialStates;
+    this.initialGenerated = position.initialStates;
     Object.assign(this.taken, position.taken);
     Object.assign(this.fresh, position.fresh);
     Object.assign(this.plan.program.counters, position.guards);
@@ -206,21 +216,26 @@ export class BreadthFirstSearch {
 
   /** Expands the rows before `end`, including those that it adds. */
   expand(end: number): void {
-    const { program, next, checkDeadlock } = this.plan;
-    const { steps, onExpanded } = this.resources;
-    const run = program.entries[next] as () => void;
-    program.sink = this.onStep;
     for (; this.parent < end && !this.isDone(); this.parent++) {
       this.beforeState();
       if (this.parent % stride === 0) this.poll();
-      program.load(this.table.chunkOf(this.parent), this.table.offsetOf(this.parent));
       this.dequeued = this.parent + 1;
-      steps?.begin();
-      const before = this.generated;
-      run();
-      onExpanded?.();
-      if (this.generated === before && checkDeadlock) this.report({ kind: 'deadlock' }, false);
+      this.expandParent(true);
     }
+  }
+
+  /** Generates the successors of `parent`. `isFirst` is false if that has been done before. */
+  protected expandParent(isFirst: boolean): void {
+    const { program, next, checkDeadlock } = this.plan;
+    const { steps, onExpanded } = this.resources;
+    program.sink = this.onStep;
+    program.load(this.table.chunkOf(this.parent), this.table.offsetOf(this.parent));
+    steps?.begin();
+    const before = this.generated;
+    (program.entries[next] as () => void)();
+    if (!isFirst) return;
+    onExpanded?.(this.parent);
+    if (this.generated === before && checkDeadlock) this.report({ kind: 'deadlock' }, false);
   }
 
   /**
@@ -258,6 +273,7 @@ export class BreadthFirstSearch {
    */
   discover(parent: number, slot: number): void {
     this.parents.push(parent);
+    this.newestAt = this.generated;
     if (slot >= 0) this.fresh[slot] = (this.fresh[slot] as number) + 1;
   }
 
@@ -269,7 +285,10 @@ export class BreadthFirstSearch {
 
   private generateInitial(): void {
     const { program, initial } = this.plan;
-    program.sink = () => this.accept(-1);
+    program.sink = () => {
+      this.initialGenerated++;
+      this.accept(-1);
+    };
     (program.entries[initial] as () => void)();
     this.levelEnd = this.table.size;
     this.initialStates = this.table.size;
@@ -355,7 +374,7 @@ export class BreadthFirstSearch {
     return this.found({ kind: 'evaluation', error, phase, atStart, target }, withTarget);
   }
 
-  private bytes(): number {
+  protected bytes(): number {
     return this.table.bytes + this.parents.bytes + (this.resources.steps?.bytes ?? 0);
   }
 
@@ -364,15 +383,18 @@ export class BreadthFirstSearch {
     return this.bytes();
   }
 
-  private progress(): SearchProgress {
-    const { table, generated, depth } = this;
+  protected progress(): SearchProgress {
+    const { table, generated, depth, phase } = this;
+    // The state being expanded has left the queue. A successor joins it once it has been checked.
+    const isChecked = phase === 'invariant' || phase === 'property';
+    const waiting = isChecked && this.parent >= 0 && this.newestAt === generated ? 1 : 0;
     return {
       distinct: table.size,
       generated,
       depth,
-      diameter: table.size > this.levelEnd ? depth + 1 : depth,
-      // The state being expanded has already left the queue.
-      queue: table.size - this.dequeued,
+      diameter: Math.max(table.size > this.levelEnd ? depth + 1 : depth, 1),
+      initial: this.initialGenerated,
+      queue: table.size - this.dequeued - waiting,
       seconds: this.milliseconds() / 1000,
     };
   }
@@ -392,6 +414,7 @@ export class BreadthFirstSearch {
       violations,
       queue: Math.max(0, table.size - Math.max(this.parent, 0)),
       table,
+      parents: this.parents,
       initialStates: this.initialStates,
       taken: this.taken,
       fresh: this.fresh,

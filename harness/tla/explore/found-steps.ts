@@ -25,9 +25,14 @@ export class FoundSteps {
 
   /** Starts the edges of the next state. */
   begin(): void {
+    this.skip();
+    this.add(this.state);
+  }
+
+  /** Leaves the next state without edges, because it was not expanded. */
+  skip(): void {
     this.state++;
     this.starts.push(this.targets.size);
-    this.add(this.state);
   }
 
   add(target: number): void {

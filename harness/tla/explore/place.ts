@@ -39,6 +39,12 @@ export interface Place {
   readonly path: Falsehood['path'];
 }
 
+/** A subexpression in its context. */
+export interface Located {
+  readonly expr: Expr;
+  readonly place: Place;
+}
+
 export function placeOf(scene: Scene, around: readonly Surrounding[] = []): Place {
   const bindings = around.flatMap((step) =>
     step.kind === 'value' ? [{ name: step.local.name, value: step.value }] : [],

@@ -1,5 +1,6 @@
 /** What a search reports, while it runs and when it has ended. */
 import type { EvaluationError } from '../diagnostic.ts';
+import type { Parents } from './parents.ts';
 import type { StateTable } from './state-table.ts';
 
 /** The phase in which an evaluation error occurred. */
@@ -13,6 +14,8 @@ export interface SearchProgress {
   readonly depth: number;
   /** The level of the deepest state found, where that is not `depth`. */
   readonly diameter?: number;
+  /** The number of initial states that were generated. */
+  readonly initial?: number;
   readonly queue: number;
   readonly seconds: number;
 }
@@ -48,7 +51,13 @@ export interface SearchResult {
   /** All violations, in order of discovery. */
   readonly violations: readonly FoundViolation[];
   readonly queue: number;
+  /**
+   * How many of the first rows contain all expanded states, where that is not `distinct - queue`.
+   */
+  readonly prefix?: number;
   readonly table: StateTable;
+  /** Absent in a simulation. */
+  readonly parents?: Parents;
   /** How many of the first rows are initial states. */
   readonly initialStates: number;
   /**

@@ -197,6 +197,10 @@ export class IntList {
     return this.items[index] as number;
   }
 
+  set(index: number, item: number): void {
+    this.items[index] = item;
+  }
+
   add(index: number, amount: number): void {
     this.items[index] = this.at(index) + amount;
   }

@@ -15,6 +15,7 @@ import { sourceText } from '../source-text.ts';
 import type { Falsehood } from '../spec.ts';
 import type { NamedFormula, Specification } from '../specification.ts';
 import type { Span } from '../syntax/ast.ts';
+import type { Value } from '../values/value.ts';
 import { type DisabledAction, explainDeadlock } from './deadlock.ts';
 import { explainFalse } from './explain.ts';
 import { type LocatedError, locateError } from './locate.ts';
@@ -42,8 +43,26 @@ export interface Violation {
   readonly error?: EvaluationError;
   /** Names bound where the error is. */
   readonly bindings?: Falsehood['bindings'];
-  /** For a deadlock: each action of the next-state relation, and why it is not enabled. */
+  /** For a deadlock or a rejected log: the actions, and why each is not enabled. */
   readonly disabled?: readonly DisabledAction[];
+  readonly rejection?: Rejection;
+}
+
+/** Where a trace specification got stuck. */
+export interface Rejection {
+  /** The state that got furthest in the whole search, or the last state of the counterexample. */
+  readonly from: 'furthest' | 'last';
+  /** The number of states on the path to that state. */
+  readonly depth: number;
+  /** The line that no step matches, if the specification reads its log by line number. */
+  readonly line?: {
+    readonly log: string;
+    readonly number: number;
+    readonly count: number;
+    readonly value: Value;
+  };
+  /** The actions that a guard on the line alone rules out, such as a test of the event's name. */
+  readonly others: readonly string[];
 }
 
 export function sceneOf(

@@ -15,16 +15,21 @@ export interface WriteMode {
   readonly makesFolders?: boolean;
 }
 
+/** A number, a name that begins with `s:`, or one of TLC's own names such as `level`. */
+export type Register = number | string;
+
+/** Whether the specification may store a value under this number or name. */
+export function isUserRegister(register: Register): boolean {
+  return typeof register === 'number' || register.startsWith('s:');
+}
+
 export interface Host {
   /** A line of PrintT or Print. */
   print(text: string): void;
-  /**
-   * TLCGet: a register by number, or one of TLC's names such as `level`; undefined if there is
-   * none.
-   */
-  get(register: number | string): Value | undefined;
-  /** TLCSet: a register by number, or `exit` or `pause`. */
-  set(register: number | string, value: Value): void;
+  /** TLCGet; undefined if the register has no value. */
+  get(register: Register): Value | undefined;
+  /** TLCSet: a user's register, or `exit` or `pause`. */
+  set(register: Register, value: Value): void;
   /** From 0 (included) to 1 (excluded); from the run's seed. */
   random(): number;
   /** The text of a file that the specification names; undefined if there is none. */

@@ -76,8 +76,11 @@ class Synchronous implements Product {
     this.graph = graph;
     this.automaton = automaton;
     this.eventualities = automaton.eventualities;
-    for (let state = 0; state < initialStates; state++)
+    for (let state = 0; state < initialStates; state++) {
+      // A depth-first search may end before it expands an initial state.
+      if (graph.starts[state] === graph.starts[state + 1]) continue;
       for (const node of automaton.initial) if (this.fits(state, node)) this.number(state, node);
+    }
     this.initial = this.states.size;
     const starts = new IntList();
     const targets = new IntList();

@@ -347,9 +347,7 @@ function reasonOf({ conjunct, at, because }: RefusedAction): string {
   if (conjunct !== undefined) return `is not enabled: ${conjunct}  (${at})`;
   if (because[0] === notInNext)
     return 'is not a step: the next-state relation has no disjunct for it';
-  return because.length === 0
-    ? 'would match this line'
-    : `leads to a different state: ${because.join('; ')}`;
+  return because.length === 0 ? 'is enabled' : `leads to a different state: ${because.join('; ')}`;
 }
 
 function stateText(spec: Spec, state: State): string {

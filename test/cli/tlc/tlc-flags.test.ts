@@ -12,6 +12,8 @@ describe('what is typed for TLC', () => {
       'check M.tla --config N.cfg --no-deadlock --workers auto --continue',
     );
     expect(translated('-dfid 7 M')).toBe('M --dfs --depth 7');
+    expect(translated('-Dtlc2.tool.queue.IStateQueue=StateDeque M')).toBe('M --dfs');
+    expect(translated('-Dtlc2.tool.queue.IStateQueue=MemStateQueue M')).toBe('M');
     expect(translated('-loadTrace json t.json M')).toBe('M --load-trace t.json');
   });
 

@@ -196,10 +196,10 @@ describe('modes', () => {
     },
   );
 
-  // Asked once in a small search, and then for the graph if the search did not note it, for the
-  // product with an automaton, and for the search for components.
+  // Asked once in a small search, and then for the product with an automaton, and for the search
+  // for components.
   it.each([
-    ['depthFirst', 0, 'with 0 steps from 0 states in the graph'],
+    ['depthFirst', 1, 'with 0 steps from 0 nodes in the product with the automaton of a formula'],
     ['breadthFirst', 1, 'with 0 steps from 0 nodes in the product with the automaton of a formula'],
     ['breadthFirst', 2, /before a search of \d+ nodes and \d+ steps$/],
   ] as const)(

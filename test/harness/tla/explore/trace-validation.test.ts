@@ -52,7 +52,7 @@ function validate(log: string, config: string, options: CheckOptions = {}): Run 
 
 it.each([
   ['PROPERTY Busy', 13],
-  ['PROPERTY Busy CONSTANT Switches = TRUE', 13],
+  ['PROPERTY Busy CONSTRAINT Stop CONSTANT Switches = TRUE', 13],
   ['PROPERTY Single VIEW Whole', 13],
   ['PROPERTY Single VIEW Logged CONSTANT Switches = TRUE', 13],
   ['PROPERTY Advances', 13],
@@ -62,11 +62,54 @@ it.each([
   ['POSTCONDITION Deep CONSTRAINT Stop', 10],
   ['POSTCONDITIONS Said Deep CONSTRAINT Stop VIEW ByLevel CONSTANT Switches = TRUE', 10],
 ])('%s', (config, exitCode) => {
-  expect(validate(good, config)).toMatchObject({ verdict: 'ok', exitCode: 0 });
-  const rejected = validate(bad, config);
-  expect(rejected).toMatchObject({ verdict: 'violation', exitCode });
-  // The counterexample ends at the line that does not match.
-  if (exitCode === 13) expect(rejected.trace.at(-1)?.state[2]).toBe(3);
+  for (const mode of ['breadthFirst', 'depthFirst'] as const) {
+    expect(validate(good, config, { mode })).toMatchObject({ verdict: 'ok', exitCode: 0 });
+    const rejected = validate(bad, config, { mode });
+    expect(rejected).toMatchObject({ verdict: 'violation', exitCode });
+    expect(rejected.report).toContain('No step matches line 3 of 4:\n  Log[3] = 4');
+    expect(rejected.violation?.disabled?.[0]?.guard?.text).toBe("level' = Log[at]");
+    // The counterexample ends at the line that does not match.
+    if (exitCode === 13 && mode === 'breadthFirst') expect(rejected.trace.at(-1)?.state[2]).toBe(3);
+  }
+});
+
+describe('a depth-first search', () => {
+  const mode = 'depthFirst';
+
+  it('follows one of the behaviours that match a long log', () => {
+    const body = String.raw`EXTENDS Naturals, Sequences, TLC
+VARIABLE items
+ASSUME TLCGet("config").mode = "bfs"
+Init == items = <<>>
+Next == \E item \in 1..4 : items' = Append(items, item)
+Stop == Len(items) = 150 => TLCSet("exit", TRUE)
+Deep == TLCGet("stats").diameter = 151`;
+    const config = 'INIT Init NEXT Next CONSTRAINT Stop POSTCONDITION Deep';
+    const found = run(body, config, {}, { mode, depthMax: Number.POSITIVE_INFINITY });
+    expect(found).toMatchObject({ verdict: 'ok', distinct: 601, depth: 151 });
+  });
+
+  it('tells TLCGet what TLC tells it with StateDeque', () => {
+    const body = String.raw`EXTENDS Naturals, TLC
+VARIABLE x
+Tell(who) == PrintT(<<who, x, TLCGet("level"), TLCGet("queue"), TLCGet("diameter")>>)
+Init == x = 1
+Next == Tell(0) /\ x \in {1, 3} /\ x' \in {2 * x, 2 * x + 1}
+Inv == Tell(1)`;
+    const printed: string[] = [];
+    const host = { print: (text: string) => void printed.push(text.replace(/\D/g, '')) };
+    run(body, 'INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK FALSE', {}, { mode, host });
+    expect(printed.join(' ')).toBe('11111 01101 12202 13212 03212 16313 17323 07323 06313 02203');
+  });
+
+  it('within a bound expands a state again when it finds a shorter path', () => {
+    const body = String.raw`VARIABLE x
+Init == x = "a"
+Next == x' \in CASE x = "a" -> {"b", "c"} [] x = "b" -> {"e"} [] x = "c" -> {"d"}
+                [] x = "d" -> {"e"} [] OTHER -> {"f"}`;
+    const within = (depthMax: number) => run(body, 'INIT Init NEXT Next', {}, { mode, depthMax });
+    expect([within(4).verdict, within(5).verdict]).toEqual(['unknown', 'ok']);
+  });
 });
 
 it('Specification.postcondition is the first of the postconditions', () => {
@@ -83,12 +126,13 @@ describe('TLCGet in a temporal property', () => {
   });
 
   it('sees the whole queue', () => {
+    expect(validate(good, 'PROPERTY Busy CONSTANT Switches = TRUE').exitCode).toBe(0);
     expect(validate(good, 'PROPERTY Single CONSTANT Switches = TRUE').exitCode).toBe(13);
   });
 
-  it('has no verdict in a depth-first search', () => {
-    const { verdict, limit } = validate(good, 'PROPERTY Busy', { mode: 'depthFirst' });
-    expect([verdict, limit]).toEqual(['unknown', expect.stringContaining('TLCGet("queue")')]);
+  it('gives the level of each state in a depth-first search', () => {
+    const config = 'PROPERTY Counted CONSTANT Switches = TRUE';
+    expect(validate(good, config, { mode: 'depthFirst' }).verdict).toBe('ok');
   });
 });
 

@@ -27,15 +27,20 @@ export function expectComment(
   path: string,
   isOkImplied = false,
 ): ExpectComment | undefined {
-  const [line, second] = text.matchAll(comment);
-  const isAttempted = attempt.test(text) || (!isOkImplied && attemptAtOk.test(text));
-  if (line === undefined && !isAttempted) return undefined;
-  const found = second === undefined ? parse(line?.[1] ?? '') : undefined;
+  const found = validComment(text);
   if (found !== undefined) return found;
+  const isAttempted = attempt.test(text) || (!isOkImplied && attemptAtOk.test(text));
+  if (!isAttempted && text.search(comment) < 0) return undefined;
   const forms = '"EXPECT ok [with <n> states]" or "EXPECT violation of <property> [in <n> states]"';
   throw new ProjectFileError(
     `${path} may have one comment ${forms}, optionally followed by ", module <name>" and ", thorough only", on a line that starts with \\*`,
   );
+}
+
+/** Undefined if the text has no such comment, several, or a malformed one. */
+export function validComment(text: string): ExpectComment | undefined {
+  const [line, second] = text.matchAll(comment);
+  return line === undefined || second !== undefined ? undefined : parse(line[1] ?? '');
 }
 
 function parse(line: string): ExpectComment | undefined {

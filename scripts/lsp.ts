@@ -15,15 +15,21 @@ export async function lsp({
 }: {
   readonly library?: readonly string[];
 }): Promise<void> {
-  const { createConnection } = await import('vscode-languageserver/node').catch((error) => {
-    if (!/MODULE_NOT_FOUND$/.test(error.code)) throw error;
-    throw new CommandError(
-      exitCodes.noInput,
-      'the language server needs the package vscode-languageserver',
-      'Install it beside Lockstep: npm install --save-dev vscode-languageserver',
-    );
-  });
+  const { createConnection, ResponseError } = await import('vscode-languageserver/node').catch(
+    (error) => {
+      if (!/MODULE_NOT_FOUND$/.test(error.code)) throw error;
+      throw new CommandError(
+        exitCodes.noInput,
+        'the language server needs the package vscode-languageserver',
+        'Install it beside Lockstep: npm install --save-dev vscode-languageserver',
+      );
+    },
+  );
   await loadGrammar(grammarFiles);
   const libraries = library.map((folder) => resolve(folder));
-  serve(createConnection(process.stdin, process.stdout), libraries);
+  serve(
+    createConnection(process.stdin, process.stdout),
+    libraries,
+    (code, message) => new ResponseError(code, message),
+  );
 }

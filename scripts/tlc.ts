@@ -195,7 +195,7 @@ async function compareOne(
     config: target.name ?? found.config,
   };
   const isSingle = target.name === undefined && expected === undefined && !typed.incomparable;
-  const unmet = isSingle ? remarksOnExpected(input.config, result) : [];
+  const unmet = isSingle ? remarksOnExpected(input.config.text, result) : [];
   const remarks = [...new Set(caveats.map(({ remark }) => remark)), ...unmet, ...kept];
   // A checkpoint of TLC does not have the number of generated states.
   const isResumed = typed.words.includes('-recover') && expected && 'generated' in expected;

@@ -2,7 +2,7 @@
 
 import type { SearchPlan } from './explore/breadth-first.ts';
 import { constantlyFalse, constantView, hasNoInstance } from './explore/constant-formula.ts';
-import type { Coverage } from './explore/coverage.ts';
+import { actionCoverage, type Coverage } from './explore/coverage.ts';
 import type { SearchResult } from './explore/search-result.ts';
 import type { SimulationStatistics } from './explore/simulation.ts';
 import { exitCodeOf, explainViolation, type Violation } from './explore/violation.ts';
@@ -58,6 +58,8 @@ export interface CheckOutcome {
   readonly cutOff?: readonly CutOffAction[];
   /** How often each named action was taken. */
   readonly taken: ReadonlyMap<string, number>;
+  /** After a complete search without a violation: the actions that were never taken, if any. */
+  readonly neverTaken?: readonly string[];
   readonly coverage?: Coverage;
   readonly simulation?: SimulationStatistics;
   /** With `threads`: how the work was divided. */
@@ -119,6 +121,14 @@ export function failure(
   return { verdict: 'violation', exitCode: violation.error === undefined ? 10 : 75, violation };
 }
 
+function neverTakenIn({ program }: SearchPlan, found: SearchResult): Pick<Untimed, 'neverTaken'> {
+  const names = actionCoverage(program, found).flatMap(({ name, taken }) =>
+    taken > 0 ? [] : name,
+  );
+  // The specification may have ended the search itself.
+  return names.length === 0 || found.queue > 0 ? {} : { neverTaken: [...new Set(names)] };
+}
+
 export function describe(
   spec: Specification,
   plan: SearchPlan,
@@ -135,7 +145,8 @@ export function describe(
   const common = { distinct, generated, depth, properties: spec.properties, taken };
   const [first] = found.violations;
   if (first === undefined) {
-    if (found.limit === undefined) return { ...common, verdict: 'ok', exitCode: 0, trace: [] };
+    if (found.limit === undefined)
+      return { ...common, ...neverTakenIn(plan, found), verdict: 'ok', exitCode: 0, trace: [] };
     return {
       ...common,
       verdict: 'unknown',

@@ -47,3 +47,21 @@ export function remarksOnStuttering(
     `the counterexample stops and stutters forever, which is allowed without fairness; if the system must keep running, ${remedy}`,
   ];
 }
+
+/**
+ * What a search that passed has left unchecked. The commands print these remarks, and a caller of
+ * `check` has the same facts in the outcome's fields.
+ */
+export function remarksOnPassing(spec: Specification, outcome: CheckOutcome): readonly string[] {
+  if (outcome.verdict !== 'ok' || spec.init === undefined) return [];
+  const remarks: string[] = [];
+  // The user did not write PlusCal's `Terminating`, and a log need not have every action.
+  const names = outcome.neverTaken?.filter((name) => name !== 'Terminating') ?? [];
+  if (names.length > 0 && spec.postconditions.length === 0 && outcome.coverage === undefined)
+    remarks.push(
+      `no step of the search takes ${names.join(', ')}; --coverage shows which guards are never true`,
+    );
+  if (spec.properties.length + spec.postconditions.length + spec.possible.length === 0)
+    remarks.push('no invariant and no property was checked');
+  return remarks;
+}

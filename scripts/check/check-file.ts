@@ -14,6 +14,7 @@ import {
   type OutcomeJson,
   outcomeJson,
   place,
+  remarksOnPassing,
 } from '../../harness/tla/api.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import {
@@ -101,7 +102,7 @@ async function searchAndReport(
   // Flags that change the configuration or the search make it a different check.
   const isAsWritten =
     hasCheckpoints(options) && !options.const && !options.inv && !options.continue;
-  const unmet = isAsWritten ? remarksOnExpected(input.config, checkResult(run, '', '')) : [];
+  const unmet = isAsWritten ? remarksOnExpected(input.config.text, checkResult(run, '', '')) : [];
   const all = [...remarks, ...late, ...pluscal, ...unmet];
   const folder = 'outcome' in run ? run.checkpoint : undefined;
   const checkpoint = folder && {
@@ -190,7 +191,10 @@ function resultOf(
     const { remarks: found = [], ...judged } = outcomeJson(names, run.outcome);
     const counted = tlc?.onlyCounts === true && run.outcome.coverage?.isVacuous === true;
     const result = counted ? { ...judged, verdict: 'ok' as const, exitCode: exitCodes.ok } : judged;
-    const all = tlc?.noWarnings === true ? [] : [...remarks, ...found];
+    const all =
+      tlc?.noWarnings === true
+        ? []
+        : [...remarks, ...found, ...remarksOnPassing(run.specification, run.outcome)];
     return {
       ...result,
       ...(isEmpty && result.verdict === 'ok'

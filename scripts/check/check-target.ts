@@ -6,6 +6,7 @@ import {
   unexpectedResults,
   withExpectation,
 } from '../../harness/conformance/api.ts';
+import { remarksOnPassing } from '../../harness/tla/api.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { exitCodeOfCheck } from '../command/verdict-codes.ts';
 import { type EngineOptions, inputOfFiles, runFile } from '../engine/engine.ts';
@@ -40,7 +41,12 @@ export async function checkTarget(
     },
   );
   const result = withExpectation(checkResult(run, name, basename(spec, '.tla')), expected);
-  return { result, remarks: ('outcome' in run && run.outcome.remarks) || [] };
+  if (!('outcome' in run)) return { result, remarks: [] };
+  const { specification, outcome } = run;
+  return {
+    result,
+    remarks: [...(outcome.remarks ?? []), ...remarksOnPassing(specification, outcome)],
+  };
 }
 
 /** The exit code of the most telling configuration with an unexpected result. */

@@ -5,23 +5,19 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { getHeapStatistics } from 'node:v8';
 import { root } from '../repository.ts';
 import { CommandError } from './command-error.ts';
 import { exitCodes } from './exit-codes.ts';
+import { heapIsFull, heapLimit } from './heap-limit.ts';
 
 const marker = 'LOCKSTEP_MEMORY_GUARD';
 
 /** An upper estimate of the heap that one byte of input needs while it is parsed and checked. */
 const heapPerByte = 20;
-/** V8's heap limit includes the young generation, which holds no lasting data. */
-const youngBytes = 48 * 2 ** 20;
-
-const heapLimit = (): number => getHeapStatistics().heap_size_limit;
 
 /** Whether input of this size may fill the heap. Always false in the child process. */
 export function needsMemoryGuard(inputBytes: number): boolean {
-  return process.env[marker] === undefined && inputBytes * heapPerByte > heapLimit() - youngBytes;
+  return process.env[marker] === undefined && inputBytes * heapPerByte > heapLimit;
 }
 
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
@@ -49,9 +45,8 @@ export async function runWithMemoryGuard(args: readonly string[]): Promise<numbe
   process.stderr.write(ordinary);
   if (child.killed || signal === 'SIGINT') return exitCodes.interrupted;
   if (code !== null && ordinary === errors) return code;
-  const megabytes = Math.round(heapLimit() / 2 ** 20);
   const message = /out of memory|invalid size/i.test(errors)
-    ? `out of memory: the heap of ${megabytes} MB is full (NODE_OPTIONS=--max-old-space-size=${2 * megabytes} doubles it)`
+    ? `out of memory: ${heapIsFull()}`
     : `the check was ended by ${signal ?? 'a fatal error'}, possibly because the machine ran out of memory`;
   throw new CommandError(exitCodes.system, message);
 }

@@ -97,6 +97,7 @@ export function addLsp(program: Command): void {
     .description('the language server for editors, on standard input and output')
     .option('--library <folder>', 'another folder to search for modules (repeatable)', repeated)
     .option('--stdio', 'no effect; many editors pass it')
+    .option('--clientProcessId <pid>', "the editor's process; the server ends with it")
     .action(async (options) => {
       const { lsp } = await import('../lsp.ts');
       await lsp(options);

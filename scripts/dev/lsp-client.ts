@@ -65,6 +65,18 @@ export class LspClient {
     });
   }
 
+  /** Reports that a file has changed on disk, and waits for the diagnostics of an open one. */
+  changedOnDisk(changed: string, open: string): Promise<readonly Diagnostic[]> {
+    return new Promise((resolve, reject) => {
+      this.#onFailure = reject;
+      this.#onPublished = (answer) => {
+        if (answer.uri === pathToFileURL(open).href) resolve(answer.diagnostics);
+      };
+      const changes = [{ uri: pathToFileURL(changed).href, type: 2 }];
+      void this.#connection.sendNotification('workspace/didChangeWatchedFiles', { changes });
+    });
+  }
+
   async close(file: string): Promise<void> {
     const uri = pathToFileURL(file).href;
     this.#versions.delete(uri);

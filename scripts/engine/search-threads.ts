@@ -10,6 +10,7 @@ import {
   Worker,
 } from 'node:worker_threads';
 import type { Channel, SpecificationFiles, Threads } from '../../harness/tla/api.ts';
+import { heapLimit } from '../command/heap-limit.ts';
 import { root } from '../repository.ts';
 
 /**
@@ -86,7 +87,7 @@ function threadOf(number: number): Worker {
     execArgv: [],
     // No more than the main thread has, so that a recursion that is too deep there does not succeed
     // here.
-    resourceLimits: { stackSizeMb: 1 },
+    resourceLimits: { stackSizeMb: 1, maxOldGenerationSizeMb: Math.round(heapLimit / 2 ** 20) },
   });
   // The search does the batches of a dead thread itself, and reports one that never started.
   worker

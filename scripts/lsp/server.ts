@@ -13,9 +13,20 @@ const fullText = 1;
 /** The other open files may depend on a changed one. They wait for a pause in the typing. */
 const pauseMillis = 400;
 
-export function serve(connection: Connection, libraries: readonly string[]): void {
+/** The protocol's error for a request after `shutdown`. */
+const invalidRequest = -32600;
+
+/** `failure` makes an error of the protocol's library, which only the caller has loaded. */
+export function serve(
+  connection: Connection,
+  libraries: readonly string[],
+  failure: (code: number, message: string) => Error,
+): void {
   const workspace = new Workspace(libraries);
-  connection.onInitialize(({ workspaceFolders, rootUri }) => {
+  let canWatch = false;
+  let isShutDown = false;
+  connection.onInitialize(({ workspaceFolders, rootUri, capabilities }) => {
+    canWatch = capabilities.workspace?.didChangeWatchedFiles?.dynamicRegistration === true;
     const uris = workspaceFolders?.map(({ uri }) => uri) ?? [rootUri ?? ''];
     workspace.roots = uris.flatMap((uri) => pathOf(uri) ?? []);
     return {
@@ -29,6 +40,16 @@ export function serve(connection: Connection, libraries: readonly string[]): voi
       },
     };
   });
+  connection.onInitialized(() => {
+    if (canWatch) watchFiles(connection);
+  });
+  connection.onShutdown(() => {
+    isShutDown = true;
+  });
+  const answer: typeof answerFor = (document, compute) => {
+    if (isShutDown) throw failure(invalidRequest, 'the server has been shut down');
+    return answerFor(document, compute);
+  };
   followDocuments(connection, workspace);
   connection.onHover(({ textDocument, position }) =>
     answer(textDocument, (file) => hover(workspace, file, position)),
@@ -45,8 +66,19 @@ export function serve(connection: Connection, libraries: readonly string[]): voi
   connection.listen();
 }
 
+/** Asks the editor to report changes on disk, such as those of `git checkout`. */
+function watchFiles(connection: Connection): void {
+  const method = 'workspace/didChangeWatchedFiles';
+  const registerOptions = { watchers: [{ globPattern: '**/*.{tla,cfg}' }] };
+  connection
+    .sendRequest('client/registerCapability', {
+      registrations: [{ id: method, method, registerOptions }],
+    })
+    .catch((error: Error) => connection.console.warn(`files are not watched: ${error.message}`));
+}
+
 /** A file that cannot be read has no answer. Its diagnostics say why. */
-function answer<Result>(
+function answerFor<Result>(
   { uri }: TextDocumentIdentifier,
   compute: (file: string) => Result,
 ): Result | null {
@@ -86,6 +118,9 @@ function followDocuments(connection: Connection, workspace: Workspace): void {
     workspace.update(changed, document);
     if (!isChecked(changed)) return;
     if (document === undefined) void connection.sendDiagnostics({ uri, diagnostics: [] });
+    publishAll(changed);
+  };
+  const publishAll = (changed?: string): void => {
     for (const file of [...workspace.documents.keys()].filter(isChecked)) {
       clearTimeout(timers.get(file));
       // Even the changed file waits for a timer, so that keys which queued up are analysed once.
@@ -96,6 +131,10 @@ function followDocuments(connection: Connection, workspace: Workspace): void {
   connection.onDidChangeTextDocument(({ textDocument, contentChanges }) => {
     const text = contentChanges.at(-1)?.text;
     if (text !== undefined) update(textDocument.uri, { ...textDocument, text });
+  });
+  connection.onDidChangeWatchedFiles(() => {
+    workspace.forgetAnalyses();
+    publishAll();
   });
   connection.onDidCloseTextDocument(({ textDocument }) => update(textDocument.uri));
 }

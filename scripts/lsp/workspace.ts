@@ -3,8 +3,9 @@
  * Analyses are cached until a text changes.
  */
 import { existsSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { validComment } from '../../harness/expect-comment.ts';
 import { fileResolver, rootModuleOf, textOf } from '../../harness/files.ts';
 import { type Analysis, analyseModule, type FileResolver } from '../../harness/tla/api.ts';
 import { library } from '../repository.ts';
@@ -44,9 +45,14 @@ export class Workspace {
     this.#analyses.clear();
   }
 
-  /** Throws InputError. */
+  /** For a change on disk. An analysis does not record the modules that it failed to find. */
+  forgetAnalyses(): void {
+    this.#analyses.clear();
+  }
+
+  /** In the protocol, a lone CR ends a line too. Throws InputError. */
   read(path: string): string | undefined {
-    return this.#documents.get(path)?.text ?? textOf(path);
+    return (this.#documents.get(path)?.text ?? textOf(path))?.replace(/\r(?!\n)/g, '\n');
   }
 
   uriOf(path: string): string {
@@ -79,8 +85,12 @@ export class Workspace {
     return statement.test(this.read(path) ?? '');
   }
 
-  /** The module that a configuration belongs to, if its name tells. */
+  /** The module that a configuration belongs to, if its comment `EXPECT` or its name tells. */
   moduleOf(config: string): string | undefined {
-    return existsSync(dirname(config)) ? rootModuleOf(config) : undefined;
+    if (!existsSync(dirname(config))) return undefined;
+    const named = validComment(this.read(config) ?? '')?.module;
+    if (named === undefined) return rootModuleOf(config);
+    const path = resolve(dirname(config), `${named}.tla`);
+    return existsSync(path) ? path : undefined;
   }
 }

@@ -33,6 +33,8 @@ export interface Config {
   /** `_RL_REWARD`: steers one of TLC's kinds of simulation. */
   readonly reward?: Identifier;
   readonly checkDeadlock?: { readonly value: boolean; readonly span: Span };
+  /** The keywords, such as `INVARIANT`, that no name follows. */
+  readonly emptySections?: readonly Identifier[];
   /** A semicolon followed by more text, which TLC ignores. */
   readonly semicolon?: Span;
 }
@@ -165,6 +167,10 @@ function readSection(reader: Reader, config: Mutable): void {
     if (earlier !== undefined) reader.reportTwice(keyword.text, name.span, earlier.span);
     config[single] = name;
   } else if (many !== undefined) {
+    if (reader.peek() === undefined || reader.atKeyword()) {
+      const section = { name: keyword.text, span: reader.span(keyword) };
+      config.emptySections = [...(config.emptySections ?? []), section];
+    }
     readNames(reader, config[many]);
   } else {
     reader.skipUnknown(keyword, keywords);

@@ -18,8 +18,10 @@ export function withoutTrue(config: Config): Config {
   };
 }
 
-export function remarksOn({ semicolon, reward }: Config): readonly string[] {
-  const remarks: string[] = [];
+export function remarksOn({ semicolon, reward, emptySections = [] }: Config): readonly string[] {
+  const remarks = emptySections.map(
+    ({ name, span }) => `${name} in line ${span.line} is followed by no name, so it has no effect`,
+  );
   if (semicolon !== undefined)
     remarks.push(
       `TLC reads the configuration only up to the ; in line ${semicolon.line}: leave it out`,

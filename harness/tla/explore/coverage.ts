@@ -46,19 +46,23 @@ export interface Coverage {
   readonly isVacuous: boolean;
 }
 
-export function coverageOf(
-  spec: Specification,
+export function actionCoverage(
   program: Program,
-  { table, taken, fresh }: SearchResult,
-): Coverage {
-  const textOf = sourceText(spec.texts);
-  const actions = program.labels.flatMap((label, i): ActionCoverage[] => {
+  { taken, fresh }: SearchResult,
+): readonly ActionCoverage[] {
+  return program.labels.flatMap((label, i): ActionCoverage[] => {
     // Init is a label too, and takes no steps.
     const { name, span } = label;
     return definitionLevel(label) < 2
       ? []
       : [{ name, span, taken: taken[i] ?? 0, fresh: fresh[i] ?? 0 }];
   });
+}
+
+export function coverageOf(spec: Specification, program: Program, found: SearchResult): Coverage {
+  const { table } = found;
+  const textOf = sourceText(spec.texts);
+  const actions = actionCoverage(program, found);
   const guards = program
     .guardCounts()
     .map(({ guard, asked, held }) => ({ text: textOf(guard.span), span: guard.span, asked, held }));

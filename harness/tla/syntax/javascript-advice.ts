@@ -1,5 +1,7 @@
 /** Finds the form of JavaScript that caused an error, and gives its TLA+ form as the hint. */
+
 import type { Diagnostic, EvaluationError } from '../diagnostic.ts';
+import { withDefinitionsAfterEnd } from './after-module.ts';
 import type { Span } from './ast.ts';
 import { type Form, forms, unprimed } from './javascript-forms.ts';
 import { expandTabs } from './mask.ts';
@@ -82,7 +84,7 @@ export function withNameAdvice(
   diagnostics: readonly Diagnostic[],
   texts: ReadonlyMap<string, string>,
 ): Diagnostic[] {
-  return diagnostics.map((diagnostic) => {
+  return withDefinitionsAfterEnd(diagnostics, texts).map((diagnostic) => {
     const { message, span } = diagnostic;
     const name = /^the (?:name|operator) (\S+) is not defined/.exec(message)?.[1];
     if (name === undefined) return diagnostic;

@@ -6,7 +6,7 @@ import { evaluationFailure } from '../diagnostic.ts';
 import { host, setHost, withHost, withoutWrites } from '../modules/host.ts';
 import type { Specification } from '../specification.ts';
 import { codeOf, intern, valueOfCode } from '../values/intern.ts';
-import type { Value } from '../values/value.ts';
+import { Tag, type Value } from '../values/value.ts';
 
 export interface TraceState {
   /** The action that led here; `Initial predicate` for the first state. */
@@ -84,16 +84,24 @@ function aliases(
     [{ kind: 'value', expr: spec.alias.expr, reading: 'current', parameters: [] }],
     spec.variables,
   );
+  const { name } = spec.alias;
+  let hasFailed = false;
+  const fail = (why: string): void => {
+    if (!hasFailed) outer.remark?.(`ALIAS ${name} is not shown ${why}`);
+    hasFailed = true;
+  };
   return (row, next, level) => {
     program.load(row, 0);
     program.loadNext(next, 0);
     // In an ALIAS, the level is the position in the trace, not the depth of the search.
     setHost({ ...outer, get: (name) => (name === 'level' ? level : outer.get(name)) });
     try {
-      return intern((program.entries[0] as () => Value)());
+      const value = intern((program.entries[0] as () => Value)());
+      if (typeof value !== 'object' || value.tag !== Tag.record) fail('unless it is a record');
+      return value;
     } catch (error) {
       // TLC shows the state itself where the alias has no value.
-      evaluationFailure(error);
+      fail(`where it has no value: ${evaluationFailure(error).message.replace(/\s*\n/g, ' ')}`);
       return undefined;
     } finally {
       setHost(outer);

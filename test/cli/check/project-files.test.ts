@@ -103,7 +103,7 @@ describe('a CONFIG section', () => {
   it('gives way to a .cfg file, with a remark', async () => {
     write('Lot.tla', lot + section('Lot'));
     write('Lot.cfg', `${lotConfig}CHECK_DEADLOCK FALSE`);
-    const remarks = [expect.stringContaining('CONFIG Lot is not used')];
+    const remarks = expect.arrayContaining([expect.stringContaining('CONFIG Lot is not used')]);
     expect(await check('Lot.tla')).toMatchObject({ exitCode: 0, remarks });
   });
 

@@ -39,6 +39,7 @@ write(
   'Shown == [height |-> 3 * floor]',
   "Unfair == Spec /\\ WF_floor(floor' = 9 /\\ way' = way)",
   "Partial == floor' = 1",
+  'Inside == floor <= Top',
 );
 
 function read(output: string) {
@@ -65,7 +66,11 @@ async function check(config: string, ...words: string[]) {
 }
 
 test('a successful check has the phases, coverage and counts', async () => {
-  const { status, messages, lines, texts } = await check('SPECIFICATION Spec', '-coverage', '1');
+  const { status, messages, lines, texts } = await check(
+    'SPECIFICATION Spec INVARIANT Inside',
+    '-coverage',
+    '1',
+  );
   expect(status).toBe(0);
   expect(messages.map(({ code }) => code)).toEqual([
     2262, 2187, 2220, 2219, 2185, 2189, 2190, 2193, 2201, 2773, 2772, 2772, 2202, 2200, 2199, 2194,
@@ -163,7 +168,7 @@ test('printed values stand between messages, and cannot contain a marker', async
 
 test('--json takes precedence, and a remark says so', async () => {
   const { lines } = await check('SPECIFICATION Spec', '--json');
-  expect(JSON.parse(lines.join('')).remarks).toEqual(['-tool has no effect here']);
+  expect(JSON.parse(lines.join('')).remarks).toContain('-tool has no effect here');
 });
 
 describe.each([

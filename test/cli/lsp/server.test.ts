@@ -73,6 +73,16 @@ async function hover(file: string, piece: string): Promise<string | undefined> {
 }
 
 describe('diagnostics', () => {
+  test('an error goes away when the missing module appears on disk', async () => {
+    expect(await draft('EXTENDS Later\nA == New')).not.toEqual([]);
+    write('specs/Later.tla', '---- MODULE Later ----\nNew == 1\n====\n');
+    expect(await client.changedOnDisk(at('specs/Later.tla'), at('specs/Draft.tla'))).toEqual([]);
+  });
+
+  test('a lone CR ends a line', async () => {
+    expect(await draft('A == 1\rB == nope')).toEqual([expect.stringMatching(/^3 error/)]);
+  });
+
   test('a correct module has none', async () => {
     expect(await queue()).toEqual([]);
   });

@@ -1,0 +1,49 @@
+/** `check` names text that the user wrote and that has no effect. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { OwnFolder } from '../own-folder.ts';
+
+const own = new OwnFolder();
+afterAll(() => own.remove());
+
+const jobs = `---- MODULE Jobs ----
+EXTENDS Naturals, Sequences
+VARIABLE queue
+Init == queue = {}
+Take(j) == queue' = queue \\ {j}
+Put(k) == queue' = queue \\cup {k}
+Next == (\\E j \\in queue : Take(j)) \\/ \\E k \\in 1..2 : Put(k)
+Swallowed == \\E j \\in queue : Take(j) \\/ \\E k \\in 1..2 : Put(k)
+Any == queue \\subseteq 1..2
+Empty == queue = {}
+Show == [first |-> Head(<<>>)]
+====
+Late == TRUE
+`;
+
+async function report(config: string, module = jobs): Promise<string> {
+  writeFileSync(join(own.path, 'Jobs.tla'), module);
+  writeFileSync(join(own.path, 'Jobs.cfg'), `INIT Init CHECK_DEADLOCK FALSE\n${config}\n`);
+  return (await own.run('check', 'Jobs.tla')).stdout;
+}
+
+test('a configuration whose every line has an effect gets no remark', async () => {
+  expect(await report('NEXT Next INVARIANT Any')).toMatch(/^\[ok\].*\n$/);
+});
+
+test.each([
+  ['NEXT Swallowed INVARIANT Any', /^\[ok\].*\n {2}no step of the search takes Take, Put;/],
+  ['NEXT Next INVARIANT PROPERTY Any', /INVARIANT in line 2 is followed by no name/],
+  ['NEXT Next', /^\[ok\].*\n {2}no invariant and no property was checked\n$/],
+  ['NEXT Next INVARIANT Empty ALIAS Show', /ALIAS Show is not shown where it has no value: .*Head/],
+  ['NEXT Next INVARIANT Empty ALIAS Any', /ALIAS Any is not shown unless it is a record/],
+  ['NEXT Next INVARIANT Late', /Jobs.tla:13 is below the ====/],
+])('%s is pointed out', async (config, remark) => {
+  expect(await report(config)).toMatch(remark);
+});
+
+test('a module that uses a definition below its end is told so', async () => {
+  const module = jobs.replace('Empty == queue = {}', 'Empty == Late');
+  expect(await report('NEXT Next', module)).toContain('Jobs.tla:13 is below the ====');
+});

@@ -44,6 +44,9 @@ export async function main(argv: readonly string[]): Promise<void> {
     if (error.code === 'EPIPE') process.exit(exitCodes.system);
     throw error;
   });
+  // These forms of `replay` need no worker process, and call the user's code in this one.
+  if (argv[2] === 'replay' && argv.some((word) => /^--(file|token|record)(=|$)/.test(word)))
+    (await import('./command/supervisor.ts')).superviseCommand();
   await run(argv);
 }
 

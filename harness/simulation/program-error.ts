@@ -2,7 +2,9 @@
  * A program threw, or broke the rules of impl/protocol.ts. A protocol that is merely incorrect does
  * not cause this error; the checkers report that.
  */
+
 import type { NodeId } from '../../impl/protocol.ts';
+import { StoppedError, supervised } from '../lib/supervised.ts';
 
 export class ProgramError extends Error {
   override readonly name = 'ProgramError';
@@ -20,3 +22,13 @@ export class ProgramError extends Error {
  * state.
  */
 export class NondeterminismError extends ProgramError {}
+
+/** Runs a handler of the node's program. Throws ProgramError if it throws, or is stopped. */
+export function callProgram<T>(node: NodeId, handler: () => T): T {
+  try {
+    return supervised(handler);
+  } catch (cause) {
+    const what = cause instanceof StoppedError ? cause.message : `threw ${String(cause)}`;
+    throw new ProgramError(node, `the program ${what}`, cause);
+  }
+}

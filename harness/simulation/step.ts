@@ -27,7 +27,7 @@ import { clientCrashed, close, interrupt, lastOperation } from './history.ts';
 import { keyOf } from './key.ts';
 import { memoized } from './memoize.ts';
 import { loseConnections, send } from './network.ts';
-import { NondeterminismError, ProgramError } from './program-error.ts';
+import { callProgram, NondeterminismError, ProgramError } from './program-error.ts';
 import { checkEffects } from './runtime-limits.ts';
 import { sameData } from './same.ts';
 import { deepFreeze, isJson } from './strict.ts';
@@ -116,11 +116,7 @@ function isStep(answer: Step<unknown>): boolean {
 }
 
 function run(self: NodeId, program: Program<unknown>, now: Time, handler: Handler): Answer {
-  try {
-    return handler(program, now);
-  } catch (cause) {
-    throw new ProgramError(self, `the program threw ${String(cause)}`, cause);
-  }
+  return callProgram(self, () => handler(program, now));
 }
 
 /**

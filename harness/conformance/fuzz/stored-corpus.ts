@@ -3,8 +3,10 @@
  * and the model may have changed since it was stored, so a move is taken only if the scope offers
  * it now.
  */
+
 import { crashPointsOf, enabledEvents } from '../../simulation/enabled.ts';
 import { sameData } from '../../simulation/same.ts';
+import { callWorkload } from '../model/call-workload.ts';
 import { clockFaults } from '../model/timed/clock-scope.ts';
 import { unlessThrown } from '../run/what-if.ts';
 import type { Explorer } from './explorer.ts';
@@ -79,7 +81,7 @@ function offered(walk: Walk, given: unknown): Move | undefined {
   const faults = scope.faults.filter((fault) => fault !== 'crash in the middle of a step');
   const event =
     among(enabledEvents(world, { ...scope, faults }), whole) ??
-    among([...scope.workload(world), ...clockFaults(world, scope, () => 0.5).flat()], whole);
+    among([...callWorkload(scope, world), ...clockFaults(world, scope, () => 0.5).flat()], whole);
   if (event === undefined || crashAfter === undefined) return event;
   return among(unlessThrown(() => crashPointsOf(world, event, scope)) ?? [], given);
 }

@@ -5,6 +5,7 @@
  */
 
 import { InvalidModelError } from '../../invalid-model.ts';
+import { StoppedError, supervised } from '../../lib/supervised.ts';
 import type { Applied } from '../../simulation/apply.ts';
 import type { Event } from '../../simulation/event.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
@@ -55,7 +56,7 @@ export class ModelError extends MappingError {
 /** Runs a function of the model, and wraps anything that it throws in a ModelError. */
 export function callModel<T>(what: string, compute: () => T): T {
   try {
-    return compute();
+    return supervised(compute);
   } catch (error) {
     throw wrapped(error, what);
   }
@@ -69,7 +70,7 @@ export function nameOf({ module, at }: Mapping): string {
 /** The abstraction of a world, as plain data. Throws MappingError. */
 export function abstractionOf(mapping: Mapping, world: World): Readonly<Record<string, unknown>> {
   try {
-    return mapping.abstraction(world);
+    return supervised(() => mapping.abstraction(world));
   } catch (error) {
     // A mapping by name starts the program of a node that is down.
     if (mapping.byName !== undefined && error instanceof ProgramError) throw error;
@@ -96,6 +97,7 @@ export function describeThrow(what: string, error: unknown): string {
   const [place] = placesIn(error);
   // A place in the bundled program would mean nothing to the reader.
   const where = place === undefined || place.includes('/lockstep.cjs:') ? '' : ` at ${place}`;
+  if (error instanceof StoppedError) return `${what} ${error.message}, and was stopped${where}`;
   return `${what} threw ${error.name}${where}: ${error.message}`;
 }
 
@@ -139,7 +141,7 @@ export function dictionaryOf(spec: Spec, mapping: Mapping): Dictionary {
     let actions: readonly SpecAction[];
     try {
       const context = { event, before, after, node, effects };
-      actions = listOf((rule as (context: MappingContext) => Mapped)(context));
+      actions = listOf(supervised(() => (rule as (context: MappingContext) => Mapped)(context)));
     } catch (error) {
       throw wrapped(error, ruleOf(mapping, event), MappingError);
     }

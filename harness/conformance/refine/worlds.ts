@@ -3,12 +3,14 @@
  * world or a spec state is a shortest one. Worlds are compared by exact keys. Each step is passed
  * to a visitor, and expanded worlds are released.
  */
+
 import { type Applied, applyDetailed } from '../../simulation/apply.ts';
 import { crashPointsOf, enabledEvents } from '../../simulation/enabled.ts';
 import type { Event } from '../../simulation/event.ts';
 import { WorldNumbering } from '../../simulation/key.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
 import type { World } from '../../simulation/world.ts';
+import { callWorkload } from '../model/call-workload.ts';
 import type { Scope } from '../model/model.ts';
 
 /** The visitor's decision: continue, do not expand the resulting world, or end the search. */
@@ -135,7 +137,7 @@ export function eventsIn(scope: Scope, world: World): readonly Event[] {
  */
 export function eventsOf(scope: Scope, world: World): readonly Event[] {
   const events = enabledEvents(world, scope);
-  for (const event of scope.workload(world))
+  for (const event of callWorkload(scope, world))
     events.push(event, ...crashPointsOf(world, event, scope));
   return events;
 }

@@ -6,9 +6,11 @@
  * It does so some steps later. A handler that keeps a set or a maximum in its module would give the
  * same result in two successive calls.
  */
+
 import type { Event } from '../../simulation/event.ts';
 import { sameData } from '../../simulation/same.ts';
 import type { World } from '../../simulation/world.ts';
+import { callWorkload } from '../model/call-workload.ts';
 import type { Scope } from '../model/model.ts';
 import { offeredIn } from '../run/offered.ts';
 import type { Unstable } from '../run/run-twice.ts';
@@ -42,7 +44,7 @@ export class CheckedLookahead extends Lookahead {
   firstDifference(): Unstable | undefined {
     this.#comparePreviews();
     for (const [world, events] of this.#offered)
-      if (differ(events, this.#scope.workload(world)))
+      if (differ(events, callWorkload(this.#scope, world)))
         this.#unstable ??= { steps: world.time, event: undefined };
     return this.#unstable;
   }

@@ -1,9 +1,11 @@
 /** The calls and inputs that a model's workload offers in the course of a run. */
+
 import fc from 'fast-check';
 import type { Event } from '../../simulation/event.ts';
 import { keyOf } from '../../simulation/key.ts';
 import { createWorld } from '../../simulation/start.ts';
 import type { World } from '../../simulation/world.ts';
+import { callWorkload } from '../model/call-workload.ts';
 import type { Scope } from '../model/model.ts';
 import { chosenSteps } from './choices.ts';
 import { plans } from './plan.ts';
@@ -23,7 +25,7 @@ export function offersOf(scope: Scope, histories: number): readonly Offer[] {
   for (const plan of fc.sample(plans(scope, 40), { seed: 40, numRuns: histories })) {
     const steps = [...chosenSteps(scope, { ...plan, faults: [] }, first)];
     for (const world of [first, ...steps.map(({ after }) => after)])
-      for (const event of scope.workload(world))
+      for (const event of callWorkload(scope, world))
         if ((event.type === 'call' || event.type === 'input') && !offers.has(keyOf(event)))
           offers.set(keyOf(event), { world, event });
   }

@@ -9,6 +9,7 @@
  *   CONSTRAINTs;
  * - an action that an event of the workload would take, or a message that is delivered once more.
  */
+
 import { applyDetailed } from '../../simulation/apply.ts';
 import type { Event } from '../../simulation/event.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
@@ -21,6 +22,7 @@ import type { Spec, State, Successor } from '../../tla/spec.ts';
 import { MappingError, ModelError, showAction } from '../mapping/dictionary.ts';
 import type { Finding } from '../mapping/finding.ts';
 import type { Session } from '../mapping/session.ts';
+import { callWorkload } from '../model/call-workload.ts';
 import type { Model } from '../model/model.ts';
 import { orThrown } from './step-checker.ts';
 
@@ -130,7 +132,7 @@ function externalActions(
   const copies = retransmits ? [] : network.everSent;
   const flooded: World = { ...world, network: { ...network, inFlight: copies } };
   return new Set([
-    ...session.scope.workload(world).flatMap((event) => actionsOf(session, world, event)),
+    ...callWorkload(session.scope, world).flatMap((event) => actionsOf(session, world, event)),
     ...copies.flatMap((message) => actionsOf(session, flooded, { type: 'deliver', message })),
   ]);
 }

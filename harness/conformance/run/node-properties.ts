@@ -1,5 +1,7 @@
 /** Checks the properties of nodes in simulated runs: invariants, step properties and compaction. */
+
 import type { NodeId } from '../../../impl/protocol.ts';
+import { supervised } from '../../lib/supervised.ts';
 import type { Applied } from '../../simulation/apply.ts';
 import { showValue } from '../../simulation/describe.ts';
 import { filesOf } from '../../simulation/disk.ts';
@@ -72,7 +74,7 @@ function checkStepOfNode(
       if (!appliesTo(step)) continue;
       onApplied?.(property);
       forgetComparison();
-      const result = holds(step);
+      const result = supervised(() => holds(step));
       if (failureOf(result, name) === undefined) continue;
       const why = typeof result === 'string' && result !== '' ? `: ${result}` : '';
       const compared = comparisonLines();
@@ -118,7 +120,10 @@ function checkState(
       if (ofCluster !== isCluster || appliesTo?.(state, subject) === false) continue;
       onApplied?.(property);
       forgetComparison();
-      const problem = problemOf(violation(state, subject), name);
+      const problem = problemOf(
+        supervised(() => violation(state, subject)),
+        name,
+      );
       if (problem === undefined) continue;
       return violatedProperty(
         name,

@@ -7,11 +7,13 @@
  * In both cases the nodes that are up must answer the open calls, and some new ones. Nothing here
  * is random, so the events before settling and the list of nodes reproduce the run.
  */
+
 import type { NodeId } from '../../../impl/protocol.ts';
 import type { Event } from '../../simulation/event.ts';
 import { openOperations } from '../../simulation/history.ts';
 import type { SettleOptions } from '../../simulation/settle.ts';
 import type { World } from '../../simulation/world.ts';
+import { callWorkload } from '../model/call-workload.ts';
 import type { Scope } from '../model/model.ts';
 
 /**
@@ -66,9 +68,9 @@ export function settleWithNodesDown(run: SettlingRun, scope: Scope, down: readon
 
 /** The time and the round select one of the calls that the workload offers, so that they vary. */
 function makeCall(run: SettlingRun, scope: Scope, client: NodeId, round: number): void {
-  const calls = scope
-    .workload(run.world)
-    .filter((event) => event.type === 'call' && event.node === client);
+  const calls = callWorkload(scope, run.world).filter(
+    (event) => event.type === 'call' && event.node === client,
+  );
   const call = calls[(run.world.time + round) % calls.length];
   if (call !== undefined) run.take(call);
 }

@@ -1,4 +1,5 @@
 /** Evaluates the model's `sometimes`: the predicates that some world of some run must satisfy. */
+import { supervised } from '../../lib/supervised.ts';
 import type { World } from '../../simulation/world.ts';
 import { wrapped } from '../mapping/dictionary.ts';
 import { isTrue } from '../model/check-results.ts';
@@ -13,7 +14,12 @@ type Predicates = Pick<Model, 'sometimes'>;
 export function reachedIn({ sometimes = {} }: Predicates, worlds: readonly World[]): string[] {
   return Object.keys(sometimes).filter((name) => {
     try {
-      return worlds.some((world) => isTrue(sometimes[name]?.(world), name));
+      return worlds.some((world) =>
+        isTrue(
+          supervised(() => sometimes[name]?.(world)),
+          name,
+        ),
+      );
     } catch (error) {
       throw wrapped(error, `the predicate '${name}' of \`sometimes\``);
     }

@@ -3,11 +3,13 @@
  * point, an earlier call of the workload, fewer and shorter waits, or the first of several
  * equivalent nodes. A failure is easier to read with simple events.
  */
+
 import { applyAll } from '../../simulation/apply.ts';
 import { actsOn, type Event } from '../../simulation/event.ts';
 import { keyOf } from '../../simulation/key.ts';
 import { isInterrupted } from '../mapping/dictionary.ts';
 import type { Session } from '../mapping/session.ts';
+import { callWorkload } from '../model/call-workload.ts';
 import { CausalChains, matchings } from './causal-chains.ts';
 import type { Shrinkers, Simpler, Without } from './shrink.ts';
 import { coarseCandidates } from './shrink-coarsely.ts';
@@ -52,7 +54,7 @@ export function simplerEvents(session: Session, already: readonly Event[] = []):
       for (const other of simplerVariants(event)) yield events.with(index, other);
       if (event.type === 'call' || event.type === 'input') {
         ({ world } = applyAll(world, unapplied.splice(0)));
-        for (const other of listedBefore(session.scope.workload(world), event))
+        for (const other of listedBefore(callWorkload(session.scope, world), event))
           yield events.with(index, other);
       }
       unapplied.push(event);

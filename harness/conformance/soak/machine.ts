@@ -13,7 +13,7 @@ import {
   truncate,
   write,
 } from '../../simulation/disk.ts';
-import { ProgramError } from '../../simulation/program-error.ts';
+import { callProgram, ProgramError } from '../../simulation/program-error.ts';
 import type { NodeWorld } from '../../simulation/world.ts';
 
 /** Fewer records are never compacted. */
@@ -54,11 +54,7 @@ export class Machine {
 
   /** Runs a handler. Throws ProgramError if it throws. */
   ask<T>(handler: (program: Program<unknown>) => T): T {
-    try {
-      return handler(this.program);
-    } catch (cause) {
-      throw new ProgramError(this.name, `the program threw ${String(cause)}`, cause);
-    }
+    return callProgram(this.name, () => handler(this.program));
   }
 
   /**

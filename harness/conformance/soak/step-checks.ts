@@ -4,6 +4,7 @@
  */
 
 import type { NodeId } from '../../../impl/protocol.ts';
+import { supervised } from '../../lib/supervised.ts';
 import { filesOf } from '../../simulation/disk.ts';
 import { wrapped } from '../mapping/dictionary.ts';
 import { failureOf, problemOf } from '../model/check-results.ts';
@@ -144,7 +145,10 @@ export class StepChecks {
           this.#applied.add(name);
         if (violated !== undefined) continue;
         forgetComparison();
-        const problem = problemOf(violation(state, node ?? ''), name);
+        const problem = problemOf(
+          supervised(() => violation(state, node ?? '')),
+          name,
+        );
         if (problem !== undefined) violated = [name, withValues(problem)];
       } catch (error) {
         throw wrapped(error, `the invariant '${name}'`);
@@ -168,7 +172,10 @@ export class StepChecks {
       if (!appliesTo(step)) return undefined;
       this.#applied.add(name);
       forgetComparison();
-      return failureOf(holds(step), name);
+      return failureOf(
+        supervised(() => holds(step)),
+        name,
+      );
     } catch (error) {
       throw wrapped(error, `the step property '${name}'`);
     }

@@ -3,6 +3,7 @@
  * there are, so that one refusal can list every mistake of a model. The walks are the same in every
  * process, and no step is accepted because of them.
  */
+
 import type { Envelope } from '../../../../impl/protocol.ts';
 import { applyDetailed } from '../../../simulation/apply.ts';
 import { enabledEvents } from '../../../simulation/enabled.ts';
@@ -11,6 +12,7 @@ import { EvaluationError, orError } from '../../../tla/diagnostic.ts';
 import { openRelation } from '../../../tla/open-relation.ts';
 import type { Spec, State, Successor } from '../../../tla/spec.ts';
 import { codeOf, mix } from '../../../tla/values/intern.ts';
+import { callWorkload } from '../../model/call-workload.ts';
 import type { Scope } from '../../model/model.ts';
 
 const walksMax = 8;
@@ -125,7 +127,7 @@ export function sampleMessages(
 
 function randomStep(scope: Scope, world: World, choose: Choose): ReturnType<typeof applyDetailed> {
   try {
-    const events = [...enabledEvents(world), ...scope.workload(world)];
+    const events = [...enabledEvents(world), ...callWorkload(scope, world)];
     const deliveries = events.filter(({ type }) => type === 'deliver');
     // Two of three choices prefer a delivery, so that a short walk reaches the later messages.
     const event = choose(choose([deliveries, deliveries, events]) ?? []) ?? choose(events);

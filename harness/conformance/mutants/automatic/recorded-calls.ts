@@ -3,10 +3,12 @@
  * histories, and in the scenarios. A mutant that gives the same results survives those runs without
  * executing them. Any other mutant is driven to the calls where it differs.
  */
+
 import type { Protocol } from '../../../../impl/protocol.ts';
 import type { Event } from '../../../simulation/event.ts';
 import { keyOf, worldKey } from '../../../simulation/key.ts';
 import { createWorld } from '../../../simulation/start.ts';
+import { callWorkload } from '../../model/call-workload.ts';
 import type { Scope } from '../../model/model.ts';
 import { histories } from '../../replay/histories.ts';
 import { scenarioRuns } from '../../run/play-scenario.ts';
@@ -40,7 +42,7 @@ export function recordCalls(
       eventsOf[calls.numberOf(before, event)] ??= events;
       if (index >= chosen) continue;
       // Also record offered events that the program refuses, because a mutant may accept them.
-      for (const offered of model.replay.workload(before)) {
+      for (const offered of callWorkload(model.replay, before)) {
         if (!('node' in offered) || before.nodes.get(offered.node)?.up !== true) continue;
         eventsOf[calls.numberOf(before, offered)] ??= [...events.slice(0, index), offered];
       }

@@ -77,9 +77,9 @@ export function jvmArguments(
   folder: string,
 ): readonly string[] {
   return [
-    ...(options.small === true
-      ? ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1']
-      : ['-XX:+UseParallelGC']),
+    // TLC warns of any other collector.
+    '-XX:+UseParallelGC',
+    ...(options.small === true ? ['-XX:TieredStopAtLevel=1'] : []),
     // TLC unpacks its standard modules here; two runs at once would read each other's half-written
     // ones.
     `-Djava.io.tmpdir=${folder}`,

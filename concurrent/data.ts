@@ -121,6 +121,12 @@ export function wordingOf(error: unknown): string {
   return printable(JSON.stringify(line.slice(0, 200).replace(/[\w-]*\d[\w-]*/g, 'N')));
 }
 
+/** A regular expression for the start of an error's text, with any numbers in it. */
+export function patternFor(text: string): RegExp {
+  const start = text.split('\n')[0]!.slice(0, 80);
+  return new RegExp(start.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/[\w-]*\d[\w-]*/g, '.+'));
+}
+
 /**
  * An error or a message in a report. Its further lines, such as the diff of an `expect`, are marked
  * as a quotation.

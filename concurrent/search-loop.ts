@@ -98,6 +98,8 @@ export class SearchLoop {
     const difference = await repeatAll(this.runner.attempt, this.#passingTrials);
     if (difference !== undefined) return this.#undecided(difference);
     if (this.#counts.isComplete === false) return this.#undecided(this.#tooManySchedules());
+    const fewRuns = this.#budget.doubtAfter(this.#counts.runs);
+    if (fewRuns !== undefined) return this.#undecided(fewRuns);
     return this.#okOrVacuous(this.#accounts.gaps());
   }
 
@@ -326,7 +328,6 @@ export class SearchLoop {
     const counts = { ...this.#counts, accounts: this.#accounts.counts };
     if (firstGap !== undefined) return { ...reportVacuous([firstGap, ...furtherGaps]), ...counts };
     const remarks = [
-      ...this.#budget.remarks,
       ...this.#inference.remarks(counts.accounts),
       ...(await this.#variations.remarks(this.runner.attempt)),
       ...(this.#remarkOnExtraRun === undefined ? [] : [this.#remarkOnExtraRun]),

@@ -77,7 +77,7 @@ export class TrialRunner {
   /** Checks a run with the oracles that make further runs, and compare it with those. */
   readonly compare = async (trial: Trial): Promise<Finding | undefined> =>
     (this.#serial && (await checkSerial(this.#serial, trial.recording))) ??
-    checkLastingRefusal(this.#search.test, trial, (...run) => runOnce(this.#runSetting, ...run));
+    checkLastingRefusal(trial, (...run) => runOnce(this.#runSetting, ...run));
 
   /** Makes one run, checks it with all oracles, and skips the test's `knownFailures`. */
   readonly attempt: Attempt = async (...run) => {

@@ -68,6 +68,10 @@ const unknownInTests = {
     advice:
       'Keep a scenario to a few calls. For a larger test, use the option calls, which samples.',
   },
+  'few-runs': {
+    meaning: 'A time limit ended the search of an async test before it had made 50 runs.',
+    advice: 'Make each run faster, raise millisMax, or set runs in its place.',
+  },
   'history-too-large': {
     meaning: 'A run has too many possible orders for `object` to check.',
     advice: 'Use fewer clients or calls.',
@@ -141,7 +145,7 @@ const vacuousInTests = {
   },
   'nothing-wrapped': {
     meaning:
-      'The calls wait neither for each other nor for anything that Lockstep schedules, so they never interleave, and `object` is the only requirement.',
+      'The calls wait neither for each other nor for anything that Lockstep schedules, so they never interleave.',
     advice: 'Pass each dependency that is slow in production through env.wrap.',
   },
   'no-success': {
@@ -150,8 +154,8 @@ const vacuousInTests = {
   },
   'never-checked': {
     meaning:
-      "No run evaluated a requirement: for instance no observed variable changed, or `'serial'` had only results without visible data, such as a `Response`.",
-    advice: 'Add calls that finish, change the state and return plain data.',
+      'No run evaluated a requirement: for instance no observed variable changed, or `object` is the only requirement and could not have rejected any result.',
+    advice: 'Add calls that finish, change the state, and return it as plain data.',
   },
   'never-reached': {
     meaning:

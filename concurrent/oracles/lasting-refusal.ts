@@ -4,7 +4,6 @@
  * with and without each indeterminate one, and the refusal counts only if none of that gives it.
  */
 import type { Finding } from '../finding.ts';
-import type { Test } from '../options.ts';
 import type { Chooser, Program } from '../run/events.ts';
 import type { Recording } from '../run/recording.ts';
 import { noRecovery } from '../run/recovery.ts';
@@ -14,7 +13,6 @@ import { inTurns } from '../search/choosers.ts';
 const optionalMax = 3;
 
 export async function checkLastingRefusal(
-  test: Test,
   { program, recording: actual }: { readonly program: Program; readonly recording: Recording },
   run: (program: Program, chooser: Chooser) => Promise<Recording>,
 ): Promise<Finding | undefined> {
@@ -35,5 +33,5 @@ export async function checkLastingRefusal(
       : history.find(({ id }) => id === call.id);
     if (finding !== undefined || again?.outcome !== 'ok') return undefined;
   }
-  return noRecovery(test, actual, call);
+  return noRecovery(actual, call);
 }

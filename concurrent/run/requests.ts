@@ -11,7 +11,7 @@ import type { AsyncLines } from '../control/async-lines.ts';
 import { type Control, noCall, type Owner } from '../control/control.ts';
 import type { AnyFunction } from '../control/globals.ts';
 import { sourceLine } from '../control/source-line.ts';
-import { copy, isThenable, show, showCall } from '../data.ts';
+import { copy, isThenable, show, showCall, toData } from '../data.ts';
 import { requestFaults } from '../fault-tables.ts';
 import { unknown } from '../finding.ts';
 import type { Fault, WrapOptions } from '../options.ts';
@@ -289,7 +289,13 @@ export class Requests {
 
   #succeed(request: Request): void {
     this.#addRow(request, () => 'takes effect');
-    this.#perform(request, (hasFailed, value) => this.#answer(request, hasFailed, value));
+    this.#perform(request, (hasFailed, value) => {
+      const { hasGeneratedResults, answers, isClosed } = this.#parts.recording;
+      // The methods of a class instance are the code's to call, so such a value counts as opaque.
+      const data = () => toData(copy(value, (leaf) => (Object(leaf) === leaf ? 'object' : leaf)));
+      if (hasGeneratedResults && !hasFailed && !isClosed) answers.push([request.name, data()]);
+      this.#answer(request, hasFailed, value);
+    });
   }
 
   #inject(request: Request, fault: Fault): void {

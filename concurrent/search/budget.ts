@@ -1,4 +1,5 @@
-/** The limits of a search on runs and time, and what an `ok` says if time has cut it short. */
+/** The limits of a search on runs and time, and whether time has left it too few runs. */
+import { type Doubt, unknown } from '../finding.ts';
 import type { Test } from '../options.ts';
 import { campaignKey } from './campaign.ts';
 
@@ -6,6 +7,8 @@ const defaultRuns = 2000;
 const defaultSchedules = 200_000;
 /** With shrinking and confirmation, a check on a database then ends within a minute. */
 const databaseSeconds = 30;
+/** Fewer runs than this miss even an ordinary race too often to count as a search. */
+const runsMin = 50;
 
 interface Progress {
   readonly runs: number;
@@ -17,7 +20,7 @@ interface Progress {
 export class Budget {
   /** Set if the default time for a database has ended the search. */
   defaultSeconds: number | undefined;
-  readonly remarks: string[] = [];
+  #hasRunOutOfTime = false;
   readonly #test: Test;
   readonly #start = performance.now();
 
@@ -32,24 +35,20 @@ export class Budget {
     const runsMax = given ?? (millisMax === undefined ? usualRuns : Infinity);
     const usedMillis = performance.now() - this.#start;
     if (runs >= runsMax) return false;
-    if (millisMax !== undefined) {
-      if (usedMillis - uncountedMillis < millisMax) return true;
-      this.#remarkOnFewRuns(runs);
-      return false;
+    if (millisMax !== undefined) this.#hasRunOutOfTime = usedMillis - uncountedMillis >= millisMax;
+    else if (given === undefined && hasDatabase && usedMillis >= 1000 * databaseSeconds) {
+      this.defaultSeconds = databaseSeconds;
+      this.#hasRunOutOfTime = true;
     }
-    if (given !== undefined || !hasDatabase || usedMillis < 1000 * databaseSeconds) return true;
-    this.defaultSeconds = databaseSeconds;
-    this.remarks.push(
-      `The search stopped after ${databaseSeconds} s, at ${runs} of ${runsMax} runs. Set runs or millisMax for more.`,
-    );
-    return false;
+    return !this.#hasRunOutOfTime;
   }
 
   /** The user of `lockstep fuzz` chooses the time on the command line, and sees the runs there. */
-  #remarkOnFewRuns(runs: number): void {
-    if (runs >= defaultRuns || Reflect.has(this.#test, campaignKey)) return;
-    this.remarks.push(
-      `millisMax ended the search after only ${runs} ${runs === 1 ? 'run' : 'runs'}, and a race may need thousands. Raise millisMax, or set runs instead, which does not depend on the load of the machine.`,
-    );
+  doubtAfter(runs: number): Doubt | undefined {
+    if (!this.#hasRunOutOfTime || runs >= runsMin || Reflect.has(this.#test, campaignKey))
+      return undefined;
+    const limit = this.defaultSeconds ? `The limit of ${this.defaultSeconds} s` : 'millisMax';
+    const text = `${limit} ended the search after only ${runs} ${runs === 1 ? 'run' : 'runs'}. To make enough runs however long they take, replace the limit with the option\nruns: ${runsMin}`;
+    return unknown('limit', 'few-runs', text);
   }
 }

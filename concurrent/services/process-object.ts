@@ -38,10 +38,11 @@ const emitterMethods = [
 ];
 
 /** Prepares the running process. `file` is that of its program, if it has one. */
-export function setUpProcess(world: World, env: HostOptions['env'], file?: string): void {
+export function setUpProcess(simulation: Simulation, env: HostOptions['env'], file?: string): void {
+  const { world } = simulation;
   const own = world.process;
   if (env ?? file) own.properties.env = environment(world, env);
-  own.handle = (kind, error, promise) => handle(world, own, kind, [error, promise]);
+  own.handle = (kind, error, promise) => handle(simulation, own, kind, [error, promise]);
   if (file === undefined) return;
   // A test runner's channel to its parent is not the service's.
   Object.assign(own.properties, {
@@ -52,24 +53,30 @@ export function setUpProcess(world: World, env: HostOptions['env'], file?: strin
   own.isProgram = true;
 }
 
-function handle(world: World, own: Process, kind: string, [error, promise]: unknown[]): boolean {
+function handle(
+  simulation: Simulation,
+  own: Process,
+  kind: string,
+  [error, promise]: unknown[],
+): boolean {
   if (own.exit !== undefined) return true;
-  const { events, machine } = own;
-  const { recording } = world.parts;
+  const { world, faults } = simulation;
+  const { events } = own;
   const origin = kind === 'unhandled rejection' ? 'unhandledRejection' : 'uncaughtException';
   const event = [origin, 'uncaughtException'].find((one) => events.listenerCount(one) > 0);
   if (event === undefined) return false;
   const finding = uncaught(kind, error);
   own.handled = { error, finding };
   world.note(world.origin(), finding.explain);
-  recording.remarks.push(`The ${event} handler of ${machine.name} got ${finding.origin}.`);
   try {
     events.emit(event, error, event === 'uncaughtException' ? origin : promise);
   } catch (thrown) {
     // A handler of rejections often throws, to reach the other handler.
-    if (event !== 'uncaughtException') return handle(world, own, 'uncaught exception', [thrown]);
+    if (event !== 'uncaughtException')
+      return handle(simulation, own, 'uncaught exception', [thrown]);
     return own.exit !== undefined;
   }
+  if (own.exit === undefined) faults.onHandled(own, event);
   return true;
 }
 

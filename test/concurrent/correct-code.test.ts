@@ -219,8 +219,10 @@ describe('code that awaits only microtasks', () => {
     expect(result.remarks).toContainEqual(expect.stringContaining('only microtasks'));
   });
 
-  test('is ok with a check of its own', async () => {
+  test('is vacuous even with a check of its own, unless the test says microtasks: true', async () => {
     const create = () => ({ work: async () => void (await null) });
-    expect(summary(await check({ calls, create, always: () => true }))).toBe('[ok]');
+    const options = { calls, create, always: () => true };
+    expect((await check(options)).reasonCode).toBe('nothing-wrapped');
+    expect(summary(await check({ ...options, microtasks: true }))).toBe('[ok]');
   });
 });

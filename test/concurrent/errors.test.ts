@@ -26,10 +26,8 @@ const settings = (retryMillis: number) => (env: Env) => {
 describe('after the faults have ended', () => {
   const calls = { read: {} };
 
-  const expectations = [{ recoveryMillis: 1000 }, { finalCalls: [{ type: 'read' }] }] as const;
-
-  test.each(expectations)('a lasting failure violates %j, and replays', async (expectation) => {
-    const options = { create: settings(Infinity), calls, ...expectation };
+  test('a lasting failure is a violation, and replays', async () => {
+    const options = { create: settings(Infinity), calls };
     const { story, token = '' } = await check(options);
     expect(story).toMatch(/FAULT.*No recovery.*injected error.*indeterminate/s);
     expect((await check({ ...options, replay: token })).story).toBe(story);
@@ -40,15 +38,11 @@ describe('after the faults have ended', () => {
     expect(summary(await check(options))).toBe('[ok]');
   });
 
-  test('one is a remark if the test expects no recovery', async () => {
-    const result = await check({ create: settings(Infinity), calls });
-    expect(summary(result)).toBe('[ok]');
-    expect(result.remarks?.join()).toMatch(/No recovery.*injected error.*set recoveryMillis/);
-  });
-
-  test('one that the test declares is a remark', async () => {
-    const result = await check({ create: settings(Infinity), calls, indeterminate: /injected/ });
-    expect(result.remarks?.join()).toContain('within a day');
+  test('the line that the report prints allows it', async () => {
+    const options = { create: settings(Infinity), calls };
+    const [, pattern = ''] = /^indeterminate: \/(.+)\/$/m.exec(summary(await check(options))) ?? [];
+    expect(pattern).toContain('injected error');
+    expect(summary(await check({ ...options, indeterminate: new RegExp(pattern) }))).toBe('[ok]');
   });
 
   test.each([
@@ -69,9 +63,7 @@ describe('after the faults have ended', () => {
       return { run };
     };
     const options = { create, calls: { run: {} }, refusals: /busy/, runs: 200 };
-    expect(summary(await check({ ...options, recoveryMillis: 1000 }))).toMatch(report);
-    const { verdict, remarks = [] } = await check(options);
-    expect([verdict, /No recovery/.test(remarks.join())]).toEqual(['ok', !isReleased]);
+    expect(summary(await check(options))).toMatch(report);
   });
 
   test('a refusal may last because a deposit failed', async () => {
@@ -87,6 +79,36 @@ describe('after the faults have ended', () => {
     const calls = { deposit: {}, withdraw: {} };
     const options = { create, calls, refusals: /covered/, recoveryMillis: 1000, runs: 200 };
     expect(summary(await check(options))).toBe('[ok]');
+  });
+});
+
+describe("an error that reaches a host's handler", () => {
+  const logging = (fail: (env: Env) => () => Promise<unknown>) => ({
+    async create(env: Env) {
+      const audit = fail(env);
+      const host = await env.host('api', () => process.on('unhandledRejection', () => {}));
+      return { act: () => host.call(() => void audit()).then(() => env.work()) };
+    },
+    calls: { act: {} },
+  });
+
+  test('is a violation without a fault, unless the test expects it', async () => {
+    const options = logging(() => () => Promise.reject(new Error('job 17 (mail) failed')));
+    const report = summary(await check(options));
+    expect(report).toMatch(/^\[violation].*unhandledRejection handler of api/s);
+    const indeterminate = /Error: job .+ \(mail\) failed/;
+    expect(report).toContain(`indeterminate: ${indeterminate}`);
+    expect(summary(await check({ ...options, indeterminate }))).toBe('[ok]');
+  });
+
+  test('is allowed after a fault, unless it is a programming error', async () => {
+    const saving = (env: Env) => env.wrap('save', async () => {}, { faults });
+    expect((await check(logging(saving))).remarks?.join()).toMatch(/handler of api.*after a fault/);
+    const mistaken = (env: Env) => {
+      const save = saving(env);
+      return () => save().catch((error) => error.details.length);
+    };
+    expect(summary(await check(logging(mistaken)))).toMatch(/^\[violation].*TypeError/s);
   });
 });
 

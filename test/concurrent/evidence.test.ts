@@ -67,6 +67,19 @@ test("'serial' says if no result ever differed", async () => {
   expect(remarks?.join()).toContain('would not see a lost update');
 });
 
+test("'serial' is vacuous if the results hide what a dependency answers", async () => {
+  const create = (env: Env) => {
+    let row = 0;
+    const db = env.wrap('db', {
+      load: async () => row,
+      save: async (value: number) => (row = value),
+    });
+    return { deposit: async () => Boolean(await db.save((await db.load()) + 1)) };
+  };
+  const result = await check({ create, calls: { deposit: {} }, object: 'serial' });
+  expect(summary(result)).toMatch(/^\[vacuous].*would not see a lost update/);
+});
+
 describe('sometimes', () => {
   /** Each level needs three answers in one order. */
   const climbing = (env: Env) => {

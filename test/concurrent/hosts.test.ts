@@ -264,8 +264,8 @@ test('a check in which only the final calls succeed is vacuous', async () => {
 });
 
 test.each([
-  ['a', /^\[ok]/],
-  ['b', /^\[violation].*SyntaxError/s],
+  ['a', /^\[violation].*SyntaxError.*handler of a got/s],
+  ['b', /^\[violation](?!.*handler of).*SyntaxError/s],
 ])("an uncaught error goes only to its own host's handler: %s", async (name, verdict) => {
   const result = await simulate(async (env) => {
     const a = await env.host('a', () => void process.on('uncaughtException', () => {}));

@@ -103,13 +103,13 @@ test('a run that inference cannot decide is unknown, unless a later one has a fa
   );
 });
 
-test('an ok says so if the time limit has cut it to a few runs', async () => {
+test('a time limit that leaves only a few runs gives unknown', async () => {
   const { spec: _, ...options } = withSlowInference(counter());
-  const remarksOf = async (limits: object) =>
-    (await checkConcurrent({ ...options, ...limits })).remarks?.join();
-  expect(await remarksOf({ millisMax: 36 })).toMatch(/ended the search after only 3\d runs/);
-  expect(await remarksOf({ millisMax: 500, runs: 36 })).not.toContain('ended the search');
-  expect(await remarksOf({ millisMax: 2100 })).not.toContain('ended the search');
+  const within = async (limits: object) =>
+    summary(await checkConcurrent({ ...options, ...limits }));
+  expect(await within({ millisMax: 36 })).toMatch(/^\[unknown].*after only 3\d runs.*few-runs/s);
+  expect(await within({ millisMax: 500, runs: 36 })).toBe('[ok]');
+  expect(await within({ millisMax: 70 })).toBe('[ok]');
 });
 
 test('a wrong step that is due to an earlier run is not blamed on the code', async () => {

@@ -29,10 +29,13 @@ function project(files: Files): string {
 /** What the program has pushed to its export `seen`. */
 async function seenIn(file: string): Promise<unknown> {
   let seen: unknown;
-  const result = await simulate(async (env) => {
-    ({ seen } = (await env.host<{ seen: unknown }>('api', file)).app!);
-    await sleep(1000);
-  });
+  const result = await simulate(
+    async (env) => {
+      ({ seen } = (await env.host<{ seen: unknown }>('api', file)).app!);
+      await sleep(1000);
+    },
+    { indeterminate: /^Error: (immediate|tick|rejected|again|socket)$/ },
+  );
   return result === '[ok]' ? JSON.parse(JSON.stringify(seen)) : result;
 }
 
@@ -256,7 +259,7 @@ test.each([
   ],
   [
     `process.on('uncaughtException', () => {}); ${serving(thrown)}`,
-    /^\[ok] The uncaughtException handler of api got TypeError at server.js:1/,
+    /^\[violation].*TypeError.*The uncaughtException handler of api got/s,
   ],
   [`require('http').get = () => {}; ${serving('1')}`, /^\[ok] All hosts share node:http.get/],
   [`const fs = require('fs'); ${serving("fs.close(fs.openSync('/dev/null')) ?? 1")}`, /^\[ok]/],

@@ -248,7 +248,8 @@ test('an object that could not have failed is a remark', async () => {
   };
   for (const object of [asStore.object, Store]) {
     const writing = { create, object, calls: { put: asStore.calls.put } };
-    expect(await check(writing)).toMatchObject({
+    expect(summary(await check(writing))).toMatch(/^\[vacuous].*could not have failed/);
+    expect(await check({ ...writing, atEnd: () => true })).toMatchObject({
       verdict: 'ok',
       remarks: [expect.stringContaining('could not have failed')],
     });

@@ -258,7 +258,7 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
     expect(contentOf(/replay: '(.*)'/.exec(report)?.[1])).toBe(contentOf(replay));
   });
 
-  test('by default the search ends in time, and says how far it got', async () => {
+  test('by default the search ends in time, and is undecided after a few runs', async () => {
     let skipped = 0;
     const now = performance.now.bind(performance);
     const clock = vi.spyOn(performance, 'now').mockImplementation(() => now() + skipped);
@@ -269,8 +269,9 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
         skipped += 8000;
       },
     };
-    const { remarks } = await checkConcurrent({ ...slow, calls: { act: {} } });
-    expect(remarks).toEqual([expect.stringMatching(/stopped after 30 s, at \d of 2000 runs/)]);
+    expect(summary(await checkConcurrent({ ...slow, calls: { act: {} } }))).toMatch(
+      /^\[unknown].*30 s ended the search after only \d runs/,
+    );
     const scenario = [1, 2, 3].map(() => [{ type: 'act' as const }]);
     expect(summary(await checkConcurrent({ ...slow, scenario }))).toMatch(
       /^\[unknown].*more than \d schedules.*stopped after 30 s/,

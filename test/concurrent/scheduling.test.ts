@@ -275,7 +275,7 @@ describe('a scenario', () => {
   test('has every fault', async () => {
     const create = (env: Env) => env.wrap('db', new MemoryStore(), { faults: errors });
     // The late effect comes before or after its error.
-    expect(await check({ create, object, scenario: [[put]] })).toMatchObject({
+    expect(await check({ create, scenario: [[put]] })).toMatchObject({
       verdict: 'ok',
       runs: 5,
     });

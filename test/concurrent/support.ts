@@ -43,9 +43,12 @@ export function summary({ verdict, story, reasonCode }: Result): string {
  * Runs `body` as the `create` of a few runs. It has the default schedule, and whatever it throws
  * fails the test.
  */
-export async function simulate(body: (env: Env) => Promise<unknown>): Promise<string> {
+export async function simulate(
+  body: (env: Env) => Promise<unknown>,
+  more: Pick<Options<unknown>, 'indeterminate'> = {},
+): Promise<string> {
   const create = (env: Env) => body(env).then(() => ({ act: () => env.work() }));
-  const { verdict, story } = await check({ create, calls: { act: {} }, runs: 1 });
+  const { verdict, story } = await check({ create, calls: { act: {} }, runs: 1, ...more });
   return verdict === 'ok' || verdict === 'vacuous' ? '[ok]' : `[${verdict}] ${story}`;
 }
 

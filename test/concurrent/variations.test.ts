@@ -1,7 +1,14 @@
 /** The schedules that real Node has: time passes without a timer, and calls share turns. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { type Env, kv, type Options, type Result, unique } from '../../concurrent/concurrent.ts';
+import {
+  type Env,
+  kv,
+  type Options,
+  type Result,
+  register,
+  unique,
+} from '../../concurrent/concurrent.ts';
 import { check, key, sleep, summary } from './support.ts';
 
 /** The ok has a remark on a failure, whose token gives the violation. */
@@ -123,7 +130,22 @@ test.each([
   await expectRemark({ create, calls: { act: {} }, runs: 100 }, /early or late/);
 });
 
-test('so is a call that fails only if it starts in a callback', async () => {
+test('a write that an early timer loses is a violation', async () => {
+  const create = () => {
+    let row: number | null = null;
+    async function write(value: number): Promise<void> {
+      const deadline = Date.now() + 50;
+      await sleep(50);
+      if (Date.now() >= deadline) row = value;
+    }
+    return { write, read: () => row };
+  };
+  const calls = { read: {}, write: { value: unique } };
+  const result = await check({ create, calls, object: register(), runs: 300 });
+  expect(summary(result)).toMatch(/^\[violation].*1 ms early/s);
+});
+
+test('a call that fails only if it starts in a callback is a violation', async () => {
   const create = (env: Env) => ({
     async act() {
       let hasTicked = false;
@@ -133,7 +155,8 @@ test('so is a call that fails only if it starts in a callback', async () => {
       await env.work();
     },
   });
-  await expectRemark({ create, calls: { act: {} }, microtasks: false }, /in a callback/);
+  const result = await check({ create, calls: { act: {} }, microtasks: false });
+  expect(summary(result)).toMatch(/^\[violation].*start in a callback/s);
 });
 
 describe('an outage exhausts the retries', () => {
@@ -145,11 +168,12 @@ describe('an outage exhausts the retries', () => {
   };
   const options = { create, calls: { act: {} }, runs: 100 };
 
-  test('as a remark beyond faultsMax', () => expectRemark(options, /set faultsMax: 5/));
-
-  test('as a violation within it', async () => {
+  test('as a violation, whose report has the faultsMax with which the test passes', async () => {
+    const { story, token = '' } = await check(options);
+    expect(story).toMatch(/dropped.*has 5 faults.*^faultsMax: 4$/ms);
+    expect((await check({ ...options, replay: token })).story).toBe(story);
     expect((await check({ ...options, faultsMax: 5 })).kind).toBe('assert dropped');
-    expect((await check({ ...options, faultsMax: 4 })).remarks?.join()).not.toContain('outage');
+    expect(summary(await check({ ...options, faultsMax: 4 }))).toBe('[ok]');
   });
 });
 

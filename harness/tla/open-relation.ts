@@ -7,6 +7,7 @@ import { compileProgram, type Program } from './compile/program.ts';
 import { EvaluationError, orError } from './diagnostic.ts';
 import type { LoadedSpec } from './engine.ts';
 import { restrictedToVariant, stepDefinitions } from './explore/action-restriction.ts';
+import { withLabelledAlternatives } from './explore/alternatives.ts';
 import { constantValue } from './explore/constant-value.ts';
 import { withAllArguments, withoutGuards } from './explore/near-misses.ts';
 import { branchDefinitions, isLiteral, RelationRewriter } from './explore/relation-variant.ts';
@@ -66,7 +67,7 @@ export class OpenRelation {
     this.#spec = spec;
     this.#whole = this.#rewritten({});
     this.isInfinite = this.#whole.isInfinite;
-    const [, ...inner] = branchDefinitions(this.#whole.expr);
+    const [, ...inner] = branchDefinitions(spec.specification.next ?? nothing);
     this.branches = [...new Set(inner.map(({ name }) => name))];
     this.steps = [...new Set(stepDefinitions(this.#whole.expr).map(({ name }) => name))];
   }
@@ -119,7 +120,10 @@ export class OpenRelation {
     activate(this.#spec);
     const { next = nothing, texts } = this.#spec.specification;
     const rewriting = { without, lifted: lifted?.map(({ text }) => text) };
-    return new RelationRewriter(next, { ...rewriting, textOf: sourceText(texts) });
+    return new RelationRewriter(withLabelledAlternatives(next), {
+      ...rewriting,
+      textOf: sourceText(texts),
+    });
   }
 }
 

@@ -10,11 +10,11 @@
  *    agreed. Also if it fails in another of its configurations (spec-self-check.ts), unless clients
  *    or scenarios show the code to be wrong.
  * 2. The implementation, if a property is violated by its step, by the rest of its run, by a
- *    separate run, or by the spec's steps from the resulting state.
+ *    separate run, or by the spec's steps from the resulting state. Also if a crash loses state.
  * 3. The mapping, if it gives every such step the same wrong name (misnamed-step.ts), or if it
  *    threw.
- * 4. Otherwise undecided: the spec may be stricter than its properties, or a property may be
- *    missing.
+ * 4. Otherwise undecided. A bounded search cannot show that a step is safe, so the answer never
+ *    advises allowing the step.
  *
  * If every step was allowed, the two sides agree. A violated invariant is then the specification's
  * fault, because its own actions lead there. An inconsistent history is `consistency only`; it is
@@ -27,7 +27,7 @@ import { actsOn } from '../../simulation/event.ts';
 import { EvaluationError } from '../../tla/diagnostic.ts';
 import type { Spec } from '../../tla/spec.ts';
 import type { Forbidden } from '../mapping/explained.ts';
-import { type Finding, summaryOf } from '../mapping/finding.ts';
+import { type Finding, type StepFinding, summaryOf } from '../mapping/finding.ts';
 import { remarksOnRecords, withFunctions } from '../mapping/record-or-function.ts';
 import { bind, type Session } from '../mapping/session.ts';
 import { hasSpecification } from '../model/no-specification.ts';
@@ -202,10 +202,15 @@ function inOtherScenarios(session: Session, checks: Checks, isOver: IsOver): str
   return failing && summaryOf(failing.found);
 }
 
+const lostStateBlame: Blame = {
+  party: 'implementation',
+  reason: 'the code does not store state that the specification keeps in a crash',
+};
+
 /** Only the compared variables of the state after such a step are the code's. */
 function blameFollowed(
   { spec, mapping }: Session,
-  { forbidden, nearest }: Extract<Finding, { kind: 'step' }>,
+  { forbidden, nearest }: StepFinding,
   searches: Searches,
 ): Blame {
   if (nearest?.mistake !== undefined) return { party: 'model', reason: nearest.mistake };
@@ -221,6 +226,7 @@ function blameFollowed(
   const consequence = searches.consequence();
   if (consequence !== undefined)
     return { party: 'implementation', reason: describeConsequence(consequence), consequence };
+  if (nearest?.losesState) return lostStateBlame;
   return specOrUndecided(
     'the code and the specification disagree here, and neither was found to violate a property',
     searches,
@@ -230,7 +236,7 @@ function blameFollowed(
 function blameStep(
   session: Session,
   run: Run,
-  { forbidden, falsehood }: Extract<Finding, { kind: 'step' }>,
+  { forbidden, falsehood, nearest }: StepFinding,
   searches: Searches,
 ): Blame {
   const { spec } = session;
@@ -252,6 +258,7 @@ function blameStep(
       ...(consequence === undefined ? {} : { consequence }),
     };
   }
+  if (nearest?.losesState) return lostStateBlame;
   const same = sameStep(spec, forbidden);
   const step = run.steps.at(-1);
   if (same !== undefined && step !== undefined) {
@@ -281,8 +288,8 @@ function blameStep(
     );
   }
   return undecided(
-    'neither side was found to violate a property: the specification may be too strict, or lack a property. ' +
-      'If the code has only chosen another policy, let the action allow both',
+    'the searches found no property that this step violates, but they are bounded, and the specification ' +
+      'may lack the property. So the step is not known to be safe',
     fault,
   );
 }

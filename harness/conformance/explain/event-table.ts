@@ -237,13 +237,38 @@ function middleOf(
   const actions = answer === undefined || answer.kind === 'stutter' ? [] : answer.actions;
   const lost = whole.filter(({ name }) => actions.every((action) => action.name !== name));
   const functions = [...lost, ...actions].flatMap(({ name }) => functionOf(name)?.name ?? []);
-  const words = [
-    ...(lost.length === 0 ? [] : [`${showSequence(lost)} interrupted`]),
-    ...(actions.length === 0 ? [] : [showSequence(actions)]),
+  const textOf = (shown: string): string =>
+    [lost.length === 0 ? '' : `${showSequence(lost)} interrupted`, shown]
+      .filter(Boolean)
+      .join(', then ') || '-';
+  const action = textOf(showSequence(actions));
+  const failing = answer?.kind === 'forbidden' ? answer.failing : undefined;
+  const forms = [
+    action,
+    ...shorterForms(actions, failing).flatMap((form) => [
+      textOf(form),
+      ...(failing === undefined ? [] : [form]),
+    ]),
   ];
-  const action = words.join(', then ') || '-';
-  const mark = answer?.kind === 'forbidden' ? '  NOT ALLOWED' : '';
-  return { cells: [`${cut(action, actionMax)}${mark}`, functions.join(', ') || '-'], action };
+  const shown = forms.find((form) => form.length <= actionMax) ?? forms.at(-1);
+  const mark = failing === undefined ? '' : '  NOT ALLOWED';
+  return {
+    cells: [`${cut(shown as string, actionMax)}${mark}`, functions.join(', ') || '-'],
+    action,
+  };
+}
+
+/**
+ * Ever shorter texts for a sequence. The arguments go first, and then the names of all actions but
+ * the refused one, or else the last one.
+ */
+function shorterForms(actions: readonly NamedAction[], failing?: number): readonly string[] {
+  const kept = failing ?? actions.length - 1;
+  const names = actions.map(({ name }) => name);
+  const name = names[kept];
+  if (name === undefined) return [];
+  const alone = [kept > 0 ? '...' : [], name, kept < names.length - 1 ? '...' : []].flat();
+  return [names.join(', then '), names.join(', '), alone.join(', ')];
 }
 
 const cellMax = 48;

@@ -54,7 +54,7 @@ export function shrinkAndReport(
   const { found } = run;
   if (found === undefined) return reportUnrepeatable(session, failing, options);
   const shrunk = withStorability({ session, checks }, { ...run, found }, options);
-  const failure = reportRun(session, checks, { ...shrunk, shrinkingError }, options);
+  const failure = reportRun(session, checks, { ...shrunk, remark: shrinkingError }, options);
   const { investigation } = options;
   if (investigation?.hasStopped('events') !== true) return failure;
   return { ...failure, unshrunk: investigation.seconds === 0 ? 'skipped' : 'unfinished' };

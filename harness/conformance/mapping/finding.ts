@@ -12,6 +12,7 @@ import type { Falsehood, Spec, State } from '../../tla/spec.ts';
 import { show } from '../../tla/values/print.ts';
 import { placesIn } from '../lib/stack-places.ts';
 import { describeFalsehood } from './allowed-steps.ts';
+import type { Comparison } from './comparison.ts';
 import { type NamedAction, showAction } from './dictionary.ts';
 import { type Difference, differences, differingVariables, withoutCommon } from './difference.ts';
 import type { Forbidden } from './explained.ts';
@@ -31,7 +32,13 @@ interface StepDescription {
   readonly lines: readonly string[];
   /** Set if the model has caused the refusal: the reason for blaming it. */
   readonly mistake?: string;
+  /** The action at fault, if it belongs to an earlier step or was interrupted. */
+  readonly action?: string;
+  /** Set if a crash has lost state that the specification keeps, or would lose it. */
+  readonly losesState?: true;
 }
+
+export type StepFinding = Extract<Finding, { kind: 'step' }>;
 
 type AnyFinding =
   /** A step of the code that the spec does not allow under its name. */
@@ -53,6 +60,13 @@ type AnyFinding =
       readonly tried?: { readonly states: number; readonly attempts: readonly string[] };
       /** Set if the step is described by its differences from the nearest actions. */
       readonly nearest?: StepDescription | undefined;
+      /** Further lines for the report, which follow the values. */
+      readonly remarks?: readonly string[];
+      /** With a correspondence: the means to explain the step better, and advice on the model. */
+      readonly followed?: {
+        readonly comparisons: readonly Comparison[];
+        readonly advice: readonly string[];
+      };
     }
   | {
       readonly kind: 'initial';
@@ -263,25 +277,29 @@ function plainSummaryOf(finding: Finding): string {
   }
 }
 
-function stepSummary(finding: Extract<Finding, { kind: 'step' }>): string {
-  const { forbidden, falsehood, conjunct, nearest } = finding;
+function stepSummary({ forbidden, falsehood, conjunct, nearest }: StepFinding): string {
   if (nearest !== undefined) return nearest.summary;
-  const { actions, failing } = forbidden;
-  const action = actions[failing];
+  const action = forbidden.actions[forbidden.failing];
   if (action === undefined) {
     if (forbidden.isInferred) return 'no action of the specification makes the change of this step';
     return 'the mapping declares the event a stuttering step, but it changes the abstract state';
   }
-  const sequence =
-    actions.length > 1
-      ? ` (action ${failing + 1} of ${actions.map(({ name }) => name).join(', ')})`
-      : '';
   const why =
     conjunct === undefined
       ? falsehood && describeFalsehood(falsehood, action.name)
       : `${conjunct} is false`;
-  const others = forbidden.isInferred ? ' or as any other action' : '';
-  return `the specification does not allow this step as ${inShort(action)}${sequence}${others}${why === undefined ? '' : `: ${why}`}`;
+  return `${refusalText(forbidden)}${why === undefined ? '' : `: ${why}`}`;
+}
+
+/** The start of a summary, which names the failing action. */
+export function refusalText({ actions, failing, isInferred }: Forbidden): string {
+  const action = inShort(actions[failing] as NamedAction);
+  const sequence =
+    actions.length > 1
+      ? ` (action ${failing + 1} of ${actions.map(({ name }) => name).join(', ')})`
+      : '';
+  const others = isInferred ? ' or as any other action' : '';
+  return `the specification does not allow this step as ${action}${sequence}${others}`;
 }
 
 /** Truncates long arguments for the summary. The report shows them in full. */

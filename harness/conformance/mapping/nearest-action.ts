@@ -1,7 +1,7 @@
 /**
- * Chooses the action that a report blames when no inferred action explains a step. "No action
- * allows this" helps nobody, whereas "as `Commit(rm1)`, its guard `prepared` is false" points at
- * the bug. The choice affects only the report, and never the verdict.
+ * Chooses the action that comes closest to a step which no inferred action explains. It gives the
+ * finding its class, which shrinking keeps. A report then searches more thoroughly for the actions
+ * that the step was meant to be (explain/refusal.ts).
  */
 import type { Spec, State, Successor } from '../../tla/spec.ts';
 import type { NamedAction } from './dictionary.ts';
@@ -26,21 +26,13 @@ interface Suspect {
 }
 
 /**
- * `paths` are those that the failed search has tried, and `handlerAction` is the action whose
- * function has run, if that is known. That action is always blamed, so only its arguments are
- * sought. Otherwise any action is blamed whose result comes closest to the goal, provided that it
- * comes closer than doing nothing.
+ * `paths` are those that the failed search has tried. The action is blamed whose result comes
+ * closest to the goal, provided that it comes closer than doing nothing.
  */
-export function nearestAction(
-  spec: Spec,
-  goal: Goal,
-  paths: readonly Path[],
-  handlerAction: string | undefined,
-): Forbidden {
-  const fallback = withOpenArguments(spec, handlerAction);
-  let best = fallback === undefined ? unexplained(goal) : blame(goal, paths[0] as Path, fallback);
-  let bestDistance = fallback === undefined ? distanceToGoal(spec, goal, goal.from) : Infinity;
-  for (const { earlier, successor, isEnabled } of suspects(spec, goal, paths, handlerAction)) {
+export function nearestAction(spec: Spec, goal: Goal, paths: readonly Path[]): Forbidden {
+  let best = unexplained(goal);
+  let bestDistance = distanceToGoal(spec, goal, goal.from);
+  for (const { earlier, successor, isEnabled } of suspects(spec, goal, paths)) {
     const before = earlier.path.at(-1) as State;
     const after = successor.state;
     const distance = distanceToGoal(spec, goal, after);
@@ -54,13 +46,6 @@ export function nearestAction(
     if (isEnabled && !isSameState(after, before)) best = { ...best, nearestResult: after };
   }
   return best;
-}
-
-/** The action with `?` for each argument, or undefined if the specification has no such action. */
-function withOpenArguments(spec: Spec, name: string | undefined): NamedAction | undefined {
-  if (name === undefined) return undefined;
-  const open = spec.actions.get(name)?.parameters.map(() => undefined);
-  return open && { name, args: [], open, key: `${name}(?)` };
 }
 
 /** The refusal that blames this action, taken at the end of the path. */
@@ -79,12 +64,7 @@ function distanceToGoal(spec: Spec, { to }: Goal, state: State): number {
 }
 
 /** The actions that may follow each path, with or without their guards. */
-function* suspects(
-  spec: Spec,
-  goal: Goal,
-  paths: readonly Path[],
-  handlerAction: string | undefined,
-): Generator<Suspect> {
+function* suspects(spec: Spec, goal: Goal, paths: readonly Path[]): Generator<Suspect> {
   for (const earlier of paths) {
     const from = earlier.path.at(-1) as State;
     const enabled = spec.successors(from);
@@ -92,10 +72,8 @@ function* suspects(
       const { action, args, state } = successor;
       // The report evaluates the blamed action again, which needs all of its arguments.
       const hasAllArguments = spec.actions.get(action)?.parameters.length === args.length;
-      if (!hasAllArguments) continue;
-      const isPlausible =
-        handlerAction === undefined ? !onlyUndoes(earlier, state) : action === handlerAction;
-      if (isPlausible) yield { earlier, successor, isEnabled: enabled.includes(successor) };
+      if (hasAllArguments && !onlyUndoes(earlier, state))
+        yield { earlier, successor, isEnabled: enabled.includes(successor) };
     }
   }
 }

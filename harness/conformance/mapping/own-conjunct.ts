@@ -3,14 +3,12 @@
  * innermost false conjunct, but `DecisionSent(rm2, "aborted")` says more than the test of set
  * membership in which that definition ends.
  */
+import { callText } from '../../tla/explore/ignored-condition.ts';
 import type { Falsehood, Spec, State } from '../../tla/spec.ts';
 import { show } from '../../tla/values/print.ts';
 import type { Value } from '../../tla/values/value.ts';
-import { comparedLines, cut, oneLine } from '../lib/text.ts';
+import { comparedLines, oneLine } from '../lib/text.ts';
 import { placesApart, withoutCommon } from './difference.ts';
-
-/** Longer arguments are cut. */
-const valueMax = 30;
 
 /**
  * The false conjunct as `action` itself states it, if that is the call of a definition, such as
@@ -25,9 +23,7 @@ export function ownConjunct(spec: Spec, falsehood: Falsehood, action: string): s
   const call = path
     .slice(actionDepth + 1)
     .find(({ name }) => isUpdate(falsehood) || !spec.actions.has(name));
-  if (call === undefined) return undefined;
-  const args = (call.args ?? []).map((text) => cut(oneLine(text), valueMax));
-  return args.length === 0 ? call.name : `${call.name}(${args.join(', ')})`;
+  return call && callText(call);
 }
 
 /** Whether the conjunct says what a variable becomes. */
@@ -62,8 +58,12 @@ export function valueLines(
         ]),
     );
   }
-  const lines = linesOfSides(spec, falsehood, situation);
-  return lines.length > 0 ? lines : linesOfNames(spec, falsehood, situation);
+  const ofSides = linesOfSides(spec, falsehood, situation);
+  const lines = ofSides.length > 0 ? ofSides : linesOfNames(spec, falsehood, situation);
+  if (lines.length > 0 || !situation.isInside) return lines;
+  // A formula that reads only its parameters, as in `IsMajority({s1})`, is shown itself.
+  const ofFormula = valueLines(spec, falsehood, { ...situation, isInside: false });
+  return [`${oneLine(falsehood.text)} is false`, ...ofFormula];
 }
 
 /** The value of each side of a comparison, such as `phase[rm2] = "working"`. */

@@ -31,9 +31,15 @@ export function callAction(
   if ('value' in definition || definition.native !== undefined) {
     return test(expr, context, path, then);
   }
-  const label = path.open
-    ? { definition: expr.definition, args: labelArguments(definition, expr.args, context) }
-    : path.label;
+  const isKept = expr.isLabel === true;
+  const label =
+    path.open || isKept
+      ? {
+          definition: expr.definition,
+          args: labelArguments(definition, expr.args, context),
+          isKept,
+        }
+      : path.label;
   const back: Continuation = {
     small: then.small,
     emit: (deeper, next) => then.emit({ ...deeper, bindings: context.bindings }, next),

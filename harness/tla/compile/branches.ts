@@ -26,7 +26,7 @@ export function conjunction(
             remaining(
               rest,
               { ...inner, bindings: context.bindings },
-              { ...next, label: path.label, open: false },
+              { ...next, label: next.label?.isKept ? next.label : path.label, open: false },
               then,
             ),
         },

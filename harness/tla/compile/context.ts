@@ -129,6 +129,8 @@ export type Assignment = 'no' | 'yes' | 'unchanged';
 export interface Label {
   readonly definition: Definition;
   readonly args: readonly string[];
+  /** Whether the label outlasts the conjunct that has set it. */
+  readonly isKept?: boolean;
 }
 
 /**

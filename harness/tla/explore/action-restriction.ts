@@ -240,6 +240,10 @@ export function stepBranches(next: Expr): readonly Branch[] {
       case 'boxAction':
       case 'angleAction':
         return visit(expr.action, name);
+      case 'and': {
+        const labelled = expr.items.find(hasLabel);
+        return labelled === undefined ? note(name, expr) : visit(labelled, name);
+      }
       case 'builtin':
         if (expr.name !== '\\/') return note(name, expr);
         return expr.args.forEach((item) => {
@@ -254,4 +258,11 @@ export function stepBranches(next: Expr): readonly Branch[] {
   };
   visit(next, undefined);
   return found;
+}
+
+/** Whether a conjunct calls the action that labels its conjunction (alternatives.ts). */
+function hasLabel(expr: Expr): boolean {
+  if (expr.kind === 'and') return expr.items.some(hasLabel);
+  if (expr.kind === 'let' || expr.kind === 'quantifier') return hasLabel(expr.body);
+  return expr.kind === 'call' && expr.isLabel === true;
 }

@@ -8,7 +8,6 @@ import {
   type Binding,
   type Definition,
   type Expr,
-  isOperatorArgument,
   type Local,
   makeLocal,
   nextDefinitionId,
@@ -50,7 +49,7 @@ export class RelationRewriter {
   constructor(next: Expr, rewriting: Rewriting) {
     this.#rewriting = rewriting;
     this.parameter = makeLocal('integers', 0, next.span);
-    this.expr = this.#action(withLabelledBranches(next), this.parameter);
+    this.expr = this.#action(next, this.parameter);
   }
 
   #action(expr: Expr, given: Local): Expr {
@@ -204,38 +203,8 @@ export function plainDefinition(call: Extract<Expr, { kind: 'call' }>): Definiti
   return definition.recursive ? undefined : definition;
 }
 
-function withBody(definition: Definition, body: Expr): Definition {
+export function withBody(definition: Definition, body: Expr): Definition {
   return { ...definition, id: nextDefinitionId(), override: undefined, body: () => body };
-}
-
-/**
- * `Next == (A \/ B) /\ C` labels all its steps as Next. This moves `C`, which often records a
- * history, into each branch, so that the steps are labelled `A` and `B`.
- */
-function withLabelledBranches(next: Expr): Expr {
-  const definition = next.kind === 'call' ? plainDefinition(next) : undefined;
-  if (next.kind === 'call' && definition?.parameters.length === 0)
-    return { ...next, definition: withBody(definition, withLabelledBranches(definition.body())) };
-  const [first, ...rest] = operandsOf(next, 'and') ?? [];
-  const isChoice = (expr: Expr): boolean => {
-    const called = expr.kind === 'call' ? plainDefinition(expr) : undefined;
-    if (called !== undefined) return isChoice(called.body());
-    return expr.kind === 'quantifier' ? isChoice(expr.body) : operandsOf(expr, 'or') !== undefined;
-  };
-  return first && levelOf(first) === 2 && isChoice(first) ? inEachBranch(first, rest) : next;
-}
-
-function inEachBranch(expr: Expr, conjuncts: readonly Expr[]): Expr {
-  const inner = (part: Expr): Expr => inEachBranch(part, conjuncts);
-  const { span } = expr;
-  const branches = operandsOf(expr, 'or');
-  if (branches !== undefined) return { kind: 'or', items: branches.map(inner), span };
-  if (expr.kind === 'let' || (expr.kind === 'quantifier' && expr.quantifier === '\\E'))
-    return { ...expr, body: inner(expr.body) };
-  const definition = expr.kind === 'call' ? plainDefinition(expr) : undefined;
-  if (expr.kind === 'call' && definition !== undefined && !expr.args.some(isOperatorArgument))
-    return { ...expr, definition: withBody(definition, inner(definition.body())) };
-  return { kind: 'and', items: [expr, ...conjuncts], span };
 }
 
 export function operandsOf(expr: Expr, junction: 'and' | 'or'): readonly Expr[] | undefined {

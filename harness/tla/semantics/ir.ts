@@ -179,6 +179,8 @@ export type Expr =
       readonly kind: 'call';
       readonly definition: Definition;
       readonly args: readonly Argument[];
+      /** Whether the called action labels its steps even below a conjunction. */
+      readonly isLabel?: true;
     })
   /** A parameter that is an operator, or an operator of a LET. */
   | (Node & {

@@ -18,14 +18,20 @@ import { codeOf } from '../../../tla/values/intern.ts';
 import type { Value } from '../../../tla/values/value.ts';
 import { pathTo, type Reached } from '../action-search.ts';
 import type { Allowed, Explained } from '../explained.ts';
-import { type Finding, forbiddenStep, violatedInitially, violatedInvariant } from '../finding.ts';
+import {
+  type Finding,
+  forbiddenStep,
+  type StepFinding,
+  violatedInitially,
+  violatedInvariant,
+} from '../finding.ts';
 import { actionOf } from '../inferred-goal.ts';
 import { brokenProperty } from '../named-steps.ts';
 import type { Session } from '../session.ts';
 import { outgrownBound } from './bounds.ts';
 import type { Correspondence } from './correspondence.ts';
 import { Knowledge } from './knowledge.ts';
-import { phantomStep, refusedStep, type StepFinding } from './refused-step.ts';
+import { phantomStep, refusedStep } from './refused-step.ts';
 import { goalOf, goalOfStart, type StepGoal } from './step-goal.ts';
 import { type SearchOptions, type Step, StepSearch, stepsTo } from './step-search.ts';
 

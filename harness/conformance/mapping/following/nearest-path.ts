@@ -14,27 +14,13 @@ import { EvaluationError, orError } from '../../../tla/diagnostic.ts';
 import type { State } from '../../../tla/spec.ts';
 import { show } from '../../../tla/values/print.ts';
 import { pathTo, type Reached } from '../action-search.ts';
+import type { Comparison, Disagreement } from '../comparison.ts';
 import { differences, withoutCommon } from '../difference.ts';
 import { disagreementLine } from '../finding.ts';
 import { runningAction } from '../running-action.ts';
 import type { Correspondence } from './correspondence.ts';
 import type { Entry, Mismatch, Network } from './network.ts';
 import { type Step, type StepSearch, stepsTo } from './step-search.ts';
-
-/** One way in which the code differs from some actions. */
-export interface Disagreement {
-  /**
-   * The variable or the type of message. It goes into the class of the finding, which shrinking
-   * keeps.
-   */
-  readonly subject: string;
-  /** A clause for the summary. */
-  readonly brief: string;
-  /** Set for a message that has no counterpart, which says less than a wrong field does. */
-  readonly isUnpaired?: true;
-  /** The details, for the body of the report. */
-  readonly lines: readonly string[];
-}
 
 /** Some actions that the step may have been meant to be. */
 export interface NearestPath {
@@ -81,6 +67,31 @@ export function nearestPath(
   return enabled.length > 0 ? cheapest(enabled) : nearest;
 }
 
+/** The comparisons of the step for a report, one for each of the first failed searches. */
+export function comparisonsOf(
+  correspondence: Correspondence,
+  searches: readonly StepSearch[],
+): readonly Comparison[] {
+  const { network, conventions } = correspondence;
+  return searches.slice(0, searchesMax).flatMap((search) => {
+    const start = search.visited[0]?.state;
+    if (start === undefined) return [];
+    const { goal, change } = search;
+    return {
+      start,
+      // Any delivery could be called a loss, which says nothing about what the node did.
+      isOwn: (from, to) => search.isOwn(from, to) && !search.onlyDiscards(from, to),
+      withCodeValues: (state) => correspondence.withObserved(goal.observation, state),
+      messageDisagreements: (state) => messageDisagreements(correspondence, search, state),
+      isOtherMessage: (value) =>
+        network
+          .entriesIn(start)
+          .some((entry) => entry.message === value && !change.touched().includes(entry)),
+      toValue: (plain) => conventions.valueOf(plain),
+    };
+  });
+}
+
 /** The first state that the search has visited, and the states that came closest to its goal. */
 function suspectsOf(search: StepSearch): readonly Reached<Step>[] {
   const visited = search.visited.filter((reached) => !discardsDelivered(search, reached));
@@ -110,7 +121,7 @@ function costOf(path: NearestPath, handlerAction: string | undefined): number {
   let cost = mistakes + steps.length * costs.eachAction;
   if (isDisabled) cost += costs.falseGuard;
   if (steps.length === 0) cost += costs.noAction;
-  if (disagreements.some(({ isUnpaired }) => isUnpaired)) cost += costs.unpairedMessage;
+  if (disagreements.some(({ kind }) => kind === 'unexplained')) cost += costs.unpairedMessage;
   const endsWithHandlerAction =
     handlerAction !== undefined && steps.at(-1)?.action === handlerAction;
   if (endsWithHandlerAction || takesDelivered(path)) cost += costs.matchesHandler;
@@ -187,6 +198,7 @@ function disagreementsOf(
   const observed = correspondence.withObserved(search.goal.observation, state);
   const ofVariables = differences(spec, [state, observed], withoutCommon).map(
     (difference): Disagreement => ({
+      kind: 'variable',
       subject: difference.variable,
       brief: `${difference.path} differs`,
       lines: [disagreementLine(difference)],
@@ -196,7 +208,7 @@ function disagreementsOf(
   const misordered = all.length === 0 ? search.change.misordered(state) : undefined;
   if (misordered === undefined) return all;
   const brief = `${containerText(misordered)} has its messages in another order than the code`;
-  return [{ subject: 'order', brief, lines: [] }];
+  return [{ kind: 'field', subject: 'order', brief, lines: [] }];
 }
 
 /**
@@ -216,24 +228,25 @@ function messageDisagreements(
     const pairing = mostSimilar(network, entry, onlyInCode);
     if (pairing === undefined) {
       const brief = `the code does not send ${entry.type ?? 'its message'}`;
-      disagreements.push({ subject, brief, lines: [bySpec] });
+      disagreements.push({ kind: 'unsent', subject, brief, lines: [bySpec] });
       continue;
     }
     onlyInCode = onlyInCode.filter((message) => !isSameBroadcast(network, entry, pairing, message));
     const fields = pairing.mismatches.map(({ field }) => field || 'the channel').join(' and ');
     const brief = `${pairing.message.type} differs in ${fields}`;
     const byCode = `the code sends ${messageText(pairing.message)}`;
-    disagreements.push({ subject, brief, lines: [bySpec, byCode] });
+    disagreements.push({ kind: 'field', subject, brief, lines: [bySpec, byCode] });
   }
   for (const message of onlyInCode)
     disagreements.push({
+      kind: 'unexplained',
       subject: message.type,
-      isUnpaired: true,
       brief: `only the code sends ${message.type}`,
       lines: [`the code sends ${messageText(message)}`],
     });
   for (const entry of change.removedEarly(state))
     disagreements.push({
+      kind: 'unsent',
       subject: entry.variable.name,
       brief: 'it takes a message that was not delivered',
       lines: [`the specification takes ${entryText(entry)}, which is still in flight`],

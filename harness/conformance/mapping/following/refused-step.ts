@@ -7,17 +7,21 @@ import { EvaluationError, orError } from '../../../tla/diagnostic.ts';
 import type { Falsehood, State } from '../../../tla/spec.ts';
 import { type NamedAction, showAction } from '../dictionary.ts';
 import type { Allowed, Forbidden } from '../explained.ts';
-import { type Finding, inShort } from '../finding.ts';
+import { inShort, type StepFinding } from '../finding.ts';
 import { actionOf } from '../inferred-goal.ts';
 import type { Correspondence } from './correspondence.ts';
 import { messageProblems } from './message-problems.ts';
-import { containerText, entryText, type NearestPath, nearestPath } from './nearest-path.ts';
+import {
+  comparisonsOf,
+  containerText,
+  entryText,
+  type NearestPath,
+  nearestPath,
+} from './nearest-path.ts';
 import type { Entry } from './network.ts';
 import { linkText } from './proposal.ts';
 import type { StepGoal } from './step-goal.ts';
 import { explanationWith, type Starts, type StepSearch, stepsTo } from './step-search.ts';
-
-export type StepFinding = Extract<Finding, { kind: 'step' }>;
 
 /**
  * `searches` are the failed searches for the step, and `starts` are the states that they began in.
@@ -47,7 +51,9 @@ export function refusedStep(
   const { subject, summary, lines } = describe(path, forbidden, falsehood);
   const advice = failureAdvice(correspondence, starts, search.goal);
   const nearest = { summary, lines: [...advice, ...lines] };
-  return { ...finding, class: `step|${finding.name}|${subject}`, falsehood, nearest };
+  const isPlain = subject === 'ignored' || subject === 'order';
+  const followed = { comparisons: isPlain ? [] : comparisonsOf(correspondence, searches), advice };
+  return { ...finding, class: `step|${finding.name}|${subject}`, falsehood, nearest, followed };
 }
 
 /** The actions allow the step, but only by reading a message that the code never has. */

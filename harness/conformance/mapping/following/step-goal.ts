@@ -135,7 +135,7 @@ function isInteger(part: unknown): part is number {
 }
 
 /** The data itself, and everything that it contains. */
-function* partsOf(data: unknown): Generator<unknown> {
+export function* partsOf(data: unknown): Generator<unknown> {
   yield data;
   if (typeof data !== 'object' || data === null || ArrayBuffer.isView(data)) return;
   const isCollection = data instanceof Map || data instanceof Set;

@@ -1,0 +1,270 @@
+/**
+ * Explains a refused step by the mistake that the code has probably made. The check itself has only
+ * a rough description, which must be cheap because shrinking computes it for every candidate. This
+ * runs once for a report, after the verdict and the shrinking, and changes neither.
+ */
+import type { Applied } from '../../simulation/apply.ts';
+import type { IgnoredCondition } from '../../tla/explore/ignored-condition.ts';
+import { type Candidates, mistakenSteps } from '../../tla/mistaken-steps.ts';
+import { openRelation } from '../../tla/open-relation.ts';
+import type { Spec, State } from '../../tla/spec.ts';
+import { imagesOf, isFunction, Tag, type Value } from '../../tla/values/value.ts';
+import { cut, oneLine } from '../lib/text.ts';
+import type { Comparison } from '../mapping/comparison.ts';
+import { differences, withoutCommon } from '../mapping/difference.ts';
+import type { Explained, Forbidden } from '../mapping/explained.ts';
+import {
+  disagreementLine,
+  type Finding,
+  forbiddenStep,
+  refusalText,
+  type StepFinding,
+} from '../mapping/finding.ts';
+import { partsOf } from '../mapping/following/step-goal.ts';
+import { actionOf, isSameState } from '../mapping/inferred-goal.ts';
+import { isOrdinary } from '../mapping/inferred-steps.ts';
+import { runningActions } from '../mapping/running-action.ts';
+import type { Session } from '../mapping/session.ts';
+import type { Run } from '../run/run.ts';
+import type { FunctionOf } from './function-of-action.ts';
+import {
+  type Evidence,
+  hasMistake,
+  type IntendedStep,
+  intendedActions,
+  isAmong,
+  type Sequence,
+  writesOf,
+} from './intended-actions.ts';
+import { lostState } from './lost-state.ts';
+import { ifDefined } from './search-violation.ts';
+import { networkVariables, valueIfAny, wholeStateComparison } from './whole-state-comparison.ts';
+
+/** The same run, with the best explanation of its refused step, if it has one. */
+export function withExplainedRefusal<R extends Run & { readonly found: Finding }>(
+  session: Session,
+  given: R,
+  functionOf: FunctionOf,
+): R {
+  const run = { ...given, explained: given.explained.map((each) => withLabels(session, each)) };
+  const { found } = run;
+  const step = run.steps.at(-1);
+  if (found.kind !== 'step' || step === undefined) return run;
+  const better =
+    lostState(session, run, found) ??
+    (found.forbidden.isInferred
+      ? byIntendedActions(session, step, found, (action) => functionOf(action, step.node)?.name)
+      : byNamedAction(session, step, found));
+  if (better === undefined) return run;
+  return {
+    ...run,
+    found: { ...better, class: found.class, ...(found.further && { further: found.further }) },
+    explained: run.explained.with(-1, better.forbidden),
+  };
+}
+
+/** Renames an inferred action such as `Next` after the disjunct that it has taken. */
+function withLabels({ spec, infers }: Session, answer: Explained): Explained {
+  if (infers || answer.kind !== 'actions' || answer.equivalents === undefined) return answer;
+  const relation = openRelation(spec);
+  if (relation.steps.every((name) => spec.steps.includes(name))) return answer;
+  const actions = answer.actions.map((action, at) => {
+    const [from, to] = answer.path.slice(at) as [State, State];
+    const steps = ifDefined(() => relation.stepper()(from, [])) ?? [];
+    const same = steps.filter(({ state }) => isSameState(state, to));
+    const isKept = same.some((step) => step.action === action.name);
+    return same[0] === undefined || isKept ? action : actionOf(same[0]);
+  });
+  return { ...answer, actions };
+}
+
+/** The mapping names the action. A wrong result may still come from a condition inside it. */
+function byNamedAction(
+  session: Session,
+  step: Applied,
+  found: StepFinding,
+): StepFinding | undefined {
+  const { forbidden, falsehood } = found;
+  const { actions, failing, from, after, to = after } = forbidden;
+  const named = actions[failing];
+  if (named === undefined || !/'|^UNCHANGED/.test(falsehood?.text ?? '')) return undefined;
+  const comparison = wholeStateComparison(session, step, forbidden);
+  const stepsFrom = mistakenSteps(session.spec, {
+    ...candidatesOf(step, comparison, to),
+    isWanted: (names) => names.includes(named.name),
+  });
+  const hasArguments = ({ action, args }: IntendedStep): boolean =>
+    action !== named.name || named.args.every((value, at) => value === args[at]);
+  const ignored = stepsFrom(from)
+    .filter(({ mistake }) => mistake === 'branch' || mistake === 'witness')
+    .find((each) => isSameState(each.state, to) && hasArguments(each))
+    ?.ignored();
+  return ignored && byIgnoredCondition(forbidden, ignored);
+}
+
+function byIntendedActions(
+  session: Session,
+  step: Applied,
+  found: StepFinding,
+  functionOf: (action: string) => string | undefined,
+): StepFinding | undefined {
+  const { spec, correspondence } = session;
+  const comparisons =
+    correspondence === undefined
+      ? [wholeStateComparison(session, step, found.forbidden)]
+      : (found.followed?.comparisons ?? []);
+  const [comparison] = comparisons;
+  if (comparison === undefined || !isOrdinary(step)) return undefined;
+  const { excluded = [], after } = found.forbidden;
+  const unwanted = correspondence?.failures ?? excluded;
+  const relation = openRelation(spec);
+  const actions = [...new Set([...relation.steps, ...relation.branches])];
+  const mentioned = [step.node, ...partsOf(step.event)];
+  const evidence: Evidence = {
+    spec,
+    stepsFrom: mistakenSteps(spec, {
+      ...candidatesOf(step, comparison, after),
+      isWanted: (names) => !names.some((name) => unwanted.includes(name)),
+    }),
+    running: runningActions(step, actions, functionOf),
+    mentioned: new Set(mentioned.map((each) => valueIfAny(comparison.toValue, each))),
+  };
+  const sequence = intendedActions(comparisons, evidence);
+  const better = sequence && bySequence(session, found, sequence, evidence);
+  const advice = found.followed?.advice ?? [];
+  return better && { ...better, remarks: [...advice, ...(better.remarks ?? [])] };
+}
+
+/** The integers in the step's event, effects and changed values, and the nodes. */
+function candidatesOf(
+  { event, effects, before }: Applied,
+  { start, toValue }: Comparison,
+  after: State,
+): Omit<Candidates, 'isWanted'> {
+  const inValue = (value: Value): readonly unknown[] => {
+    if (typeof value !== 'object') return [value];
+    if (value.tag === Tag.set) return value.items.flatMap(inValue);
+    return isFunction(value) ? imagesOf(value).flatMap(inValue) : [];
+  };
+  const changed = after.filter((value, at) => value !== start[at]).flatMap(inValue);
+  const numbers = [...partsOf([event, effects]), ...changed].filter(
+    (each): each is number => Number.isInteger(each) && Math.abs(each as number) < 2 ** 31,
+  );
+  const nodes = [...before.nodes.keys()].flatMap((node) => valueIfAny(toValue, node) ?? []);
+  return { integers: [...new Set(numbers)], nodes };
+}
+
+function bySequence(
+  session: Session,
+  found: StepFinding,
+  sequence: Sequence,
+  evidence: Evidence,
+): StepFinding | undefined {
+  const { comparison, steps } = sequence;
+  const failing = faultyIndex(sequence, evidence);
+  const faulty = steps[failing] as IntendedStep;
+  const forbidden: Forbidden = {
+    kind: 'forbidden',
+    isInferred: true,
+    actions: steps.map(actionOf),
+    failing,
+    before: comparison.start,
+    from: steps[failing - 1]?.state ?? comparison.start,
+    after: session.infers ? comparison.withCodeValues(sequence.state) : found.forbidden.after,
+  };
+  if (faulty.mistake === undefined) return byWrongResult(session, forbidden, sequence);
+  const ignored = faulty.ignored();
+  return ignored && byIgnoredCondition({ ...forbidden, to: faulty.state }, ignored);
+}
+
+/**
+ * The first action that has a mistake, or that writes or sends something wrong: a wrong value may
+ * open a later guard. If the code only does more than the actions, the last function is blamed.
+ */
+function faultyIndex({ comparison, steps, state }: Sequence, { spec, running }: Evidence): number {
+  const byCode = comparison.withCodeValues(state);
+  const lastWriters = state.flatMap((value, at) =>
+    value === byCode[at] ? [] : [steps.findLastIndex((step) => writesOf(spec, step).includes(at))],
+  );
+  const wrongMessages = (after: State): number =>
+    comparison.messageDisagreements(after).filter(({ kind }) => kind !== 'unexplained').length;
+  const sender =
+    wrongMessages(state) > 0 ? steps.findIndex((step) => wrongMessages(step.state) > 0) : -1;
+  const suspects = [steps.findIndex(hasMistake), sender, ...lastWriters].filter((at) => at >= 0);
+  if (suspects.length > 0) return Math.min(...suspects);
+  const stepping = steps.findLastIndex((step) => isAmong(step, running.stepping));
+  return stepping < 0 ? steps.length - 1 : stepping;
+}
+
+/** A longer conjunct is cut in the summary. */
+const conjunctMax = 120;
+
+function byIgnoredCondition(
+  forbidden: Forbidden,
+  { falsehood, conjunct, branch }: IgnoredCondition,
+): StepFinding {
+  const name = forbidden.actions[forbidden.failing]?.name as string;
+  const finding = { kind: 'step', name, class: '', forbidden, falsehood } as const;
+  const stated = conjunct && cut(oneLine(conjunct), conjunctMax);
+  if (branch === undefined) return { ...finding, conjunct: stated };
+  const condition = cut(oneLine(branch.text), conjunctMax);
+  const remarks = [`The code acts as if ${condition} were ${!branch.holds}.`];
+  if (!branch.holds) return { ...finding, conjunct: stated, remarks };
+  const summary = `${refusalText(forbidden)}: ${condition} is true`;
+  return { ...finding, nearest: { summary, lines: [] }, remarks };
+}
+
+/** The action is enabled, but the code has another value or another message. */
+function byWrongResult(session: Session, forbidden: Forbidden, sequence: Sequence): StepFinding {
+  const { spec } = session;
+  const { comparison, steps } = sequence;
+  const faulty = steps[forbidden.failing] as IntendedStep;
+  const { correct = faulty.state } = faulty;
+  const to =
+    faulty.correct === undefined ? resultByCode(session, forbidden, sequence) : faulty.state;
+  const name = faulty.action;
+  if (isEvaluable(spec, faulty) && !isSameState(correct, to)) {
+    const single = { ...forbidden, to, after: to, nearestResult: correct };
+    const found = ifDefined(() => forbiddenStep(spec, single));
+    if (found?.kind === 'step' && found.falsehood !== undefined && isUpdate(found))
+      return { ...found, forbidden: { ...forbidden, to } };
+  }
+  const ofVariables = differences(spec, [correct, to], withoutCommon)
+    .filter(({ variable }) => !networkVariables(session).includes(spec.variables.indexOf(variable)))
+    .map((each) => ({ brief: `${each.path} differs`, lines: [disagreementLine(each)] }));
+  const all = [...ofVariables, ...comparison.messageDisagreements(sequence.state)];
+  const summary = `${refusalText(forbidden)}: ${all[0]?.brief ?? 'its result differs'}`;
+  const nearest = { summary, lines: all.flatMap(({ lines }) => lines) };
+  return { kind: 'step', name, class: '', forbidden, falsehood: undefined, nearest };
+}
+
+function isEvaluable({ actions }: Spec, { action, args }: IntendedStep): boolean {
+  return actions.get(action)?.parameters.length === args.length;
+}
+
+/** A false guard of an enabled action belongs to another of its branches, and would mislead. */
+function isUpdate({ falsehood }: StepFinding): boolean {
+  return /'|^UNCHANGED/.test(falsehood?.text ?? '');
+}
+
+/** The result of the failing action according to the code, without the changes of later actions. */
+function resultByCode(
+  session: Session,
+  { failing, after }: Forbidden,
+  { steps, state: end }: Sequence,
+): State {
+  const { spec } = session;
+  const network = networkVariables(session);
+  return (steps[failing] as IntendedStep).state.map((value, at) => {
+    const [bySpec, byCode] = [end[at] as Value, after[at] as Value];
+    if (value === bySpec) return byCode;
+    const sets = [value, bySpec, byCode].flatMap((each) =>
+      typeof each === 'object' && each.tag === Tag.set ? [each.items] : [],
+    );
+    const [own, ofSpec, ofCode] = sets;
+    if (!network.includes(at) || !own || !ofSpec || !ofCode) return value;
+    return spec.toValue(
+      new Set(ofCode.filter((item) => own.includes(item) || !ofSpec.includes(item))),
+    );
+  });
+}

@@ -1,0 +1,119 @@
+/**
+ * Finds the condition that a step of a variant (mistakes.ts) has ignored, with its values. The
+ * variant is true for the step, so this follows the disjuncts and the witnesses that make it true,
+ * down to the changed node. The condition thus belongs to the choices that the code has made.
+ */
+import type { Binding, Expr } from '../semantics/ir.ts';
+import { levelOf } from '../semantics/levels.ts';
+import type { Falsehood } from '../spec.ts';
+import { elementsOf } from '../values/sets.ts';
+import { describeAt, explainAt } from './explain.ts';
+import { changeAt } from './mistakes.ts';
+import { enterCall, enterElement, enterLet, evaluate, type Place, type Scene } from './place.ts';
+import { operandsOf, plainDefinition } from './relation-variant.ts';
+
+export interface IgnoredCondition {
+  /** The innermost formula that decides the condition. */
+  readonly falsehood: Falsehood;
+  /**
+   * The conjunct as the action states it, if `falsehood` is only a part of it: the call of a
+   * definition with its arguments, or the text of a disjunction or a quantifier.
+   */
+  readonly conjunct?: string;
+  /** Set if the condition selects a branch: its text, or its name in a LET, and its value. */
+  readonly branch?: { readonly text: string; readonly holds: boolean };
+}
+
+/** `expr` must be true in the scene. */
+export function ignoredIn(expr: Expr, place: Place, scene: Scene): IgnoredCondition | undefined {
+  const holds = (part: Expr, at = place): boolean => evaluate(part, at, scene).value === true;
+  const change = changeAt(expr);
+  if (change?.kind === 'guard')
+    return holds(change.condition) ? undefined : whyFalse(change.condition, place, scene);
+  const inside = expr.kind === 'let' ? enterLet(expr.definitions, place) : place;
+  if (change?.kind === 'branch') {
+    const { condition, name } = change;
+    const branch = { text: name ?? scene.textOf(condition.span), holds: holds(condition, inside) };
+    if (!branch.holds) return { ...whyFalse(condition, inside, scene), branch };
+    const described = describeAt(condition, inside, scene);
+    return { falsehood: { ...described, text: `~(${described.text})` }, branch };
+  }
+  const disjuncts = operandsOf(expr, 'or');
+  const junction = operandsOf(expr, 'and') ?? disjuncts?.filter((item) => holds(item));
+  for (const item of junction ?? []) {
+    const found = ignoredIn(item, place, scene);
+    if (found !== undefined) return found;
+  }
+  if (levelOf(expr) < 2) return undefined;
+  switch (expr.kind) {
+    case 'let':
+      return ignoredIn(expr.body, inside, scene);
+    case 'if':
+      return ignoredIn(holds(expr.condition) ? expr.then : expr.else, place, scene);
+    case 'case': {
+      const arm = expr.arms.find(({ guard }) => holds(guard))?.value ?? expr.other;
+      return arm && ignoredIn(arm, place, scene);
+    }
+    case 'quantifier': {
+      const chosen = placesOf(expr.bindings, place, scene).find((at) => holds(expr.body, at));
+      if (chosen === undefined) return undefined;
+      if (change === undefined) return ignoredIn(expr.body, chosen, scene);
+      return { falsehood: notInSet(change.binding, chosen, scene) };
+    }
+    case 'call': {
+      const called = plainDefinition(expr);
+      return called && ignoredIn(called.body(), enterCall(called, expr.args, place, scene), scene);
+    }
+    default:
+      return undefined;
+  }
+}
+
+/** One place for each choice of the bound names. */
+function placesOf(bindings: readonly Binding[], place: Place, scene: Scene): readonly Place[] {
+  const [binding, ...rest] = bindings;
+  if (binding === undefined) return [place];
+  const { value } = evaluate(binding.set, place, scene);
+  return (value === undefined ? [] : elementsOf(value)).flatMap((item) =>
+    placesOf(rest, enterElement(binding, item, place), scene),
+  );
+}
+
+function notInSet({ names, set }: Binding, place: Place, scene: Scene): Falsehood {
+  const args = [...names.map((local): Expr => ({ kind: 'local', local, span: local.span })), set];
+  const membership: Expr = { kind: 'builtin', name: '\\in', args, span: set.span };
+  const text = `${names[0]?.name} \\in ${scene.textOf(set.span)}`;
+  return { ...describeAt(membership, place, scene), text };
+}
+
+function whyFalse(condition: Expr, place: Place, scene: Scene): IgnoredCondition {
+  const part = operandsOf(condition, 'and')?.find(
+    (item) => evaluate(item, place, scene).value !== true,
+  );
+  if (part !== undefined) return whyFalse(part, place, scene);
+  if (condition.kind === 'let')
+    return whyFalse(condition.body, enterLet(condition.definitions, place), scene);
+  const named = place.around
+    .flatMap((step) => (step.kind === 'let' ? step.definitions : []))
+    .find(({ local }) => condition.kind === 'local' && local === condition.local);
+  if (named !== undefined) {
+    const inner = whyFalse(named.body, place, scene);
+    return operandsOf(named.body, 'or') ? { ...inner, conjunct: named.local.name } : inner;
+  }
+  const falsehood = explainAt(condition, place, scene);
+  if (falsehood.span === condition.span) return { falsehood };
+  const call = condition.kind === 'call' ? falsehood.path[place.path.length] : undefined;
+  const conjunct = call === undefined ? scene.textOf(condition.span) : callText(call);
+  return { falsehood, conjunct };
+}
+
+/** Longer arguments are cut. */
+const argumentMax = 30;
+
+/** `DecisionSent(rm2, "aborted")` */
+export function callText({ name, args = [] }: Falsehood['path'][number]): string {
+  const short = args.map((text) =>
+    text.length > argumentMax ? `${text.slice(0, argumentMax - 3)}...` : text,
+  );
+  return short.length === 0 ? name : `${name}(${short.join(', ')})`.replace(/\s+/g, ' ');
+}

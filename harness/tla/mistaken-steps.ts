@@ -31,8 +31,8 @@ export interface MistakenStep extends Successor {
 export interface Candidates {
   /** The values that stand for Nat and Int. They are also tried outside the set of an `\E`. */
   readonly integers: readonly number[];
-  /** Further values to try outside the set of an `\E`. */
-  readonly nodes: readonly Value[];
+  /** Further values to try outside the set of an `\E`, in groups of one type. */
+  readonly others: readonly (readonly Value[])[];
   /** Selects the alternatives of Next by the `names` of their steps. */
   readonly isWanted: (names: readonly string[]) => boolean;
 }
@@ -43,7 +43,7 @@ const stepsMax = 1000;
 /** Compiles the variants, and returns a function that lists their steps. */
 export function mistakenSteps(
   givenSpec: Spec,
-  { integers, nodes, isWanted }: Candidates,
+  { integers, others, isWanted }: Candidates,
 ): (state: State) => readonly MistakenStep[] {
   const spec = givenSpec as LoadedSpec;
   activate(spec);
@@ -52,16 +52,16 @@ export function mistakenSteps(
   const { expr: relation, parameter } = new RelationRewriter(next, { textOf });
   const sets = [integers.filter((n) => n >= 0), integers, []];
   const given = spec.toValue(sets.map((numbers) => new Set(numbers)));
-  const witnesses = [integers, nodes].flatMap((values) =>
+  const witnesses = [integers, ...others].flatMap((values) =>
     values.length === 0 ? [] : [spec.toValue(new Set<unknown>(values))],
   );
 
-  const ignoredBy = (expr: Expr, from: State, to: State): IgnoredCondition | undefined => {
+  const ignoredBy = (expr: Expr, from: State, { state: to, args }: Successor): IgnoredCondition | undefined => {
     activate(spec);
     const [before, after] = [Int32Array.from(from, codeOf), Int32Array.from(to, codeOf)];
     const scene = { variables, before, after, reading: 'current', textOf } as const;
     const place = placeOf(scene, [{ kind: 'value', local: parameter, value: given }]);
-    const found = ignoredIn(expr, place, scene);
+    const found = ignoredIn(expr, place, scene, args);
     return found && { ...found, falsehood: asWritten(found.falsehood, given) };
   };
 
@@ -83,7 +83,7 @@ export function mistakenSteps(
           state,
           names,
           mistake,
-          ignored: () => ignoredBy(expr, from, state),
+          ignored: () => ignoredBy(expr, from, { action, args, state }),
         }));
       };
     });

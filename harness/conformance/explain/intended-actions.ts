@@ -36,9 +36,11 @@ const costs = {
   field: 0.7,
   unsent: 0.9,
   /** A message that no action sends needs a whole action that the sequence lacks. */
-  unexplained: 1.6,
+  unexplained: 2.1,
   eachPlace: 0.02,
   eachAction: 0.03,
+  /** Of two orders, the one is preferred in which the code has done more before its mistake. */
+  afterMistake: 0.002,
   /** For each action whose function has returned a step, and that the sequence lacks. */
   missingAction: 0.75,
   /** For an action whose function was not seen, although others were. */
@@ -167,7 +169,7 @@ function costOfStep(
   { running, mentioned }: Evidence,
 ): number {
   const { action, mistake, correct, state, args } = step;
-  let cost = costs.eachAction;
+  let cost = costs.eachAction + (steps.some(hasMistake) ? costs.afterMistake : 0);
   if (correct !== undefined)
     cost += costs.variable + placesBetween(correct, state) * costs.eachPlace;
   if (mistake !== undefined) {

@@ -3,17 +3,21 @@
  * The bug is in the earlier step that wrote the value and did not store it, or that let a message
  * leave before its record was stored. So the report names the action and the function of that step.
  */
-import type { Effect } from '../../../impl/protocol.ts';
+import type { Effect, NodeId } from '../../../impl/protocol.ts';
 import { type Applied, applyDetailed } from '../../simulation/apply.ts';
+import { showValue } from '../../simulation/describe.ts';
 import type { Event } from '../../simulation/event.ts';
 import { sameData } from '../../simulation/same.ts';
+import type { World } from '../../simulation/world.ts';
 import { mistakenSteps } from '../../tla/mistaken-steps.ts';
 import type { Spec, State, Successor } from '../../tla/spec.ts';
+import { show } from '../../tla/values/print.ts';
+import { argumentAt, imagesOf, isFunction, type Value } from '../../tla/values/value.ts';
 import { comparedLines, cut } from '../lib/text.ts';
 import { isInterrupted, type NamedAction } from '../mapping/dictionary.ts';
 import { type Difference, differences, withoutCommon } from '../mapping/difference.ts';
 import type { Forbidden } from '../mapping/explained.ts';
-import type { StepFinding } from '../mapping/finding.ts';
+import { type StepFinding, summaryOf } from '../mapping/finding.ts';
 import { isFailureName, isRestartName } from '../mapping/following/failure-actions.ts';
 import { isOrdinary } from '../mapping/inferred-steps.ts';
 import { stepsOf } from '../mapping/named-steps.ts';
@@ -21,12 +25,13 @@ import type { Session } from '../mapping/session.ts';
 import type { Run } from '../run/run.ts';
 import { actionsWithoutCrash } from './interrupted-steps.ts';
 import { ifDefined } from './search-violation.ts';
-import { networkVariables } from './whole-state-comparison.ts';
+import { networkVariables, valueIfAny } from './whole-state-comparison.ts';
 
 /** Undefined unless the last step of the run has lost state, or would lose it in a crash. */
 export function lostState(session: Session, run: Run, found: StepFinding): StepFinding | undefined {
   const last = run.steps.at(-1) as Applied;
-  if (isOrdinary(last)) return sentBeforeStored(session, last, found);
+  if (isOrdinary(last))
+    return sentBeforeStored(session, last, found) ?? lostInMemory(session, run, found);
   const crash = run.steps.findLast(
     ({ before, after }) => before.nodes.get(last.node)?.up && !after.nodes.get(last.node)?.up,
   );
@@ -53,11 +58,12 @@ export function lostState(session: Session, run: Run, found: StepFinding): StepF
   const summary =
     early === undefined
       ? `the crash lost ${value}, which ${writer}`
-      : `${early} left before its record was stored, so the crash lost ${value}, which ${writer}`;
+      : `the message ${early} left before its record was stored, so the crash lost ${value}, which ${writer}`;
   const keeper = kept.action === undefined ? '' : ` (${kept.action} leaves it unchanged)`;
+  const storage = storageOf(run, write, place.variable);
   const lines = [
     `The specification keeps ${place.variable} in a crash${keeper}.`,
-    early === undefined ? whyLost(run, write.step, place.variable) : reorderAdvice,
+    early === undefined ? storage.text : reorderAdvice,
     ...lost.flatMap(({ path, values: [before = '', after = ''] }) =>
       comparedLines(path, [
         ['before the crash', before],
@@ -65,7 +71,8 @@ export function lostState(session: Session, run: Run, found: StepFinding): StepF
       ]),
     ),
   ];
-  return described(found, write.action, { summary, lines });
+  const culprit = storage.isStored ? (kept.action ?? write.action) : write.action;
+  return described(found, culprit, { summary, lines });
 }
 
 /** Longer values are cut in the summary. */
@@ -126,18 +133,20 @@ function sentBeforeStored(
 interface Write {
   readonly step: Applied;
   readonly action: string | undefined;
+  /** The world after the handler's whole step. */
+  readonly after: World;
 }
 
 /**
- * What the handler has written in a step that the crash has interrupted. It counts only if a
- * message or an answer has left, because otherwise the step need not have happened at all.
+ * What the handler has written in a step that the crash has interrupted. It counts only if
+ * something was stored or has left, because otherwise the step need not have happened at all.
  */
 function interruptedWrite(
   session: Session,
   step: Applied,
   { before, actions }: Forbidden,
 ): (Write & { readonly state: State; readonly places: readonly Difference[] }) | undefined {
-  const isSeen = step.effects.some(({ kind }) => kind === 'send' || kind === 'complete');
+  const isSeen = step.effects.some(({ kind }) => ['persist', 'send', 'complete'].includes(kind));
   if (!isInterrupted(step.event) || !isSeen) return undefined;
   const { crashAfter: _, ...event } = step.event as Extract<Event, { crashAfter?: number }>;
   const whole = applyDetailed(step.before, event);
@@ -159,7 +168,7 @@ function interruptedWrite(
         ?.writes()
         .some((at) => written.includes(at)),
   );
-  return { step, action: writer?.name, state, places };
+  return { step, action: writer?.name, after: whole.after, state, places };
 }
 
 /** The specification's state after a crash, with what its failure actions have changed. */
@@ -208,7 +217,7 @@ function failureSteps(
           state,
         })),
       );
-  const stepsFrom = mistakenSteps(spec, { integers: [], nodes: [], isWanted: () => true });
+  const stepsFrom = mistakenSteps(spec, { integers: [], others: [], isWanted: () => true });
   return (from) =>
     stepsFrom(from)
       .filter(({ mistake }) => mistake === undefined)
@@ -238,24 +247,65 @@ function lastWrite(spec: Spec, { steps, explained }: Run, place: Difference): Wr
     if (answer?.kind !== 'actions') return [];
     return answer.actions.flatMap(({ name }, at) => {
       const changes = differences(spec, answer.path.slice(at, at + 2), () => []);
-      return changes.some((other) => overlap(place, other)) ? [{ step, action: name }] : [];
+      return changes.some((other) => overlap(place, other)) ? [{ step, action: name, after: step.after }] : [];
     });
   });
   return writes.at(-1);
 }
 
 /** Tells a value that was never stored from one that the restart does not read. */
-function whyLost({ steps, world }: Run, write: Applied, field: string): string {
-  const { node, before } = write;
-  const since = steps.slice(steps.indexOf(write)).filter((step) => step.node === node);
+function storageOf(
+  { steps, world }: Run,
+  write: Write,
+  field: string,
+): { readonly text: string; readonly isStored?: true } {
+  const { node, before } = write.step;
+  const since = steps.slice(steps.indexOf(write.step)).filter((step) => step.node === node);
   const effects = since.flatMap((step) => step.effects);
   if (!effects.some(({ kind }) => kind === 'persist' || kind === 'write'))
-    return `${node} has stored nothing in event ${before.time} or since.`;
+    return { text: `${node} has stored nothing in event ${before.time} or since.` };
   const record = Object(world.nodes.get(node)?.records.at(-1));
-  const state = Object(since.findLast(isOrdinary)?.after.nodes.get(node)?.state);
+  const state = fieldsIn(write.after, node);
   if (!(field in record && field in state))
-    return `Either the records of ${node} lack this value, or its restart does not read it.`;
+    return { text: `Either the records of ${node} lack this value, or its restart ignores it.` };
   return sameData(record[field], state[field])
-    ? `The last record of ${node} has this value, so its restart does not read it.`
-    : `The last record of ${node} has another value of ${field}, so this one was never stored.`;
+    ? { text: `The last record of ${node} has this value, but its restart ignores it.`, isStored: true }
+    : { text: `The last record of ${node} has another ${field}, so this value was not stored.` };
+}
+
+function fieldsIn({ nodes }: World, node: NodeId): Readonly<Record<string, unknown>> {
+  return Object(nodes.get(node)?.state);
+}
+
+/**
+ * A mapping may read a variable from a node's records. It then accepts a restart that ignores them,
+ * and refuses only a later step, which the node takes with the wrong field.
+ */
+function lostInMemory(session: Session, run: Run, found: StepFinding): StepFinding | undefined {
+  const { spec } = session;
+  const { node, before: now } = run.steps.at(-1) as Applied;
+  const restart = run.steps.findLast((step) => step.node === node && step.event.type === 'restart');
+  if (restart === undefined || session.infers) return undefined;
+  const earlier = { ...run, steps: run.steps.slice(0, run.steps.indexOf(restart)) };
+  const toValue = (plain: unknown) => valueIfAny((each) => spec.toValue(each), plain);
+  for (const [at, variable] of spec.variables.entries()) {
+    const whole = found.forbidden.before[at] as Value;
+    const own = isFunction(whole) ? imagesOf(whole).filter((_, i) => argumentAt(whole, i) === toValue(node)) : [];
+    const [value = whole] = own;
+    const path = own.length === 0 ? variable : `${variable}[${show(spec.toValue(node))}]`;
+    const write = lastWrite(spec, earlier, { variable, path, values: [] });
+    if (write?.step.node !== node) continue;
+    const [written, restarted, current] = [write.after, restart.after, now].map(
+      (world) => fieldsIn(world, node)[variable],
+    );
+    const isLost = toValue(written) === value && !sameData(written, current);
+    if (!isLost || !sameData(restarted, current)) continue;
+    const summary = `the crash lost ${path} = ${cut(show(value), valueMax)}, which ${write.action} wrote in event ${write.step.before.time}`;
+    const lines = [
+      `The specification keeps ${variable} in a crash, but ${node} restarts in event ${restart.before.time} with ${cut(showValue(restarted), valueMax)}.`,
+      `So ${summaryOf(found)}.`,
+    ];
+    return described(found, write.action, { summary, lines });
+  }
+  return undefined;
 }

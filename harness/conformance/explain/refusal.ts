@@ -8,10 +8,11 @@ import type { IgnoredCondition } from '../../tla/explore/ignored-condition.ts';
 import { type Candidates, mistakenSteps } from '../../tla/mistaken-steps.ts';
 import { openRelation } from '../../tla/open-relation.ts';
 import type { Spec, State } from '../../tla/spec.ts';
-import { imagesOf, isFunction, Tag, type Value } from '../../tla/values/value.ts';
+import { imagesOf, isFunction, ModelValue, Tag, type Value } from '../../tla/values/value.ts';
 import { cut, oneLine } from '../lib/text.ts';
 import type { Comparison } from '../mapping/comparison.ts';
 import { differences, withoutCommon } from '../mapping/difference.ts';
+import { haveSameDomain } from '../mapping/distance.ts';
 import type { Explained, Forbidden } from '../mapping/explained.ts';
 import {
   disagreementLine,
@@ -20,7 +21,7 @@ import {
   refusalText,
   type StepFinding,
 } from '../mapping/finding.ts';
-import { partsOf } from '../mapping/following/step-goal.ts';
+import { isInteger, partsOf } from '../mapping/following/step-goal.ts';
 import { actionOf, isSameState } from '../mapping/inferred-goal.ts';
 import { isOrdinary } from '../mapping/inferred-steps.ts';
 import { runningActions } from '../mapping/running-action.ts';
@@ -78,28 +79,33 @@ function withLabels({ spec, infers }: Session, answer: Explained): Explained {
   return { ...answer, actions };
 }
 
-/** The mapping names the action. A wrong result may still come from a condition inside it. */
+/**
+ * The mapping names the action, and its false conjunct is a wrong result. The cause may still be a
+ * condition inside the action, or a guard that is false for the arguments which the code has chosen.
+ */
 function byNamedAction(
   session: Session,
   step: Applied,
   found: StepFinding,
 ): StepFinding | undefined {
-  const { forbidden, falsehood } = found;
+  const { forbidden } = found;
   const { actions, failing, from, after, to = after } = forbidden;
   const named = actions[failing];
-  if (named === undefined || !/'|^UNCHANGED/.test(falsehood?.text ?? '')) return undefined;
-  const comparison = wholeStateComparison(session, step, forbidden);
+  if (named === undefined || (!isUpdate(found) && named.open === undefined)) return undefined;
   const stepsFrom = mistakenSteps(session.spec, {
-    ...candidatesOf(step, comparison, to),
+    ...candidatesOf(step, wholeStateComparison(session, step, forbidden), to),
     isWanted: (names) => names.includes(named.name),
   });
   const hasArguments = ({ action, args }: IntendedStep): boolean =>
-    action !== named.name || named.args.every((value, at) => value === args[at]);
-  const ignored = stepsFrom(from)
-    .filter(({ mistake }) => mistake === 'branch' || mistake === 'witness')
-    .find((each) => isSameState(each.state, to) && hasArguments(each))
-    ?.ignored();
-  return ignored && byIgnoredCondition(forbidden, ignored);
+    action !== named.name ||
+    (named.open ?? named.args).every((value, at) => value === undefined || value === args[at]);
+  const meant = stepsFrom(from).find(
+    (each) => each.mistake !== undefined && isSameState(each.state, to) && hasArguments(each),
+  );
+  const ignored = meant?.ignored();
+  if (meant === undefined || ignored === undefined) return undefined;
+  const action = meant.action === named.name ? actionOf(meant) : named;
+  return byIgnoredCondition({ ...forbidden, actions: actions.with(failing, action) }, ignored);
 }
 
 function byIntendedActions(
@@ -135,23 +141,32 @@ function byIntendedActions(
   return better && { ...better, remarks: [...advice, ...(better.remarks ?? [])] };
 }
 
-/** The integers in the step's event, effects and changed values, and the nodes. */
+/** The plain values in the step's event, its effects and its changes, and the nodes. */
 function candidatesOf(
   { event, effects, before }: Applied,
   { start, toValue }: Comparison,
   after: State,
 ): Omit<Candidates, 'isWanted'> {
-  const inValue = (value: Value): readonly unknown[] => {
-    if (typeof value !== 'object') return [value];
-    if (value.tag === Tag.set) return value.items.flatMap(inValue);
-    return isFunction(value) ? imagesOf(value).flatMap(inValue) : [];
-  };
-  const changed = after.filter((value, at) => value !== start[at]).flatMap(inValue);
-  const numbers = [...partsOf([event, effects]), ...changed].filter(
-    (each): each is number => Number.isInteger(each) && Math.abs(each as number) < 2 ** 31,
-  );
+  const written = after.flatMap((value, at) => newAtoms(value, start[at]));
+  const ofCode = [...partsOf([event, effects])].filter(isInteger);
+  const integers = [...new Set([...ofCode, ...written.filter(isInteger)])];
   const nodes = [...before.nodes.keys()].flatMap((node) => valueIfAny(toValue, node) ?? []);
-  return { integers: [...new Set(numbers)], nodes };
+  const names = written.filter((value) => typeof value === 'object' && !nodes.includes(value));
+  const isModelValue = (value: Value): boolean => value instanceof ModelValue;
+  const strings = names.filter((value) => !isModelValue(value));
+  return { integers, others: [nodes, names.filter(isModelValue), strings] };
+}
+
+/** The numbers and names in the parts of a value that differ from the old one. */
+function newAtoms(value: Value, old?: Value): readonly Value[] {
+  if (value === old) return [];
+  if (isFunction(value)) {
+    const oldImages = old !== undefined && haveSameDomain(old, value) ? imagesOf(old) : [];
+    return imagesOf(value).flatMap((image, at) => newAtoms(image, oldImages[at]));
+  }
+  if (typeof value !== 'object' || value.tag !== Tag.set) return [value];
+  const oldItems = typeof old === 'object' && old.tag === Tag.set ? old.items : [];
+  return value.items.flatMap((item) => (oldItems.includes(item) ? [] : newAtoms(item)));
 }
 
 function bySequence(

@@ -35,8 +35,8 @@ interface Situation {
   /** The values of the unprimed variables. */
   readonly state: State;
   /**
-   * Whether the report shows an enclosing call in place of the conjunct. The conjunct's parameters
-   * then mean nothing to the reader, so only what it reads from the state is listed.
+   * Whether the summary shows an enclosing call in place of the formula. The formula is then stated
+   * before its values, except for a test of membership, of which only the state is listed.
    */
   readonly isInside: boolean;
 }
@@ -58,12 +58,17 @@ export function valueLines(
         ]),
     );
   }
-  const ofSides = linesOfSides(spec, falsehood, situation);
-  const lines = ofSides.length > 0 ? ofSides : linesOfNames(spec, falsehood, situation);
-  if (lines.length > 0 || !situation.isInside) return lines;
-  // A formula that reads only its parameters, as in `IsMajority({s1})`, is shown itself.
-  const ofFormula = valueLines(spec, falsehood, { ...situation, isInside: false });
+  // A test of membership says no more than the call does, and its set is usually the network.
+  const isMembership = /\\(not)?in\b/.test(falsehood.text);
+  const lines = linesOfFormula(spec, falsehood, situation);
+  if (!situation.isInside || (isMembership && lines.length > 0)) return lines;
+  const ofFormula = linesOfFormula(spec, falsehood, { ...situation, isInside: false });
   return [`${oneLine(falsehood.text)} is false`, ...ofFormula];
+}
+
+function linesOfFormula(spec: Spec, falsehood: Falsehood, situation: Situation): readonly string[] {
+  const lines = linesOfSides(spec, falsehood, situation);
+  return lines.length > 0 ? lines : linesOfNames(spec, falsehood, situation);
 }
 
 /** The value of each side of a comparison, such as `phase[rm2] = "working"`. */
@@ -80,7 +85,7 @@ function linesOfSides(
     const written = oneLine(side.text);
     const value = show(side.value);
     // A side that is a literal would read `3 = 3`, so it is left out.
-    if (written === value) return [];
+    if (written.replaceAll(' ', '') === value.replaceAll(' ', '')) return [];
     // A side that is just a parameter keeps its name, or it would read `rm2 = rm2`.
     const substituted = withValues(side.text, parameters);
     return [`${substituted === value ? written : substituted} = ${value}`];

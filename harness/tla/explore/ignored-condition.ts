@@ -7,8 +7,9 @@ import type { Binding, Expr } from '../semantics/ir.ts';
 import { levelOf } from '../semantics/levels.ts';
 import type { Falsehood } from '../spec.ts';
 import { elementsOf } from '../values/sets.ts';
+import type { Value } from '../values/value.ts';
 import { describeAt, explainAt } from './explain.ts';
-import { changeAt } from './mistakes.ts';
+import { type Change, changeAt } from './mistakes.ts';
 import { enterCall, enterElement, enterLet, evaluate, type Place, type Scene } from './place.ts';
 import { operandsOf, plainDefinition } from './relation-variant.ts';
 
@@ -24,49 +25,59 @@ export interface IgnoredCondition {
   readonly branch?: { readonly text: string; readonly holds: boolean };
 }
 
-/** `expr` must be true in the scene. */
-export function ignoredIn(expr: Expr, place: Place, scene: Scene): IgnoredCondition | undefined {
+/**
+ * `variant` must be true in the scene. Several witnesses may make it true, such as two messages
+ * that get the same reply. Those are preferred that are the arguments of the step's action.
+ */
+export function ignoredIn(
+  variant: Expr,
+  place: Place,
+  scene: Scene,
+  args: readonly Value[],
+): IgnoredCondition | undefined {
+  const changes = [...changesOnTheWay(variant, place, scene)];
+  const hasArguments = ([, { bindings }]: Found): boolean =>
+    args.every((argument) => bindings.some(({ value }) => value === argument));
+  const [change, at] = changes.find(hasArguments) ?? changes[0] ?? [];
+  if (change === undefined || at === undefined) return undefined;
+  if (change.kind === 'witness') return { falsehood: notInSet(change.binding, at, scene) };
+  const { condition } = change;
+  if (change.kind === 'guard') return whyFalse(condition, at, scene);
+  const holds = evaluate(condition, at, scene).value === true;
+  const branch = { text: change.name ?? scene.textOf(condition.span), holds };
+  if (!holds) return { ...whyFalse(condition, at, scene), branch };
+  const described = describeAt(condition, at, scene);
+  return { falsehood: { ...described, text: `~(${described.text})` }, branch };
+}
+
+type Found = readonly [Change, Place];
+
+/** The changed nodes in the true parts of a true formula, in order, except guards that hold. */
+function* changesOnTheWay(expr: Expr, place: Place, scene: Scene): Generator<Found> {
   const holds = (part: Expr, at = place): boolean => evaluate(part, at, scene).value === true;
   const change = changeAt(expr);
-  if (change?.kind === 'guard')
-    return holds(change.condition) ? undefined : whyFalse(change.condition, place, scene);
   const inside = expr.kind === 'let' ? enterLet(expr.definitions, place) : place;
-  if (change?.kind === 'branch') {
-    const { condition, name } = change;
-    const branch = { text: name ?? scene.textOf(condition.span), holds: holds(condition, inside) };
-    if (!branch.holds) return { ...whyFalse(condition, inside, scene), branch };
-    const described = describeAt(condition, inside, scene);
-    return { falsehood: { ...described, text: `~(${described.text})` }, branch };
+  if (change !== undefined && change.kind !== 'witness') {
+    if (change.kind === 'branch' || !holds(change.condition)) yield [change, inside];
+    return;
   }
-  const disjuncts = operandsOf(expr, 'or');
-  const junction = operandsOf(expr, 'and') ?? disjuncts?.filter((item) => holds(item));
-  for (const item of junction ?? []) {
-    const found = ignoredIn(item, place, scene);
-    if (found !== undefined) return found;
+  const disjuncts = operandsOf(expr, 'or')?.filter((item) => holds(item));
+  for (const item of operandsOf(expr, 'and') ?? disjuncts ?? [])
+    yield* changesOnTheWay(item, place, scene);
+  if (levelOf(expr) < 2) return;
+  if (expr.kind === 'let') yield* changesOnTheWay(expr.body, inside, scene);
+  if (expr.kind === 'if')
+    yield* changesOnTheWay(holds(expr.condition) ? expr.then : expr.else, place, scene);
+  if (expr.kind === 'case') {
+    const arm = expr.arms.find(({ guard }) => holds(guard))?.value ?? expr.other;
+    if (arm !== undefined) yield* changesOnTheWay(arm, place, scene);
   }
-  if (levelOf(expr) < 2) return undefined;
-  switch (expr.kind) {
-    case 'let':
-      return ignoredIn(expr.body, inside, scene);
-    case 'if':
-      return ignoredIn(holds(expr.condition) ? expr.then : expr.else, place, scene);
-    case 'case': {
-      const arm = expr.arms.find(({ guard }) => holds(guard))?.value ?? expr.other;
-      return arm && ignoredIn(arm, place, scene);
-    }
-    case 'quantifier': {
-      const chosen = placesOf(expr.bindings, place, scene).find((at) => holds(expr.body, at));
-      if (chosen === undefined) return undefined;
-      if (change === undefined) return ignoredIn(expr.body, chosen, scene);
-      return { falsehood: notInSet(change.binding, chosen, scene) };
-    }
-    case 'call': {
-      const called = plainDefinition(expr);
-      return called && ignoredIn(called.body(), enterCall(called, expr.args, place, scene), scene);
-    }
-    default:
-      return undefined;
-  }
+  if (expr.kind === 'quantifier')
+    for (const at of placesOf(expr.bindings, place, scene).filter((one) => holds(expr.body, one)))
+      yield* change === undefined ? changesOnTheWay(expr.body, at, scene) : [[change, at] as const];
+  const called = expr.kind === 'call' ? plainDefinition(expr) : undefined;
+  if (expr.kind === 'call' && called !== undefined)
+    yield* changesOnTheWay(called.body(), enterCall(called, expr.args, place, scene), scene);
 }
 
 /** One place for each choice of the bound names. */

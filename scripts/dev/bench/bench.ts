@@ -26,6 +26,7 @@ import { type Hunt, huntBugs } from './planted-bugs.ts';
 import { measurePorcupine, type PorcupineRow } from './porcupine.ts';
 import { measureQuickCheck } from './quick-mutants.ts';
 import { benchReading } from './reading.ts';
+import { measureReports } from './reports/reports.ts';
 import { benchServiceFlaws } from './service-flaws.ts';
 import { measureSoaks } from './soak.ts';
 import { measureSteps } from './steps.ts';
@@ -352,6 +353,9 @@ const suites: Readonly<Record<string, (selected: (name: string) => boolean) => P
   },
   lsp: async (selected) => {
     if (selected('lsp')) await benchLsp(names);
+  },
+  reports: async (selected) => {
+    if (selected('reports')) await measureReports(namedProtocols());
   },
   quick: async (selected) => {
     if (selected('quick')) await measureQuickCheck(namedProtocols());

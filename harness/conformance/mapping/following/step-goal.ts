@@ -130,7 +130,7 @@ function integersIn(data: unknown): () => readonly number[] {
 }
 
 /** The engine's integers have 32 bits. */
-function isInteger(part: unknown): part is number {
+export function isInteger(part: unknown): part is number {
   return Number.isInteger(part) && Math.abs(part as number) < 2 ** 31;
 }
 

@@ -56,7 +56,11 @@ export function mistakenSteps(
     values.length === 0 ? [] : [spec.toValue(new Set<unknown>(values))],
   );
 
-  const ignoredBy = (expr: Expr, from: State, { state: to, args }: Successor): IgnoredCondition | undefined => {
+  const ignoredBy = (
+    expr: Expr,
+    from: State,
+    { state: to, args }: Successor,
+  ): IgnoredCondition | undefined => {
     activate(spec);
     const [before, after] = [Int32Array.from(from, codeOf), Int32Array.from(to, codeOf)];
     const scene = { variables, before, after, reading: 'current', textOf } as const;

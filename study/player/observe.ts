@@ -4,6 +4,7 @@
  * and what clients lose.
  */
 
+import { withExplainedRefusal } from '../../harness/conformance/explain/refusal.ts';
 import type { Explained } from '../../harness/conformance/mapping/explained.ts';
 import { type Finding, violatedInvariant } from '../../harness/conformance/mapping/finding.ts';
 import { furtherSessions } from '../../harness/conformance/mapping/further-mappings.ts';
@@ -59,7 +60,12 @@ export function observe(bound: Bound, script: Script): Observed {
   const { model, session } = bound;
   const { settles = false } = script;
   const events = withLocalNumbers(session.initial, script.events);
-  const play = (checks: Checks): Run => runOnce(session, checks, events, settles, 'scripted');
+  const play = (checks: Checks): Run => {
+    const run = runOnce(session, checks, events, settles, 'scripted');
+    const { found } = run;
+    const isRefused = found?.kind === 'step' && found.further === undefined;
+    return isRefused ? withExplainedRefusal(session, { ...run, found }, () => undefined) : run;
+  };
   const strict = play(checksOf(model));
   const first = findingOf(strict);
   if (first === undefined) return { run: strict, findings: [] };

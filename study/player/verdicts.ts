@@ -38,6 +38,8 @@ export function verdictOf({ kind, found }: Located, play: Play): Verdict {
   const at = falsehood && { at: placeOf(falsehood, found.name) };
   if (found.kind === 'invariant')
     return { ...violationOf(found.name, falsehood, data.properties), ...at };
+  if (found.kind === 'step' && found.nearest?.losesState)
+    return { kind, title, words: [`${sentence(found.nearest.summary)}.`] };
   if (falsehood !== undefined)
     return {
       kind,

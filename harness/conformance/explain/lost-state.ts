@@ -247,7 +247,9 @@ function lastWrite(spec: Spec, { steps, explained }: Run, place: Difference): Wr
     if (answer?.kind !== 'actions') return [];
     return answer.actions.flatMap(({ name }, at) => {
       const changes = differences(spec, answer.path.slice(at, at + 2), () => []);
-      return changes.some((other) => overlap(place, other)) ? [{ step, action: name, after: step.after }] : [];
+      return changes.some((other) => overlap(place, other))
+        ? [{ step, action: name, after: step.after }]
+        : [];
     });
   });
   return writes.at(-1);
@@ -269,7 +271,10 @@ function storageOf(
   if (!(field in record && field in state))
     return { text: `Either the records of ${node} lack this value, or its restart ignores it.` };
   return sameData(record[field], state[field])
-    ? { text: `The last record of ${node} has this value, but its restart ignores it.`, isStored: true }
+    ? {
+        text: `The last record of ${node} has this value, but its restart ignores it.`,
+        isStored: true,
+      }
     : { text: `The last record of ${node} has another ${field}, so this value was not stored.` };
 }
 
@@ -290,7 +295,9 @@ function lostInMemory(session: Session, run: Run, found: StepFinding): StepFindi
   const toValue = (plain: unknown) => valueIfAny((each) => spec.toValue(each), plain);
   for (const [at, variable] of spec.variables.entries()) {
     const whole = found.forbidden.before[at] as Value;
-    const own = isFunction(whole) ? imagesOf(whole).filter((_, i) => argumentAt(whole, i) === toValue(node)) : [];
+    const own = isFunction(whole)
+      ? imagesOf(whole).filter((_, i) => argumentAt(whole, i) === toValue(node))
+      : [];
     const [value = whole] = own;
     const path = own.length === 0 ? variable : `${variable}[${show(spec.toValue(node))}]`;
     const write = lastWrite(spec, earlier, { variable, path, values: [] });

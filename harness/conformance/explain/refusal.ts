@@ -9,8 +9,10 @@ import { type Candidates, mistakenSteps } from '../../tla/mistaken-steps.ts';
 import { openRelation } from '../../tla/open-relation.ts';
 import type { Spec, State } from '../../tla/spec.ts';
 import { imagesOf, isFunction, ModelValue, Tag, type Value } from '../../tla/values/value.ts';
+import { activate } from '../../tla/variants.ts';
 import { cut, oneLine } from '../lib/text.ts';
 import type { Comparison } from '../mapping/comparison.ts';
+import { describeThrow } from '../mapping/dictionary.ts';
 import { differences, withoutCommon } from '../mapping/difference.ts';
 import { haveSameDomain } from '../mapping/distance.ts';
 import type { Explained, Forbidden } from '../mapping/explained.ts';
@@ -41,12 +43,27 @@ import { lostState } from './lost-state.ts';
 import { ifDefined } from './search-violation.ts';
 import { networkVariables, valueIfAny, wholeStateComparison } from './whole-state-comparison.ts';
 
-/** The same run, with the best explanation of its refused step, if it has one. */
-export function withExplainedRefusal<R extends Run & { readonly found: Finding }>(
+type Failing = Run & { readonly found: Finding; readonly remark?: string | undefined };
+
+/**
+ * The same run, with the best explanation of its refused step, if it has one. An error must not
+ * hide the failure, so the run then keeps its rough description, and `remark` shows the error.
+ */
+export function withExplainedRefusal<R extends Failing>(
   session: Session,
-  given: R,
+  run: R,
   functionOf: FunctionOf,
 ): R {
+  activate(session.spec);
+  try {
+    return explained(session, run, functionOf);
+  } catch (error) {
+    const remark = describeThrow('The explanation of the step', error);
+    return { ...run, remark: [run.remark ?? [], remark].flat().join('\n') };
+  }
+}
+
+function explained<R extends Failing>(session: Session, given: R, functionOf: FunctionOf): R {
   const run = { ...given, explained: given.explained.map((each) => withLabels(session, each)) };
   const { found } = run;
   const step = run.steps.at(-1);
@@ -181,6 +198,7 @@ function bySequence(
   const forbidden: Forbidden = {
     kind: 'forbidden',
     isInferred: true,
+    excluded: found.forbidden.excluded ?? [],
     actions: steps.map(actionOf),
     failing,
     before: comparison.start,

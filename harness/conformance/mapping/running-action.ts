@@ -106,12 +106,12 @@ function withWatchedArguments(program: Program<unknown>, watch: Watch): Program<
   const get = (_: object, name: string | symbol): unknown => {
     const handler: unknown = Reflect.get(program, name);
     if (typeof handler !== 'function') return handler;
-    const call = (...args: readonly unknown[]): unknown =>
+    const watchedHandler = (...args: readonly unknown[]): unknown =>
       handler.apply(
         program,
         args.map((each, at) => (at < 2 ? watch(each, at === 0) : each)),
       );
-    return Object.defineProperty(call, 'name', { value: boundary });
+    return Object.defineProperty(watchedHandler, 'name', { value: boundary });
   };
   return new Proxy({}, { get }) as Program<unknown>;
 }

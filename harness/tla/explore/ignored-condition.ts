@@ -66,18 +66,20 @@ function* changesOnTheWay(expr: Expr, place: Place, scene: Scene): Generator<Fou
     yield* changesOnTheWay(item, place, scene);
   if (levelOf(expr) < 2) return;
   if (expr.kind === 'let') yield* changesOnTheWay(expr.body, inside, scene);
-  if (expr.kind === 'if')
-    yield* changesOnTheWay(holds(expr.condition) ? expr.then : expr.else, place, scene);
-  if (expr.kind === 'case') {
-    const arm = expr.arms.find(({ guard }) => holds(guard))?.value ?? expr.other;
-    if (arm !== undefined) yield* changesOnTheWay(arm, place, scene);
-  }
+  const taken = branchTaken(expr, holds);
+  if (taken !== undefined) yield* changesOnTheWay(taken, place, scene);
   if (expr.kind === 'quantifier')
     for (const at of placesOf(expr.bindings, place, scene).filter((one) => holds(expr.body, one)))
       yield* change === undefined ? changesOnTheWay(expr.body, at, scene) : [[change, at] as const];
   const called = expr.kind === 'call' ? plainDefinition(expr) : undefined;
   if (expr.kind === 'call' && called !== undefined)
     yield* changesOnTheWay(called.body(), enterCall(called, expr.args, place, scene), scene);
+}
+
+function branchTaken(expr: Expr, holds: (condition: Expr) => boolean): Expr | undefined {
+  if (expr.kind === 'if') return holds(expr.condition) ? expr.then : expr.else;
+  if (expr.kind !== 'case') return undefined;
+  return expr.arms.find(({ guard }) => holds(guard))?.value ?? expr.other;
 }
 
 /** One place for each choice of the bound names. */

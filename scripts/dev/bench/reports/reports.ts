@@ -56,7 +56,10 @@ async function* refusalsIn(name: string): AsyncGenerator<readonly [string, Failu
     const patched = applyPatches(code, host.read, compiler);
     const { model: mutated } = await graph.load(project.model as string, patched);
     // Shrinking and the search for the side at fault take long, and do not choose the conjunct.
-    const options = { sources: () => sourcesOf(project), investigation: new Investigation({ seconds: 0 }) };
+    const options = {
+      sources: () => sourcesOf(project),
+      investigation: new Investigation({ seconds: 0 }),
+    };
     const { failure } = replay(mutated as Model, spec, options);
     if (failure?.kind === 'step') yield [mutant, failure];
   }

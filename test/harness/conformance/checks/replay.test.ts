@@ -247,7 +247,7 @@ describe('a bug in the specification', () => {
     const find = 'm.id > last[m.source]';
     const failure = failureOf({}, { find, replace: 'm.id > last[m.source] + 1' });
     expect(words(failure.events)).toEqual(['call c1', 'deliver Add c1>s #1']);
-    expect(failure.guilty?.reason).toContain('too strict, or lack a property');
+    expect(failure.guilty?.reason).toContain('may lack the property');
     expect(failure.story).toContain('Likely at fault: undecided');
   });
 

@@ -54,9 +54,11 @@ describe('what went wrong', () => {
       replace:
         'After(c, n) == n > last[c]\nIsNew(c, n) == After(c, n)\nHandle(m) ==\n  /\\ m \\in requests\n  /\\ IsNew(m.source, m.id)',
     };
-    expect(briefOf(broken, [call, deliver, retry, deliver], planted).slice(0, 3)).toEqual([
+    expect(briefOf(broken, [call, deliver, retry, deliver], planted).slice(0, 5)).toEqual([
       'The specification does not allow this step as Handle([id |-> 1, source |-> c1]): IsNew(c1, 1) is',
       'false.',
+      '  n > last[c] is false',
+      '  n = 1',
       '  last[c1] = 1',
     ]);
   });

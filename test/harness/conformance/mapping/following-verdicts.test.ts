@@ -120,7 +120,7 @@ Next == Send \/ \E m \in net : Take(m.to, m)`,
   expect(result.failure?.summary).toContain('isOpen is false');
 });
 
-test('the report names the wrong effect of an action that is enabled with another choice', () => {
+test('the report names the guard that is false for the choice that the code has made', () => {
   const result = replaySystem({
     text: String.raw`VARIABLE picked
 Init == picked = "none"
@@ -130,7 +130,7 @@ Next == Pick`,
     inputs: [['a', 'pick']],
     byName: { hidden: [] },
   });
-  expect(result.failure?.story).toContain('picked is "red" in the specification');
+  expect(result.failure?.summary).toContain('color # "blue" is false');
 });
 
 describe('a flag of each node', () => {

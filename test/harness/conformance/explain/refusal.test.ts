@@ -34,7 +34,7 @@ Count(b, m) ==
      IN  best' = IF isBest THEN m.price ELSE best
   /\ UNCHANGED <<price, isClosed, deadline, messages>>
 IsMajority(some) == 2 * Cardinality(some) > 3
-Deadlines == 1..3
+Deadlines == 1..(Cardinality(bidders) + 1)
 Close ==
   /\ IsMajority(bidders)
   /\ isClosed' = TRUE

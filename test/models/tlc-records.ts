@@ -54,6 +54,7 @@ export class TlcRecords {
     return {
       config: basename(config),
       module: basename(spec, '.tla'),
+      properties: [],
       ...found.answer,
     } as CheckResult;
   }

@@ -15,7 +15,7 @@ import { protocolNames, root, textbookOf } from '../../scripts/repository.ts';
 /** A protocol's folder, and the configurations of its full and of its textbook version. */
 interface Checked {
   readonly folder: string;
-  readonly versions: readonly (readonly Target[])[];
+  readonly targets: readonly Target[];
 }
 
 const header = 'clause|property|configuration';
@@ -27,7 +27,7 @@ function folderOf(protocol: string): string {
 async function checkedOf(protocol: string): Promise<Checked> {
   const folder = folderOf(protocol);
   const models = await Promise.all([protocol, ...textbookOf(protocol)].map(locateModel));
-  return { folder, versions: models.map((model) => modelTargets(model, folder)) };
+  return { folder, targets: models.flatMap((model) => modelTargets(model, folder)) };
 }
 
 function isTableOfClauses(token: MarkedToken): token is Tokens.Table {
@@ -66,22 +66,25 @@ function problemsOfRow(row: readonly Tokens.TableCell[], checked: Checked): read
 function problemsOfLink(
   { href, text }: Tokens.Link,
   names: readonly string[],
-  { folder, versions }: Checked,
+  { folder, targets }: Checked,
 ): readonly string[] {
   const path = withSlashes(join(folder, href));
   if (text !== basename(path, '.cfg')) return [`the link to ${href} has the text ${text}`];
+  if (!targets.some((target) => target.config === path && violationOf(target) === undefined))
+    return [`${href} is not a configuration that is expected to pass`];
   // A property of the other version may have the same name, but it is another formula.
-  const targets = versions.find((version) =>
-    version.some((target) => target.config === path && violationOf(target) === undefined),
-  );
-  if (targets === undefined) return [`${href} is not a configuration that is expected to pass`];
+  const ofVersion = targets.filter(({ config }) => isTextbook(config) === isTextbook(path));
   const { invariants, properties } = parseConfig(readSource(path), path).config;
   return names.flatMap((name) => {
     if (![...invariants, ...properties].some((each) => each.name === name))
       return `${text} does not check ${name}`;
-    const canFail = targets.some((target) => violationOf(target) === name);
+    const canFail = ofVersion.some((target) => violationOf(target) === name);
     return canFail ? [] : `no configuration of the same version is expected to violate ${name}`;
   });
+}
+
+function isTextbook(config: string): boolean {
+  return basename(config).startsWith('MCTextbook');
 }
 
 function violationOf({ expected }: Target): string | undefined {
@@ -115,7 +118,7 @@ test.each([
     { ...at('configs/MCPaxosCommitBrokenX.cfg'), expected: { violation: 'ConsistentInv' } },
   ];
   const readme = `${guarantee}\n\n| clause | property | configuration |\n|---|---|---|\n| a | ${row} |\n`;
-  expect(problemsOfReadme(readme, { folder, versions: [targets] })).toEqual(
+  expect(problemsOfReadme(readme, { folder, targets })).toEqual(
     problem === undefined ? [] : [expect.stringMatching(problem)],
   );
 });

@@ -246,8 +246,9 @@ const unknownInCommands = {
 const vacuousInCommands = {
   'holds-vacuously': {
     meaning:
-      'The specification has no initial state, no fair behaviour or nothing to check, or with `--coverage`, an invariant holds vacuously.',
-    advice: 'Check the initial predicate, the constraints and the fairness.',
+      'The specification has no initial state, no fair behaviour, no configuration or nothing to check, a mistake keeps an action from happening, or with `--coverage`, an invariant holds vacuously.',
+    advice:
+      'Follow the remarks, and check the initial predicate, the constraints and the fairness.',
   },
   'too-little-evidence': {
     meaning:

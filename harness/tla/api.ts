@@ -62,7 +62,7 @@ export { refuseStale } from './pluscal/stale.ts';
 export { translateModule } from './pluscal/translate.ts';
 export { noInitialState } from './qualified-verdict.ts';
 export { describeOutcome, place, describeError, formatFalsehood } from './report.ts';
-export { remarksOnPassing } from './remarks.ts';
+export { checksNoProperty, remarksOnPassing } from './remarks.ts';
 export type { FileResolver } from './resolver.ts';
 export type { Definition } from './semantics/ir.ts';
 export { definitionLevel, levelOf } from './semantics/levels.ts';

@@ -61,7 +61,10 @@ export function remarksOnPassing(spec: Specification, outcome: CheckOutcome): re
     remarks.push(
       `no step of the search takes ${names.join(', ')}; --coverage shows which guards are never true`,
     );
-  if (spec.properties.length + spec.postconditions.length + spec.possible.length === 0)
-    remarks.push('no invariant and no property was checked');
+  if (checksNoProperty(spec)) remarks.push('no invariant and no property was checked');
   return remarks;
+}
+
+export function checksNoProperty({ properties, postconditions, possible }: Specification): boolean {
+  return properties.length + postconditions.length + possible.length === 0;
 }

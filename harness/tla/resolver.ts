@@ -13,7 +13,7 @@ export interface FileResolver {
   find(name: string, from: string): string | undefined;
   /**
    * The path of a file that is no module, such as `Digest.class`, beside one of the files `near` or
-   * in the library folders.
+   * in the library folders. For a class in a library that is a jar, it is the path of the jar.
    */
   findOther?(file: string, near: readonly string[]): string | undefined;
 }

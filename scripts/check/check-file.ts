@@ -8,6 +8,7 @@ import { checkResult, reasonOfSearch } from '../../harness/conformance/api.ts';
 import { grammarFiles } from '../../harness/files.ts';
 import {
   type CheckOutcome,
+  checksNoProperty,
   describeOutcome,
   loadGrammar,
   loadModules,
@@ -99,17 +100,17 @@ async function searchAndReport(
   const pluscal = pluscalOf(run, input, options);
   const skipsAlgorithm =
     pluscal.length > 0 && 'outcome' in run && run.specification.init === undefined;
-  // Flags that change the configuration or the search make it a different check.
-  const isAsWritten =
-    hasCheckpoints(options) && !options.const && !options.inv && !options.continue;
-  const unmet = isAsWritten ? remarksOnExpected(input.config.text, checkResult(run, '', '')) : [];
-  const all = [...remarks, ...late, ...pluscal, ...unmet];
+  const all = [...remarks, ...late, ...pluscal, ...unmetComment(run, input, options)];
   const folder = 'outcome' in run ? run.checkpoint : undefined;
   const checkpoint = folder && {
     folder: shortPath(resolve(folder)),
     command: continuation(spec, options, folder),
   };
-  const judged = resultOf(run, { remarks: all, isEmpty: isEmpty || skipsAlgorithm }, options);
+  const judged = resultOf(
+    run,
+    { remarks: all, isEmpty: isEmpty || skipsAlgorithm, unconfigured: search.unconfigured },
+    options,
+  );
   const refusedPage =
     options.html === undefined ? [] : writePage(options.html, { spec, run, result: judged });
   const result = {
@@ -140,6 +141,16 @@ async function searchAndReport(
     print(resume ?? reproduce(spec, options));
   }
   return result.exitCode;
+}
+
+/** Flags that change the configuration or the search make it a different check. */
+function unmetComment(
+  run: EngineRun,
+  input: EngineInput,
+  options: CheckOptions,
+): readonly string[] {
+  const isChanged = options.const || options.inv || options.continue || !hasCheckpoints(options);
+  return isChanged ? [] : remarksOnExpected(input.config.text, checkResult(run, '', ''));
 }
 
 /** The advice for a model that is too large for the engine, if TLC can run the same files. */
@@ -183,7 +194,7 @@ function behavioursOf({ tlc }: CheckOptions) {
 
 function resultOf(
   run: EngineRun,
-  { remarks, isEmpty }: Pick<CheckInput, 'remarks' | 'isEmpty'>,
+  { remarks, isEmpty, unconfigured }: Pick<CheckInput, 'remarks' | 'isEmpty' | 'unconfigured'>,
   { tlc }: CheckOptions,
 ): OutcomeJson {
   if (!('diagnostics' in run)) {
@@ -191,13 +202,15 @@ function resultOf(
     const { remarks: found = [], ...judged } = outcomeJson(names, run.outcome);
     const counted = tlc?.onlyCounts === true && run.outcome.coverage?.isVacuous === true;
     const result = counted ? { ...judged, verdict: 'ok' as const, exitCode: exitCodes.ok } : judged;
+    const isUnchecked = result.verdict === 'ok' && checksNoProperty(run.specification);
+    const advice = isUnchecked && unconfigured !== undefined ? [unconfigured] : [];
     const all =
       tlc?.noWarnings === true
         ? []
-        : [...remarks, ...found, ...remarksOnPassing(run.specification, run.outcome)];
+        : [...remarks, ...found, ...remarksOnPassing(run.specification, run.outcome), ...advice];
     return {
       ...result,
-      ...(isEmpty && result.verdict === 'ok'
+      ...((isEmpty || advice.length > 0) && result.verdict === 'ok'
         ? { verdict: 'vacuous', exitCode: exitCodes.vacuous }
         : {}),
       ...(all.length === 0 ? {} : { remarks: all }),

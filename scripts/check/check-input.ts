@@ -17,6 +17,7 @@ import { type EngineInput, type EngineOptions, filesOfInput } from '../engine/en
 import { shortPath } from '../repository.ts';
 import { checkpointFlags } from './check-flags.ts';
 import type { CheckOptions } from './check-options.ts';
+import { whatToCheck } from './unconfigured.ts';
 
 export interface CheckInput {
   readonly input: EngineInput;
@@ -26,6 +27,8 @@ export interface CheckInput {
   readonly remarks: readonly string[];
   /** There is neither a behaviour nor an assumption. */
   readonly isEmpty: boolean;
+  /** If there is a behaviour but no configuration: what the user could check. */
+  readonly unconfigured?: string | undefined;
 }
 
 /**
@@ -53,7 +56,11 @@ export function inputOf(spec: string, options: CheckOptions): CheckInput {
     config: { text, file },
     module: generated,
   } = input;
-  const common = { remarks, isEmpty: found?.isEmpty === true && invariants.length === 0 };
+  const common = {
+    remarks,
+    isEmpty: found?.isEmpty === true && invariants.length === 0,
+    unconfigured: found?.unconfigured,
+  };
   const postcondition = options.tlc?.postCondition;
   if (constants.length + invariants.length === 0 && deadlock && postcondition === undefined) {
     if (found === undefined && generated === undefined) return { input, ...common };
@@ -147,7 +154,7 @@ function ineffectiveLibraries({ library = [] }: CheckOptions): readonly string[]
     .filter((path) => isFolder(path) !== true)
     .map((path) =>
       path.endsWith('.jar')
-        ? `--library ${path} has no effect: the CommunityModules are built in, and jars are not read`
+        ? `--library ${path} has no effect: the CommunityModules are built in, and no module is read from a jar`
         : `--library ${path} has no effect: there is no such folder`,
     );
 }
@@ -158,6 +165,7 @@ interface Found {
   readonly constants: readonly string[];
   readonly remarks: readonly string[];
   readonly isEmpty: boolean;
+  readonly unconfigured?: string | undefined;
 }
 
 /**
@@ -191,6 +199,7 @@ function behaviourOf(spec: string, options: CheckOptions): Found {
         .filter((name) => name !== defaultValue || translated.length === 0),
       remarks: [`${none}: ${what}`],
       isEmpty: text === '' && resolved.assumptions.every(({ isAxiom }) => isAxiom),
+      unconfigured: text === '' ? undefined : whatToCheck(spec, resolved),
     };
   } catch (error) {
     // Errors in the module are reported when it is run.

@@ -188,7 +188,14 @@ function prepared(files: SpecificationFiles, options: EngineOptions) {
     const outcome = { ...unfinished(specification), ...reached, seconds, ...how };
     return { specification, outcome, isStopped: true };
   };
-  const all: CheckOptions = { memory, ...options, ...threads, host, onProgress };
+  const all: CheckOptions = {
+    memory,
+    strict: options.induction === undefined,
+    ...options,
+    ...threads,
+    host,
+    onProgress,
+  };
   const allowance = specification.liveness.length > 0 ? limitAllowance : 1;
   const seconds = secondsMax === undefined ? undefined : secondsMax * allowance + graceSeconds;
   return { specification, all, seconds, runOf };

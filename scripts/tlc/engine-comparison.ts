@@ -12,7 +12,7 @@ import type { TlcResult } from './outcome.ts';
 
 interface Setting {
   readonly typed: Pick<ForwardedFlags, 'incomparable' | 'workers'>;
-  readonly modules: { readonly libraries: readonly string[] };
+  readonly modules: { readonly libraries: readonly string[]; readonly jars?: readonly string[] };
 }
 
 /** Runs the engine on TLC's input, unless there is a reason not to. */
@@ -26,7 +26,8 @@ export async function compareWithEngine(
   const other =
     result.exitCode === exitCodes.system
       ? 'TLC did not finish'
-      : (typed.incomparable ?? (await javaObstacle(input, modules.libraries)));
+      : (typed.incomparable ??
+        (await javaObstacle(input, [...modules.libraries, ...(modules.jars ?? [])])));
   if (!options.compare || missing !== undefined || other !== undefined) {
     const remarks = [
       ...(missing === undefined ? [] : [missing]),

@@ -40,7 +40,7 @@ describe('a configuration whose name differs in capitals alone', () => {
 
   test('is passed over where it is that of another module', async () => {
     write('clock.tla', clock.replace('Clock', 'clock'));
-    expect((await lockstep(['check', 'Clock.tla'], folder)).status).toBe(0);
+    expect((await lockstep(['check', 'Clock.tla', '--inv', 'hour < 3'], folder)).status).toBe(0);
     rmSync(join(folder, 'clock.tla'));
     rmSync(join(folder, 'clock.cfg'));
   });
@@ -59,7 +59,7 @@ describe('a specification in another encoding', () => {
 
   test('is refused where a byte that is no UTF-8 has a meaning, and not for a comment', async () => {
     write('Clock.tla', Buffer.from(`\\* \xfcber\n${clock}`, 'latin1'));
-    expect((await lockstep(['check', 'Clock.tla'], folder)).status).toBe(0);
+    expect((await lockstep(['check', 'Clock.tla', '--inv', 'hour < 3'], folder)).status).toBe(0);
     write('Clock.tla', Buffer.from(clock.replace('hour < 2', '"\xfc" = "\xe4"'), 'latin1'));
     const { status, stdout } = await lockstep(['check', 'Clock.tla'], folder);
     expect([status, stdout]).toEqual([150, expect.stringContaining('this byte is not UTF-8')]);

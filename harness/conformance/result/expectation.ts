@@ -106,13 +106,13 @@ function count(value: number): string {
 
 /**
  * An expected violation is `ok`. An unexpected result is a `violation`, unless its own verdict is
- * `unknown`.
+ * `unknown` or `vacuous`.
  */
 export function verdictOfChecks(results: readonly CheckResult[]): Verdict {
   return worst(
     results.map((result) => {
       if (isAsExpected(result)) return 'ok';
-      return result.verdict === 'unknown' ? 'unknown' : 'violation';
+      return result.verdict === 'ok' ? 'violation' : result.verdict;
     }),
   );
 }

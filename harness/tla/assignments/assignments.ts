@@ -2,10 +2,11 @@
  * Finds mistakes in a next-state relation without a search, so also in the branches that a small
  * model never reaches:
  *
- * - a branch gives a variable no value, perhaps because a prime is missing (TLA501);
- * - a branch changes a variable, and also lists it as UNCHANGED (TLA502).
+ * - a branch gives a variable no value, perhaps because a prime is missing (TLA501); - a branch
+ * changes a variable, and also lists it as UNCHANGED (TLA502).
  *
- * The results are warnings. They never change a verdict, because TLC accepts such a relation.
+ * The results are warnings, because TLC accepts such a relation. second-reading.ts withdraws an
+ * `ok`.
  */
 import type { Diagnostic } from '../diagnostic.ts';
 import type { Expr, Variable } from '../semantics/ir.ts';

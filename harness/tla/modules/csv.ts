@@ -38,6 +38,9 @@ function splitter(delimiter: string): RegExp {
   );
 }
 
+/** The start of the remark on a missing file. */
+export const missingCsvRemark = 'CSVRead: there is no file';
+
 function read(columns: Value, delimiter: Value, file: Value): Value {
   const names = sequenceItems(columns, 'CSVRead', 'first argument').map((name) =>
     str(asText(name, 'CSVRead', 'column name')),
@@ -47,7 +50,7 @@ function read(columns: Value, delimiter: Value, file: Value): Value {
   const pattern = splitter(asText(delimiter, 'CSVRead', 'second argument'));
   const path = asText(file, 'CSVRead', 'third argument');
   const text = readIfPresent(path, 'CSVRead');
-  if (text === undefined) host().remark?.(`CSVRead: there is no file ${path}, so it returned <<>>`);
+  if (text === undefined) host().remark?.(`${missingCsvRemark} ${path}, so it returned <<>>`);
   const records = linesOf(text ?? '').map((line, i) => {
     const fields = line.split(pattern, names.length);
     if (fields.length < names.length) {

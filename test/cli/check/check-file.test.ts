@@ -69,7 +69,7 @@ describe('a module without a .cfg and without constants is checked as it stands'
 });
 
 test('--no-deadlock switches the search for deadlocks off', async () => {
-  expect(await json('Free', { deadlock: false })).toMatchObject({
+  expect(await json('Free', { deadlock: false, inv: ['x < 3'] })).toMatchObject({
     verdict: 'ok',
     exitCode: 0,
     distinct: 3,
@@ -152,7 +152,7 @@ describe('PlusCal', () => {
 
   test('without a translation is translated in memory, with or without a .cfg', async () => {
     const { status, stdout } = await pluscal('Bare');
-    expect(status).toBe(0);
+    expect([status, stdout]).toEqual([3, expect.stringContaining('no invariant and no property')]);
     expect(stdout).toContain('pay (Bare.tla:3) has no translation, and was translated in memory');
     expect(stdout).toContain('npx lockstep translate Bare.tla\n');
     writeFileSync(join(folder, 'Bare.cfg'), 'SPECIFICATION Spec');
@@ -163,7 +163,9 @@ describe('PlusCal', () => {
     const { status, stdout } = await pluscal('Old', ...translation);
     expect(status).toBe(2);
     expect(stdout).toMatch(/translation at Old.tla:6 was changed by hand.*--keep-translation/);
-    expect(await json('Old', { keepTranslation: true })).toMatchObject({ verdict: 'ok' });
+    expect(await json('Old', { keepTranslation: true, inv: ['coins \\in {0, 5}'] })).toMatchObject({
+      verdict: 'ok',
+    });
   });
 
   test('with a placeholder is translated in memory, or else is vacuous', async () => {
@@ -187,7 +189,7 @@ describe('a file that cannot be written', () => {
     const graph = ['--dump-graph', 'taken'];
     const said = expect.stringMatching(/^\[\w+\] .*3 distinct[\s\S]*cannot write taken: EISDIR/);
     expect(await written(...graph)).toMatchObject({ status: 11, stdout: said });
-    expect(await written(...graph, '--no-deadlock', '-nowarning')).toMatchObject({
+    expect(await written(...graph, '--no-deadlock', '--inv', 'x < 3', '-nowarning')).toMatchObject({
       status: 153,
       stdout: said,
     });

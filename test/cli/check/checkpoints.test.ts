@@ -34,6 +34,7 @@ let cwd = '';
 beforeEach(() => {
   cwd = mkdtempSync(join(tmpdir(), 'checkpoints-'));
   writeFileSync(join(cwd, 'Cube.tla'), cube);
+  writeFileSync(join(cwd, 'Cube.cfg'), 'INIT Init NEXT Next\n');
 });
 afterEach(() => rmSync(cwd, { recursive: true }));
 
@@ -49,7 +50,7 @@ function checkpointText(): string {
 
 test('a short search writes nothing without -metadir', () => {
   expect(check(20, '--states 3000').status).toBe(2);
-  expect(readdirSync(cwd)).toEqual(['Cube.tla']);
+  expect(readdirSync(cwd)).toEqual(['Cube.cfg', 'Cube.tla']);
 });
 
 test('a limit prints the command that continues, which removes the checkpoint at the end', () => {

@@ -81,6 +81,7 @@ test.each([
 function withJava(name: string, file: string): string {
   writeModule(`${name}/Digest`, 'Bucket(n) == n');
   writeModule(`${name}/Table`, "EXTENDS Digest\nVARIABLE k\nInit == k = 1\nNext == k' = Bucket(2)");
+  write(`${name}/Table.cfg`, 'INIT Init NEXT Next');
   write(`${name}/${file}`, '');
   return `${name}/Table.tla`;
 }

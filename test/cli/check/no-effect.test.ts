@@ -1,6 +1,7 @@
 /** `check` names text that the user wrote and that has no effect. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { zipSync } from 'fflate';
 import { afterAll, expect, test } from 'vitest';
 import { OwnFolder } from '../own-folder.ts';
 
@@ -46,4 +47,24 @@ test.each([
 test('a module that uses a definition below its end is told so', async () => {
   const module = jobs.replace('Empty == queue = {}', 'Empty == Late');
   expect(await report('NEXT Next', module)).toContain('Jobs.tla:13 is below the ====');
+});
+
+test('a module without a configuration is vacuous, unless an invariant is given', async () => {
+  await report('NEXT Next');
+  writeFileSync(join(own.path, 'Bare.tla'), jobs.replace('Jobs', 'Bare'));
+  const { status, stdout } = await own.run('check', 'Bare.tla');
+  expect([status, stdout]).toEqual([3, expect.stringMatching(/--inv \(Any, Empty\).*Jobs.cfg/)]);
+  expect((await own.run('check', 'Bare.tla', '--inv', 'Any')).status).toBe(0);
+});
+
+test.each([
+  [['Jobs.class'], 2],
+  [['tlc2/overrides/TLCOverrides.class'], 2],
+  [['tlc2/overrides/TLCOverrides.class', 'SequencesExt.tla'], 0],
+  [['other/Jobs.class', 'OddJobs.class'], 0],
+])('with a jar that has %j, the exit code is %d', async (names, exitCode) => {
+  await report('NEXT Next INVARIANT Any');
+  const entries = Object.fromEntries(names.map((name) => [name, new Uint8Array()]));
+  writeFileSync(join(own.path, 'more.jar'), zipSync(entries));
+  expect((await own.run('check', 'Jobs.tla', '--library', 'more.jar')).status).toBe(exitCode);
 });

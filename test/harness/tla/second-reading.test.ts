@@ -1,0 +1,43 @@
+/** With `strict`, a verdict of TLC's that misleads is withdrawn, and any other is kept. */
+import { expect, test } from 'vitest';
+import { run } from './run.ts';
+
+const tank = String.raw`EXTENDS Naturals, Sequences, TLC, CSV
+VARIABLES level, open
+vars == <<level, open>>
+Init == level = 0 /\ open = FALSE
+Rise == level' = (level + 1) % 5 /\ UNCHANGED open
+Stuck == Rise \/ (open' = ~open /\ UNCHANGED vars)
+Draw == level' = RandomElement(0..4) /\ UNCHANGED open
+Capped == Init /\ [][Rise]_vars /\ [](level < 3)
+Shut == ~open
+Low == level < 4
+Lower == level < 2
+LowInitially == Low
+Slow == [][level' < 4]_vars
+Listed == Len(CSVRead(<<"a">>, ",", "none.csv")) <= level`;
+
+test.each([
+  ['INIT Init NEXT Rise INVARIANT Shut', 'ok', 'ok'],
+  ['INIT Init NEXT Stuck INVARIANT Shut', 'ok', 'vacuous'],
+  ['INIT Init NEXT Stuck INVARIANT Low', 'violation', 'violation'],
+  ['INIT Init NEXT Draw INVARIANT Shut', 'ok', 'unknown'],
+  ['INIT Init NEXT Rise INVARIANT Listed', 'ok', 'unknown'],
+  ['INIT Init NEXT Rise PROPERTY Low', 'ok', 'unknown'],
+  ['INIT Init NEXT Rise PROPERTY Shut', 'ok', 'ok'],
+  ['INIT Init NEXT Rise PROPERTY LowInitially', 'ok', 'ok'],
+  ['SPECIFICATION Capped INVARIANT Low', 'violation', 'unknown'],
+  ['SPECIFICATION Capped PROPERTY Slow', 'violation', 'unknown'],
+  ['SPECIFICATION Capped INVARIANT Lower', 'violation', 'violation'],
+])('%s is %s in TLC, and %s here', (config, asTlc, verdict) => {
+  const host = { readFile: () => undefined };
+  const plain = run(tank, config, {}, { host });
+  const strict = run(tank, config, {}, { host, strict: true });
+  expect([plain.verdict, strict.verdict]).toEqual([asTlc, verdict]);
+  expect([strict.distinct, strict.generated]).toEqual([plain.distinct, plain.generated]);
+});
+
+test('--unsound accepts a sample of random values', () => {
+  const config = 'INIT Init NEXT Draw INVARIANT Shut';
+  expect(run(tank, config, {}, { strict: true, unsound: true }).verdict).toBe('ok');
+});

@@ -259,7 +259,7 @@ const vacuousInCommands = {
   'weak-checks': {
     meaning: 'A mutant survived, the mutation score is too low, or the model has no mutants.',
     advice:
-      'Add the requirement or workload that detects each surviving mutant, or add a first mutant.',
+      'Add the requirement or workload that detects each surviving mutant, or add a first mutant. If the patched code never ran, move the patch.',
   },
   'weak-history': {
     meaning:

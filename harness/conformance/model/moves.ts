@@ -106,13 +106,23 @@ function matches(pattern: string): (message: Envelope) => boolean {
       : one === source && other === dest);
 }
 
+const anyNode = '*';
+
 /**
  * A stand-in for a message that was never sent. Its event is impossible, so the scenario fails and
  * names it.
  */
 function missing(pattern: string): Envelope {
-  const [type = '', source = 'nobody', dest = 'nobody'] = pattern.split(' ');
+  const [type = '', source = anyNode, dest = anyNode] = pattern.split(' ');
   return { type, source, dest };
+}
+
+/** Describes an event whose stand-in has no addressee, because its pattern names none. */
+export function missingMessage(event: Event): string | undefined {
+  if (!('message' in event) || event.message.dest !== anyNode) return undefined;
+  const { type, source } = event.message;
+  const ends = source === anyNode ? '' : ` from or to ${source}`;
+  return `it cannot ${event.type} ${type}${ends}, because no such message is in flight`;
 }
 
 const oldest = ({ network }: World, pattern: string): Envelope =>

@@ -9,6 +9,7 @@ import type { Model } from '../model/model.ts';
 import type { CodePatch, Mutant } from '../model/mutant.ts';
 import type { AutomaticResult, MutantResult, MutantsResult } from '../result/mutants-result.ts';
 import { type OnProgress, type Verdict, worst } from '../result/result.ts';
+import { stepName } from './automatic/step-limit.ts';
 import { combineAutomatic } from './automatic/verdict.ts';
 import {
   createMutantChecker,
@@ -125,12 +126,16 @@ async function runCode(
 ): Promise<CodeResult> {
   const { clock = () => performance.now() } = setting.options;
   const begun = clock();
-  const mutated = await loadMutant(patches, setting);
+  let hasRun = false;
+  const mutated = await loadMutant(patches, setting, () => {
+    hasRun = true;
+  });
   const outcome =
     mutated instanceof Error
       ? unplanted(mutated)
       : await inFurtherScopes(setting.checker.check(mutated, shownBy), mutated, setting);
-  return { ...outcome, seconds: (clock() - begun) / 1000 };
+  const isUnreached = !hasRun && !outcome.killed && outcome.error === undefined;
+  return { ...outcome, ...(isUnreached && { unreached: true }), seconds: (clock() - begun) / 1000 };
 }
 
 function unplanted(error: Error): Omit<CodeResult, 'seconds'> {
@@ -161,13 +166,13 @@ async function inFurtherScopes(
 
 /**
  * Loads the model with the patched code. Returns the error if that fails, which does not count as a
- * kill.
+ * kill. `step` is called whenever the block around a patch runs.
  */
-async function loadMutant(patches: readonly CodePatch[], setting: Setting): Promise<Model | Error> {
+async function loadMutant(patches: readonly CodePatch[], setting: Setting, step: () => void): Promise<Model | Error> {
   const { options, compiler, graph } = setting;
   try {
-    const patched = applyPatches(patches, (file) => options.host.read(file), compiler);
-    return modelOf(await graph.load(options.modelFile, patched), options.modelFile);
+    const patched = applyPatches(patches, (file) => options.host.read(file), compiler, `${stepName}();`);
+    return modelOf(await graph.load(options.modelFile, patched, { step }), options.modelFile);
   } catch (error) {
     if (error instanceof PatchError || error instanceof SyntaxError) return error;
     throw error;

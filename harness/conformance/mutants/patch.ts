@@ -39,22 +39,26 @@ export class PatchError extends Error {
   override readonly name = 'PatchError';
 }
 
-/** The patched texts by file. `read` gives the originals. Throws PatchError. */
+/**
+ * The patched texts by file. `read` gives the originals. `probe` is a statement to insert at the
+ * start of the block around each patch, which shows whether that block runs. Throws PatchError.
+ */
 export function applyPatches(
   patches: readonly CodePatch[],
   read: (file: string) => string | undefined,
   compiler: Compiler,
+  probe?: string,
 ): ReadonlyMap<string, string> {
   const texts = new Map<string, string>();
   for (const patch of patches) {
     const text = texts.get(patch.file) ?? read(patch.file);
     if (text === undefined) throw new PatchError(`there is no file ${patch.file}`);
-    texts.set(patch.file, applyPatch(text, patch, compiler));
+    texts.set(patch.file, applyPatch(text, patch, compiler, probe));
   }
   return texts;
 }
 
-export function applyPatch(text: string, patch: CodePatch, compiler: Compiler): string {
+export function applyPatch(text: string, patch: CodePatch, compiler: Compiler, probe?: string): string {
   const { file, function: name, find, replace } = patch;
   const found = functionsNamed(text, file, name, compiler);
   const [place] = found;
@@ -71,7 +75,21 @@ export function applyPatch(text: string, patch: CodePatch, compiler: Compiler): 
     );
   }
   if (find === replace) throw new PatchError(`the patch of ${name} in ${file} changes nothing`);
-  return text.slice(0, place.start) + parts.join(replace) + text.slice(place.end);
+  const patched = text.slice(0, place.start) + parts.join(replace) + text.slice(place.end);
+  if (probe === undefined) return patched;
+  const start = place.start + (parts[0] as string).length;
+  const range = { start, end: start + find.length };
+  // Outside any block, the probe runs when the file is loaded.
+  const at = blockAround(syntaxOf(file, text, compiler), range, compiler);
+  return at === undefined ? `${patched}\n;${probe}` : patched.slice(0, at) + probe + patched.slice(at);
+}
+
+/** The position behind the opening brace of the innermost block that contains the range. */
+function blockAround(node: ts.Node, range: Place, compiler: Compiler): number | undefined {
+  if (node.pos > range.start || node.end < range.end) return undefined;
+  const inner = compiler.forEachChild(node, (child) => blockAround(child, range, compiler));
+  const isInside = compiler.isBlock(node) && node.getStart() < range.start;
+  return inner ?? (isInside ? node.getStart() + 1 : undefined);
 }
 
 interface Place {

@@ -25,6 +25,8 @@ export interface MutantResult {
     readonly error?: string;
     /** The patch no longer applies. Only `lockstep mutants` fails for that. */
     readonly outdated?: true;
+    /** The mutant has survived because no check ever ran the patched code. */
+    readonly unreached?: true;
   };
   readonly spec?: {
     readonly config: string;

@@ -233,6 +233,7 @@ export class Ledger {
   /** Adds what the main mapping and each further mapping have compared, and have left out. */
   #addMappings(run: Run, model: Model): void {
     const { steps, further = [] } = run;
+    for (const answer of run.atStart ?? []) this.addActions(answer, '');
     for (const gap of run.gaps ?? []) {
       const entry = this.#open('uncompared', gap, false);
       entry.named = (entry.named ?? 0) + 1;

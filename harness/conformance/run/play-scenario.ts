@@ -12,6 +12,7 @@ import { type Finding, thrown } from '../mapping/finding.ts';
 import type { Session } from '../mapping/session.ts';
 import { problemOf } from '../model/check-results.ts';
 import type { Model } from '../model/model.ts';
+import { missingMessage } from '../model/moves.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { type Checks, type OpenRun, type Run, startRun } from './run.ts';
 
@@ -91,7 +92,7 @@ function play(
     for (const event of eventsOfMove(run, move, settlings)) {
       if (run.found !== undefined) return undefined;
       const wasTaken = run.take(event, 'scripted');
-      if (!wasTaken && move !== 'settle') return `${describeEvent(event)} is not enabled`;
+      if (!wasTaken && move !== 'settle') return missingMessage(event) ?? `${describeEvent(event)} is not enabled`;
     }
   }
   return undefined;

@@ -68,23 +68,23 @@ export function alternativesOf(
     const items = conjunctsOf(expr);
     if (items.length < 2) return undefined;
     const actions = items.filter((item) => levelOf(item) === 2 && !isUnchanged(item));
-    for (const action of actions) {
+    const candidates = actions.map((action) => {
       const inner = split(action, false);
       const labels = new Set(inner.flatMap(({ definitions }) => definitions.slice(-1)));
-      const callersOfEach = inner.flatMap(({ definitions: [first] }) =>
+      const calls = inner.flatMap(({ definitions: [first] }) =>
         first === undefined ? [] : [callers.get(first) ?? []],
       );
-      const isChoice = labels.size > 1 && callersOfEach.every((each) => new Set(each).size === 1);
-      // A disjunct such as `m.type = "Vote" /\ CountVote(m)` only says when its action is taken.
-      const isGuarded = isDisjunct && actions.length === 1 && callersOfEach[0]?.length === 1;
-      if (!isChoice && !isGuarded) continue;
-      return inner.map((one) => ({
-        expr: { kind: 'and', items: items.with(items.indexOf(action), one.expr), span: expr.span },
-        definitions: one.definitions,
-        isBelowConjunction: true,
-      }));
-    }
-    return undefined;
+      const isChoice = labels.size > 1 && calls.every((each) => new Set(each).size === 1);
+      return { action, inner, isChoice, isCalledOnce: calls[0]?.length === 1 };
+    });
+    // A disjunct such as `m.type = "Vote" /\ CountVote(m) /\ last' = "vote"` only wraps its action.
+    const wrapped = isDisjunct && candidates[0]?.isCalledOnce ? candidates[0] : undefined;
+    const chosen = candidates.find(({ isChoice }) => isChoice) ?? wrapped;
+    return chosen?.inner.map(({ expr: part, definitions }) => ({
+      expr: { kind: 'and', items: items.with(items.indexOf(chosen.action), part), span: expr.span },
+      definitions,
+      isBelowConjunction: true,
+    }));
   };
 
   return split(next, false);

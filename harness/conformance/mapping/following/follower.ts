@@ -59,6 +59,8 @@ export class Follower {
   lost: string | undefined;
   /** The bound of the configuration at which the comparison of this run has ended, if any. */
   outgrown: string | undefined;
+  /** The explanation of what the nodes have done at their start. */
+  readonly atStart: Explained[] = [];
   readonly #session: Session;
   readonly #correspondence: Correspondence;
   readonly #knowledge: Knowledge;
@@ -99,7 +101,7 @@ export class Follower {
     this.#greedyStates = allowed;
     this.#allStates = allowed;
     if (starts.length === 0) return this.#wrongStart(goal);
-    const finding = this.#follow(goal, []);
+    const finding = this.#follow(goal, this.atStart);
     // If no initial state fits and no action repairs that, the cause is Init and not an action.
     const isUnexplained = finding?.kind === 'step' || this.lost !== undefined;
     return fitting.length === 0 && isUnexplained ? this.#wrongStart(goal) : finding;

@@ -47,25 +47,33 @@ function adviceLines(refused: Refused, { problems, unused }: Origins): readonly 
   );
   const renamed = problems.flatMap((problem) => problem.renames ?? []);
   const network = advice?.network ?? translationText(byName, renamed, [...messages.keys()]);
-  const lines = [...(advice?.lines ?? []), ...proposalLines(byName, network, newlyHidden)];
+  const proposal = proposalLines(byName, network, newlyHidden, advice?.doubtful ?? []);
+  const lines = [...(advice?.lines ?? []), ...proposal];
   if (advice?.link !== undefined)
     lines.push('A queue needs ordered links, so add to `replay`:', `  ${advice.link},`);
   return lines;
 }
 
-/** The options to paste. A model that has other options already gets only the new ones. */
+/**
+ * The options to paste. A model that has other options already gets only the new ones. Options that
+ * left out the `doubtful` variables would be refused again, so those are listed with a mark.
+ */
 function proposalLines(
   byName: ByName,
   network: string | undefined,
   newlyHidden: readonly string[],
+  doubtful: readonly string[],
 ): readonly string[] {
-  const hidesMore = newlyHidden.length > 0;
-  const hidden = [...(byName.hidden ?? []), ...newlyHidden].map((name) => `'${name}'`);
+  if (network === undefined && newlyHidden.length === 0) return [];
+  const hidesMore = newlyHidden.length + doubtful.length > 0;
+  const hidden = [
+    ...[...(byName.hidden ?? []), ...newlyHidden].map((name) => `'${name}'`),
+    ...doubtful.map((name) => `'${name}' /* to decide */`),
+  ];
   const options = [
     ...(network === undefined ? [] : [`network: ${network}`]),
     ...(hidesMore ? [`hidden: [${hidden.join(', ')}]`] : []),
   ].join(', ');
-  if (options === '') return [];
   const warning = hidesMore
     ? 'Hide only what the code does not have, because nothing hidden is compared. '
     : '';
@@ -79,6 +87,8 @@ interface VariableAdvice {
   readonly lines: readonly string[];
   /** The variables that can be hidden without a doubt. */
   readonly hidden: readonly string[];
+  /** The variables that the code may have in another form. */
+  readonly doubtful: readonly string[];
   /** The source text of the option `network`. */
   readonly network: string | undefined;
   /** The source text of the `options` that make links ordered. */
@@ -113,6 +123,7 @@ function variableAdvice(
       ...unmatched.flatMap((name) => doubtOf(name) ?? []),
     ],
     hidden: unmatched.filter((name) => !shapes.has(name) && doubtOf(name) === undefined),
+    doubtful: unmatched.filter((name) => !shapes.has(name) && doubtOf(name) !== undefined),
     network,
     link: scope.options.link ? undefined : linkText(variables, isLossy),
   };

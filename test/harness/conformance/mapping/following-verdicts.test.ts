@@ -1,6 +1,6 @@
 /** The cases in which inferring the actions could accept wrong code, or refuse correct code. */
 import { beforeAll, describe, expect, test } from 'vitest';
-import { replayEvents } from '../../../../harness/conformance/checks/replay.ts';
+import { replay, replayEvents } from '../../../../harness/conformance/checks/replay.ts';
 import { notCheckedRemark } from '../../../../harness/conformance/result/accounts.ts';
 import { grammarFiles } from '../../../../harness/files.ts';
 import { run } from '../../../../harness/simulation/apply.ts';
@@ -292,5 +292,37 @@ Spec == Init /\ [][Next]_<<isDone, net>> ${fair}`,
     const fair = String.raw`/\ WF_isDone(Finish)`;
     expect(notCheckedRemark(collect('{}', hasTwo, fair))).toContain('fairness');
     expect(notCheckedRemark(collect('{}', hasTwo))).not.toContain('fairness');
+  });
+});
+
+describe('a worker that announces itself at its start', () => {
+  const text = String.raw`VARIABLES isKnown, rounds, net
+Init == isKnown = FALSE /\ rounds = 0 /\ net = {}
+Hello == [type |-> "Hello"]
+Announce == rounds < 1 /\ rounds' = rounds + 1 /\ net' = net \cup {Hello} /\ UNCHANGED isKnown
+Learn == Hello \in net /\ isKnown' = TRUE /\ UNCHANGED <<rounds, net>>
+Next == Announce \/ Learn`;
+  const replayWith = (byName: SmallSystem['byName']) => {
+    const boss = { state: { isKnown: false, age: 0 }, receive: () => [{ isKnown: true, age: 0 }] };
+    const programs = { boss, worker: { state: {} } };
+    const { model, spec } = loadSystem({ text, programs, inputs: [], byName });
+    const { protocol } = model.replay;
+    const hello = { kind: 'send', message: { type: 'Hello', source: 'worker', dest: 'boss' } };
+    const worker = { start: () => ({ state: {}, effects: [hello] }), receive: () => undefined };
+    const program = (node: string) => (node === 'worker' ? worker : protocol.program(node));
+    const scope = { ...model.replay, protocol: { ...protocol, program } as typeof protocol };
+    return replay({ ...model, replay: scope }, spec);
+  };
+
+  test('has taken that action', () => {
+    const result = replayWith({ network: 'net', hidden: ['rounds'] });
+    expect(result.verdict).toBe('ok');
+    expect(notCheckedRemark(result)).not.toContain('no run took');
+  });
+
+  test('gets a whole line to paste, in which the doubtful variable is marked', () => {
+    expect(() => replayWith({})).toThrow(
+      "mapByName({ network: 'net', hidden: ['rounds' /* to decide */] })",
+    );
   });
 });

@@ -18,6 +18,7 @@ import { model as alwaysFailing } from '../tally-always-failing.ts';
 import { model as withFurtherScope } from '../tally-further-scope.ts';
 import { model } from '../tally-mutants.ts';
 import { model as withScenarios } from '../tally-scenarios.ts';
+import { survivingSides } from '../../../../harness/conformance/report/part-table.ts';
 import { tallySpec } from '../tally-spec.ts';
 
 const host: ModuleHost = {
@@ -74,6 +75,18 @@ describe('mutants', () => {
     const result = await run([harmless], { histories: 40 });
     expect(result).toMatchObject({ verdict: 'vacuous', killed: 0, total: 1 });
     expect(result.mutants[0]?.code).toMatchObject({ killed: false, histories: 4 * 40 });
+    expect(result.mutants[0]?.code?.unreached).toBeUndefined();
+  });
+
+  it('in code that never runs survive, and the result says why', async () => {
+    const read = (path: string) => {
+      const text = host.read(path);
+      return path === file ? `${text}\nfunction unused(): number {\n  return 1;\n}\n` : text;
+    };
+    const dead = mutant(patch(file, 'unused', 'return 1', 'return 2'));
+    const result = await run([dead], { histories: 1, host: { ...host, read } });
+    expect(result.verdict).toBe('vacuous');
+    expect(result.mutants.map(survivingSides)).toEqual([expect.stringContaining('never ran')]);
   });
 
   it('that replay does not find are left to refine', async () => {

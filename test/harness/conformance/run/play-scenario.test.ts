@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { replay } from '../../../../harness/conformance/checks/replay.ts';
+import { arrive } from '../../../../harness/conformance/model/moves.ts';
 import { type Scenario, scenario } from '../../../../harness/conformance/model/scenario.ts';
 import { isWhole } from '../../../effort.ts';
 import { tally } from '../tally.ts';
@@ -32,6 +33,9 @@ describe('a scenario', () => {
     expect(wrong).toMatchObject({ kind: 'scenario', name: 'one addition', events: [call] });
     expect(wrong?.summary).toContain("in the scenario 'one addition': nobody answered");
     expect(asked([restart]).failure?.summary).toMatch(/restart.* is not enabled/);
+    expect(asked([...arrive('Add')]).failure?.summary).toContain(
+      'cannot deliver Add, because no such message is in flight',
+    );
   });
 
   it('fails with the error and its place if its assertion or a move throws', () => {

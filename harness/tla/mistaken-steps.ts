@@ -62,7 +62,8 @@ export function mistakenSteps(
     { state: to, args }: Successor,
   ): IgnoredCondition | undefined => {
     activate(spec);
-    const [before, after] = [Int32Array.from(from, codeOf), Int32Array.from(to, codeOf)];
+    const before = Int32Array.from(from, codeOf);
+    const after = Int32Array.from(to, codeOf);
     const scene = { variables, before, after, reading: 'current', textOf } as const;
     const place = placeOf(scene, [{ kind: 'value', local: parameter, value: given }]);
     const found = ignoredIn(expr, place, scene, args);

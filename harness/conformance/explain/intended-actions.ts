@@ -15,7 +15,7 @@ import { isSameState } from '../mapping/inferred-goal.ts';
 import type { RunningActions } from '../mapping/running-action.ts';
 
 const actionsMax = 8;
-/** The sequences of each length that are extended: this many with a mistake, and as many without. */
+/** Of each length, this many sequences with a mistake are extended, and as many without. */
 const beamWidth = 8;
 /** The search ends once it has priced this many sequences. */
 const sequencesMax = 200_000;
@@ -103,7 +103,7 @@ export function intendedActions(
   return bound <= costMax || isConfirmed ? best : undefined;
 }
 
-/** The verdict has ruled out each sequence without a mistake, for a reason that is not known here. */
+/** The verdict has ruled out each sequence without a mistake, for a reason not known here. */
 function isWrong(sequence: Sequence, evidence: Evidence): boolean {
   return sequence.steps.some(hasMistake) || costOfResult(sequence, evidence) > 0;
 }

@@ -47,7 +47,9 @@ export function lostState(session: Session, run: Run, found: StepFinding): StepF
     const isCutOff = cutOff?.places.some((other) => overlap(place, other));
     const write = isCutOff ? cutOff : lastWrite(session.spec, run, place);
     const isReset = kept.changed.some((other) => overlap(place, other));
-    return write === undefined || isReset ? [] : [{ place, write }];
+    // An interrupted handler may have stored a wrong value, which is then new and not lost.
+    const isNew = isInterrupted(last.event) && !hasHadValue(session.spec, run, found, place);
+    return write === undefined || isReset || isNew ? [] : [{ place, write }];
   });
   if (loss === undefined) return undefined;
   const { place, write } = loss;
@@ -58,7 +60,7 @@ export function lostState(session: Session, run: Run, found: StepFinding): StepF
   const summary =
     early === undefined
       ? `the crash lost ${value}, which ${writer}`
-      : `the message ${early} left before its record was stored, so the crash lost ${value}, which ${writer}`;
+      : `${early} left before its record was stored, so the crash lost ${value}, which ${writer}`;
   const keeper = kept.action === undefined ? '' : ` (${kept.action} leaves it unchanged)`;
   const storage = storageOf(run, write, place.variable);
   const lines = [
@@ -77,7 +79,7 @@ export function lostState(session: Session, run: Run, found: StepFinding): StepF
 
 /** Longer values are cut in the summary. */
 const valueMax = 40;
-const reorderAdvice = 'Effects run in order, so the record must come before the message.';
+const reorderAdvice = 'Effects run in order, so the record must come first.';
 
 function described(
   { forbidden, followed, name }: StepFinding,
@@ -101,10 +103,12 @@ function isFailure({ name }: Pick<NamedAction, 'name'>): boolean {
   return isFailureName(name) || isRestartName(name);
 }
 
-/** The type of a message that has left before some later effect stores a record. */
+/** Describes a message or an answer that has left before some later effect stores a record. */
 function earlyMessage(effects: readonly Effect[], later: readonly Effect[]): string | undefined {
+  if (!later.some(({ kind }) => kind === 'persist')) return undefined;
   const sent = effects.find((effect) => effect.kind === 'send');
-  return sent && later.some(({ kind }) => kind === 'persist') ? sent.message.type : undefined;
+  if (sent !== undefined) return `the message ${sent.message.type}`;
+  return effects.some(({ kind }) => kind === 'complete') ? 'the answer to the call' : undefined;
 }
 
 /**
@@ -125,7 +129,7 @@ function sentBeforeStored(
   const answer = session.explains(reordered);
   const action = answer.kind === 'actions' ? answer.actions.at(-1)?.name : undefined;
   if (action === undefined) return undefined;
-  const summary = `the message ${early} leaves before its record is stored, so a crash between the two would lose what ${action} writes`;
+  const summary = `${early} leaves before its record is stored, so a crash between the two would lose what ${action} writes`;
   return described(found, action, { summary, lines: [reorderAdvice] });
 }
 
@@ -238,6 +242,19 @@ function lostPlaces(session: Session, state: State, after: State): readonly Diff
 function overlap({ path: one }: Difference, { path: other }: Difference): boolean {
   const [short, long] = one.length < other.length ? [one, other] : [other, one];
   return long.startsWith(short) && /^($|[.[])/.test(long.slice(short.length));
+}
+
+/** Whether the place has had the code's value before the refused step. */
+function hasHadValue(
+  spec: Spec,
+  { explained }: Run,
+  { forbidden: { before, after } }: StepFinding,
+  place: Difference,
+): boolean {
+  const earlier = explained.flatMap((answer) => (answer.kind === 'actions' ? answer.path : []));
+  return [...earlier, before, ...spec.initialStates(undefined, 1)].some(
+    (state) => !differences(spec, [state, after], () => []).some((other) => overlap(place, other)),
+  );
 }
 
 /** The last allowed action that has changed the place. */

@@ -12,7 +12,7 @@ import { imagesOf, isFunction, ModelValue, Tag, type Value } from '../../tla/val
 import { activate } from '../../tla/variants.ts';
 import { cut, oneLine } from '../lib/text.ts';
 import type { Comparison } from '../mapping/comparison.ts';
-import { describeThrow } from '../mapping/dictionary.ts';
+import { describeThrow, isInterrupted } from '../mapping/dictionary.ts';
 import { differences, withoutCommon } from '../mapping/difference.ts';
 import { haveSameDomain } from '../mapping/distance.ts';
 import type { Explained, Forbidden } from '../mapping/explained.ts';
@@ -98,7 +98,7 @@ function withLabels({ spec, infers }: Session, answer: Explained): Explained {
 
 /**
  * The mapping names the action, and its false conjunct is a wrong result. The cause may still be a
- * condition inside the action, or a guard that is false for the arguments which the code has chosen.
+ * condition inside the action, or a guard that is false for the arguments of the code.
  */
 function byNamedAction(
   session: Session,
@@ -137,9 +137,11 @@ function byIntendedActions(
       ? [wholeStateComparison(session, step, found.forbidden)]
       : (found.followed?.comparisons ?? []);
   const [comparison] = comparisons;
-  if (comparison === undefined || !isOrdinary(step)) return undefined;
+  // A crash or a restart alone has run no handler, so its own action is at fault.
+  const hasHandler = isOrdinary(step) || isInterrupted(step.event);
+  if (comparison === undefined || !hasHandler) return undefined;
   const { excluded = [], after } = found.forbidden;
-  const unwanted = correspondence?.failures ?? excluded;
+  const unwanted = isOrdinary(step) ? (correspondence?.failures ?? excluded) : excluded;
   const relation = openRelation(spec);
   const actions = [...new Set([...relation.steps, ...relation.branches])];
   const mentioned = [step.node, ...partsOf(step.event)];
@@ -289,7 +291,8 @@ function resultByCode(
   const { spec } = session;
   const network = networkVariables(session);
   return (steps[failing] as IntendedStep).state.map((value, at) => {
-    const [bySpec, byCode] = [end[at] as Value, after[at] as Value];
+    const bySpec = end[at] as Value;
+    const byCode = after[at] as Value;
     if (value === bySpec) return byCode;
     const sets = [value, bySpec, byCode].flatMap((each) =>
       typeof each === 'object' && each.tag === Tag.set ? [each.items] : [],

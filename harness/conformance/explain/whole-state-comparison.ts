@@ -85,7 +85,8 @@ function paired(bySpec: readonly Value[], byCode: readonly Value[]): readonly Di
     return { kind: 'field', subject, brief: `${subject} differs in ${fields}`, lines };
   });
   const ofCode = [...left].map((message): Disagreement => {
-    const [subject, lines] = [typeOf(message), [`the code sends ${show(message)}`]];
+    const subject = typeOf(message);
+    const lines = [`the code sends ${show(message)}`];
     return { kind: 'unexplained', subject, brief: `only the code sends ${subject}`, lines };
   });
   return [...ofSpec, ...ofCode];

@@ -29,7 +29,8 @@ export function runningActions(
   actions: readonly string[],
   functionOf: (action: string) => string | undefined,
 ): RunningActions {
-  const [seen, stepping] = [new Set<string>(), new Set<string>()];
+  const seen = new Set<string>();
+  const stepping = new Set<string>();
   traceReads(step, actionsByFunction(actions, functionOf), Infinity, (action, isCopy) => {
     seen.delete(action);
     seen.add(action);

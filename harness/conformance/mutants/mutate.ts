@@ -168,10 +168,19 @@ async function inFurtherScopes(
  * Loads the model with the patched code. Returns the error if that fails, which does not count as a
  * kill. `step` is called whenever the block around a patch runs.
  */
-async function loadMutant(patches: readonly CodePatch[], setting: Setting, step: () => void): Promise<Model | Error> {
+async function loadMutant(
+  patches: readonly CodePatch[],
+  setting: Setting,
+  step: () => void,
+): Promise<Model | Error> {
   const { options, compiler, graph } = setting;
   try {
-    const patched = applyPatches(patches, (file) => options.host.read(file), compiler, `${stepName}();`);
+    const patched = applyPatches(
+      patches,
+      (file) => options.host.read(file),
+      compiler,
+      `${stepName}();`,
+    );
     return modelOf(await graph.load(options.modelFile, patched, { step }), options.modelFile);
   } catch (error) {
     if (error instanceof PatchError || error instanceof SyntaxError) return error;

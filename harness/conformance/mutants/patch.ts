@@ -58,7 +58,12 @@ export function applyPatches(
   return texts;
 }
 
-export function applyPatch(text: string, patch: CodePatch, compiler: Compiler, probe?: string): string {
+export function applyPatch(
+  text: string,
+  patch: CodePatch,
+  compiler: Compiler,
+  probe?: string,
+): string {
   const { file, function: name, find, replace } = patch;
   const found = functionsNamed(text, file, name, compiler);
   const [place] = found;
@@ -81,7 +86,9 @@ export function applyPatch(text: string, patch: CodePatch, compiler: Compiler, p
   const range = { start, end: start + find.length };
   // Outside any block, the probe runs when the file is loaded.
   const at = blockAround(syntaxOf(file, text, compiler), range, compiler);
-  return at === undefined ? `${patched}\n;${probe}` : patched.slice(0, at) + probe + patched.slice(at);
+  return at === undefined
+    ? `${patched}\n;${probe}`
+    : patched.slice(0, at) + probe + patched.slice(at);
 }
 
 /** The position behind the opening brace of the innermost block that contains the range. */

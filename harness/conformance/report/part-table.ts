@@ -235,7 +235,8 @@ function ofMutant(mutant: MutantResult): Case {
 }
 
 export function survivingSides({ code, spec }: MutantResult): string {
-  const unreached = 'code: the patched code never ran, so move the patch, or add a workload that runs it';
+  const unreached =
+    'code: the patched code never ran, so move the patch, or add a workload that runs it';
   return [code && { ...code, config: code.unreached ? unreached : 'code' }, spec]
     .flatMap((side) => (side?.killed === false ? [side] : []))
     .map(({ config, error }) => (error === undefined ? config : `${config}: ${error}`))

@@ -92,7 +92,8 @@ function play(
     for (const event of eventsOfMove(run, move, settlings)) {
       if (run.found !== undefined) return undefined;
       const wasTaken = run.take(event, 'scripted');
-      if (!wasTaken && move !== 'settle') return missingMessage(event) ?? `${describeEvent(event)} is not enabled`;
+      if (!wasTaken && move !== 'settle')
+        return missingMessage(event) ?? `${describeEvent(event)} is not enabled`;
     }
   }
   return undefined;

@@ -4,7 +4,7 @@
  * step of `Next == Running /\ (A \/ B)` a step of `Next`. Here they are steps of `A` and of `B`.
  *
  * A helper such as `Reply` must not become a label, because it would hide the action that calls it.
- * So below a conjunction, a definition counts only if no other definition calls it too.
+ * So below a conjunction in an action, a definition counts only if no other one calls it too.
  */
 import type { Definition, Expr } from '../semantics/ir.ts';
 import { levelOf } from '../semantics/levels.ts';
@@ -18,6 +18,12 @@ export interface Alternative {
   readonly definitions: readonly Definition[];
   /** Whether the label lies below a conjunction. */
   readonly isBelowConjunction: boolean;
+}
+
+interface Position {
+  readonly isDisjunct: boolean;
+  /** Whether the expression is in the text of Next itself, whose name is the worst label. */
+  readonly isInRoot: boolean;
 }
 
 /** The same steps, with the labels of their alternatives. */
@@ -34,24 +40,24 @@ export function alternativesOf(
 ): readonly Alternative[] {
   const callers = callersIn(next);
 
-  const split = (expr: Expr, isDisjunct: boolean): readonly Alternative[] => {
+  const split = (expr: Expr, { isDisjunct, isInRoot }: Position): readonly Alternative[] => {
     const whole = [{ expr, definitions: [], isBelowConjunction: false }];
     if (levelOf(expr) < 2) return whole;
     const disjuncts = operandsOf(expr, 'or');
-    if (disjuncts !== undefined) return disjuncts.flatMap((item) => split(item, true));
+    if (disjuncts !== undefined) return disjuncts.flatMap((item) => split(item, { isDisjunct: true, isInRoot }));
     if (expr.kind === 'let' || (expr.kind === 'quantifier' && expr.quantifier === '\\E'))
-      return split(expr.body, isDisjunct).map((one) => ({
+      return split(expr.body, { isDisjunct, isInRoot }).map((one) => ({
         ...one,
         expr: { ...expr, body: one.expr },
       }));
     if (expr.kind === 'call') return splitCall(expr) ?? whole;
-    return splitConjunction(expr, isDisjunct) ?? whole;
+    return splitConjunction(expr, { isDisjunct, isInRoot }) ?? whole;
   };
 
   const splitCall = (call: Extract<Expr, { kind: 'call' }>): readonly Alternative[] | undefined => {
     const called = plainDefinition(call);
     if (called === undefined) return undefined;
-    const inner = split(called.body(), false);
+    const inner = split(called.body(), { isDisjunct: false, isInRoot: call === next });
     if (inner.every(({ definitions }) => definitions.length === 0)) {
       const expr = { ...call, definition: finish(called), isLabel: true } as const;
       return [{ expr, definitions: [called], isBelowConjunction: false }];
@@ -64,17 +70,17 @@ export function alternativesOf(
     });
   };
 
-  const splitConjunction = (expr: Expr, isDisjunct: boolean): Alternative[] | undefined => {
+  const splitConjunction = (expr: Expr, { isDisjunct, isInRoot }: Position): Alternative[] | undefined => {
     const items = conjunctsOf(expr);
     if (items.length < 2) return undefined;
     const actions = items.filter((item) => levelOf(item) === 2 && !isUnchanged(item));
     const candidates = actions.map((action) => {
-      const inner = split(action, false);
+      const inner = split(action, { isDisjunct: false, isInRoot });
       const labels = new Set(inner.flatMap(({ definitions }) => definitions.slice(-1)));
       const calls = inner.flatMap(({ definitions: [first] }) =>
         first === undefined ? [] : [callers.get(first) ?? []],
       );
-      const isChoice = labels.size > 1 && calls.every((each) => new Set(each).size === 1);
+      const isChoice = labels.size > 1 && (isInRoot || calls.every((each) => new Set(each).size === 1));
       return { action, inner, isChoice, isCalledOnce: calls[0]?.length === 1 };
     });
     // A disjunct such as `m.type = "Vote" /\ CountVote(m) /\ last' = "vote"` only wraps its action.
@@ -87,7 +93,7 @@ export function alternativesOf(
     }));
   };
 
-  return split(next, false);
+  return split(next, { isDisjunct: false, isInRoot: true });
 }
 
 function conjunctsOf(expr: Expr): readonly Expr[] {

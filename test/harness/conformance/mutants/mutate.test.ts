@@ -14,11 +14,11 @@ import {
 } from '../../../../harness/conformance/mutants/module-graph.ts';
 import { type MutateOptions, mutate } from '../../../../harness/conformance/mutants/mutate.ts';
 import { applyPatches, loadCompiler } from '../../../../harness/conformance/mutants/patch.ts';
+import { survivingSides } from '../../../../harness/conformance/report/part-table.ts';
 import { model as alwaysFailing } from '../tally-always-failing.ts';
 import { model as withFurtherScope } from '../tally-further-scope.ts';
 import { model } from '../tally-mutants.ts';
 import { model as withScenarios } from '../tally-scenarios.ts';
-import { survivingSides } from '../../../../harness/conformance/report/part-table.ts';
 import { tallySpec } from '../tally-spec.ts';
 
 const host: ModuleHost = {

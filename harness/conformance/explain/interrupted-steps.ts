@@ -9,17 +9,23 @@ import { EvaluationError } from '../../tla/diagnostic.ts';
 import { isInterrupted, MappingError, type NamedAction } from '../mapping/dictionary.ts';
 import type { Session } from '../mapping/session.ts';
 
+/** The step as it would have been if no crash had interrupted it. */
+export function withoutCrash(step: Applied): Applied | undefined {
+  if (!isInterrupted(step.event)) return step;
+  const { crashAfter: _, ...event } = step.event as Extract<
+    Applied['event'],
+    { crashAfter?: number }
+  >;
+  return applyDetailed(step.before, event);
+}
+
 /**
  * The actions of the complete step. Empty if it was not interrupted, or would have been a stutter.
  */
 export function actionsWithoutCrash(session: Session, step: Applied): readonly NamedAction[] {
   if (!isInterrupted(step.event) || step.skipped.length === 0) return [];
-  const { crashAfter: _, ...event } = step.event as Extract<
-    Applied['event'],
-    { crashAfter?: number }
-  >;
   try {
-    const whole = applyDetailed(step.before, event);
+    const whole = withoutCrash(step);
     if (whole === undefined) return [];
     if (session.infers) return session.actionsOf(whole);
     const answer = session.explains(whole);

@@ -4,9 +4,8 @@
  * leave before its record was stored. So the report names the action and the function of that step.
  */
 import type { Effect, NodeId } from '../../../impl/protocol.ts';
-import { type Applied, applyDetailed } from '../../simulation/apply.ts';
+import type { Applied } from '../../simulation/apply.ts';
 import { showValue } from '../../simulation/describe.ts';
-import type { Event } from '../../simulation/event.ts';
 import { sameData } from '../../simulation/same.ts';
 import type { World } from '../../simulation/world.ts';
 import { mistakenSteps } from '../../tla/mistaken-steps.ts';
@@ -23,7 +22,7 @@ import { isOrdinary } from '../mapping/inferred-steps.ts';
 import { stepsOf } from '../mapping/named-steps.ts';
 import type { Session } from '../mapping/session.ts';
 import type { Run } from '../run/run.ts';
-import { actionsWithoutCrash } from './interrupted-steps.ts';
+import { actionsWithoutCrash, withoutCrash } from './interrupted-steps.ts';
 import { ifDefined } from './search-violation.ts';
 import { networkVariables, valueIfAny } from './whole-state-comparison.ts';
 
@@ -152,8 +151,7 @@ function interruptedWrite(
 ): (Write & { readonly state: State; readonly places: readonly Difference[] }) | undefined {
   const isSeen = step.effects.some(({ kind }) => ['persist', 'send', 'complete'].includes(kind));
   if (!isInterrupted(step.event) || !isSeen) return undefined;
-  const { crashAfter: _, ...event } = step.event as Extract<Event, { crashAfter?: number }>;
-  const whole = applyDetailed(step.before, event);
+  const whole = withoutCrash(step);
   if (whole === undefined) return undefined;
   const { spec, correspondence } = session;
   if (session.infers && correspondence === undefined) return undefined;
@@ -264,12 +262,11 @@ function lastWrite(spec: Spec, { steps, explained }: Run, place: Difference): Wr
     if (answer?.kind !== 'actions') return [];
     return answer.actions.flatMap(({ name }, at) => {
       const changes = differences(spec, answer.path.slice(at, at + 2), () => []);
-      return changes.some((other) => overlap(place, other))
-        ? [{ step, action: name, after: step.after }]
-        : [];
+      return changes.some((other) => overlap(place, other)) ? [{ step, action: name }] : [];
     });
   });
-  return writes.at(-1);
+  const last = writes.at(-1);
+  return last && { ...last, after: (withoutCrash(last.step) ?? last.step).after };
 }
 
 /** Tells a value that was never stored from one that the restart does not read. */

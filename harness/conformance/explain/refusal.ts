@@ -41,7 +41,12 @@ import {
 } from './intended-actions.ts';
 import { lostState } from './lost-state.ts';
 import { ifDefined } from './search-violation.ts';
-import { networkVariables, valueIfAny, wholeStateComparison } from './whole-state-comparison.ts';
+import {
+  networkVariables,
+  valueIfAny,
+  wholeStateComparison,
+  withoutResembling,
+} from './whole-state-comparison.ts';
 
 type Failing = Run & { readonly found: Finding; readonly remark?: string | undefined };
 
@@ -154,10 +159,22 @@ function byIntendedActions(
     running: runningActions(step, actions, functionOf),
     mentioned: new Set(mentioned.map((each) => valueIfAny(comparison.toValue, each))),
   };
-  const sequence = intendedActions(comparisons, evidence);
-  const better = sequence && bySequence(session, found, sequence, evidence);
+  let sequence = intendedActions(comparisons, evidence);
+  let { forbidden } = found;
+  if (correspondence === undefined && !explainsMessages(sequence)) {
+    const repeated = withoutResembling(session, forbidden);
+    const other = intendedActions([wholeStateComparison(session, step, repeated)], evidence);
+    if (other && explainsMessages(other) && other.cost < (sequence?.cost ?? Infinity))
+      [sequence, forbidden] = [other, repeated];
+  }
+  const better = sequence && bySequence(session, forbidden, sequence, evidence);
   const advice = found.followed?.advice ?? [];
   return better && { ...better, remarks: [...advice, ...(better.remarks ?? [])] };
+}
+
+function explainsMessages(sequence: Sequence | undefined): boolean {
+  const disagreements = sequence?.comparison.messageDisagreements(sequence.state);
+  return disagreements?.every(({ kind }) => kind !== 'unexplained') === true;
 }
 
 /** The plain values in the step's event, its effects and its changes, and the nodes. */
@@ -190,7 +207,7 @@ function newAtoms(value: Value, old?: Value): readonly Value[] {
 
 function bySequence(
   session: Session,
-  found: StepFinding,
+  refused: Forbidden,
   sequence: Sequence,
   evidence: Evidence,
 ): StepFinding | undefined {
@@ -200,12 +217,12 @@ function bySequence(
   const forbidden: Forbidden = {
     kind: 'forbidden',
     isInferred: true,
-    excluded: found.forbidden.excluded ?? [],
+    excluded: refused.excluded ?? [],
     actions: steps.map(actionOf),
     failing,
     before: comparison.start,
     from: steps[failing - 1]?.state ?? comparison.start,
-    after: session.infers ? comparison.withCodeValues(sequence.state) : found.forbidden.after,
+    after: session.infers ? comparison.withCodeValues(sequence.state) : refused.after,
   };
   if (faulty.mistake === undefined) return byWrongResult(session, forbidden, sequence);
   const ignored = faulty.ignored();

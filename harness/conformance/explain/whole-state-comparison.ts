@@ -40,8 +40,7 @@ export function wholeStateComparison(
     if (origin === undefined || origin.kind === 'model' || network.includes(at)) return true;
     return mayBeOwnChange(origin, node, { node: self, between, ...ends });
   };
-  const isSentBySelf = (message: Value): boolean =>
-    (fieldsOf(message)?.get('source') ?? self) === self;
+  const isSentBySelf = (message: Value): boolean => (sourceOf(message) ?? self) === self;
   const earlier = new Set(messagesIn(before));
   const delivered =
     event.type === 'deliver' ? valueIfAny(spec.toValue.bind(spec), event.message) : undefined;
@@ -55,6 +54,35 @@ export function wholeStateComparison(
       earlier.has(value) && value !== delivered && (!delivered || earlier.has(delivered)),
     toValue: (plain) => spec.toValue(plain),
   };
+}
+
+/**
+ * The step as if its node had not yet sent the earlier messages that resemble its new ones. An
+ * action that sends a message again changes nothing in a set, so it would not be a suspect for a
+ * repetition with a wrong field.
+ */
+export function withoutResembling(session: Session, forbidden: Forbidden): Forbidden {
+  const { spec } = session;
+  const before = [...forbidden.before];
+  const after = [...forbidden.after];
+  for (const at of networkVariables(session).filter((each) => isSet(after[each] as Value))) {
+    const earlier = itemsOf(before[at] as Value);
+    const now = itemsOf(after[at] as Value);
+    const sent = now.filter((message) => !earlier.includes(message));
+    const differsInOnePlace = (one: Value, other: Value): boolean =>
+      typeOf(one) === typeOf(other) &&
+      sourceOf(one) === sourceOf(other) &&
+      placesApart(one, other).length === 1;
+    const isKept = (message: Value): boolean =>
+      sent.includes(message) || !sent.some((other) => differsInOnePlace(message, other));
+    before[at] = spec.toValue(new Set(earlier.filter(isKept)));
+    after[at] = spec.toValue(new Set(now.filter(isKept)));
+  }
+  return { ...forbidden, before, after };
+}
+
+function sourceOf(message: Value): Value | undefined {
+  return fieldsOf(message)?.get('source');
 }
 
 /** Undefined for data that has no value in TLA+. */

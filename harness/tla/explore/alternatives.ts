@@ -44,7 +44,8 @@ export function alternativesOf(
     const whole = [{ expr, definitions: [], isBelowConjunction: false }];
     if (levelOf(expr) < 2) return whole;
     const disjuncts = operandsOf(expr, 'or');
-    if (disjuncts !== undefined) return disjuncts.flatMap((item) => split(item, { isDisjunct: true, isInRoot }));
+    if (disjuncts !== undefined)
+      return disjuncts.flatMap((item) => split(item, { isDisjunct: true, isInRoot }));
     if (expr.kind === 'let' || (expr.kind === 'quantifier' && expr.quantifier === '\\E'))
       return split(expr.body, { isDisjunct, isInRoot }).map((one) => ({
         ...one,
@@ -70,7 +71,10 @@ export function alternativesOf(
     });
   };
 
-  const splitConjunction = (expr: Expr, { isDisjunct, isInRoot }: Position): Alternative[] | undefined => {
+  const splitConjunction = (
+    expr: Expr,
+    { isDisjunct, isInRoot }: Position,
+  ): Alternative[] | undefined => {
     const items = conjunctsOf(expr);
     if (items.length < 2) return undefined;
     const actions = items.filter((item) => levelOf(item) === 2 && !isUnchanged(item));
@@ -80,7 +84,8 @@ export function alternativesOf(
       const calls = inner.flatMap(({ definitions: [first] }) =>
         first === undefined ? [] : [callers.get(first) ?? []],
       );
-      const isChoice = labels.size > 1 && (isInRoot || calls.every((each) => new Set(each).size === 1));
+      const isChoice =
+        labels.size > 1 && (isInRoot || calls.every((each) => new Set(each).size === 1));
       return { action, inner, isChoice, isCalledOnce: calls[0]?.length === 1 };
     });
     // A disjunct such as `m.type = "Vote" /\ CountVote(m) /\ last' = "vote"` only wraps its action.

@@ -68,9 +68,9 @@ export type Message =
   | Of<'Have', { epoch: number; length: number }>
   /**
    * A backup rejects the `Append` at `position`: its log has a gap or has diverged. It cannot
-   * truncate its snapshot, which covers the first `start` entries. Older versions omit `position`.
+   * truncate its snapshot, which covers the first `start` entries.
    */
-  | Of<'Parted', { epoch: number; position?: number; start: number; ends: Ends }>
+  | Of<'Parted', { epoch: number; position: number; start: number; ends: Ends }>
   /** The coordinator starts an epoch, which deposes all earlier primaries. */
   | Of<'Fence', { epoch: number }>
   | Of<'Fenced', { epoch: number } & LogEnd>

@@ -39,15 +39,12 @@ export class Admission {
     }
     // This comes before the disk is recorded, so a misconfigured new node can start again with an
     // empty folder.
-    if (!this.hasSameOptions(peer, options)) return { cause: 'options' };
-    if (!this.hasSameDisk(peer, disk)) return { cause: 'new disk' };
+    if (!this.#hasSameOptions(peer, options)) return { cause: 'options' };
+    if (!this.#hasSameDisk(peer, disk)) return { cause: 'new disk' };
     // In such a cluster no positions are announced, so the last one will mean nothing later.
     if (protocol.toleratesOldBackups === true) return void storage.peers.forget(peer);
     if (storage.peers.hasGoneBack(peer, disk, timeline)) {
-      const copy = `refuses ${peer}, which has come back with an older copy of its data folder`;
-      onWarning(timeline === undefined ? `${copy}, and an older version of Lockstep` : copy);
-      // Versions without a timeline stop only for a new disk.
-      if (timeline === undefined) return { cause: 'new disk' };
+      onWarning(`refuses ${peer}, which has come back with an older copy of its data folder`);
       return { cause: 'older copy', place: storage.peers.placeOf(peer) };
     }
     if (!this.#runsElsewhere(peer, timeline)) return undefined;
@@ -74,21 +71,22 @@ export class Admission {
     return () => greetings.delete(greeting);
   }
 
-  hasSameOptions(peer: NodeId, theirs: FixedOptions = {}): boolean {
+  /** Either side may be wrong, so both warn and neither stops. */
+  #hasSameOptions(peer: NodeId, theirs: FixedOptions): boolean {
     const { fixed, onWarning } = this.#options;
     const changes = optionChanges(theirs, fixed);
     if (changes !== undefined) onWarning(`refuses ${peer}, which runs with ${changes}`);
     return changes === undefined;
   }
 
-  hasSameDisk(peer: NodeId, disk: string | undefined): boolean {
+  #hasSameDisk(peer: NodeId, disk: string): boolean {
     const { mayLoseDisk, storage, onWarning, onFailure } = this.#options;
     if (this.#hasOtherDisk(peer, disk)) {
       onWarning(`refuses ${peer}, which has come back with another data folder`);
       return false;
     }
     try {
-      if (disk !== undefined && mayLoseDisk?.(peer) !== true) storage.recordDisk(peer, disk);
+      if (mayLoseDisk?.(peer) !== true) storage.recordDisk(peer, disk);
     } catch (error) {
       onFailure(peer, error);
       throw error;
@@ -102,14 +100,14 @@ export class Admission {
    */
   noteWrites({ source, disk, timeline }: Greeting, writes: number): void {
     const last = timeline?.at(-1);
-    if (disk === undefined || last === undefined) return;
+    if (last === undefined) return;
     const latest = this.#timelines.get(source) ?? [];
     if (latest.at(-1)?.id !== last.id && !hasReached(latest, { ...last, writes }))
       throw new Error(`another copy of ${source} has started`);
     this.#options.storage.peers.advance(source, { ...last, writes, disk });
   }
 
-  #hasOtherDisk(peer: NodeId, disk: string | undefined): boolean {
+  #hasOtherDisk(peer: NodeId, disk: string): boolean {
     const { mayLoseDisk, storage } = this.#options;
     return mayLoseDisk?.(peer) !== true && (storage.diskOf(peer) ?? disk) !== disk;
   }

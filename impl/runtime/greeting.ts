@@ -6,20 +6,16 @@
  * them, and closes. For any other cause it sends a refusal instead, which has its credentials too.
  */
 import type { NodeId } from '../protocol.ts';
-import { fromBytes, toBytes } from './cbor.ts';
+import { fromBytes, toBytes, WireError } from './cbor.ts';
 import { type FixedOptions, isFixedOptions } from './fixed-options.ts';
 import { frameOf } from './frame.ts';
 import { isTimeline, type Timeline } from './timeline.ts';
 
 export interface Credentials {
-  /** The disk ID (identity.ts). Nodes of the first release send none. */
-  readonly disk?: string | undefined;
-  /** Nodes of version 0.1 send none. */
-  readonly options?: FixedOptions | undefined;
-  /**
-   * Nodes up to version 0.2.0 send none, and are sent no `progress`. Neither are those that
-   * tolerate an older copy.
-   */
+  /** The disk ID (identity.ts). */
+  readonly disk: string;
+  readonly options: FixedOptions;
+  /** A node that tolerates an older copy sends none, and is sent no `progress`. */
   readonly timeline?: Timeline | undefined;
 }
 
@@ -55,27 +51,27 @@ function fieldsOf({ disk, options, timeline }: Credentials): Fields {
   return { disk, options: JSON.stringify(options), timeline: JSON.stringify(timeline) };
 }
 
-function credentialsIn(fields: Fields): Credentials {
+/** Throws if they are malformed. */
+function credentialsIn({ disk, ...fields }: Fields): Credentials {
   const [options, timeline] = [fields.options, fields.timeline].map((field): unknown =>
     typeof field === 'string' ? JSON.parse(field) : undefined,
   );
-  return {
-    disk: typeof fields.disk === 'string' ? fields.disk : undefined,
-    options: isFixedOptions(options) ? options : undefined,
-    timeline: isTimeline(timeline) ? timeline : undefined,
-  };
+  const isWellFormed =
+    typeof disk === 'string' &&
+    isFixedOptions(options) &&
+    (timeline === undefined || isTimeline(timeline));
+  if (!isWellFormed) throw new WireError('malformed credentials');
+  return { disk, options, timeline };
 }
 
 export type RefusalCause = 'unlisted' | 'options' | 'new disk' | 'older copy' | 'second copy';
 
-/** Versions up to 0.3.0 send only the cause. */
-export interface Refusal extends Credentials {
+export interface Refusal {
   readonly cause: RefusalCause;
   /** Where the refused node's folder was when the sender last heard from it. */
   readonly place?: string | undefined;
 }
 
-/** Older versions stop at any `Refusal`, and dial again after an unknown type. */
 const refusalTypes: ReadonlyMap<RefusalCause, string> = new Map([
   ['new disk', 'Refusal'],
   ['older copy', 'OlderCopy'],
@@ -83,13 +79,13 @@ const refusalTypes: ReadonlyMap<RefusalCause, string> = new Map([
   ['second copy', 'SecondCopy'],
 ]);
 
-export function refusal({ cause, place, ...credentials }: Refusal): Buffer {
+export function refusal({ cause, place }: Refusal, credentials: Credentials): Buffer {
   return frameOf(toBytes({ type: refusalTypes.get(cause), place, ...fieldsOf(credentials) }));
 }
 
 /** Undefined for any other message. Throws if it is malformed. */
-export function refusalIn(bytes: Uint8Array): Refusal | undefined {
-  const said = fromBytes(bytes) as Partial<Record<keyof Refusal | 'type', unknown>> | null;
+export function refusalIn(bytes: Uint8Array): (Refusal & Credentials) | undefined {
+  const said = fromBytes(bytes) as (Fields & Partial<Record<'type' | 'place', unknown>>) | null;
   const cause = [...refusalTypes].find(([, type]) => type === said?.type)?.[0];
   if (said === null || cause === undefined) return undefined;
   const place = typeof said.place === 'string' ? said.place : undefined;

@@ -41,7 +41,7 @@ function isSame(one: Place | undefined, other: Place | undefined): boolean {
 export interface LinkOptions {
   /** Whether the other end may be sent to. Default: yes. */
   readonly admits?: (credentials: Credentials) => boolean;
-  readonly onRefused?: (refusal: Refusal) => void;
+  readonly onRefused?: (refusal: Refusal & Credentials) => void;
   /**
    * This node's number of durable writes. The peer learns it before any message that may depend on
    * them.

@@ -31,7 +31,7 @@ export interface ListenerOptions {
   readonly secret?: string | undefined;
   /** Also accept datagrams. Ignored if there is a secret, because datagrams are not encrypted. */
   readonly hearsDatagrams?: boolean;
-  readonly credentials?: Credentials;
+  readonly credentials: Credentials;
   /** Why this peer may not connect. Default: all may. */
   readonly refusalOf?: (greeting: Greeting) => Refusal | undefined;
   /** A peer was admitted. Returns what to call when its connection has closed. */
@@ -119,7 +119,7 @@ function hear(socket: Socket, options: ListenerOptions, answer: () => Buffer): v
     if (greeting === undefined) throw new WireError('not a node of this cluster');
     const refused = refusalOf?.(greeting);
     if (refused?.cause === 'options') return void socket.end(answer());
-    if (refused !== undefined) return void socket.end(refusal({ ...refused, ...credentials }));
+    if (refused !== undefined) return void socket.end(refusal(refused, credentials));
     const onClose = onAdmitted?.(greeting);
     if (onClose !== undefined) socket.on('close', onClose);
     clearTimeout(timer);

@@ -196,24 +196,6 @@ export class RealNode {
     this.#peers.lead(ports);
   }
 
-  /**
-   * Whether this peer has the same fixed options. Either side may be wrong, so both warn and
-   * neither stops.
-   */
-  agrees(peer: NodeId, theirs: FixedOptions = {}): boolean {
-    return this.#peers.admission.hasSameOptions(peer, theirs);
-  }
-
-  /**
-   * Whether to communicate with this peer, given its disk ID. If the ID cannot be recorded, the
-   * node stops and this throws.
-   */
-  admits(peer: NodeId, disk: string | undefined): boolean {
-    return (
-      this.#options.protocol.nodes.includes(peer) && this.#peers.admission.hasSameDisk(peer, disk)
-    );
-  }
-
   receive(message: Envelope): void {
     this.#take({ type: 'deliver', message }, (program, state, time) =>
       program.receive(state, message, time),

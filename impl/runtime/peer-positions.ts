@@ -53,13 +53,10 @@ export class PeerPositions {
     return this.#seen.get(peer)?.place;
   }
 
-  /**
-   * Whether the peer has announced a position of this disk that the timeline lacks. A peer of an
-   * older version sends no timeline, or no disk either, and so lacks every position.
-   */
-  hasGoneBack(peer: NodeId, disk: string | undefined, timeline: Timeline = []): boolean {
+  /** Whether the peer has announced a position of this disk that the timeline lacks. */
+  hasGoneBack(peer: NodeId, disk: string, timeline: Timeline = []): boolean {
     const seen = this.#seen.get(peer);
-    return seen !== undefined && seen.disk === (disk ?? seen.disk) && !hasReached(timeline, seen);
+    return seen?.disk === disk && !hasReached(timeline, seen);
   }
 
   /** An earlier position, which an old connection may still deliver, is ignored. */

@@ -11,7 +11,7 @@ import type { FixedOptions } from './fixed-options.ts';
 import { seeBackups } from './folder-entries.ts';
 import { dataLost } from './folder-place.ts';
 import { frameOf } from './frame.ts';
-import type { Refusal } from './greeting.ts';
+import type { Credentials, Refusal } from './greeting.ts';
 import { Link, type Place } from './link.ts';
 import type { Configuration } from './node-options.ts';
 import { isAtFault } from './refusal-rule.ts';
@@ -133,7 +133,7 @@ export class Peers {
     });
   }
 
-  #refusedBy(peer: NodeId, refusal: Refusal): void {
+  #refusedBy(peer: NodeId, refusal: Refusal & Credentials): void {
     const { folder, storage, onHalt } = this.#options;
     const { cause, place, timeline } = refusal;
     if (cause === 'unlisted')

@@ -12,7 +12,8 @@ import { Link } from '../../impl/runtime/link.ts';
 import { type Listener, listen } from '../../impl/runtime/listener.ts';
 import { realMachine, type Say } from './machines.ts';
 
-const greeting = { cluster: 'this one', source: 'a', dest: 'b' };
+const credentials = { disk: 'd', options: {} };
+const greeting = { cluster: 'this one', source: 'a', dest: 'b', ...credentials };
 const patience = { timeout: 30_000, interval: 5 };
 
 afterEach(() => vi.restoreAllMocks());
@@ -26,7 +27,14 @@ async function receiver(secret?: string): Promise<Listener & { readonly heard: s
   const onMessage = (message: Envelope): void => {
     heard.push((message as Say).text);
   };
-  const options = { cluster: 'this one', self: 'b', connectionsMax: 8, onMessage, secret };
+  const options = {
+    cluster: 'this one',
+    self: 'b',
+    credentials,
+    connectionsMax: 8,
+    onMessage,
+    secret,
+  };
   const listener = await listen({ ...options, hearsDatagrams: true });
   onTestFinished(() => listener.close());
   listener.begin();

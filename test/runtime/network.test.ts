@@ -11,7 +11,8 @@ import { greet } from '../../impl/runtime/greeting.ts';
 import { Link } from '../../impl/runtime/link.ts';
 import { type Listener, listen } from '../../impl/runtime/listener.ts';
 
-const greeting = { cluster: 'this one', source: 'a', dest: 'b' };
+const credentials = { disk: 'd', options: {} };
+const greeting = { cluster: 'this one', source: 'a', dest: 'b', ...credentials };
 const patience = { timeout: 30_000, interval: 5 };
 
 function frame(text: string, dest = 'b'): Buffer {
@@ -27,7 +28,7 @@ async function receiver(): Promise<Receiver> {
   const onMessage = (message: Envelope): void => {
     heard.push((message as Envelope & { readonly text: string }).text);
   };
-  const options = { cluster: 'this one', self: 'b', connectionsMax: 8, onMessage };
+  const options = { cluster: 'this one', self: 'b', credentials, connectionsMax: 8, onMessage };
   const listener = await listen(options);
   onTestFinished(() => listener.close());
   return { ...listener, heard };
@@ -115,7 +116,7 @@ test('with a secret nodes find each other at any address, and who does not know 
     heard.push((message as Envelope & { readonly text: string }).text);
   };
   const place = { host: 'localhost', port: 0 };
-  const options = { cluster: 'this one', self: 'b', connectionsMax: 8, onMessage };
+  const options = { cluster: 'this one', self: 'b', credentials, connectionsMax: 8, onMessage };
   const other = await listen({ ...options, listen: place, secret });
   onTestFinished(() => other.close());
   other.begin();
@@ -143,7 +144,13 @@ test('with a secret nodes find each other at any address, and who does not know 
 });
 
 test('nobody listens to other machines without a secret, or with a short one', async () => {
-  const options = { cluster: 'this one', self: 'b', connectionsMax: 8, onMessage: () => {} };
+  const options = {
+    cluster: 'this one',
+    self: 'b',
+    credentials,
+    connectionsMax: 8,
+    onMessage: () => {},
+  };
   const everywhere = { host: '0.0.0.0', port: 0 };
   await expect(listen({ ...options, listen: everywhere })).rejects.toThrow('takes a secret');
   await expect(listen({ ...options, listen: everywhere, secret: 'short' })).rejects.toThrow(

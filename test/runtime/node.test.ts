@@ -150,9 +150,11 @@ test('both ends of a connection use keep-alive', async () => {
 describe.each([secret, undefined])(
   'with the secret %s, a connection that never speaks',
   (secret) => {
+    const credentials = { disk: 'd', options: {} };
+
     async function silentConnection(timeoutMillis: number) {
       const options = { cluster: 'test', self: 'b', connectionsMax: 4, onMessage: () => {} };
-      const listener = await listen({ ...options, secret, timeoutMillis });
+      const listener = await listen({ ...options, credentials, secret, timeoutMillis });
       onTestFinished(() => listener.close());
       listener.begin();
       const socket = connect(listener.port, '127.0.0.1')
@@ -181,9 +183,8 @@ describe.each([secret, undefined])(
         socket.on('error', () => {}).resume();
       });
       await once(server.listen(0, '127.0.0.1'), 'listening');
-      const link = new Link({ cluster: 'test', source: 'a', dest: 'b' }, () => {}, secret, {
-        timeoutMillis: 50,
-      });
+      const greeting = { cluster: 'test', source: 'a', dest: 'b', ...credentials };
+      const link = new Link(greeting, () => {}, secret, { timeoutMillis: 50 });
       onTestFinished(() => {
         link.close();
         server.close();

@@ -22,7 +22,7 @@ export interface Nodes {
 
 /** Whether the node in `folder` would refuse the peer's folder as it was before its last start. */
 export function knowsLastStart(folder: string, peerFolder: string): boolean {
-  const { node = '', disk, timeline = [] } = readIdentity(peerFolder, systemCalls) ?? {};
+  const { node = '', disk = '', timeline = [] } = readIdentity(peerFolder, systemCalls) ?? {};
   const earlier = timeline.slice(0, -1).map((start) => ({ ...start, writes: Infinity }));
   return new PeerPositions(folder, systemCalls).hasGoneBack(node, disk, earlier);
 }

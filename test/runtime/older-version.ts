@@ -1,7 +1,6 @@
 /** What version 0.2.0 does differently, for tests that have no checkout of it. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Protocol } from '../../impl/protocol.ts';
 import { systemCalls } from '../../impl/runtime/file-calls.ts';
 import { frameOf } from '../../impl/runtime/frame.ts';
 import { readIdentity } from '../../impl/runtime/identity.ts';
@@ -22,16 +21,12 @@ export async function openAsOlderVersion(options: NodeOptions): Promise<RealNode
   const { folder, protocol } = options;
   const { format = 1 } = readIdentity(folder, systemCalls) ?? {};
   if (format > 1) throw new Error(`${folder} has data format ${format}`);
-  const node = await openNode({ ...options, protocol: withoutTimeline(protocol) });
+  // The nodes of such a protocol record no positions of their peers.
+  const node = await openNode({ ...options, protocol: { ...protocol, toleratesOldBackups: true } });
   const close = node.close.bind(node);
   node.close = (): void => {
     close();
     if (existsSync(join(folder, 'node.json'))) markAsOpenedByOlderVersion(folder);
   };
   return node;
-}
-
-/** Its nodes send no timeline and compare none, like those of such a protocol. */
-export function withoutTimeline(protocol: Protocol): Protocol {
-  return { ...protocol, toleratesOldBackups: true };
 }

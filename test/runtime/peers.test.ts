@@ -1,14 +1,11 @@
-/**
- * No peer, and no message from or to one, stops a node. Peers of older versions are still
- * understood.
- */
+/** No peer, and no message from or to one, stops a node. */
 import { once } from 'node:events';
-import { type AddressInfo, createServer } from 'node:net';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { connect } from 'node:net';
+import { describe, expect, test, vi } from 'vitest';
 import type { Envelope, Program } from '../../impl/protocol.ts';
 import { raft } from '../../impl/raft/raft.ts';
-import { fromBytes, toBytes } from '../../impl/runtime/cbor.ts';
-import { FrameReader, frameOf } from '../../impl/runtime/frame.ts';
+import { toBytes } from '../../impl/runtime/cbor.ts';
+import { frameOf } from '../../impl/runtime/frame.ts';
 import { keeper, startKeeper } from './keeper.ts';
 import { nodesOf } from './nodes.ts';
 import { temporaryFolder } from './temporary-folder.ts';
@@ -68,18 +65,15 @@ describe.each([
   });
 });
 
-test('a peer of version 0.2.0 is sent nothing but a greeting and messages', async () => {
-  const heard: unknown[] = [];
-  const server = createServer((socket) => {
-    const reader = new FrameReader();
-    socket.on('error', () => {});
-    socket.on('data', (piece) => heard.push(...reader.read(piece).map((one) => fromBytes(one))));
-    socket.write(frameOf(toBytes({ type: 'Welcome', since: 0, age: 0, disk: 'd', options: '{}' })));
-  });
-  onTestFinished(() => void server.close());
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  const { node } = await startKeeper(temporaryFolder());
-  node.lead(new Map([['b', (server.address() as AddressInfo).port]]));
-  await node.call('note');
-  await soon(() => expect(heard).toMatchObject([{ type: 'Greeting' }, { type: 'Note' }]));
+test.each([
+  ['without a disk', { options: '{}' }],
+  ['without options', { disk: 'd' }],
+  ['with a malformed timeline', { disk: 'd', options: '{}', timeline: '7' }],
+])('a greeting %s gets no answer', async (_, credentials) => {
+  const { node } = await startKeeper(temporaryFolder(), { cluster: 'test' });
+  const greeting = { type: 'Greeting', cluster: 'test', source: 'b', dest: 'a', ...credentials };
+  const socket = connect(node.port, '127.0.0.1').resume();
+  socket.end(frameOf(toBytes(greeting)));
+  await once(socket, 'close');
+  expect(socket.bytesRead).toBe(0);
 });

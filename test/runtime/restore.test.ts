@@ -10,7 +10,7 @@ import { PeerPositions } from '../../impl/runtime/peer-positions.ts';
 import { hasReached, type Position, withNewStart } from '../../impl/runtime/timeline.ts';
 import { keeper } from './keeper.ts';
 import { type Nodes, nodesOf } from './nodes.ts';
-import { markAsOpenedByOlderVersion, withoutTimeline } from './older-version.ts';
+import { markAsOpenedByOlderVersion } from './older-version.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
 const soon = (check: () => void) => vi.waitFor(check, { timeout: 30_000, interval: 5 });
@@ -84,18 +84,6 @@ describe('a copy that lacks one record', () => {
     await nodes.start(['a', 'b']);
     await expectHeard(nodes, 'again');
     expect(nodes.at('b').warnings).toEqual([expect.stringContaining('peers is empty')]);
-  });
-
-  test('is refused if it comes back with a version that has no timeline', async () => {
-    const nodes = await restored();
-    await nodes.start(['b']);
-    await nodes.start(['a'], { protocol: withoutTimeline(keeper) });
-    await nodes.at('a').node.call('unheard');
-    await soon(() => expect(nodes.at('a').halts).toHaveLength(1));
-    const { node, halts, warnings } = nodes.at('b');
-    expect([node.state, halts]).toEqual([[], []]);
-    expect(warnings).toEqual([expect.stringContaining('an older version of Lockstep')]);
-    expect(node.admits('a', undefined), 'a version that has no disk ID').toBe(false);
   });
 
   test('is admitted if the protocol tolerates old backups', async () => {

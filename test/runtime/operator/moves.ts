@@ -29,13 +29,7 @@ export type Move =
   | { readonly type: 'swap'; readonly nodes: Nodes }
   | { readonly type: 'delete one file'; readonly nodes: Nodes; readonly file: number }
   /** Without a file, the whole folder. */
-  | { readonly type: 'delete while running'; readonly nodes: Nodes; readonly file: number | null }
-  | {
-      readonly type: 'change the version';
-      readonly nodes: Nodes;
-      /** The folder goes back to its state before the upgrade, as in a snapshot of the machine. */
-      readonly withFolder: boolean;
-    };
+  | { readonly type: 'delete while running'; readonly nodes: Nodes; readonly file: number | null };
 
 const some = fc.subarray([...allNodes], { minLength: 1 });
 const all = fc.constant(allNodes);
@@ -72,7 +66,6 @@ const anyMove = fc.oneof(
   move('swap', { nodes: fc.subarray([...allNodes], { minLength: 2, maxLength: 2 }) }),
   move('delete one file', { nodes, file }),
   move('delete while running', { nodes, file: fc.option(file, { freq: 2 }) }),
-  move('change the version', { nodes, withFolder: fc.boolean() }),
 );
 
 /** The moves between two writes. Those on one backup come together more often than by chance. */

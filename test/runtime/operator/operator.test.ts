@@ -54,7 +54,7 @@ async function read(operator: Operator): Promise<string | undefined> {
 }
 
 async function play(operator: Operator, moves: readonly (readonly Move[])[]): Promise<void> {
-  const { real, touched, older } = operator;
+  const { real, touched } = operator;
   let confirmed = await write(operator, 'a');
   operator.upgrade();
   confirmed = [...confirmed, ...(await write(operator, 'b'))];
@@ -62,10 +62,8 @@ async function play(operator: Operator, moves: readonly (readonly Move[])[]): Pr
     const reported = real.reports.length;
     for (const move of round) await operator.take(move);
     const written = await write(operator, `${index}`);
-    // With every folder changed, no evidence may be left. Nor does the older version look for any.
-    const isAllTouched = touched.size === allNodes.length;
-    confirmed =
-      isAllTouched && older.size > 0 ? [] : [...(isAllTouched ? [] : confirmed), ...written];
+    // With every folder changed, no evidence may be left.
+    confirmed = [...(touched.size === allNodes.length ? [] : confirmed), ...written];
     const value = await read(operator);
     const lost = confirmed.filter((letter) => value?.includes(letter) === false);
     if (servers.filter((node) => touched.has(node)).length < 2)
@@ -83,7 +81,7 @@ async function play(operator: Operator, moves: readonly (readonly Move[])[]): Pr
 }
 
 const examples: readonly (readonly (readonly Move[])[])[] = [
-  [[{ type: 'change the version', nodes: [client], withFolder: true }]],
+  [[{ type: 'restore', backup: 0, nodes: [client], by: 'copying' }]],
   [[{ type: 'delete while running', nodes: allNodes, file: null }]],
   [
     [

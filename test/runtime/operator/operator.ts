@@ -31,29 +31,25 @@ function removeEntry(folder: string, index: number): void {
 
 export class Operator {
   readonly real: Site;
-  /** The nodes whose folder or version has been changed. */
+  /** The nodes whose folder has been changed. */
   readonly touched = new Set<NodeId>();
-  /** The nodes that run the older version. At first that is all of them. */
-  readonly older = new Set<NodeId>(allNodes);
   readonly #home: string;
   readonly #versions: Versions;
   /** The newest comes first. */
   readonly #backups: Site[] = [];
-  readonly #snapshot: Site;
   readonly #down = new Set<NodeId>();
+  #isUpgraded = false;
 
   constructor(home: string, versions: Versions) {
     this.#home = home;
     this.#versions = versions;
     this.real = new Site(join(home, 'real'));
-    this.#snapshot = new Site(join(home, 'snapshot'));
   }
 
   /** Upgrades as the manual says: stops all nodes, and copies their folders. */
   upgrade(): void {
     this.#copy({ type: 'copy', isStopped: true });
-    copy(this.real.home, this.#snapshot.home);
-    this.older.clear();
+    this.#isUpgraded = true;
   }
 
   /**
@@ -63,11 +59,11 @@ export class Operator {
     const { older, present } = this.#versions;
     const nodes = allNodes.filter((node) => !this.#down.has(node));
     this.#down.clear();
-    await this.real.start(nodes, (node) => (this.older.has(node) ? older : present));
+    await this.real.start(nodes, this.#isUpgraded ? present : older);
   }
 
   settle(): Promise<void> {
-    return this.real.settle(allNodes.filter((node) => !this.older.has(node)));
+    return this.real.settle(this.#isUpgraded ? allNodes : []);
   }
 
   close(): void {
@@ -90,10 +86,6 @@ export class Operator {
         rename(other, one);
         return rename(`${one}.swap`, other);
       }
-      case 'change the version':
-        for (const node of move.nodes) if (!this.older.delete(node)) this.older.add(node);
-        if (move.withFolder) this.#restore(this.#snapshot, { ...move, by: 'copying' });
-        return;
       case 'delete one file':
       case 'delete while running':
         for (const folder of folders)
@@ -115,11 +107,7 @@ export class Operator {
 
   async #startCopy({ backup, nodes, isConnected }: Of<'start the copy'>): Promise<void> {
     const site = this.#backup(backup);
-    await site.start(
-      nodes,
-      () => this.#versions.present,
-      isConnected ? this.real.ports : undefined,
-    );
+    await site.start(nodes, this.#versions.present, isConnected ? this.real.ports : undefined);
     await site.call({ type: 'put', key: 'test', value: 'of the backup' });
     await site.settle(nodes);
     site.stop();

@@ -45,7 +45,7 @@ export class Site {
   /** Starts those of the nodes that are down. `others` has the addresses of the rest. */
   async start(
     nodes: readonly NodeId[],
-    versionOf: (node: NodeId) => Version,
+    open: Version,
     others: ReadonlyMap<NodeId, number> = new Map(),
   ): Promise<void> {
     const opened: RealNode[] = [];
@@ -57,7 +57,7 @@ export class Site {
       };
       const onWarning = (text: string) => this.reports.push({ node: self, text, isStop: false });
       const options = { self, folder: this.folder(self), cluster: 'shop', tickMillis: 3 };
-      await versionOf(self)({ ...options, calls: withoutSyncs, onHalt, onWarning }).then(
+      await open({ ...options, calls: withoutSyncs, onHalt, onWarning }).then(
         (node) => opened.push(node) && this.#running.set(self, node),
         (error: Error) => onHalt(error.message),
       );

@@ -6,17 +6,19 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { World } from '../harness/simulation/api.ts';
 import type { NodeId } from '../impl/protocol.ts';
+import type { Address } from '../impl/runtime/connection.ts';
 import { diskRefused } from '../impl/runtime/node.ts';
 import {
   type AddressOptions,
   type ClusterAddresses,
   clusterAddressesOf,
 } from './cluster/addresses.ts';
-import { Cluster, type ClusterOptions } from './cluster/cluster.ts';
+import { Cluster, type ClusterOptions, folderOf } from './cluster/cluster.ts';
 import { serveControl } from './cluster/control.ts';
 import {
   type FolderUse,
   nestedClusters,
+  type TakenFolder,
   takeFolder,
   writeClusterFile,
 } from './cluster/data-folder.ts';
@@ -35,6 +37,7 @@ import {
   secretIn,
 } from './cluster/listen-scope.ts';
 import { type Monitor, startMonitor } from './cluster/monitor.ts';
+import { removeDeadLocks } from './cluster/node-folders.ts';
 import { kindsOf, wordsOf } from './cluster/operation-arguments.ts';
 import { answerIn, examplesIn } from './cluster/requests.ts';
 import { restarter } from './cluster/restart.ts';
@@ -56,6 +59,7 @@ import { shortPath } from './repository.ts';
 
 export interface RunCommandOptions extends AddressOptions, ListenOptions {
   readonly data?: string;
+  readonly fresh?: boolean;
   readonly tick: number;
   /** How many servers. */
   readonly nodes?: number;
@@ -75,20 +79,44 @@ export async function run(
   host: RunHost = {},
 ): Promise<number> {
   const model = await locateModel(word);
-  return blamed(model, () => runCluster(model, options, host));
+  return blamed(model, () => runInFolder(model, options, host));
+}
+
+interface Site extends Pick<TakenFolder, 'before'> {
+  readonly folder: string;
+  readonly use: FolderUse;
+  readonly address: Address | undefined;
+  readonly places: ClusterAddresses | undefined;
+}
+
+async function runInFolder(
+  model: LocatedModel,
+  options: RunCommandOptions,
+  host: RunHost,
+): Promise<number> {
+  const { data, nodes: servers } = options;
+  const address = listenAddressOf(model, options);
+  const places = clusterAddressesOf(protocolToRun(model, servers), options);
+  const use = folderUse(model, options, places);
+  const folder = data === undefined ? await defaultFolder(model.word, use) : resolve(data);
+  const { before, lock } = await takeFolder(folder, use);
+  try {
+    return await runCluster(model, options, { folder, use, before, address, places }, host);
+  } finally {
+    lock.release();
+  }
 }
 
 async function runCluster(
   model: LocatedModel,
   options: RunCommandOptions,
+  site: Site,
   { stop, ...channel }: RunHost,
 ): Promise<number> {
   const { data, tick: tickMillis, nodes: servers } = options;
-  const address = listenAddressOf(model, options);
-  const places = clusterAddressesOf(protocolToRun(model, servers), options);
-  const use = folderUse(model, options, places);
-  const prepared = await prepare(model, use, { ...options, isListening: address !== undefined });
-  const { folder, starts, isNew, listening, lost, changesNodes } = prepared;
+  const { folder, use, address, places } = site;
+  const prepared = prepare(model, site, options);
+  const { starts, isNew, listening, lost, changesNodes } = prepared;
   const restarts = restarter((node) => cluster.start(node), log);
   const id = randomUUID();
   let isOpen: Promise<boolean> | undefined;
@@ -126,7 +154,7 @@ async function runCluster(
   try {
     isOpen = opened(cluster, folder, starts).then(() => true);
     if (!(await Promise.race([interrupted, over, isOpen]))) return exitCodes.ok;
-    print(`${plain(model.name)} is running in ${shortPath(folder)}; Ctrl-C stops it`);
+    print(plain(`${model.name} is running ${dataPhrase(site, starts.size > 0)}; Ctrl-C stops it`));
     monitor = startMonitor(cluster, statusPrinter(cluster, data));
     listener = address && announcedListener(cluster, { address, tickMillis, isNew });
     const failures = [over, monitor.failure, ...(listener ? [listener.then(() => over)] : [])];
@@ -137,6 +165,7 @@ async function runCluster(
     restarts.stop();
     control.close();
     await cluster.end();
+    await removeDeadLocks([...cluster.members.keys()].map((node) => folderOf(folder, node)));
     if (existsSync(folder)) note(0);
   }
   print('all nodes have stopped');
@@ -144,25 +173,18 @@ async function runCluster(
 }
 
 interface Prepared extends Required<Pick<ClusterOptions, 'listening' | 'lost' | 'changesNodes'>> {
-  readonly folder: string;
   readonly starts: ReadonlyMap<NodeId, number>;
   readonly isNew: ListenerOptions['isNew'];
 }
 
-/**
- * Takes the cluster's folder, and prints what is amiss in it. Throws CommandError if no node may
- * start.
- */
-async function prepare(
+/** Prints what is amiss in the cluster's folder. Throws CommandError if no node may start. */
+function prepare(
   model: LocatedModel,
-  use: FolderUse,
-  options: RunCommandOptions & { readonly isListening: boolean },
-): Promise<Prepared> {
-  const { data, tick: tickMillis, nodes: servers, origin, isListening } = options;
-  const folder = data === undefined ? await defaultFolder(model.word, use) : resolve(data);
-  const before = await takeFolder(folder, use);
+  { folder, use, before, address }: Site,
+  { tick: tickMillis, nodes: servers, origin }: RunCommandOptions,
+): Prepared {
   const hadSecret = hasListened(folder);
-  const listening = isListening ? { secret: secretIn(folder), origin } : undefined;
+  const listening = address && { secret: secretIn(folder), origin };
   const protocol = protocolToServe(model, { servers, tickMillis, listening });
   const starts = before === undefined ? storedStarts(folder, protocol) : new Map(before.starts);
   const lost = checkStoredNodes(folder, model, { ...use, protocol, tickMillis });
@@ -177,7 +199,15 @@ async function prepare(
   const mayDiffer = model.run?.listen !== undefined || (protocol.options?.growing ?? []).length > 0;
   const changesNodes = mayDiffer && (before ? before.nodes !== undefined : starts.size > 0);
   const isNew = starts.size === 0 || !hadSecret;
-  return { folder, starts, isNew, listening, lost: [...lost.keys()], changesNodes };
+  return { starts, isNew, listening, lost: [...lost.keys()], changesNodes };
+}
+
+function dataPhrase({ folder, use }: Site, isResumed: boolean): string {
+  const path = shortPath(folder);
+  if (!use.isKept) return `in ${path}, and keeps no data for its next start`;
+  return isResumed
+    ? `on the data of an earlier run in ${path}`
+    : `as a new cluster, and keeps its data in ${path}`;
 }
 
 function signalled(): Promise<void> {
@@ -246,15 +276,15 @@ function folderUse(
       'Without --data, each run starts with empty disks.',
     );
   }
-  // The other machines go on while this one restarts, and rely on what its nodes have stored.
-  const isKept = isNamed || (places !== undefined && immortal.length === 0);
+  const isKept = immortal.length === 0;
+  const isFresh = options.fresh === true;
   const { nodes } = protocolToRun(model, options.nodes);
   // Some clusters of a fixed size have gained nodes since the first release.
   const mayGrowFrom: FolderUse['mayGrowFrom'] = (earlier, isFirstRelease) =>
     options.nodes === undefined
       ? isFirstRelease && hasFixedSize(model)
       : growsFrom(model, earlier, options.nodes);
-  return { protocol: model.name, nodes, mayGrowFrom, here: places?.here, isNamed, isKept };
+  return { protocol: model.name, nodes, mayGrowFrom, here: places?.here, isNamed, isKept, isFresh };
 }
 
 async function opened(

@@ -1,12 +1,11 @@
 /**
- * The lock on a node's folder. The operating system holds it, so it ends with the process, however
- * that ends. Node has no `flock`: Linux gets an abstract socket named after the folder's inode, and
- * the other systems open a file exclusively.
+ * The lock on a folder. The operating system holds it, so it ends with the process, however that
+ * ends. Node has no `flock`: Linux gets sockets, and the other systems open a file exclusively.
  */
 import { constants } from 'node:fs';
-import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { codeOf, type FileCalls, openOrMake } from './file-calls.ts';
+import { holdSocket, lockInFolder, socketPathBytes } from './socket-lock.ts';
 
 export interface FolderLock {
   release(): void;
@@ -24,7 +23,7 @@ export async function lockFolder(
 ): Promise<FolderLock | undefined> {
   try {
     const isLinux = process.platform === 'linux' || process.platform === 'android';
-    return isLinux ? await lockWithSocket(folder, calls) : lockWithFile(folder, calls);
+    return isLinux ? await lockWithSockets(folder, calls) : lockWithFile(folder, calls);
   } catch (error) {
     if (['EADDRINUSE', 'EAGAIN', 'EBUSY'].includes(codeOf(error) ?? '')) return undefined;
     throw error;
@@ -38,25 +37,29 @@ function lockWithFile(folder: string, calls: FileCalls): FolderLock {
   return { release: () => calls.closeSync(file) };
 }
 
-async function lockWithSocket(folder: string, calls: FileCalls): Promise<FolderLock> {
+/**
+ * An abstract socket, named after the folder's inode, holds even if the folder's entries are
+ * deleted, but only within one network namespace. The socket in the folder holds across namespaces.
+ */
+async function lockWithSockets(folder: string, calls: FileCalls): Promise<FolderLock | undefined> {
   // The folder stays open, so that its inode is not reused while the lock has its number.
   const file = calls.openSync(folder, 'r');
-  const server = createServer((socket) => socket.destroy()).unref();
+  const closers = [() => calls.closeSync(file)];
+  const release = (): void => {
+    for (const close of closers.splice(0).reverse()) close();
+  };
   try {
     const { dev, ino } = calls.fstatSync(file, { bigint: true });
-    // Versions of Node differ in whether they pad a shorter name to the full 108 bytes.
-    const path = `\0lockstep-folder-${dev}-${ino}`.padEnd(108, '.');
-    await new Promise<void>((resolve, reject) => {
-      server.on('error', reject).listen({ path, exclusive: true }, resolve);
-    });
+    // Versions of Node differ in whether they pad a shorter name to the full size.
+    const path = `\0lockstep-folder-${dev}-${ino}`.padEnd(socketPathBytes, '.');
+    const server = await holdSocket({ path });
+    closers.push(() => server.close());
+    const unlock = await lockInFolder(folder, file);
+    if (unlock === undefined) return void release();
+    closers.push(unlock);
+    return { release };
   } catch (error) {
-    calls.closeSync(file);
+    release();
     throw error;
   }
-  return {
-    release() {
-      server.close();
-      calls.closeSync(file);
-    },
-  };
 }

@@ -2,13 +2,13 @@
  * A node's folder while the node runs: locked, checked against its identity before any write, with
  * its records and files open.
  */
-import { existsSync, mkdirSync, rmSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, rmSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { NodeId } from '../protocol.ts';
 import { checksumsOf, damageOf } from './byte-ranges.ts';
 import { CheckedFolder } from './checked-folder.ts';
 import { acceptsLoss, ChecksumLog, type Checksums, readChecksums } from './checksum-log.ts';
-import { type FileCalls, readIfThere, syncFolder } from './file-calls.ts';
+import { type FileCalls, messageOf, readIfThere, syncFolder } from './file-calls.ts';
 import { type FixedOptions, optionsToRecord } from './fixed-options.ts';
 import { entryOf, Folder } from './folder.ts';
 import { checkEntries, isOutdated, seeBackups } from './folder-entries.ts';
@@ -99,6 +99,7 @@ function openLocked(
   const found = readIdentity(options.folder, calls);
   if (found !== undefined) refuseMismatch(found, options);
   checkEntries(found, options);
+  makePrivate(options);
   if (isOutdated(folder, calls, found)) renewOutdated(options);
   const checkFolder = watchFolder(folder);
   const peers = new PeerPositions(folder, calls, checkFolder);
@@ -143,6 +144,19 @@ function openLocked(
   const diskOf = (peer: NodeId): string | undefined => identity.peerDisks.get(peer);
   const { disk, firstNodes, timeline } = identity;
   return { records, files, peers, disk, firstNodes, timeline, writes, diskOf, recordDisk };
+}
+
+/** Takes all permissions from the group and from others, or warns. Windows has no such bits. */
+function makePrivate({ folder, onWarning }: StorageOptions): void {
+  const { mode } = statSync(folder);
+  if ((mode & 0o077) === 0 || process.platform === 'win32') return;
+  try {
+    // The sticky bit marks a folder such as /tmp, which other users need.
+    if ((mode & 0o1000) !== 0) throw new Error('it is shared');
+    chmodSync(folder, mode & 0o7700);
+  } catch (error) {
+    onWarning(`other users can read ${folder} (${messageOf(error)}); give the node a subfolder`);
+  }
 }
 
 /** An older version has not kept these files up to date, and its peers may not have either. */

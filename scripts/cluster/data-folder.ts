@@ -1,19 +1,21 @@
 /**
  * The folder of a cluster: its nodes' disks, and a file that says how to reach it. A run deletes
- * the disks only if that file marks them as temporary.
+ * the disks only with --fresh, or if that file marks them as temporary.
  */
 import { existsSync, mkdirSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeId } from '../../impl/protocol.ts';
+import type { FolderLock } from '../../impl/runtime/folder-lock.ts';
 import { haveSameNodes } from '../../impl/runtime/identity.ts';
 import { CommandError } from '../command/command-error.ts';
-import { type Evidence, fileStarting, isEmpty } from '../command/evidence.ts';
+import { fileStarting, isEmpty } from '../command/evidence.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { removeOwned, writeOwned } from '../command/owned-path.ts';
 import { readJson } from '../replay/failure-file.ts';
 import { shortPath } from '../repository.ts';
 import { askControl } from './control.ts';
-import { secretFile } from './listen-scope.ts';
+import { secretEvidence, secretFile } from './listen-scope.ts';
+import { lockOrRefuse, removeNodeFolders } from './node-folders.ts';
 
 export interface ClusterFile {
   /** The name of the model. */
@@ -37,6 +39,7 @@ export interface ClusterFile {
 }
 
 const fileName = 'cluster.json';
+const evidence = fileStarting('a cluster file', /"cluster"\s*:/);
 const fileOf = (folder: string): string => join(folder, fileName);
 
 const inodeOf = (folder: string): string => String(statSync(folder, { bigint: true }).ino);
@@ -66,7 +69,6 @@ export function readClusterFile(folder: string): ClusterFile | undefined {
 }
 
 export function writeClusterFile(folder: string, file: ClusterFile): void {
-  const evidence = fileStarting('a cluster file', /"cluster"\s*:/);
   const options = { isDurable: true, mode: 0o600 };
   writeOwned(
     fileOf(folder),
@@ -104,7 +106,12 @@ export interface FolderUse {
   readonly isNamed: boolean;
   /** The disks are to outlive this run. */
   readonly isKept: boolean;
+  /** The disks of an earlier run are to be deleted. */
+  readonly isFresh: boolean;
 }
+
+/** What a user can do if the folder's data does not fit the run. */
+export const orStartAnew = 'name another folder with --data, or delete the data with --fresh';
 
 /** Throws CommandError if a cluster runs in the folder. */
 export async function refuseRunningCluster(folder: string): Promise<void> {
@@ -123,23 +130,44 @@ export function holdsLastingData(folder: string, use: FolderUse): boolean {
   return file === undefined ? !isEmpty(join(folder, 'nodes')) : wasKept(file, use);
 }
 
+export interface TakenFolder {
+  /** The file of the run that this one continues, if there is one. */
+  readonly before: ClusterFile | undefined;
+  readonly lock: FolderLock;
+}
+
 /**
- * Prepares the folder for a run, and returns the file of the run that it continues, if there is
- * one. Throws CommandError if a cluster runs in the folder, or if the folder belongs to another
- * cluster.
+ * Locks the folder, and prepares it for a run. Throws CommandError if it is in use, or belongs to
+ * another cluster.
  */
-export async function takeFolder(folder: string, use: FolderUse): Promise<ClusterFile | undefined> {
+export async function takeFolder(folder: string, use: FolderUse): Promise<TakenFolder> {
   await refuseRunningCluster(folder);
-  const before = readClusterFile(folder);
-  const isContinued = use.isNamed || holdsLastingData(folder, use);
-  if (isContinued) refuseOtherCluster(folder, before, use);
-  else if (before !== undefined) {
-    const isMarked: Evidence = { what: 'temporary', holds: () => !holdsLastingData(folder, use) };
-    // The mark goes last, so that an interrupted removal can be repeated.
-    for (const name of ['nodes', secretFile, fileName]) removeOwned(join(folder, name), isMarked);
-  }
   mkdirSync(folder, { recursive: true });
-  return isContinued ? before : undefined;
+  const lock = await lockOrRefuse(folder);
+  try {
+    return { before: await continuedRun(folder, use), lock };
+  } catch (error) {
+    lock.release();
+    throw error;
+  }
+}
+
+/** Deletes the disks if the run does not continue from them. */
+async function continuedRun(folder: string, use: FolderUse): Promise<ClusterFile | undefined> {
+  const before = readClusterFile(folder);
+  const { protocol } = before ?? use;
+  const isLasting = use.isKept || holdsLastingData(folder, use);
+  if (isLasting && protocol !== use.protocol)
+    refuseDisks(folder, protocol, 'Name another folder with --data.');
+  if (isLasting && !use.isFresh) {
+    refuseOtherCluster(folder, before, use);
+    return before;
+  }
+  await removeNodeFolders(folder, protocol, before === undefined ? [] : startedNodes(before));
+  removeOwned(join(folder, secretFile), secretEvidence);
+  // This file goes last, so that an interrupted removal can be repeated.
+  removeOwned(fileOf(folder), evidence);
+  return undefined;
 }
 
 /** The folders of other clusters in this one. `cp -a disks backup` makes one if `backup` exists. */
@@ -161,19 +189,15 @@ function wasKept(before: ClusterFile, { here, isKept }: FolderUse): boolean {
   return before.isKept ?? (isKept && haveSameNodes(startedNodes(before), here ?? []));
 }
 
+function refuseDisks(folder: string, what: string, hint: string): never {
+  throw new CommandError(exitCodes.usage, `${shortPath(folder)} holds the disks of ${what}`, hint);
+}
+
 /** Without the cluster's file, `storedStarts` compares the protocol and the nodes. */
 function refuseOtherCluster(folder: string, before: ClusterFile | undefined, use: FolderUse): void {
-  const refuse = (what: string, hint: string): never => {
-    throw new CommandError(
-      exitCodes.usage,
-      `${shortPath(folder)} holds the disks of ${what}`,
-      hint,
-    );
-  };
-  if (!use.isKept)
-    refuse('a persistent cluster', 'Give --data with this or another folder, or delete it.');
+  const refuse = (what: string, hint: string): never => refuseDisks(folder, what, hint);
+  if (!use.isKept) refuse('a persistent cluster', 'Delete it with --fresh, or move it away.');
   if (before === undefined) return;
-  if (before.protocol !== use.protocol) refuse(before.protocol, 'Name another folder.');
   const nodes = before.nodes ?? startedNodes(before);
   // The first release listed only the nodes that it started on this machine.
   const isPartial = before.nodes === undefined && (use.here !== undefined || nodes.length === 0);
@@ -185,7 +209,16 @@ function refuseOtherCluster(folder: string, before: ClusterFile | undefined, use
   if (!fits)
     refuse(
       `${nodes.join(', ')}, not of ${use.nodes.join(', ')}`,
-      'Give the same --nodes as before, or name another folder.',
+      `Give the same --nodes as before, ${orStartAnew}.`,
+    );
+  // All runs of a protocol share its default folder, but these two are different clusters.
+  const started = startedNodes(before);
+  const wasWhole = !isPartial && nodes.every((node) => started.includes(node));
+  const isWhole = use.nodes.every((node) => use.here?.includes(node) ?? true);
+  if (!use.isNamed && started.length > 0 && wasWhole !== isWhole)
+    refuse(
+      `a cluster on ${wasWhole ? 'one machine' : 'several machines'}`,
+      `Run it ${wasWhole ? 'without' : 'with'} --addresses, ${orStartAnew}.`,
     );
 }
 

@@ -1,12 +1,12 @@
 /**
- * Where a cluster's folder is without --data. Temporary disks are in out/run/, and lasting ones in
- * lockstep-data/, because users delete out/. Versions up to 0.3.0 kept both in out/run/: such a
- * folder stays in use, and that path is a link to a new one.
+ * Where a cluster's folder is without --data. It is in lockstep-data/, because users delete out/.
+ * Only a protocol that cannot restart has its temporary disks in out/run/. Versions up to 0.5.0 had
+ * other clusters there too, and such a folder stays in use.
  */
-import { existsSync, mkdirSync, realpathSync, symlinkSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { existsSync, realpathSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { CommandError } from '../command/command-error.ts';
-import { nothing } from '../command/evidence.ts';
+import { isEmpty, nothing } from '../command/evidence.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { plain, print } from '../command/output.ts';
 import { removeOwned } from '../command/owned-path.ts';
@@ -19,6 +19,7 @@ import {
   isClusterProcessAlive,
   readClusterFile,
   refuseRunningCluster,
+  takeFolder,
 } from './data-folder.ts';
 
 function defaultFolders(word: string): readonly [temporary: string, lasting: string] {
@@ -34,39 +35,41 @@ export function clusterToCall(word: string, data: string | undefined): ClusterFi
   return files.find((file) => file !== undefined && isClusterProcessAlive(file));
 }
 
-/** Throws CommandError if a cluster runs in either default folder, or both hold lasting data. */
+/**
+ * With --fresh, disks in the old folder are deleted. Throws CommandError if a cluster runs in
+ * either default folder, or both hold lasting data.
+ */
 export async function defaultFolder(word: string, use: FolderUse): Promise<string> {
   const [temporary, lasting] = defaultFolders(word);
   for (const folder of [temporary, lasting]) await refuseRunningCluster(folder);
   if (!use.isKept) {
-    // The link may have outlived its folder.
+    // Versions up to 0.5.0 made a link here, which may have outlived its folder.
     if (!existsSync(temporary)) removeOwned(temporary, nothing);
     return temporary;
   }
-  if (!holdsLastingData(temporary, use) || isSameFolder(temporary, lasting)) {
-    mkdirSync(lasting, { recursive: true });
-    if (!existsSync(temporary)) tryToLink(temporary, lasting);
-    return lasting;
-  }
+  if (!hasDisks(temporary) || isSameFolder(temporary, lasting)) return lasting;
+  const isLasting = holdsLastingData(temporary, use);
+  // A temporary cluster ran on one machine, so it is no part of a cluster on several.
+  if (!isLasting && (use.here !== undefined || hasDisks(lasting))) return lasting;
   const [from, to] = [temporary, lasting].map(shortPath);
-  if (holdsLastingData(lasting, use))
+  if (hasDisks(lasting))
     throw new CommandError(
       exitCodes.usage,
       `both ${from} and ${to} hold the disks of a cluster`,
       'Choose one with --data, or move the other away.',
     );
+  if (use.isFresh) {
+    (await takeFolder(temporary, use)).lock.release();
+    return lasting;
+  }
   print(plain(`${from} holds lasting data; move it to ${to}, so that out/ can be deleted`));
   return temporary;
 }
 
-function isSameFolder(one: string, other: string): boolean {
-  return existsSync(other) && realpathSync(one) === realpathSync(other);
+function hasDisks(folder: string): boolean {
+  return !isEmpty(join(folder, 'nodes'));
 }
 
-/** Lockstep does not need the link, and some file systems have none. */
-function tryToLink(path: string, target: string): void {
-  try {
-    mkdirSync(dirname(path), { recursive: true });
-    symlinkSync(relative(dirname(path), target), path, 'junction');
-  } catch {}
+function isSameFolder(one: string, other: string): boolean {
+  return existsSync(other) && realpathSync(one) === realpathSync(other);
 }

@@ -11,7 +11,7 @@ import type { NodeId, Protocol } from '../../impl/protocol.ts';
 import { type Address, thisMachine } from '../../impl/runtime/connection.ts';
 import { cryptography } from '../../impl/runtime/listeners/cryptography.ts';
 import { CommandError } from '../command/command-error.ts';
-import { nothing } from '../command/evidence.ts';
+import { type Evidence, fileStarting, nothing } from '../command/evidence.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { writeOwned } from '../command/owned-path.ts';
 import { readText, shortPath } from '../repository.ts';
@@ -101,6 +101,7 @@ function usage(message: string, hint?: string): CommandError {
 }
 
 export const secretFile = 'listener-secret';
+export const secretEvidence: Evidence = fileStarting("a listener's secret", /^[\w-]+\s*$/);
 
 /** Whether the folder has been used with the listener. */
 export function hasListened(folder: string): boolean {

@@ -24,7 +24,7 @@ import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { shortPath } from '../repository.ts';
 import { folderOf } from './cluster.ts';
-import type { FolderUse } from './data-folder.ts';
+import { type FolderUse, orStartAnew } from './data-folder.ts';
 import { listenerClients } from './listen-scope.ts';
 import { mayLoseDisk, toleratesOldBackups } from './run-scope.ts';
 
@@ -77,7 +77,9 @@ export function storedStarts(folder: string, protocol: Protocol): ReadonlyMap<No
     throw new CommandError(
       exitCodes.usage,
       `${shortPath(folder)} holds the disks of ${first.protocol} with ${ownNodes(first).join(', ')}`,
-      'Give the same protocol and --nodes as before, or name another folder.',
+      first.protocol === protocol.name
+        ? `Give the same --nodes as before, ${orStartAnew}.`
+        : 'Name another folder with --data.',
     );
   // A node's own folder may be an old backup.
   const starts = Math.max(...stored.map(({ timeline }) => timeline.at(-1)?.start ?? 1));
@@ -121,7 +123,7 @@ function refuseOtherOptions(folder: string, stored: StoredNodes, now: OptionSour
     throw new CommandError(
       exitCodes.usage,
       `${shortPath(folder)} was written with ${changes}`,
-      `Give the same ${hint} as before, or name another folder.`,
+      `Give the same ${hint} as before, ${orStartAnew}.`,
     );
   }
 }

@@ -9,7 +9,8 @@ export function addClusters(program: Command): void {
   program
     .command('run <protocol>')
     .description('start a real cluster, one process per node, and keep it running until Ctrl-C')
-    .option('--data <folder>', "store the nodes' data here, and resume from it in the next run")
+    .option('--data <folder>', "keep the nodes' data here (default: lockstep-data/<protocol>)")
+    .option('--fresh', 'delete the data of earlier runs, and start an empty cluster')
     .option('--tick <milliseconds>', 'length of one timer tick', positive, 10)
     .option('--nodes <n>', 'number of servers, if the model allows a choice', positive)
     .option(
@@ -17,10 +18,7 @@ export function addClusters(program: Command): void {
       'serve outside clients such as curl or dig on this [host:]port (default: a free port on 127.0.0.1)',
     )
     .option('--origin <url>', "with --listen: an HTTP server that replaces the protocol's origin")
-    .option(
-      '--addresses <file>',
-      'node addresses of a multi-machine cluster; data is kept between runs',
-    )
+    .option('--addresses <file>', 'node addresses of a multi-machine cluster')
     .option('--here <nodes...>', 'with --addresses: the nodes to run on this machine')
     .option('--secret <file>', 'with --addresses: the secret that all machines share')
     .action(async (protocol, options) => {

@@ -2,7 +2,7 @@
  * A folder from a copy of the cluster stops no healthy node, and a node whose folder is gone
  * confirms nothing.
  */
-import { cpSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { Protocol } from '../../impl/protocol.ts';
@@ -10,7 +10,7 @@ import { raft } from '../../impl/raft/raft.ts';
 import { diskRefused } from '../../impl/runtime/node.ts';
 import { keeper, openKeeper, startKeeper } from './keeper.ts';
 import { type Nodes, nodesOf } from './nodes.ts';
-import { temporaryFolder } from './temporary-folder.ts';
+import { copyFolder, temporaryFolder } from './temporary-folder.ts';
 
 const soon = <Value>(read: () => Value) => expect.poll(read, { interval: 5 });
 const anotherCopy = expect.stringContaining('it has run with another copy of it');
@@ -25,7 +25,7 @@ async function exchange(nodes: Nodes, note: string): Promise<void> {
 
 function replace(folder: string, from: string): void {
   rmSync(folder, { recursive: true });
-  cpSync(from, folder, { recursive: true });
+  copyFolder(from, folder);
 }
 
 /** A stopped cluster, and a backup of it that has been started once. */
@@ -49,7 +49,7 @@ describe('a node that is restored from a backup that has run elsewhere', () => {
     real.stop('b');
     const right = join(temporaryFolder(), 'b');
     renameSync(real.folder('b'), right);
-    cpSync(backup.folder('b'), real.folder('b'), { recursive: true });
+    copyFolder(backup.folder('b'), real.folder('b'));
     await real.start(['b']);
     await soon(() => real.at('b').halts).toEqual([expect.stringContaining(diskRefused)]);
     expect(real.at('a').halts).toEqual([]);
@@ -89,7 +89,7 @@ test('a new node that was first tried in another cluster stops no old node', asy
   const other = await nodesOf(keeper);
   await exchange(other, 'tried');
   other.stop('a', 'b');
-  cpSync(other.folder('b'), real.folder('b'), { recursive: true });
+  copyFolder(other.folder('b'), real.folder('b'));
   await real.start(['a', 'b'], { protocol: keeper, changesNodes: true });
   await soon(() => real.at('a').warnings).toContainEqual(anotherCopy);
   expect(real.at('a').halts).toEqual([]);
@@ -99,7 +99,7 @@ test('a copy that starts beside its original is not heard until that has stopped
   const nodes = await nodesOf(keeper);
   const folder = temporaryFolder();
   await exchange(nodes, 'original');
-  cpSync(nodes.folder('a'), folder, { recursive: true });
+  copyFolder(nodes.folder('a'), folder);
   const copy = await startKeeper(folder);
   copy.node.lead(new Map([['b', nodes.at('b').node.port]]));
   await copy.node.call('copy');
@@ -116,7 +116,7 @@ describe.each<[string, (folder: string) => void]>([
     'replaced by a copy',
     (folder) => {
       renameSync(folder, `${folder}.old`);
-      cpSync(`${folder}.old`, folder, { recursive: true });
+      copyFolder(`${folder}.old`, folder);
     },
   ],
 ])('a running node confirms no write after', (how, displace) => {
@@ -162,7 +162,7 @@ test('a node writes nothing into a folder that has replaced its own', async () =
   const folder = join(temporaryFolder(), 'b');
   const b = await startKeeper(folder, { self: 'b' });
   renameSync(folder, `${folder}.old`);
-  cpSync(temporaryFolder(), folder, { recursive: true });
+  copyFolder(temporaryFolder(), folder);
   const a = await startKeeper(temporaryFolder());
   a.node.lead(new Map([['b', b.node.port]]));
   await soon(() => b.halts).toHaveLength(1);

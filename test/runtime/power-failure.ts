@@ -41,7 +41,7 @@ export function volatileDisk(folder: string, beforeSync: () => void): VolatileDi
   const contents = new Map<number, Buffer>();
   const listings = new Map<string, ReadonlyMap<string, number>>();
   const list = (path: string): ReadonlyMap<string, number> => {
-    const files = readdirSync(path).filter((name) => name !== 'files');
+    const files = readdirSync(path).filter((name) => statSync(join(path, name)).isFile());
     return new Map(files.map((name) => [name, statSync(join(path, name)).ino]));
   };
   let begun = 0;

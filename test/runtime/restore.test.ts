@@ -11,7 +11,7 @@ import { hasReached, type Position, withNewStart } from '../../impl/runtime/time
 import { keeper } from './keeper.ts';
 import { type Nodes, nodesOf } from './nodes.ts';
 import { markAsOpenedByOlderVersion } from './older-version.ts';
-import { temporaryFolder } from './temporary-folder.ts';
+import { copyFolder, temporaryFolder } from './temporary-folder.ts';
 
 const soon = (check: () => void) => vi.waitFor(check, { timeout: 30_000, interval: 5 });
 const put = (value: string) => ({ type: 'put', key: 'x', value });
@@ -20,11 +20,11 @@ const olderCopy = /^this node has lost its data: .* is an older copy of the fold
 /** Copies a node's folder, and returns the function that stops the node and restores the copy. */
 function backUp(nodes: Nodes, self: string): () => void {
   const copy = temporaryFolder();
-  cpSync(nodes.folder(self), copy, { recursive: true });
+  copyFolder(nodes.folder(self), copy);
   return () => {
     nodes.stop(self);
     rmSync(nodes.folder(self), { recursive: true });
-    cpSync(copy, nodes.folder(self), { recursive: true });
+    copyFolder(copy, nodes.folder(self));
   };
 }
 

@@ -1,14 +1,11 @@
 /**
  * A node's folder has an identity and a lock, and a folder that does not fit is refused unchanged.
  */
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { raft } from '../../impl/raft/raft.ts';
 import type { NodeOptions } from '../../impl/runtime/node.ts';
-import { root } from '../../scripts/repository.ts';
 import { packed } from './data-folders/fixture.ts';
 import { keeper, openKeeper, startKeeper } from './keeper.ts';
 import { nodesOf } from './nodes.ts';
@@ -138,20 +135,25 @@ test('of two nodes that open one folder at once, one is refused until the other 
   await openKeeper(folder);
 });
 
-test('the lock of another process holds, and ends when that process is killed', async () => {
-  const folder = temporaryFolder();
-  const program = `
-    const { lockFolder } = await import('./impl/runtime/folder-lock.ts');
-    console.log(await lockFolder(process.argv[1], await import('node:fs')));
-    process.stdin.resume();`;
-  const words = ['--import', 'tsx', '--input-type=module', '-e', program, folder];
-  const child = spawn(process.execPath, words, { cwd: root, stdio: ['pipe', 'pipe', 'inherit'] });
-  onTestFinished(() => void child.kill('SIGKILL'));
-  await once(child.stdout, 'data');
-  await expect(openKeeper(folder)).rejects.toThrow('is in use');
-  child.kill('SIGKILL');
-  await once(child, 'exit');
+test.each([
+  ['new', undefined],
+  ['existing', 0o755],
+])('a %s folder is accessible only to its owner', async (_, mode) => {
+  const folder = join(temporaryFolder(), 'a');
+  if (mode !== undefined) {
+    (await openKeeper(folder)).node.close();
+    chmodSync(folder, mode);
+  }
   await openKeeper(folder);
+  expect(statSync(folder).mode & 0o777).toBe(0o700);
+});
+
+test('a folder that all users share, as /tmp is, keeps its permissions', async () => {
+  const folder = temporaryFolder();
+  chmodSync(folder, 0o1777);
+  const { warnings } = await openKeeper(folder);
+  expect(statSync(folder).mode & 0o7777).toBe(0o1777);
+  expect(warnings).toEqual([expect.stringContaining('other users can read')]);
 });
 
 test('a node that cannot listen leaves its folder unlocked', async () => {

@@ -1,5 +1,5 @@
 /** A folder for one test, and calls of the system that go wrong as a test wants it. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, lstatSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
@@ -9,6 +9,11 @@ export function temporaryFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-runtime-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   return folder;
+}
+
+/** Copies a folder in which a node may be running. Node cannot copy the socket of its lock. */
+export function copyFolder(from: string, to: string): void {
+  cpSync(from, to, { recursive: true, filter: (path) => !lstatSync(path).isSocket() });
 }
 
 export function systemError(code: string): Error {

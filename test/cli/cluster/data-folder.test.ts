@@ -17,7 +17,16 @@ import { unpack } from '../../runtime/data-folders/fixture.ts';
 import { temporaryFolder } from '../../runtime/temporary-folder.ts';
 
 const nodes = ['s1', 's2', 's3', 'c1', 'c2', 'c3'];
-const named: FolderUse = { protocol: 'raft', nodes, here: undefined, isNamed: true, isKept: true };
+const named: FolderUse = {
+  protocol: 'raft',
+  nodes,
+  here: undefined,
+  isNamed: true,
+  isKept: true,
+  isFresh: false,
+};
+const unnamed: FolderUse = { ...named, isNamed: false };
+const fresh: FolderUse = { ...named, isFresh: true };
 const scratch: FolderUse = { ...named, isNamed: false, isKept: false };
 const machine: FolderUse = { ...named, isNamed: false, here: ['s1', 'c1'] };
 
@@ -33,7 +42,10 @@ async function fate(fields: Partial<ClusterFile>, use: FolderUse): Promise<strin
     ...fields,
   });
   const result = await takeFolder(folder, use).then(
-    () => 'continued',
+    ({ lock }) => {
+      lock.release();
+      return 'continued';
+    },
     () => 'refused',
   );
   return existsSync(join(folder, 'cluster.json')) ? result : 'deleted';
@@ -43,7 +55,11 @@ const started = (names: readonly string[]) => ({ starts: names.map((node) => [no
 
 test.each([
   ['a scratch folder in a scratch run', 'deleted', { nodes, isKept: false }, scratch],
-  ['a scratch folder on a machine of several', 'deleted', { nodes, isKept: false }, machine],
+  ['a scratch folder in a lasting run', 'continued', { nodes, isKept: false }, unnamed],
+  ['a kept folder with --fresh', 'deleted', { nodes: ['s1'], isKept: true }, fresh],
+  ['the folder of another protocol with --fresh', 'refused', { protocol: 'paxos' }, fresh],
+  ['a whole cluster on a machine of several', 'refused', { nodes, ...started(nodes) }, machine],
+  ['a part of a cluster in a whole one', 'refused', { nodes, ...started(['s1', 'c1']) }, unnamed],
   ['a kept folder on a machine of several', 'continued', { nodes, isKept: true }, machine],
   ['a kept folder in a scratch run', 'refused', { nodes, isKept: true }, scratch],
   [
@@ -53,7 +69,7 @@ test.each([
     { ...named, nodes: ['s1'] },
   ],
   ['a released folder of this machine', 'continued', started(['s1', 'c1']), machine],
-  ['a released scratch folder on a machine of several', 'deleted', started(nodes), machine],
+  ['a released whole folder in a lasting run', 'continued', started(nodes), unnamed],
   ['a released folder in a scratch run', 'deleted', started(nodes), scratch],
 ])('%s is %s', async (_, expected, fields, use) => {
   expect(await fate(fields, use)).toBe(expected);
@@ -79,7 +95,9 @@ test('a released folder is refused with another number of servers, before its no
     await expect(takeFolder(folder, { ...named, nodes: other })).rejects.toThrow(
       'holds the disks of s1, s2, s3',
     );
-  expect(await takeFolder(folder, named)).toMatchObject({ protocol: 'raft' });
+  const { before, lock } = await takeFolder(folder, named);
+  lock.release();
+  expect(before).toMatchObject({ protocol: 'raft' });
 });
 
 test.each([

@@ -6,10 +6,16 @@ import { execSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { systemCalls } from '../../../impl/runtime/file-calls.ts';
+import { lockFolder } from '../../../impl/runtime/folder-lock.ts';
 import { call } from '../../../scripts/call.ts';
 import { folderOf } from '../../../scripts/cluster/cluster.ts';
 import { askControl } from '../../../scripts/cluster/control.ts';
-import type { ClusterFile } from '../../../scripts/cluster/data-folder.ts';
+import {
+  type ClusterFile,
+  readClusterFile,
+  writeClusterFile,
+} from '../../../scripts/cluster/data-folder.ts';
 import { clusterToCall } from '../../../scripts/cluster/default-folder.ts';
 import { root } from '../../../scripts/repository.ts';
 import type { RunCommandOptions } from '../../../scripts/run.ts';
@@ -55,30 +61,75 @@ async function oneMachineOfSeveral(): Promise<Options> {
   return { addresses: 'nodes.json', secret: 'secret', here: ['s1', 'c1'] };
 }
 
-test('the data of a machine outlives out/ and its cluster file', async () => {
+test('the data of a machine outlives its cluster file', async () => {
   const machine = await oneMachineOfSeveral();
   await runFor(machine, 'put x kept');
-  for (const path of ['out', 'lockstep-data/raft/cluster.json']) remove(path);
+  remove('lockstep-data/raft/cluster.json');
   await runFor(machine, 'get x', '"kept"');
 });
 
 test('lasting data in out/ is found, never deleted, and not confused with a second folder', async () => {
   const machine = await oneMachineOfSeveral();
   await runFor({ ...machine, data: 'out/run/raft' }, 'put x kept');
+  await expect(start({})).rejects.toThrow('holds the disks of a cluster on several machines');
   remove('out/run/raft/cluster.json');
-  await expect(start({})).rejects.toThrow('holds the disks of a persistent cluster');
   expect(await runFor(machine, 'get x', '"kept"')).toContain('move it to lockstep-data/raft');
   copy('out/run/raft', 'lockstep-data/raft');
   await expect(start(machine)).rejects.toThrow('both out/run/raft and lockstep-data/raft');
 });
 
-test('a temporary run deletes its disks, and nothing else in their folder', async () => {
+test('a run keeps its data by default, and says where', async () => {
   enterNewFolder();
-  await runFor({}, 'put x temporary');
-  writeFileSync('out/run/raft/notes.txt', 'mine');
-  await runFor({}, 'get x', '"output":null');
-  expect(existsSync('out/run/raft/notes.txt')).toBe(true);
+  expect(await runFor({}, 'put x kept')).toContain('keeps its data in lockstep-data/raft');
+  expect(await runFor({}, 'get x', '"kept"')).toContain('earlier run in lockstep-data/raft');
+  expect(existsSync('out')).toBe(false);
 });
+
+test('a protocol that cannot restart says that it keeps nothing', async () => {
+  enterNewFolder();
+  for (const _ of ['first', 'again']) {
+    const cluster = await runHere('chain-replication', { tick: 10 });
+    await cluster.end();
+    expect(cluster.printed()).toContain('keeps no data');
+    expect(readClusterFile('out/run/chain-replication')?.starts).toContainEqual(['master', 1]);
+  }
+});
+
+test('the data that version 0.5.0 marked as temporary is kept until --fresh', async () => {
+  enterNewFolder();
+  const old = 'out/run/raft';
+  await runFor({ data: old }, 'put x kept');
+  writeClusterFile(old, { ...(readClusterFile(old) as ClusterFile), isKept: false });
+  await runFor({}, 'get x', '"kept"');
+  expect(await runFor({ fresh: true }, 'get x', '"output":null')).toContain('lockstep-data/raft');
+  expect(existsSync(`${old}/nodes`)).toBe(false);
+});
+
+test.each([true, false])(
+  '--fresh deletes the disks, and nothing else (with a cluster file: %s)',
+  async (hasFile) => {
+    enterNewFolder();
+    await runFor(disks, 'put x old');
+    if (!hasFile) remove('disks/cluster.json');
+    writeFileSync('disks/notes.txt', 'mine');
+    copy('disks/nodes/c1', 'disks/nodes/c1.old');
+    await expect(runHere('paxos', { ...disks, tick: 5, fresh: true })).rejects.toThrow('of raft');
+    await runFor({ ...disks, fresh: true }, 'get x', '"output":null');
+    expect(['disks/notes.txt', 'disks/nodes/c1.old/records'].every(existsSync)).toBe(true);
+  },
+);
+
+test.each(['disks', 'disks/nodes/s1'])(
+  '--fresh deletes nothing while %s is in use',
+  async (path) => {
+    enterNewFolder();
+    await runFor(disks, 'put x kept');
+    const lock = await lockFolder(path, systemCalls);
+    await expect(start({ ...disks, fresh: true })).rejects.toThrow(`${path} is in use`);
+    lock?.release();
+    await runFor(disks, 'get x', '"kept"');
+  },
+);
 
 test('a folder without its cluster file is still refused to another protocol or size', async () => {
   enterNewFolder();

@@ -2,7 +2,15 @@
  * `lockstep run` and `lockstep call` as they are typed: a cluster answers, survives a kill, ends,
  * and is found again.
  */
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -42,6 +50,7 @@ test.runIf(isWhole)('three servers elect a leader, answer, survive its death and
   expect(await cluster.end()).toBe(0);
   const [, last] = await cluster.until(/\(process (\d+)\)(?!.*process)/s);
   expect(isAlive(Number(last))).toBe(false);
+  expect(readdirSync(join(home, 'disks', 'nodes', 's1')).join()).not.toContain('lock.');
   expect((await lockstep(['call', 'raft', ...data, 'get', 'x'], home)).status).toBe(66);
 });
 
@@ -127,14 +136,12 @@ test.runIf(isWhole)(
       expect(await call('get', 'x')).toBe(`${value}\n`);
       expect(await call()).toContain('s1: is on another machine');
       expect(await client.end()).toBe(0);
-      if (value === 'one') rmSync(join(home, 'out'), { recursive: true });
     }
-    expect(await lockstep(['run', 'raft'], home)).toMatchObject({
+    expect(await lockstep(['run', 'raft', '--nodes', '1'], home)).toMatchObject({
       status: 64,
-      stderr: expect.stringContaining('a persistent cluster'),
+      stderr: expect.stringContaining('a cluster on several machines'),
     });
-    rmSync(join(home, 'lockstep-data', 'raft'), { recursive: true });
-    expect(await lockstep(['run', ...part, 'c1'], home)).toMatchObject({
+    expect(await lockstep(['run', ...part, 'c1', '--fresh'], home)).toMatchObject({
       status: 153,
       stderr: expect.stringContaining('this node has lost its data: s1 knows it'),
     });

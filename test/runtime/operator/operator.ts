@@ -1,7 +1,8 @@
 /** Carries out an operator's moves on real nodes, and keeps track of the nodes that they touch. */
-import { cpSync, existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeId } from '../../../impl/protocol.ts';
+import { copyFolder } from '../temporary-folder.ts';
 import { allNodes, type Move } from './moves.ts';
 import { Site, type Version } from './site.ts';
 
@@ -17,7 +18,7 @@ function remove(path: string): void {
 }
 
 function copy(from: string, to: string): void {
-  if (existsSync(from)) cpSync(from, to, { recursive: true });
+  if (existsSync(from)) copyFolder(from, to);
 }
 
 function rename(from: string, to: string): void {

@@ -9,10 +9,10 @@ import { dirname, join } from 'node:path';
 import { isInside } from '../harness/files.ts';
 import { communityLibrary, nativeModules, proofLibrary } from '../harness/tla/api.ts';
 import { CommandError } from './command/command-error.ts';
-import { nothing } from './command/evidence.ts';
+import { fileWith, nothing } from './command/evidence.ts';
 import { exitCodes } from './command/exit-codes.ts';
 import { command, print, printJson } from './command/output.ts';
-import { writeOwned } from './command/owned-path.ts';
+import { removeOwned, writeOwned } from './command/owned-path.ts';
 import { codeText } from './new/code-text.ts';
 import { filesToCopy } from './new/copy-protocol.ts';
 import { filesFromSpecification } from './new/from-specification.ts';
@@ -157,12 +157,16 @@ function write(top: string, files: Files): void {
     const message = `${shortPath(join(top, taken))} is there already; nothing was written`;
     throw new CommandError(exitCodes.usage, message);
   }
+  const written: (readonly [path: string, text: string])[] = [];
   try {
     for (const [file, text] of Object.entries(files)) {
-      mkdirSync(dirname(join(top, file)), { recursive: true });
-      writeOwned(join(top, file), text, nothing);
+      const path = join(top, file);
+      mkdirSync(dirname(path), { recursive: true });
+      writeOwned(path, text, nothing, { isAtomic: true });
+      written.push([path, text]);
     }
   } catch (error) {
+    for (const [path, text] of written) removeOwned(path, fileWith('as it was written', text));
     if (error instanceof CommandError) throw error;
     throw new CommandError(exitCodes.system, `cannot write: ${(error as Error).message}`);
   }

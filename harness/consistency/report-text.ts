@@ -2,7 +2,9 @@
  * The layout that explanations share: sentences and lists of operations that fit a terminal of 100
  * columns.
  */
+
 import { wrapText } from '../lib/text.ts';
+import { printable } from '../printable.ts';
 import type { Fault } from './faults.ts';
 import type { Operation } from './history.ts';
 import { whereabouts } from './whereabouts.ts';
@@ -22,7 +24,9 @@ export function shortened(label: string, lengthMax = labelMax): string {
  * shortened.
  */
 export function wrapped(text: string, width = columnsMax): string[] {
-  const words = text.split(' ').map((word) => shortened(word, width));
+  const words = printable(text)
+    .split(' ')
+    .map((word) => shortened(word, width));
   return text === '' ? [] : wrapText(words.join(' '), width);
 }
 
@@ -32,7 +36,7 @@ export function listOperations(
   describe: (operation: Operation) => string,
   faults: readonly Fault[] = [],
 ): string[] {
-  const labels = operations.map((one) => shortened(describe(one)));
+  const labels = operations.map((one) => shortened(printable(describe(one))));
   const indent = 4 + Math.max(...labels.map(({ length }) => length));
   return operations.flatMap((one, at) => {
     const place = [`process ${one.process}`, whereabouts(one, faults)].filter(

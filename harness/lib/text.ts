@@ -1,4 +1,9 @@
-/** Fits text into a given width, by breaking it into lines or by cutting off its end. */
+/** Fits text into lines: it keeps a name on one, breaks a text into several, or cuts off its end. */
+
+/** A field in a path, such as `.term`. A name that would break the line is quoted: `["a\nb"]`. */
+export function fieldStep(name: string): string {
+  return /\p{Cc}/u.test(name) ? `[${JSON.stringify(name)}]` : `.${name}`;
+}
 
 /** At most `lengthMax` characters. A text that was cut ends with three dots. */
 export function truncated(text: string, lengthMax: number): string {

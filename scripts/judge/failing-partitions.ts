@@ -2,7 +2,9 @@
  * The check of a history stops at the first key that is not linearizable. One bad key and a hundred
  * call for different investigations, so the report also checks and names the other keys.
  */
+
 import { checkLinearizable, type History, partitions } from '../../harness/consistency/api.ts';
+import { printable } from '../../harness/printable.ts';
 import { count } from '../command/output.ts';
 import type { Limits } from './judge-hints.ts';
 import type { ChosenObject } from './objects.ts';
@@ -58,7 +60,7 @@ export function describePartitions({ failing, undecided, total }: FailingPartiti
   if (failing.length + undecided.length === 1) return [];
   const line = (names: readonly string[], what: string): string[] => {
     const more = names.length > shownMax ? `, and ${count(names.length - shownMax)} more` : '';
-    const list = `${names.slice(0, shownMax).join(', ')}${more}`;
+    const list = `${names.slice(0, shownMax).map(printable).join(', ')}${more}`;
     return names.length === 0
       ? []
       : [`${what} (${count(names.length)} of ${count(total)}): ${list}`];

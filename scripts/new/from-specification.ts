@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { type ModelOutline, outlineModel, type Role } from '../../harness/conformance/api.ts';
 import { textOf } from '../../harness/files.ts';
+import { printable } from '../../harness/printable.ts';
 import { loadFor } from '../../harness/project-paths.ts';
 import type { LoadedSpec } from '../../harness/tla/api.ts';
 import { CommandError } from '../command/command-error.ts';
@@ -50,24 +51,25 @@ function programsText(name: string, roles: readonly Role[]): string {
   const nodes = [...new Set(roles.flatMap((role) => role.nodes))];
   const programs = new Map<string, string[]>();
   for (const node of nodes) {
-    const fields = roles
-      .filter((role) => role.nodes.includes(node))
-      .flatMap((role) =>
-        [...role.fields].map(([field, value]) => `      ${JSON.stringify(field)}: ${value},\n`),
-      )
-      .join('')
-      .replace(/^( +)"([a-z_]\w*)":/gim, '$1$2:');
+    const values = new Map(
+      roles.filter((role) => role.nodes.includes(node)).flatMap((role) => [...role.fields]),
+    );
+    const fields = [
+      ...(values.has('self') ? [] : ['self']),
+      ...[...values].map(([field, value]) => `${propertyText(field)}: ${value}`),
+    ]
+      .map((line) => `      ${line},\n`)
+      .join('');
     programs.set(fields, [...(programs.get(fields) ?? []), node]);
   }
   const texts = [...programs].map(
     (
       [fields, own],
       index,
-    ) => `/** The program of ${own.join(', ')}. Its fields are those of Init. */
+    ) => `/** The program of ${commentText(own.join(', '))}. Its fields are those of Init. */
 const role${index + 1}: Program<object> = {
   start: (self) => ({
     state: {
-      self,
 ${fields}    },
     effects: [],
   }),
@@ -93,9 +95,22 @@ export const protocol: Protocol = {
 `;
 }
 
+/** In an object literal, a plain `__proto__` would set the prototype. */
+function propertyText(name: string): string {
+  if (name === '__proto__') return `['${name}']`;
+  return /^[a-z_]\w*$/i.test(name) ? name : JSON.stringify(name);
+}
+
+/** A specification's strings may contain what ends a comment. */
+function commentText(text: string): string {
+  return printable(text).replaceAll('*/', '*\\/');
+}
+
 function modelText(name: string, config: string, outline: ModelOutline): string {
   const { hidden, network, link, canReorder, doubts } = outline;
-  const comments = doubts.flatMap((doubt) => `To decide: ${doubt}`.match(/\S.{0,93}(?= |$)|\S+/g));
+  const comments = doubts.flatMap((doubt) =>
+    `To decide: ${commentText(doubt)}`.match(/\S.{0,93}(?= |$)|\S+/g),
+  );
   return `import { defineModel, mapByName } from 'lockstep/model';
 import { protocol } from './${name}.ts';
 

@@ -15,6 +15,7 @@ import {
   reasonOfChecks,
 } from '../../harness/conformance/api.ts';
 import { check, loadSpec, type Specification } from '../../harness/tla/api.ts';
+import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import {
   bracket,
@@ -71,6 +72,12 @@ export async function distributed(
   tools: Tools,
   options: DistributedCommandOptions,
 ): Promise<number> {
+  if (options.dryRun !== true && !hasCompiler(tools.java))
+    throw new CommandError(
+      exitCodes.unavailable,
+      `--distributed needs a JDK, and ${tools.java} has no compiler, so TLC was not run`,
+      'Without one, TLC would listen on all interfaces instead of --host. Name a JDK with --java or JAVA_HOME.',
+    );
   const results: CheckResult[] = [];
   for (const target of targets) {
     const found = await runOne(target, tools, options);
@@ -112,8 +119,6 @@ async function runOne(
   const { host, port = defaultPort, workers = 2 } = options;
   const checks = options.deadlock !== false && ('diagnostics' in loaded || loaded.checkDeadlock);
   const flags = checks ? [] : ['-deadlock'];
-  const isUnbound = !hasCompiler(java);
-  if (isUnbound) process.stderr.write(`warning: ${unboundWarning}\n`);
   const words = { flags, javaFlags: typed.javaWords };
   const run = {
     java,
@@ -123,7 +128,6 @@ async function runOne(
     host,
     port,
     workers,
-    isUnbound,
     ...words,
     ...modules,
   };
@@ -141,9 +145,6 @@ async function runOne(
   if (result.verdict !== 'violation') return result;
   return withCause(result, loadSpec(filesOfInput(input, [])), checks);
 }
-
-const unboundWarning =
-  'TLC listens on all interfaces, without authentication. Listening only on --host needs a JDK, and this Java has no compiler.';
 
 /**
  * A result for a false assumption, a stale translation, or a property that TLC would skip.
@@ -195,8 +196,8 @@ function report(result: CheckResult): void {
 
 function elsewhere(run: Pick<DistributedOptions, 'port' | 'host'>): string {
   const words = workerArguments(
-    { ...run, jar: 'tla2tools.jar', isUnbound: true },
-    { address: '<its address>', threads: '<cores>' },
+    { ...run, jar: 'tla2tools.jar' },
+    { address: '<its address>', threads: '<cores>', isRemote: true },
   );
   return ['java', ...words].join(' ');
 }

@@ -23,8 +23,6 @@ export interface DistributedOptions extends TlcOptions {
   readonly port: number;
   /** How many workers to start on this machine. */
   readonly workers: number;
-  /** Listen on all interfaces, because this Java cannot run bin/BoundToHost.java. */
-  readonly isUnbound?: boolean;
 }
 
 /** TLC's default port. */
@@ -42,8 +40,9 @@ export function configCopy(folder: string): string {
   return join(folder, `${basename(folder)}.cfg`);
 }
 
-function mainArguments(main: string, isUnbound = false): readonly string[] {
-  return isUnbound ? [main] : [`-Dlockstep.main=${main}`, join(root, 'bin', 'BoundToHost.java')];
+/** By itself, TLC listens on all interfaces. */
+function boundToHost(main: string): readonly string[] {
+  return [`-Dlockstep.main=${main}`, join(root, 'bin', 'BoundToHost.java')];
 }
 
 /** The arguments of `java` for the server, which keeps its files in `folder`. */
@@ -56,7 +55,7 @@ export function serverArguments(options: DistributedOptions, folder: string): re
     `-D${server}.report=${reportMilliseconds}`,
     '-cp',
     classPath(options),
-    ...mainArguments(server, options.isUnbound),
+    ...boundToHost(server),
     '-tool',
     '-metadir',
     join(folder, 'states'),
@@ -67,14 +66,17 @@ export function serverArguments(options: DistributedOptions, folder: string): re
   ];
 }
 
+interface Worker {
+  readonly address: string;
+  readonly threads: number | string;
+  /** The user starts it on another machine, which has only Java and the jar. */
+  readonly isRemote?: boolean;
+}
+
 /** The arguments of `java` for a worker; it gets the specification from the server. */
 export function workerArguments(
-  {
-    port,
-    host,
-    ...files
-  }: Pick<DistributedOptions, 'port' | 'jar' | 'jars' | 'host' | 'isUnbound'>,
-  { address, threads }: { readonly address: string; readonly threads: number | string },
+  { port, host, ...files }: Pick<DistributedOptions, 'port' | 'jar' | 'jars' | 'host'>,
+  { address, threads, isRemote }: Worker,
 ): readonly string[] {
   return [
     `-Djava.rmi.server.hostname=${address}`,
@@ -83,7 +85,7 @@ export function workerArguments(
     `-D${worker}.threadCount=${threads}`,
     '-cp',
     classPath(files),
-    ...mainArguments(worker, files.isUnbound),
+    ...(isRemote ? [worker] : boundToHost(worker)),
     host,
   ];
 }

@@ -1,4 +1,5 @@
 /** Finds the innermost places at which two pieces of plain data differ. Used only for reports. */
+import { fieldStep } from '../../lib/text.ts';
 import { keyOf } from '../../simulation/key.ts';
 import { sameData } from '../../simulation/same.ts';
 
@@ -44,5 +45,5 @@ function partsOf(value: unknown): ReadonlyMap<string, unknown> | undefined {
       ['.length', value.length],
     ]);
   if (value?.constructor !== Object) return undefined;
-  return new Map(Object.entries(value as object).map(([name, item]) => [`.${name}`, item]));
+  return new Map(Object.entries(value as object).map(([name, item]) => [fieldStep(name), item]));
 }

@@ -4,6 +4,7 @@
  * algorithms. The implications between levels (register-levels.ts) save work, and decide levels
  * whose own check was inconclusive.
  */
+import { printable } from '../../printable.ts';
 import { Budget, type BudgetOptions, countdown } from '../budget.ts';
 import type { Fault } from '../faults.ts';
 import type { History } from '../history.ts';
@@ -181,7 +182,7 @@ function violationOf(witness: Witness, { compiled, faults }: Subject) {
 function described(sentence: string, transactions: readonly number[], subject: Subject): Broken {
   const { compiled, faults } = subject;
   const listed = explainSteps(compiled.transactions, transactions, [], faults());
-  return { words: `${sentence}\n${listed}`, shown: { transactions } };
+  return { words: `${printable(sentence)}\n${listed}`, shown: { transactions } };
 }
 
 function ofTransactions(level: LevelName, subject: Subject): RegisterVerdict {
@@ -222,7 +223,10 @@ function ofViews(level: 'pram' | 'causal-memory', subject: Subject): RegisterVer
       reason: budget.exhausted ?? 'too many sessions for this number of operations',
     };
   const violation = violationOf(withEvidence(compiled, result.witness), subject);
-  return { ...violation, words: `in the view of process ${result.process}, ${violation.words}` };
+  return {
+    ...violation,
+    words: `in the view of process ${printable(result.process)}, ${violation.words}`,
+  };
 }
 
 function ofCausal(subject: Subject): RegisterVerdict {

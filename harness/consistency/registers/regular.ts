@@ -4,6 +4,7 @@
  * another, so this is weaker than linearizability. A value written twice is attributed to whichever
  * write fits.
  */
+import { printable } from '../../printable.ts';
 import type { History, Operation } from '../history.ts';
 import type { KvInput, KvOutput } from '../objects/kv.ts';
 
@@ -40,13 +41,13 @@ function wrongWith(read: Access, writes: readonly Access[]): Irregular | undefin
   );
   const ends = sources.map((write) => write.return);
   if (value === null) ends.push(Number.NEGATIVE_INFINITY);
-  const words = `${read.process} read ${value} from ${read.input.key}`;
+  const words = printable(`${read.process} read ${value} from ${read.input.key}`);
   if (ends.length === 0) return { broken: 'only what was written', words };
   const end = Math.max(...ends);
   const missed = writes.find((write) => write.invoke > end && write.return < read.invoke);
   if (missed === undefined) return undefined;
   const later = `${missed.process} had replaced it by ${writtenBy(missed)} before the read began`;
-  return { broken: 'no stale reads', words: `${words}, and ${later}` };
+  return { broken: 'no stale reads', words: `${words}, and ${printable(later)}` };
 }
 
 function writtenBy({ input }: Access): KvOutput {

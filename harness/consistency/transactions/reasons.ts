@@ -2,6 +2,7 @@
  * Describes a dependency between two transactions, naming keys and values. The dependency graph
  * stores only edge kinds, so the key is looked up here, for the few edges that are shown.
  */
+import { printable } from '../../printable.ts';
 import type { Fault } from '../faults.ts';
 import { whereabouts } from '../whereabouts.ts';
 import type { Forced } from './clocks.ts';
@@ -17,7 +18,7 @@ export function reasonOf(compiled: Compiled, step: Step, forced: readonly Forced
   switch (kind) {
     case kinds.session:
       return transactions[from]!.process === transactions[to]!.process
-        ? `T${from} came before T${to} in process ${transactions[from]!.process}`
+        ? `T${from} came before T${to} in process ${printable(transactions[from]!.process)}`
         : followsReason(compiled, from, to);
     case kinds.realTime:
       return `T${from} had returned before T${to} began`;
@@ -40,7 +41,7 @@ export function reasonOf(compiled: Compiled, step: Step, forced: readonly Forced
 function followsReason(compiled: Compiled, from: number, to: number): string {
   const { process } = compiled.transactions[to]!;
   const reader = earlierReader(compiled, from, to);
-  return `process ${process} had read T${from}'s write${reader === undefined ? '' : ` in T${reader}`}`;
+  return `process ${printable(process)} had read T${from}'s write${reader === undefined ? '' : ` in T${reader}`}`;
 }
 
 /** The last transaction of the session of `t`, up to `t`, that read from the writer. */
@@ -58,7 +59,7 @@ export function forcedReason(compiled: Compiled, forced: Forced): string {
   const name = nameOf(compiled, key);
   const read = `read ${name} from ${second === initial ? 'the initial state' : `T${second}`}`;
   if (chain.length === 2 && chain[0]!.kind === kinds.wr && chain[1]!.kind === kinds.session) {
-    const saw = `process ${compiled.transactions[reader]!.process} saw T${first} in T${chain[0]!.to}`;
+    const saw = `process ${printable(compiled.transactions[reader]!.process)} saw T${first} in T${chain[0]!.to}`;
     const write = written(compiled, first, key);
     // A read of another write may be in order: only the whole cycle shows that one read is stale.
     return second === initial
@@ -76,7 +77,7 @@ function mustSee(compiled: Compiled, { first, reader, chain = [], isTimed }: For
   if (chain.length > 1)
     return `had to be visible to it (${chain.map((step) => reasonOf(compiled, step, [])).join('; ')})`;
   if (one.process === other.process && first < reader)
-    return `came before it in process ${one.process}`;
+    return `came before it in process ${printable(one.process)}`;
   return isTimed ? `had returned before T${reader} began` : 'had to be visible to it';
 }
 
@@ -107,7 +108,7 @@ function inTime({ transactions }: Compiled, { from, to, isUntimed }: Step): stri
   const other = transactions[to]!;
   if (one.return >= other.invoke || (isUntimed && one.process !== other.process)) return '';
   return one.process === other.process
-    ? `, which came before it in process ${one.process}`
+    ? `, which came before it in process ${printable(one.process)}`
     : `, as T${from} had returned before T${to} began`;
 }
 
@@ -192,7 +193,7 @@ function written(compiled: Compiled, writer: number, key: number): string {
 const value = (compiled: Compiled, writer: number, key: number) =>
   valueText(lastValue(compiled, writer, key));
 
-const nameOf = ({ keys }: Compiled, key: number) => String(keys[key]);
+const nameOf = ({ keys }: Compiled, key: number) => printable(String(keys[key]));
 
 /** The first value that the transaction read from the key. */
 function shown({ transactions, keys }: Compiled, reader: number, key: number): string {
@@ -216,7 +217,7 @@ export function transactionText(transaction: Transaction, faults: readonly Fault
   const { outcome, process } = transaction;
   const how = { ok: '', fail: 'aborted', info: 'of unknown outcome' }[outcome];
   const details = [`process ${process}`, how, whereabouts(transaction, faults)];
-  return `${accessesText(transaction)}   (${details.filter((part) => part !== '').join(', ')})`;
+  return `${accessesText(transaction)}   (${printable(details.filter((part) => part !== '').join(', '))})`;
 }
 
 /** `append x 1, read y [2]`. */
@@ -225,5 +226,5 @@ export function accessesText({ accesses }: Pick<Transaction, 'accesses'>): strin
     const seen = type === 'read' && what === undefined ? '' : ` ${valueText(what)}`;
     return `${type} ${key}${seen}`;
   });
-  return parts.join(', ');
+  return printable(parts.join(', '));
 }

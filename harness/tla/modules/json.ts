@@ -1,5 +1,7 @@
 /** The module Json. File access goes through the host, and fails if the host has none. */
+
 import { JsonError, parseJson, withExactIntegers } from '../../json.ts';
+import { fieldStep } from '../../lib/text.ts';
 import { EvaluationError } from '../diagnostic.ts';
 import { asFunction } from '../values/functions.ts';
 import { makeRecord, makeTuple, str } from '../values/make.ts';
@@ -66,7 +68,7 @@ function fromJson(json: unknown, keys: (string | number)[]): Value {
 
 /** The path to a part of a value, as TLA+ selects it: `, at .peers[2].id`. */
 function fieldOf(keys: readonly (string | number)[]): string {
-  const path = keys.map((key) => (typeof key === 'number' ? `[${key}]` : `.${key}`)).join('');
+  const path = keys.map((key) => (typeof key === 'number' ? `[${key}]` : fieldStep(key))).join('');
   return path === '' ? '' : `, at ${path}`;
 }
 

@@ -3,6 +3,7 @@
  * `phase[rm1]: "working" -> "prepared"`. Sets and function domains list additions and removals, and
  * sequences list appended items. Large values are abbreviated.
  */
+import { fieldStep } from '../../lib/text.ts';
 import { show, showPretty } from '../values/print.ts';
 import {
   argumentAt,
@@ -111,6 +112,6 @@ function simple(path: string, before: Value, after: Value): string[] | undefined
 function step(f: FunctionValue, i: number): string {
   const argument = argumentAt(f, i);
   if (f.tag === Tag.record && typeof argument === 'object' && argument.tag === Tag.str)
-    return `.${argument.text}`;
+    return fieldStep(argument.text);
   return `[${show(argument)}]`;
 }

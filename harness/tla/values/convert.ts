@@ -4,6 +4,9 @@
  * only the parts of a system state that a step replaced are converted again. Data without a TLA+
  * value causes a FormatError.
  */
+
+import { fieldStep } from '../../lib/text.ts';
+import { printable } from '../../printable.ts';
 import { EvaluationError, FormatError } from '../diagnostic.ts';
 import { intern, type Vocabulary, vocabularyInUse } from './intern.ts';
 import { findModelValue, makeFunction, makeSet, makeTuple, str } from './make.ts';
@@ -237,13 +240,13 @@ function partsOf(plain: unknown): [step: string, part: unknown][] {
   if (plain instanceof Map) {
     return [...plain].flatMap(([key, image], i) => [
       [`.keys(${i})`, key],
-      [`.get(${String(key)})`, image],
+      [`.get(${printable(String(key))})`, image],
     ]);
   }
   if (typeof plain !== 'object' || plain === null) return [];
   const prototype = Object.getPrototypeOf(plain);
   if (prototype !== Object.prototype && prototype !== null) return [];
-  return Object.entries(plain).map(([key, part]) => [`.${key}`, part]);
+  return Object.entries(plain).map(([key, part]) => [fieldStep(key), part]);
 }
 
 /**

@@ -3,6 +3,7 @@
  * is indexed, a record is searched by name, any other function by the position of the argument in
  * its domain. A function of several arguments takes one tuple.
  */
+import { printable } from '../../printable.ts';
 import { EvaluationError } from '../diagnostic.ts';
 import { cachedResult, cacheResult, codeOf, intern, lookup, valueOfCode } from './intern.ts';
 import { lookAt, Rule } from './lazy-base.ts';
@@ -82,7 +83,7 @@ function cannotApply(f: Value, x: Value): EvaluationError {
         return new EvaluationError(`Attempted to apply record to a non-string value ${show(x)}.`);
       }
       return new EvaluationError(
-        `Attempted to apply the record\n${show(f)}\nto nonexistent record field ${x.text}.`,
+        `Attempted to apply the record\n${show(f)}\nto nonexistent record field ${printable(x.text)}.`,
       );
     }
     if (f.tag === Tag.func || f.tag === Tag.lazyFunction) {

@@ -3,6 +3,7 @@
  * from sets. A line is partial. What it does not mention is unknown or, if the header says so,
  * unchanged.
  */
+import { printable } from '../../printable.ts';
 import type { Spec, State } from '../../tla/spec.ts';
 import { intern } from '../../tla/values/intern.ts';
 import { show } from '../../tla/values/print.ts';
@@ -105,7 +106,7 @@ export function mismatches(
     const found = valueAt(after, item.place);
     const wanted = wantedAt(item, before);
     if (found !== undefined && found === wanted) return [];
-    const place = item.place.text;
+    const place = printable(item.place.text);
     if (isSet(found) && isSet(wanted)) return [setMismatch(place, found, wanted)];
     return [
       {

@@ -1,4 +1,4 @@
-/** Fits text into lines: it keeps a name on one, breaks a text into several, or cuts off its end. */
+/** Fits text into lines: it keeps a name on one, wraps a text, or cuts off its end. */
 
 /** A field in a path, such as `.term`. A name that would break the line is quoted: `["a\nb"]`. */
 export function fieldStep(name: string): string {

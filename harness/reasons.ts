@@ -193,8 +193,8 @@ const unknownInCommands = {
   },
   'undecided-history': {
     meaning:
-      'A client history could not be decided: its check reached a limit, or it lacks the times or final reads that would decide.',
-    advice: 'Check a shorter history, raise the limit, or record what is missing.',
+      'A client history could not be decided: its check reached a limit, it lacks the times or final reads that would decide, or two readings of it give different verdicts.',
+    advice: 'Check a shorter history, raise the limit, record what is missing, or give the option that the report names.',
   },
   'history-gaps': {
     meaning: 'Operations are missing from the files, which can hide a violation or cause one.',

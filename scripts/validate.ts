@@ -35,7 +35,7 @@ import { estimatedBytes } from './judge/history-source.ts';
 import { shortPath } from './repository.ts';
 import { writeEmitted } from './validate/emitted-files.ts';
 import { type AsRecorded, inItsRevision } from './validate/older-trace.ts';
-import { skewAdvice } from './validate/skew-advice.ts';
+import { againstSkews } from './validate/skew.ts';
 import { findSpec } from './validate/spec-source.ts';
 import {
   type LogOptions,
@@ -126,21 +126,20 @@ async function checkTrace(
     seconds: secondsLeft(),
     ...(json === true ? { reproduce: again } : {}),
   });
-  const advice =
+  const result =
     merge && checked.verdict === 'violation'
-      ? skewAdvice({
-          passes: (skew, seconds) =>
-            validateTrace(spec, merge.traceWith(skew), { ...limits, seconds }).verdict === 'ok',
-          skew: merge.skew,
-          secondsUsed: checked.seconds,
-          secondsLeft: secondsLeft(),
+      ? againstSkews(checked, {
+          ...merge,
+          verdictWith: (skew, seconds) =>
+            validateTrace(spec, merge.traceWith(skew), { ...limits, seconds }).verdict,
+          secondsLeft,
         })
-      : undefined;
+      : checked;
   return {
-    ...checked,
+    ...result,
     skipped,
     ...(reading && { reading }),
-    remarks: [...remarks, ...(checked.remarks ?? []), ...(advice === undefined ? [] : [advice])],
+    remarks: [...remarks, ...(result.remarks ?? [])],
     ...emitted,
   };
 }

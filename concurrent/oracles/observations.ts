@@ -6,7 +6,7 @@ import { remarksOnObjects } from '../../harness/conformance/mapping/record-or-fu
 import { readsOf } from '../../harness/tla/compile/reads.ts';
 import { EvaluationError, orError } from '../../harness/tla/diagnostic.ts';
 import type { LoadedSpec } from '../../harness/tla/engine.ts';
-import { reloaded, valueCount } from '../../harness/tla/reload.ts';
+import { reloaded, weightOf } from '../../harness/tla/reload.ts';
 import type { State } from '../../harness/tla/spec.ts';
 import type { TraceHeader } from '../../harness/validation/trace/header.ts';
 import { agrees, withLogged } from '../../harness/validation/trace/logged.ts';
@@ -108,7 +108,7 @@ export class ObservationChecker {
   /** Throws TypeError if the observations are not states of the specification. */
   check(recording: Recording, infers: boolean): Finding | undefined {
     if (this.#outcomes.size > outcomesMax) this.#outcomes.clear();
-    if (valueCount(this.#spec) > valuesMax) {
+    if (weightOf(this.#spec) > valuesMax) {
       this.#spec = reloaded(this.#spec, []).spec;
       this.#outcomes.clear();
     }

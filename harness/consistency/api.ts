@@ -22,6 +22,7 @@ export {
   formatNdjson,
   type AnnotatedOperation,
 } from './formats/ndjson.ts';
+export type { Choices, Guess } from './formats/guesses.ts';
 export {
   detectFormat,
   type FormatName,

@@ -9,5 +9,6 @@ export { beginsTraceFile, openTraceFile } from './logs/trace-file.ts';
 export { type Emitted, emitTrace } from './trace/emit.ts';
 export { TraceError, type TraceHeader } from './trace/header.ts';
 export { recordEvents, recordHistory } from './trace/record.ts';
+export { doubted, withRemark } from './trace/rivals.ts';
 export type { ValidateResult } from './trace/validate-result.ts';
 export { validate } from './trace/validate.ts';

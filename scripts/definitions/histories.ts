@@ -1,5 +1,5 @@
 /** The command that checks a history, with its options. */
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { natural } from '../command/option-values.ts';
 import { jsonCommand } from './define.ts';
 
@@ -23,6 +23,18 @@ export function addJudge(program: Command): void {
     )
     .option('--initial <json>', 'the initial state of the object, such as 0 or [1,2]')
     .option('--negative-balances', 'with --object bank --level jepsen: allow overdrafts')
+    .addOption(
+      new Option(
+        '--failed-cas <meaning>',
+        'whether a cas that ends in :fail returned false, or did not happen',
+      ).choices(['false', 'aborted']),
+    )
+    .addOption(
+      new Option(
+        '--completed-value <meaning>',
+        "what an update's completion holds, if its value differs from the invocation's",
+      ).choices(['argument', 'reply']),
+    )
     .option('--html <file>', 'write a page with plots of latency and rate, and any violation')
     .option('--convert <format>', 'print the history in this format instead of checking it')
     .option('--seconds <n>', 'time limit; after it the verdict is unknown', natural)

@@ -50,7 +50,7 @@ export function withParameters(
     return withRemarks(report, overdraftAdvice(subject, options));
   const isTotalGiven = (parsedInitial(options.initial) ?? null) !== null;
   if (report.verdict !== 'ok' || isTotalGiven) return report;
-  return withInferredTotal(report, subject, options);
+  return withInferredTotal(report, subject);
 }
 
 /** Suggests `--negative-balances` if the reads are wrong only because a balance is negative. */
@@ -64,24 +64,17 @@ function overdraftAdvice({ history, object }: Subject, options: LevelOptions): r
 
 /**
  * Without `--initial` the total comes from the first read. A faulty transfer before that read would
- * change the total of all reads alike, and Jepsen's conditions could not notice it. So at that
- * level, an `ok` with an unusual total that no opening read confirms becomes `unknown`.
+ * change the total of all reads alike, and no check could notice it. So an `ok` with an unusual
+ * total that no opening read confirms becomes `unknown`.
  */
-function withInferredTotal(
-  report: AccountedReport,
-  { history, object }: Subject,
-  { level }: LevelOptions,
-): AccountedReport {
-  const totals = partitions(history, object).flatMap(
-    ([, operations]) => inferredTotal(operations.map((index) => history[index]!)) ?? [],
-  );
-  const doubtful = totals.find(
-    ({ total, hasOpeningRead }) => !hasOpeningRead && total !== jepsenTotal,
-  );
-  const shown = doubtful ?? totals[0];
-  if (shown === undefined) return report;
-  const guess = `The total ${shown.total} is taken from the first read; give it with --initial.`;
-  if (doubtful === undefined || level !== 'jepsen') return withRemarks(report, [guess]);
+function withInferredTotal(report: AccountedReport, { history, object }: Subject): AccountedReport {
+  const totals = partitions(history, object)
+    .flatMap(([, operations]) => inferredTotal(operations.map((index) => history[index]!)) ?? [])
+    .flatMap(({ total, hasOpeningRead }) => (hasOpeningRead ? [] : [total]));
+  const total = totals.find((each) => each !== jepsenTotal) ?? totals[0];
+  if (total === undefined) return report;
+  const guess = `The total ${total} is taken from the first read; give it with --initial.`;
+  if (total === jepsenTotal) return withRemarks(report, [guess]);
   return undecided(
     report,
     `${guess}\nA transfer before that read may have changed it, and Jepsen's default is ${jepsenTotal}.`,

@@ -29,8 +29,8 @@ export async function convertHistory(
     statelessChecks.has(object) || isReplicated(object)
       ? { vocabulary: vocabularies[object] }
       : await objectNamed(object, options.initial);
-  const { history, faults, notes } = readHistoryFile(source, vocabulary, options.format);
-  printNotes(notes);
+  const { history, faults, notes, guesses } = readHistoryFile(source, vocabulary, options);
+  printNotes([...notes, ...guesses.map(({ note }) => note)]);
   const named = vocabulary === undefined ? {} : { object };
   return written(format, () => formatHistory(history, { format, faults, ...named }));
 }

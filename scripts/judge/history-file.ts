@@ -3,11 +3,13 @@
  * Errors name their line.
  */
 import {
+  type Choices,
   detectFormat,
   type Fault,
   type FormatName,
   type FormatProblem,
   formatNames,
+  type Guess,
   type History,
   meaningOf,
   readRecording,
@@ -25,19 +27,24 @@ export interface HistoryFile {
   /** Notes on how ambiguous input was interpreted. */
   readonly notes: readonly string[];
   readonly faults: readonly Fault[];
+  readonly guesses: readonly Guess[];
 }
 
 /** Rejects malformed files. Whether the operations make sense is left to the checker. */
 export function readHistoryFile(
   source: HistorySource,
   vocabulary: Vocabulary | undefined,
-  asked: string | undefined,
+  { format: asked, failedCas, completedValue }: Choices & { readonly format?: string },
 ): HistoryFile {
   const format = formatOf(source, asked);
-  const meaning = vocabulary === undefined ? undefined : meaningOf(vocabulary, format);
+  const meaning = vocabulary && { ...meaningOf(vocabulary, format), failedCas, completedValue };
   const parsed = readRecording(source.files, format, meaning);
   if (!parsed.ok) throw refusal(source, parsed.problems, format);
-  return { ...parsed.value, format, notes: notesOf(source, parsed.notes) };
+  const guesses = (parsed.value.guesses ?? []).map((guess) => ({
+    ...guess,
+    note: notesOf(source, [guess.note])[0]!,
+  }));
+  return { ...parsed.value, format, notes: notesOf(source, parsed.notes), guesses };
 }
 
 /**

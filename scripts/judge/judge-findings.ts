@@ -126,7 +126,7 @@ export function judgeStateless(
   const [strayFlag] = flagsOf(options, ['level', 'all', 'initial']);
   if (strayFlag !== undefined)
     throw new CommandError(exitCodes.usage, `${name} takes no ${strayFlag}`);
-  const { history, faults, notes } = readHistoryFile(source, vocabularies[name], options.format);
+  const { history, faults, notes } = readHistoryFile(source, vocabularies[name], options);
   printNotes(notes);
   const subject = { name, level, history, begin: performance.now() };
   return withAccounts(reportOf(check(history, faults), subject, options), history, () =>

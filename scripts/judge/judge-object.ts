@@ -16,7 +16,8 @@ import { exitCodes } from '../command/exit-codes.ts';
 import type { AccountedReport } from './accounts.ts';
 import { withNegativeBalances, withParameters } from './bank-parameters.ts';
 import { fittedTo } from './fitted-object.ts';
-import { printNotes, readHistoryFile, withRepliesOf } from './history-file.ts';
+import { type HistoryFile, printNotes, readHistoryFile, withRepliesOf } from './history-file.ts';
+import { flagsOf } from './history-report.ts';
 import type { HistorySource } from './history-source.ts';
 import { judgeAmounts, levelsOfAmounts } from './judge-amounts.ts';
 import { judgeLosses, lossChecks } from './judge-collections.ts';
@@ -25,6 +26,7 @@ import { judgeLinearizable, withOverlappingTies } from './judge-linearizable.ts'
 import { judgeRegisterLevels } from './judge-registers.ts';
 import type { LevelOptions } from './level-options.ts';
 import { type ChosenObject, objectNamed } from './objects.ts';
+import { againstOtherReadings } from './other-readings.ts';
 
 /** A history as it was recorded, and the object that it is checked against. */
 type Subject = ChosenObject & Recording;
@@ -35,7 +37,21 @@ export async function judgeObjectFile(
   name: string,
   options: LevelOptions,
 ): Promise<AccountedReport> {
-  const subject = await readSubject(source, name, options);
+  const begin = performance.now();
+  const { subject, notes, guesses } = await readSubject(source, name, options);
+  printNotes(notes);
+  const report = judgeSubject(name, subject, options);
+  const flags = [...report.flags, ...flagsOf(options, ['failedCas', 'completedValue'])];
+  return againstOtherReadings({ ...report, flags }, guesses, async (choices) => {
+    const { seconds } = options;
+    const used = (performance.now() - begin) / 1000;
+    const left = seconds === undefined ? {} : { seconds: Math.max(0, seconds - used) };
+    const other = { ...options, ...choices, ...left };
+    return judgeSubject(name, (await readSubject(source, name, other)).subject, other);
+  });
+}
+
+function judgeSubject(name: string, subject: Subject, options: LevelOptions): AccountedReport {
   const report = judgeAtLevel(name, subject, options);
   return name === 'bank' ? withParameters(report, subject, options) : report;
 }
@@ -44,15 +60,14 @@ async function readSubject(
   source: HistorySource,
   name: string,
   options: LevelOptions,
-): Promise<Subject> {
+): Promise<Pick<HistoryFile, 'notes' | 'guesses'> & { readonly subject: Subject }> {
   const chosen = await objectNamed(name, options.initial);
   const { vocabulary } = chosen;
-  const file = readHistoryFile(source, vocabulary, options.format);
-  const { history, notes, faults } = withRepliesOf(vocabulary, source, file);
+  const file = readHistoryFile(source, vocabulary, options);
+  const { history, notes, faults, guesses } = withRepliesOf(vocabulary, source, file);
   const fitted = fittedTo(chosen, history, options.initial).object;
   const object = options.negativeBalances ? withNegativeBalances(fitted, options) : fitted;
-  printNotes(notes);
-  return { object, vocabulary, history, faults };
+  return { subject: { object, vocabulary, history, faults }, notes, guesses };
 }
 
 function judgeAtLevel(name: string, subject: Subject, options: LevelOptions): AccountedReport {

@@ -1,6 +1,7 @@
 /** The options of `lockstep judge` that every checker takes. */
+import type { Choices } from '../../harness/consistency/api.ts';
 
-export interface LevelOptions {
+export interface LevelOptions extends Choices {
   readonly format?: string;
   readonly level?: string;
   readonly all?: boolean;

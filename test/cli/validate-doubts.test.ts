@@ -56,7 +56,7 @@ describe('a line that was not read', () => {
 
   test('is noise if it has only some of the words, or no message', async () => {
     const noise = [at(2, 'vote requested'), { time: time(3), heap: 7 }];
-    expect(await check({ 'a.log': term, 'b.log': noise })).toMatchObject(ok);
+    expect(await check({ 'a.log': [...term, ...noise] })).toMatchObject(ok);
   });
 
   test("is decoded if it is journald's list of bytes, and in doubt if it is null", async () => {
@@ -124,7 +124,7 @@ test('a Unix time is as exact as its digits', async () => {
     'b.log': [`ts=${ts} msg="vote won"`],
   });
   expect(await check(logs('1935817681.250'))).toMatchObject(ok);
-  expect(await check(logs('1935817681.250000'))).toMatchObject(violation);
+  expect(await check(logs('1935817681.250000'), { skew: 0 })).toMatchObject(violation);
 });
 
 describe('a string that the specification lacks', () => {

@@ -53,3 +53,6 @@ Next == \\E n \\in Node : Elect(n, term + 1) \\/ Resign(n)
 Spec == Init /\\ [][Next]_vars`;
 
 export const electionConfig = 'CONSTANTS Node = {a, b} None = None SPECIFICATION Spec';
+
+/** States that the clocks agree, so that a small overlap of two logs is a violation. */
+export const noSkew: readonly string[] = ['--skew', '0'];

@@ -4,7 +4,7 @@
  */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { matchOf, patternOf } from '../../harness/validation/logs/pattern.ts';
-import { election, electionConfig, ValidateFolder } from './validate-folder.ts';
+import { election, electionConfig, noSkew, ValidateFolder } from './validate-folder.ts';
 
 let own: ValidateFolder;
 beforeEach(() => {
@@ -95,7 +95,7 @@ test.each(Object.entries(formats))('%s gives both verdicts, by time', async (_, 
     skipped: 1,
   });
   write(3);
-  expect((await own.validate('one.log', 'two.log', ...rules)).failure).toMatchObject({
+  expect((await own.validate('one.log', 'two.log', ...rules, ...noSkew)).failure).toMatchObject({
     file: 'two.log',
     line: 1,
   });
@@ -151,7 +151,7 @@ describe('a line that may be an event', () => {
     expect(after).toMatchObject({ verdict: 'unknown', suspect: { file: 'b.log' } });
     own.lines('a.log', elected, resigned, '{"time":"20', resigned);
     own.lines('b.log', rival);
-    expect((await own.validate('a.log', 'b.log', ...rules)).verdict).toBe('violation');
+    expect((await own.validate('a.log', 'b.log', ...rules, ...noSkew)).verdict).toBe('violation');
   });
 });
 
@@ -192,7 +192,7 @@ describe('numbers', () => {
     const at = (last: number): string => `193581768825000000${last}`;
     own.lines('a.log', line('"a"', 'was elected', 1, at(1)), line('"a"', 'stepped down', 1, at(3)));
     own.lines('b.log', line('"b"', 'was elected', 2, at(2)));
-    expect((await own.validate('a.log', 'b.log', ...rules)).verdict).toBe('violation');
+    expect((await own.validate('a.log', 'b.log', ...rules, ...noSkew)).verdict).toBe('violation');
   });
 
   test('of 64 bits are an error in ndJsonDeserialize only where they are computed with', async () => {

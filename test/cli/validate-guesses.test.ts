@@ -1,6 +1,6 @@
 /** `validate` says how it read logs, and gives no verdict that another reading would change. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { election, electionConfig, ValidateFolder } from './validate-folder.ts';
+import { election, electionConfig, noSkew, ValidateFolder } from './validate-folder.ts';
 
 let own: ValidateFolder;
 beforeEach(() => {
@@ -120,7 +120,7 @@ describe('the order of a writer', () => {
       line(second, 'a', 'quit'),
     ];
     expect((await check({ messages: log(2) })).verdict).toBe('ok');
-    expect((await check({ messages: log(3) })).verdict).toBe('violation');
+    expect((await check({ messages: log(3) }, ...noSkew)).verdict).toBe('violation');
   });
 });
 
@@ -133,7 +133,7 @@ describe('the node of a line without one', () => {
         [path.replace('%', 'b')]: [at(second, 'won')],
       });
       expect((await check(files(4))).verdict).toBe('ok');
-      expect((await check(files(2))).failure?.summary).toContain('Elect(b');
+      expect((await check(files(2), ...noSkew)).failure?.summary).toContain('Elect(b');
     },
   );
 

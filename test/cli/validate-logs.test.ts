@@ -41,9 +41,11 @@ describe("the manual's example", () => {
     .slice(4)
     .map((word) => word.replaceAll("'", ''));
 
-  test('is a violation, shown in the merged order, and ok within the skew', async () => {
+  test('is shown in the merged order, and its verdict depends on the skew', async () => {
     const { status, stdout } = await run(...typed);
-    expect(status).toBe(12);
+    expect(status).toBe(2);
+    expect(stdout).toContain('add --skew 20 if they can, or --skew 0 if they agree');
+    expect((await run(...typed, '--skew', '0')).status).toBe(12);
     expect(stdout).toContain('explains n2.log:1, Acquire(n2)');
     expect(stdout).toMatch(/n1.log:2 +1798291060535 +Acquire\(n1\)\n> +n2.log:1/);
     expect(stdout).toContain('skipped lines: "listening" (1)');
@@ -147,7 +149,7 @@ describe('order', () => {
   test('whole seconds cannot be ordered within their second, in any time zone', async () => {
     write('n1.log', at('2030-01-31T12:00:01Z', 'got'), at('2030-01-31T12:00:03Z', 'left'));
     write('n2.log', at('2030-01-31T13:00:02.999+01:00', 'got'));
-    expect((await merged()).verdict).toBe('violation');
+    expect((await merged('--skew', '0')).verdict).toBe('violation');
     write('n1.log', at('2030-01-31T12:00:03Z', 'got'));
     write(
       'n2.log',
@@ -156,7 +158,7 @@ describe('order', () => {
     );
     expect((await merged()).verdict).toBe('ok');
     own.change('n1.log', '03Z', '03.000Z');
-    expect((await merged()).verdict).toBe('violation');
+    expect((await merged('--skew', '0')).verdict).toBe('violation');
   });
 
   test('concatenated logs are merged by their node field', async () => {
@@ -284,4 +286,53 @@ describe('lines', () => {
     const { status, stderr } = await run('n1.log', ...rules);
     expect([status, stderr]).toEqual([150, expect.stringContaining('Lease.tla:6')]);
   });
+});
+
+describe('without --skew, an overlap of two logs', () => {
+  const start = 1_798_291_060_000;
+
+  test.each([
+    ['of 3 ms', 'unknown', start, 3, {}],
+    ['of 900 ms', 'unknown', start, 900, {}],
+    ['of 5 s', 'violation', start, 5000, {}],
+    ['on one host', 'violation', start, 3, { pid: 1, hostname: 'one' }],
+    ['in logical time', 'violation', 0, 3, {}],
+  ])('%s is %s', async (_, verdict, origin, overlap, host) => {
+    write('n1.log', at(origin + 1, 'got', host), at(origin + 9001, 'left', host));
+    write('n2.log', at(origin + 9001 - overlap, 'got', host), at(origin + 20_001, 'left', host));
+    expect(await merged()).toMatchObject({ verdict });
+  });
+});
+
+describe('a log without events', () => {
+  beforeEach(() => write('n1.log', at(1, 'got'), at(4, 'left')));
+
+  test('is unknown, unless it is empty or rules skip all its lines', async () => {
+    write('n2.log', at(2, 'obtained'));
+    expect(await merged()).toMatchObject({
+      verdict: 'unknown',
+      error: expect.stringContaining('no line of n2.log matches an event'),
+    });
+    expect(await merged('--event', 'obtained=_')).toMatchObject({ verdict: 'ok' });
+    write('n2.log');
+    expect(await merged()).toMatchObject({ verdict: 'ok' });
+  });
+
+  test('may be a rotated part of a log that has some', async () => {
+    write('n1.log.1', at(0, 'listening'));
+    expect(await result('n1.log.1', 'n1.log', ...rules)).toMatchObject({ verdict: 'ok' });
+  });
+});
+
+test.each([
+  ['record written', 'wrote a record', 'unknown'],
+  ['lease expired', 'Expiring the lease', 'unknown'],
+  ['{node} stepped down as leader', 'leader n1 steps down', 'unknown'],
+  ['lease expired', 'lease renewed', 'ok'],
+  ['connection to the peer lost', 'connection to the database accepted', 'ok'],
+])('the unused rule "%s" beside the skipped line "%s" is %s', async (rule, line, verdict) => {
+  write('n1.log', at(1, 'got'), at(2, line), at(3, 'left'));
+  const words = ['n1.log', ...rules, '--event', `${rule}=Release(node)`];
+  expect(await result(...words)).toMatchObject({ verdict });
+  expect(await result(...words, '--event', `${line}=_`)).toMatchObject({ verdict: 'ok' });
 });

@@ -164,11 +164,11 @@ Kept == count > 2 => seen.names = {ToString(i) : i \\in 0..2} /\\ cells[7] = <<7
     );
   const added = (i: number, time: number) => ({ time, msg: 'added', i, name: String(i % 3) });
   const rule = ['--event', 'added=Add(i, name)'];
-  const inSmallHeap = (...words: string[]) =>
+  const inHeap = (megabytes: number, ...words: string[]) =>
     spawnSync(
       process.execPath,
       [
-        '--max-old-space-size=100',
+        `--max-old-space-size=${megabytes}`,
         join(root, 'bin/lockstep.js'),
         'validate',
         'Sample.tla',
@@ -202,13 +202,28 @@ Kept == count > 2 => seen.names = {ToString(i) : i \\in 0..2} /\\ cells[7] = <<7
         added: { action: 'Add', args: ['{i}', '{name}'], before: { 'cells[0][1]': '{padding}' } },
       },
     });
-    expect(inSmallHeap('all.log', '--map', 'map.json').stdout).toMatch(/600\/600.*\[ok\]/s);
+    expect(inHeap(100, 'all.log', '--map', 'map.json').stdout).toMatch(/600\/600.*\[ok\]/s);
+  });
+
+  test.each([1, 2])('of %i files fits into a small heap although a variable grows', (count) => {
+    own.specify(
+      `VARIABLES n, done
+Init == n = 0 /\\ done = {}
+Add == n' = n + 1 /\\ done' = done \\cup {4 * n + k : k \\in 0..3}
+Next == Add`,
+      'INIT Init NEXT Next',
+    );
+    const files = range(count).map((number) => `${'ab'[number - 1]}.log`);
+    const lines = range(3000).map((i) => added(i, 10 * i));
+    for (const [at, file] of files.entries())
+      own.lines(file, ...lines.filter((_, i) => i % count === at));
+    expect(inHeap(150, ...files, '--event', 'added=Add').stdout).toMatch(/3,000\/3,000.*\[ok\]/s);
   });
 
   test('ends with one line if a state does not fit', () => {
     specify(990_000);
     own.lines('all.log', added(1, 1), added(2, 2));
-    const { status, stderr } = inSmallHeap('all.log', ...rule);
+    const { status, stderr } = inHeap(100, 'all.log', ...rule);
     expect([status, stderr]).toEqual([153, expect.stringMatching(/^.*out of memory.*\n$/)]);
   });
 });

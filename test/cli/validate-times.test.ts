@@ -3,7 +3,7 @@
  * that it cannot compare.
  */
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { election, electionConfig, ValidateFolder } from './validate-folder.ts';
+import { election, electionConfig, noSkew, ValidateFolder } from './validate-folder.ts';
 
 let own: ValidateFolder;
 beforeEach(() => {
@@ -45,9 +45,9 @@ test.each([
   ['logfmt with a second ts', 'ts=2031-05-06T07:08:0#Z msg=% ts=4 time=4ms'],
   ["text behind a collector's date", '2031-05-06T07:09:00Z 2031-05-06T07:08:0#Z INFO %'],
 ])('%s gives both verdicts', async (_, layout) => {
-  const at = (...seconds: string[]) => check(seconds.map((second) => layout.replace('#', second)));
-  expect(await at('1', '3', '4')).toMatchObject({ verdict: 'ok', events: 3 });
-  expect((await at('1', '3', '2')).failure).toMatchObject({ file: 'b.log' });
+  const at = (...seconds: string[]) => seconds.map((second) => layout.replace('#', second));
+  expect(await check(at('1', '3', '4'))).toMatchObject({ verdict: 'ok', events: 3 });
+  expect((await check(at('1', '3', '2'), ...noSkew)).failure).toMatchObject({ file: 'b.log' });
 });
 
 const day = (...times: string[]): string[] => times.map((time) => `2031-05-06 ${time}`);
@@ -59,7 +59,7 @@ test.each([
   ['midnight', ['23:59:58', '00:00:02', '00:00:01', '00:00:03']],
   ['a new year', ['Dec 31 23:59:58', 'Jan  1 00:00:02', 'Jan  1 00:00:01', 'Jan  1 00:00:03']],
 ])('times are compared across %s', async (_, times) => {
-  expect((await check(times.slice(0, 3))).verdict).toBe('violation');
+  expect((await check(times.slice(0, 3), ...noSkew)).verdict).toBe('violation');
   expect((await check(times.toSpliced(2, 1))).verdict).toBe('ok');
 });
 
@@ -69,7 +69,7 @@ test('whole seconds stay coarse between finer times of the same file', async () 
       'a.log': day('07:00:00.100 won', `${quit} quit`),
       'b.log': day('07:00:01 won', '07:00:01.700 quit'),
     };
-    return (await own.validateLogs(files, ...rules)).verdict;
+    return (await own.validateLogs(files, ...rules, ...noSkew)).verdict;
   };
   expect([await verdict('07:00:01.500'), await verdict('07:00:01.800')]).toEqual([
     'ok',

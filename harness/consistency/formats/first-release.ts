@@ -1,7 +1,7 @@
 /**
  * Recognises event files written by Lockstep's first release. It wrote a compare-and-set that
- * returned false as `:fail`, which in Jepsen means that nothing happened. Such files keep their
- * meaning. They have no mark of their version, so they are recognised by their shape:
+ * returned false as `:fail`, which in Jepsen means that nothing happened. Such files have no
+ * mark of their version, so their shape is only the ground for a guess (guesses.ts):
  *
  *     {:process "c1", :type :fail, :f :cas, :key "x", :value [1 2]}
  *

@@ -39,7 +39,8 @@ export interface HistoryTextOptions {
 export function parseHistory(text: string, options: HistoryTextOptions = {}): Recording {
   const format = formatOf(text, options);
   const vocabulary = vocabularyOf(options);
-  const read = orThrow(readRecording(text, format, vocabulary && meaningOf(vocabulary, format)));
+  const meaning = vocabulary && meaningOf(vocabulary, format);
+  const { guesses: _, ...read } = orThrow(readRecording(text, format, meaning));
   if (vocabulary === undefined) return read;
   return { ...read, history: orThrow(withPlainReplies(read.history, vocabulary)) };
 }

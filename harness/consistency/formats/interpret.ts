@@ -17,6 +17,7 @@ import type { History, Operation } from '../history.ts';
 import { contentKey, sameContent } from '../plain.ts';
 import { isReply } from './completed-value.ts';
 import type { HistoryEvent, Interpret } from './events.ts';
+import type { Choices } from './guesses.ts';
 import { Keys } from './keys.ts';
 import type { Notes } from './notes.ts';
 import {
@@ -34,13 +35,21 @@ export interface Reading {
   readonly notes: Notes;
   /** Whether a pair is one value, such as [version value], and not [key value]. */
   readonly hasPairs?: boolean;
+  readonly completedValue?: Choices['completedValue'];
+  /** A completion's value has replaced the invocation's, although it may be a reply. */
+  readonly onGuess: (replacement: Replacement) => void;
+}
+
+export interface Replacement {
+  readonly line: number;
+  readonly describe: () => string;
+  /** A scalar became a collection that contains it. A read returns that only if it was written. */
+  readonly isWrapped: boolean;
 }
 
 /** Returns an interpreter for the events of one history. */
-export function interpreter(
-  { words, keyed }: Vocabulary,
-  { format, notes, hasPairs }: Reading,
-): Interpret {
+export function interpreter({ words, keyed }: Vocabulary, reading: Reading): Interpret {
+  const { format, notes, hasPairs } = reading;
   const typesByFunction = new Map<string, string>();
   for (const [type, { f }] of Object.entries(words))
     for (const name of f) typesByFunction.set(name, type);
@@ -76,7 +85,7 @@ export function interpreter(
     if (hasKeys) input.key = String(invocation.key);
     if (word.each !== undefined) return removalsOfDrain(input, completion);
     if (word.owned) input.owner = invocation.process;
-    const withArguments = eventWithArguments(word, invocation, completion, notes);
+    const withArguments = eventWithArguments(word, invocation, completion, reading);
     if (typeof withArguments === 'string') return withArguments;
     const problem = addFields(input, withArguments, word) ?? kindProblem(word, input);
     if (problem !== undefined) return problem;
@@ -132,7 +141,7 @@ function eventWithArguments(
   word: Word,
   invocation: HistoryEvent,
   completion: HistoryEvent | undefined,
-  notes: Notes,
+  { notes, completedValue, onGuess }: Reading,
 ): HistoryEvent | string {
   // The completion of an operation that returns a value holds that value, and never arguments.
   const isUpdate = word.fields.length > 0 && word.answer !== 'value';
@@ -145,13 +154,17 @@ function eventWithArguments(
     return `${f} returned false; an operation that was refused ends in :fail`;
   // The boolean is the result of an operation such as a compare-and-set.
   if (typeof value === 'boolean' && !hasNoResult) return invocation;
+  const mayBeArguments = hasValidArguments(completion, word);
+  if (completedValue !== undefined && invoked !== null && mayBeArguments)
+    return completedValue === 'argument' ? completion : invocation;
   const change = (): string =>
     `${f} was invoked with ${shown(invoked)} and completed with ${shown(value)}`;
-  if (isReply(word, invoked, value) || !hasValidArguments(completion, word)) {
+  if (isReply(word, invoked, value) || !mayBeArguments) {
     notes.add(`${f} reply`, line, () => `${change()}, which is taken as a reply and not checked`);
     return invocation;
   }
-  notes.add(`${f} value`, line, () => `${change()}; the completion's value counts, as in Knossos`);
+  if (invoked === null) notes.add(`${f} value`, line, () => `${change()}, which is its argument`);
+  else onGuess({ line, describe: change, isWrapped: isScalar(invoked) && !isScalar(value) });
   return completion;
 }
 

@@ -2,10 +2,11 @@
 import { type Fault, faultsOf } from '../faults.ts';
 import type { History, Operation } from '../history.ts';
 import { lineText } from '../whereabouts.ts';
-import { type HistoryEvent, type Interpret, pairEvents } from './events.ts';
+import { type HistoryEvent, pairEvents } from './events.ts';
 import { isOfFirstRelease } from './first-release.ts';
 import type { FormatProblem, Parsed } from './format-problem.ts';
-import { acceptor, interpreter, withNamedValues } from './interpret.ts';
+import type { Choices, Guess } from './guesses.ts';
+import { acceptor, interpreter, type Replacement, withNamedValues } from './interpret.ts';
 import { type Consume, type Consumed, consumed, readJepsenEvents } from './jepsen.ts';
 import { readLogLines } from './log-lines.ts';
 import { type Recording, readNdjson, readNdjsonFaults } from './ndjson.ts';
@@ -77,7 +78,7 @@ function withoutComments(text: string): string {
 }
 
 /** How to read a history for an object. */
-export interface Meaning {
+export interface Meaning extends Choices {
   readonly vocabulary: Vocabulary;
   readonly format: FormatName;
 }
@@ -96,12 +97,16 @@ export function readHistory(
   return read.ok ? { ...read, value: read.value.history } : read;
 }
 
+export interface ReadRecording extends Recording {
+  readonly guesses?: readonly Guess[];
+}
+
 /** The history and its faults, in one pass over the text. */
 export function readRecording(
   source: Source,
   format: FormatName,
   meaning: Meaning | undefined,
-): Parsed<Recording> {
+): Parsed<ReadRecording> {
   if (format === 'ndjson' || format === 'json')
     return readNdjson(source, meaning && acceptor(meaning.vocabulary));
   if (meaning === undefined) {
@@ -119,27 +124,36 @@ export function readRecording(
 
 function readOperations(
   source: Source,
-  { vocabulary, format }: Meaning,
+  { vocabulary, format, failedCas, completedValue }: Meaning,
   hasPairs: boolean,
-): Parsed<Recording> {
+): Parsed<ReadRecording> {
   const [file, secondFile] = filesOf(source);
   const mayBeOfFirstRelease =
     secondFile === undefined && /^\{(:process |"process":)"/.test(startOf(source));
-  const read = readEvents(source, format, (events) => {
+  const read = readEvents(source, format, (stream) => {
     const notes = new Notes();
-    const interpret = interpreter(vocabulary, { format, notes, hasPairs });
-    const paired = mayBeOfFirstRelease
-      ? pairAsWritten(file!.text(), [...events], interpret)
-      : pairEvents(events, interpret);
-    return { paired, notes };
+    const listed = mayBeOfFirstRelease && failedCas === undefined ? [...stream] : undefined;
+    const oldCas = listed && casOfFirstRelease(file!.text(), listed);
+    const casMeaning = oldCas === undefined ? failedCas : 'false';
+    const events = listed ?? stream;
+    let replacement: Replacement | undefined;
+    const onGuess = (next: Replacement): void => {
+      if (replacement === undefined || (replacement.isWrapped && !next.isWrapped))
+        replacement = next;
+    };
+    const paired = pairEvents(
+      casMeaning === undefined ? events : withFailures(events, casMeaning === 'false'),
+      interpreter(vocabulary, { format, notes, hasPairs, completedValue, onGuess }),
+    );
+    return { paired, notes, guesses: guessesOf(source, oldCas, replacement) };
   });
   if (!read.ok) return locatedProblems(source, read.problems);
   const { result, nemesis, unused = [] } = read.value;
-  const { paired } = result;
+  const { paired, guesses } = result;
   if (!paired.ok) return locatedProblems(source, paired.problems);
   const history = located(source, withNamedValues(paired.value, result.notes));
-  const notes = [...(paired.notes ?? []), ...notesOf(source, [...result.notes.list(), ...unused])];
-  const value = { history, faults: faultsOf(nemesis) };
+  const notes = notesOf(source, [...result.notes.list(), ...unused]);
+  const value = { history, faults: faultsOf(nemesis), ...(guesses.length > 0 && { guesses }) };
   return { ok: true, value, ...(notes.length > 0 && { notes }) };
 }
 
@@ -147,21 +161,49 @@ export function notesOf(source: Source, notes: readonly FormatProblem[]): readon
   return located(source, notes).map((note) => `${lineText(note)}: ${note.message}`);
 }
 
-/** Like `pairEvents`, but keeps the meaning of a file that the first release wrote. */
-function pairAsWritten(
+/** The first cas that ends in :fail, if the file looks as if the first release wrote it. */
+function casOfFirstRelease(
   text: string,
   events: readonly HistoryEvent[],
-  interpret: Interpret,
-): Parsed<History> {
-  const failedCas = events.find(({ type, f }) => type === 'fail' && f === 'cas');
-  if (failedCas === undefined || failedCas.isAnswer || !isOfFirstRelease(text, events))
-    return pairEvents(events, interpret);
-  const parsed = pairEvents(
-    events.map((event) => (event.type === 'fail' ? { ...event, isAnswer: true } : event)),
-    interpret,
-  );
-  const note = `line ${failedCas.line}: a cas that ends in :fail is read as having returned false, as Lockstep's first release wrote it. If it means that the cas did not happen, as in Jepsen's own files, give the events an :index`;
-  return parsed.ok ? { ...parsed, notes: [note] } : parsed;
+): HistoryEvent | undefined {
+  const cas = events.find(({ type, f }) => type === 'fail' && f === 'cas');
+  return cas !== undefined && isOfFirstRelease(text, events) ? cas : undefined;
+}
+
+/** `isAnswer`: whether :fail is the answer of an operation that can return false. */
+function* withFailures(events: Iterable<HistoryEvent>, isAnswer: boolean): Iterable<HistoryEvent> {
+  for (const event of events) yield event.type === 'fail' ? { ...event, isAnswer } : event;
+}
+
+function guessesOf(
+  source: Source,
+  oldCas: HistoryEvent | undefined,
+  replacement: Replacement | undefined,
+): readonly Guess[] {
+  const noteAt = (line: number, message: string): string =>
+    notesOf(source, [{ line, message }])[0]!;
+  const guesses: Guess[] = [];
+  if (oldCas !== undefined)
+    guesses.push({
+      option: 'failedCas',
+      taken: 'false',
+      other: 'aborted',
+      note: noteAt(
+        oldCas.line,
+        'a cas that ends in :fail is read as having returned false, as Lockstep 0.1.0 wrote it',
+      ),
+      // A cas that has returned false changes nothing, so leaving it out keeps an `ok`.
+      mayHideViolation: false,
+    });
+  if (replacement !== undefined)
+    guesses.push({
+      option: 'completedValue',
+      taken: 'argument',
+      other: 'reply',
+      note: noteAt(replacement.line, `${replacement.describe()}, which is read as its argument`),
+      mayHideViolation: !replacement.isWrapped,
+    });
+  return guesses;
 }
 
 /** Reads the events of a history of operations or transactions. */

@@ -13,7 +13,7 @@ function unzipped(path: string): string {
   return path.replace(/\.gz$/, '');
 }
 
-function unrotated(path: string): string {
+export function unrotated(path: string): string {
   return unzipped(path).replace(rotation, '');
 }
 

@@ -1,9 +1,9 @@
 /**
- * Finds the signs that a log lacks lines: a logger's notice, a missing rotated part, or a file that
- * is no log.
+ * Finds the signs that a log lacks lines: a logger's notice, a missing rotated part, a file that
+ * is no log, or a log in which no event was recognised.
  */
 import { dateIn } from './dates.ts';
-import { missingParts } from './file-names.ts';
+import { missingParts, unrotated } from './file-names.ts';
 import type { LogFile } from './log-file.ts';
 import type { LogRecord } from './log-records.ts';
 import type { Notice, Unread } from './skipped.ts';
@@ -36,6 +36,28 @@ export function isLogged({ json, outer, fields, text }: LogRecord): boolean {
 export function notALog(file: string, line: number): Unread {
   const text = `${file} has no line in a known layout, so its events may be missing: fetch the log again, or leave the file out`;
   return { file, line, why: '', text, notBefore: undefined };
+}
+
+/**
+ * A node may word its messages differently. An idle node has only lines that rules skip, and a
+ * rotated part may be without events if another part has some.
+ */
+export function silentLogs(
+  files: readonly LogFile[],
+  withUnruledLines: ReadonlySet<LogFile>,
+): readonly Unread[] {
+  const heard = new Set(
+    files.filter(({ length }) => length > 0).map(({ name }) => unrotated(name)),
+  );
+  return [...withUnruledLines]
+    .filter(({ name }) => !heard.has(unrotated(name)))
+    .map(({ name }) => ({
+      file: name,
+      line: 0,
+      why: '',
+      text: `no line of ${name} matches an event, so its messages may be worded differently: add rules for them, skip them with _, or leave the file out`,
+      notBefore: undefined,
+    }));
 }
 
 /** Each gap lies after the last line of the part before it. */

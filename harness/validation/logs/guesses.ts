@@ -69,6 +69,17 @@ function declaresWriters({ node, skew = 0 }: LogMapping, logs: Interpretation['l
   );
 }
 
+/** Whether clocks are only assumed to agree. A single host or node has one, and counters none. */
+export function guessesSkew(
+  { files, mapping, names }: Evidence,
+  { logs }: Interpretation,
+): boolean {
+  const hosts = new Set(files.flatMap((file) => [...file.hosts]));
+  const isOneNode = logs.length > 1 && logsByNode(logs, names).length === 1;
+  const hasOneClock = hosts.size === 1 && (isOneNode || !hosts.has(undefined));
+  return mapping.skew === undefined && !hasOneClock && files[0]?.first?.kind !== 'count';
+}
+
 export function guessesOf(evidence: Evidence, chosen: Interpretation): readonly Guess[] {
   return [
     ...aboutLines(evidence),
@@ -305,7 +316,7 @@ function* aboutParts({ names }: Evidence, { logs }: Interpretation): Generator<G
  * differ.
  */
 function* aboutZones({ mapping, clocks }: Evidence, { logs }: Interpretation): Generator<Guess> {
-  // A skew of 0 is the default, so stating it can only confirm that the clocks agree.
+  // A skew of 0 confirms that the clocks agree.
   if (mapping.sameZone === true || mapping.skew === 0) return;
   const hint = 'add the offsets to the times, or put "sameZone": true in the mapping';
   for (const offset of clocks.otherOffsets())

@@ -32,7 +32,13 @@ export interface EventMeaning {
 
 export type Meaning =
   | EventMeaning
-  | { readonly kind: 'other'; readonly label: string; readonly hasRule?: true }
+  | {
+      readonly kind: 'other';
+      readonly label: string;
+      readonly hasRule?: true;
+      /** The message, if its extent is certain. */
+      readonly message?: string | undefined;
+    }
   | { readonly kind: 'unread'; readonly why: string };
 
 interface Entry {
@@ -120,7 +126,8 @@ export class Messages {
       this.#doubtAbout(record, message) ??
       this.#inOtherField(record, own) ??
       this.#inText(record, own);
-    return why === undefined ? other(message ?? inHead.at(-1)?.message) : { kind: 'unread', why };
+    if (why !== undefined) return { kind: 'unread', why };
+    return { ...other(message ?? inHead.at(-1)?.message), message };
   }
 
   /** Undefined unless a rule matches the record. */

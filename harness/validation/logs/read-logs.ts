@@ -13,8 +13,8 @@ import { Edges } from './edges.ts';
 import { type NodeNames, nodeNames } from './file-names.ts';
 import { FileSurvey } from './file-survey.ts';
 import { ForeignStrings } from './foreign-strings.ts';
-import { notALog, noticeIn, rotationGaps } from './gaps.ts';
-import { type Evidence, guessesOf, likeliestInterpretation } from './guesses.ts';
+import { notALog, noticeIn, rotationGaps, silentLogs } from './gaps.ts';
+import { type Evidence, guessesOf, guessesSkew, likeliestInterpretation } from './guesses.ts';
 import { Leads } from './leads.ts';
 import { formOf, LogFile, type StoredEvent } from './log-file.ts';
 import { filled, type LogMapping } from './log-mapping.ts';
@@ -28,6 +28,7 @@ import { Sources } from './sources.ts';
 import { lazy, type Scratch } from './spool.ts';
 import { type OpenedTrace, type ReadTrace, readAt, storedTrace } from './stored-trace.ts';
 import { timesOf } from './timestamps.ts';
+import { UnusedRules } from './unused-rules.ts';
 import { type Interpretation, writersOf } from './writers.ts';
 
 export interface Log {
@@ -88,12 +89,15 @@ class LogReader {
   readonly #ambiguous: Evidence['ambiguous'] = {};
   /** By their JSON. */
   readonly #templates = new Map<string, Template>();
-  readonly #used = new Set<string>();
+  readonly #unused: UnusedRules;
+  /** The files that have a line which no rule matches. */
+  readonly #withUnruledLines = new Set<LogFile>();
 
   constructor(mapping: LogMapping, scratch: Scratch) {
     this.#mapping = mapping;
     this.#scratch = scratch;
     this.#messages = new Messages(mapping);
+    this.#unused = new UnusedRules(mapping);
   }
 
   add({ file, records }: Log): void {
@@ -121,9 +125,15 @@ class LogReader {
       if (meaning.kind === 'event') {
         lastEvent = record;
         this.#errors.attempt(`${file}:${line}`, () => this.#addEvent(record, meaning, log, only));
-      } else if (meaning.kind === 'other') {
-        const notice = meaning.hasRule ? undefined : noticeIn(record, log, lastEvent);
-        this.#skip(meaning.label, notice);
+      } else if (meaning.kind === 'other' && meaning.hasRule) this.#skipped.other(meaning.label);
+      else if (meaning.kind === 'other') {
+        this.#withUnruledLines.add(log);
+        this.#unused.compare(meaning.message ?? record.text, {
+          file,
+          line,
+          notBefore: log.last?.nanos,
+        });
+        this.#skip(meaning.label, noticeIn(record, log, lastEvent));
       } else {
         const unread = { file, line, why: meaning.why, notBefore: log.last?.nanos };
         if (damage === 'cut off') cutOff = unread;
@@ -175,7 +185,7 @@ class LogReader {
     if (second !== undefined) this.#ambiguous.time ??= `the time of ${at} is in ${second.source}`;
     if (only !== undefined)
       this.#ambiguous.indented ??= `the indented lines near ${at} continue the message before them`;
-    this.#used.add(key);
+    this.#unused.use(key);
     this.#sources.add(
       'event',
       field === undefined ? 'the text after the prefix' : `the field ${field}`,
@@ -286,7 +296,9 @@ class LogReader {
     this.#errors.throwAny();
     const files = this.#files.filter(({ length }) => length > 0);
     if (files.length === 0 && events.size === 0) throw this.#needsMapping(loaded);
-    for (const gap of rotationGaps(this.#files)) this.#skipped.gap(gap);
+    const silent = silentLogs(this.#files, this.#withUnruledLines);
+    const doubts = files.length === 0 ? [] : [...silent, ...this.#unused.suspects()];
+    for (const gap of [...rotationGaps(this.#files), ...doubts]) this.#skipped.gap(gap);
     const strings = stringsOf(loaded);
     const names = nodeNames(this.#files, (name) => strings.has(name) || mapping.values.has(name));
     const ascending = new Set(
@@ -322,19 +334,13 @@ class LogReader {
       trace: (): Trace | undefined =>
         new LineErrors().attempt('', () => interpreted({ ...chosen, ...change }).trace),
     }));
-    const unused = [...events].filter(([key, rules]) => rules.length > 0 && !this.#used.has(key));
-    const silent = this.#files.filter(({ length }) => length === 0);
+    const traceWith = (millis: number): Trace => interpreted(chosen, millis).trace;
     return {
       trace: { ...trace, rivals },
-      ...(writers > 1 && { merge: { skew, traceWith: (ms) => interpreted(chosen, ms).trace } }),
+      ...(writers > 1 && { merge: { skew, isGuessed: guessesSkew(evidence, chosen), traceWith } }),
       skipped: this.#skipped.count,
       reading: this.#sources.lines(evidence, chosen, strings, writers),
-      remarks: [
-        ...this.#skipped.remarks(),
-        ...unused.map(([key]) => `no line matches the event ${JSON.stringify(key)}`),
-        ...silent.map(({ name }) => `${name} has no event`),
-        ...remarks,
-      ],
+      remarks: [...this.#skipped.remarks(), ...this.#unused.remarks(), ...remarks],
     };
   }
 

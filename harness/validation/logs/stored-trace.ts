@@ -3,7 +3,7 @@
  * when a search needs them.
  */
 import type { LoadedSpec } from '../../tla/engine.ts';
-import { reloaded, valueCount } from '../../tla/reload.ts';
+import { reloaded, weightOf } from '../../tla/reload.ts';
 import type { Spec } from '../../tla/spec.ts';
 import type { TraceHeader } from '../trace/header.ts';
 import { LineErrors, readStart, type Trace } from '../trace/trace.ts';
@@ -15,8 +15,17 @@ export interface ReadTrace {
   readonly remarks: readonly string[];
   /** The number of records that are neither events nor headers. */
   readonly skipped: number;
-  /** For several writers: the skew in milliseconds, and the trace that another skew gives. */
-  readonly merge?: { readonly skew: number; traceWith(skew: number): Trace };
+  /** Present if there are several writers. */
+  readonly merge?: Merge;
+}
+
+interface Merge {
+  /** In milliseconds. */
+  readonly skew: number;
+  /** The user has given no skew, and the logs may come from several clocks. */
+  readonly isGuessed: boolean;
+  /** The trace that another skew gives. */
+  traceWith(skew: number): Trace;
 }
 
 export interface OpenedTrace {
@@ -29,7 +38,7 @@ export interface OpenedTrace {
 export type Start = Pick<Trace, 'initial' | 'hidden'>;
 
 /**
- * The specification is renewed when it has this many values more than twice those that the last
+ * The specification is renewed when its values weigh this much more than twice those that the last
  * renewal kept.
  */
 const garbageMax = 50_000;
@@ -51,11 +60,11 @@ export function storedTrace(
   for (let index = 0; index < checkedMax; index++) errors.attempt(at, () => trace.events.at(index));
   errors.throwAny();
   const renewable = (current: LoadedSpec, made: Trace): Trace => {
-    const kept = valueCount(current);
+    const kept = weightOf(current);
     return {
       ...made,
       renewal: {
-        isDue: () => valueCount(current) > 2 * kept + garbageMax,
+        isDue: () => weightOf(current) > 2 * kept + garbageMax,
         renew(states) {
           const fresh = reloaded(current, states);
           const again = make(fresh.spec, readStart(fresh.spec, header));

@@ -27,10 +27,13 @@ export function againstRivals(
   return result;
 }
 
-export function doubted({ failure, ...rest }: Outcome, error: string): Outcome {
+export function doubted<Result extends Outcome>(
+  { failure, ...rest }: Result,
+  error: string,
+): Omit<Result, 'failure'> {
   return { ...rest, verdict: 'unknown', error, ...(failure && { suspect: failure }) };
 }
 
-export function withRemark(outcome: Outcome, remark: string): Outcome {
+export function withRemark<Result extends Outcome>(outcome: Result, remark: string): Result {
   return { ...outcome, remarks: [...(outcome.remarks ?? []), remark] };
 }

@@ -5,6 +5,7 @@
  * that a trace is accepted but never that it is rejected.
  */
 import { EvaluationError, orError } from '../../tla/diagnostic.ts';
+import { newParts } from '../../tla/reload.ts';
 import { nextEvents } from './event-order.ts';
 import { type Candidate, type Fault, keyOf, type Moves } from './moves.ts';
 
@@ -27,10 +28,17 @@ interface Choice {
   waiting: Candidate[];
   /** The keys of all candidates that were tried at this position. */
   readonly visited: Set<string>;
+  /** The parts of values that the states have gained from the first position up to `from`. */
+  readonly parts: number;
 }
 
-/** The search can revise at least this many choices. */
+/**
+ * The search can revise at least this many choices. If their states have more than `partsMax` parts
+ * of their own, as the versions of a large set do, it keeps fewer, down to `choicesOfLargeStates`.
+ */
 const choicesMin = 4096;
+const partsMax = 2 ** 22;
+const choicesOfLargeStates = 32;
 
 /**
  * Gives up when it has tried more than `moves.limit` times this many pairs without explaining
@@ -57,7 +65,8 @@ class WitnessSearch {
 
   constructor(moves: Moves, first: readonly Candidate[]) {
     this.#moves = moves;
-    this.#choices = [{ from: undefined, ways: 0, waiting: first.toReversed(), visited: new Set() }];
+    const waiting = first.toReversed();
+    this.#choices = [{ from: undefined, ways: 0, waiting, visited: new Set(), parts: 0 }];
   }
 
   run(): Attempt {
@@ -110,10 +119,17 @@ class WitnessSearch {
   /** Opens the choice at the next position, and forgets the oldest choices to bound the memory. */
   #continueFrom(candidate: Candidate): void {
     const choices = this.#choices;
+    const { from, parts: earlier } = choices[this.#top] as Choice;
+    const parts = candidate.state.reduce<number>(
+      (sum, value, i) => sum + newParts(from?.state[i], value),
+      earlier,
+    );
     this.#top++;
     const visited = choices[this.#top]?.visited ?? new Set();
-    choices[this.#top] = { from: candidate, ways: 0, waiting: [], visited };
-    if (this.#top >= 2 * choicesMin) this.#top -= choices.splice(0, choicesMin).length;
+    choices[this.#top] = { from: candidate, ways: 0, waiting: [], visited, parts };
+    const isHeavy = parts - (choices[0] as Choice).parts > partsMax;
+    if (this.#top >= 2 * (isHeavy ? choicesOfLargeStates : choicesMin))
+      this.#top -= choices.splice(0, this.#top >> 1).length;
   }
 }
 

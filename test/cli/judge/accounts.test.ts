@@ -49,8 +49,10 @@ test('the outcomes are counted, and an operation that never succeeded is named',
 describe("a completion's value", () => {
   test.each([
     ['write | nil | 4', '4', 'ok'],
-    ['write | 4 | 5', '5', 'ok'],
-    ['write | 4 | 5', '4', 'violation'],
+    ['write | 4 | 5', '5', 'unknown'],
+    ['write | 4 | 5', '4', 'unknown'],
+    ['write | 4 | 5', '6', 'violation'],
+    ['write | 4 | {:version 1, :data 4}', '4', 'unknown'],
     ['write | 4 | {:version 1, :data 4}', '{:data 4, :version 1}', 'ok'],
     ['write | 4 | 5 | info', '4', 'ok'],
     ['write | 4 | "OK"', '4', 'ok'],
@@ -64,8 +66,23 @@ describe("a completion's value", () => {
     expect(await result('--object register', write, read(value))).toMatchObject({ verdict });
   });
 
+  test.each([
+    ['argument', '5', 'ok'],
+    ['argument', '4', 'violation'],
+    ['reply', '5', 'violation'],
+    ['reply', '4', 'ok'],
+  ])('with --completed-value %s, a read of %s gives %s', async (meaning, value, verdict) => {
+    const options = `--object register --completed-value ${meaning}`;
+    expect(await result(options, 'write | 4 | 5', read(value))).toMatchObject({ verdict });
+  });
+
+  test('is named with the option that decides, if the verdict depends on its meaning', async () => {
+    const { stdout } = await run('--object register', eventsOf(['write | 4 | 5', read('4')]));
+    expect(stdout).toMatch(/line 2: .*completed with 5.*but ok with --completed-value reply/s);
+  });
+
   test('is reported with its line, like all else that is not used as written', async () => {
-    const events = eventsOf(['init', 'write | 4 | 5', 'write | 6 | true', read('6')]);
+    const events = eventsOf(['init', 'write | nil | 5', 'write | 6 | true', read('6')]);
     const { stderr } = await run(
       '--object register',
       events.map((one) => one.replace('}', ', :shard 1}')),

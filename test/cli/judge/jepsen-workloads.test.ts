@@ -31,6 +31,41 @@ const verdictOf = async (...args: string[]): Promise<string> =>
 const call = (process: number, f: string, value: string, result = value, type = 'ok'): string =>
   `{:process ${process}, :type :invoke, :f :${f}, :value ${value}}\n{:process ${process}, :type :${type}, :f :${f}, :value ${result}}`;
 
+describe('a failed cas in a file that version 0.1.0 may have written', () => {
+  const file = (from: number): string =>
+    write(
+      'named.edn',
+      ...[
+        call(0, 'write', '1'),
+        call(0, 'cas', `[${from} 2]`, undefined, 'fail'),
+        call(0, 'read', 'nil', '1'),
+      ].map((lines) => lines.replaceAll(':process 0', ':process "c1"')),
+    );
+  const object = ['--object', 'cas-register'];
+
+  test('needs no option and gets no note if both meanings give the same verdict', async () => {
+    expect(await judge(file(7), ...object)).toMatch(/^(?!.*0\.1\.0).*\[ok]/);
+  });
+
+  test('is otherwise unknown, until --failed-cas gives its meaning', async () => {
+    const words = [file(1), ...object];
+    expect(await judge(...words)).toMatch(/line 4: .*ok with --failed-cas aborted.*\[unknown]/);
+    expect(await verdictOf(...words, '--failed-cas', 'aborted')).toBe('ok');
+    expect(await judge(...words, '--failed-cas', 'false')).toMatch(
+      /\[violation].* --failed-cas false/,
+    );
+  });
+
+  test('keeps the meaning of 0.1.0 when it is converted', async () => {
+    const { stdout, stderr } = await lockstep(
+      ['judge', file(1), ...object, '--convert', 'ndjson'],
+      folder,
+    );
+    expect(stderr).toContain('as Lockstep 0.1.0 wrote it');
+    expect(await verdictOf(write('named.ndjson', stdout), ...object)).toBe('violation');
+  });
+});
+
 describe('a bank', () => {
   const start = [
     call(0, 'read', 'nil', '{1 7, 2 3}'),
@@ -62,7 +97,7 @@ describe('a bank', () => {
   test('whose total is first seen after a transfer needs --initial, unless it is 100', async () => {
     const file = write('late.edn', start[1]!, ...reads('{1 2, 2 4}'));
     expect(await judge(file, ...jepsen)).toMatch(/total 6 is taken from.*--initial.*\[unknown]/);
-    expect(await judge(file, '--object', 'bank')).toContain('total 6 is taken from');
+    expect(await judge(file, '--object', 'bank')).toMatch(/total 6 is taken from.*\[unknown]/);
     expect(await verdictOf(file, ...jepsen, '--initial', '6')).toBe('ok');
     expect(await verdictOf(file, ...jepsen, '--initial', '10')).toBe('violation');
     write(file, start[1]!, ...reads('{1 60, 2 40}'));
@@ -91,7 +126,8 @@ describe('a bank', () => {
   test('with timeouts and old snapshots satisfies snapshot isolation', async () => {
     const history = ledgerHistory('bank', { length: 400, seed: 1, timeouts: 0.02, staleness: 8 });
     const file = write('stale.ndjson', formatNdjson(history));
-    expect(await verdictOf(file, '--object', 'bank', '--level', 'snapshot-isolation')).toBe('ok');
+    const words = ['--object', 'bank', '--level', 'snapshot-isolation', '--initial', '60'];
+    expect(await verdictOf(file, ...words)).toBe('ok');
   });
 
   test('without a read is vacuous, and a wrong level is answered with those of a bank', async () => {

@@ -52,7 +52,7 @@ describe('an operation that failed', () => {
 {:process "c1", :type :fail, :f :cas, :value [1 2]}
 `;
 
-  it('was answered no in a file that the first release wrote, which is noted', () => {
+  it('was answered no in a file that the first release wrote', () => {
     const json = `{"process":"c1","type":"invoke","f":"cas","value":[1,2]}
 {"process":"c1","type":"fail","f":"cas","value":[1,2]}
 `;
@@ -60,7 +60,6 @@ describe('an operation that failed', () => {
       expect(parse(text, 'cas-register')).toEqual({
         ok: true,
         value: [ok('c1', [0, 1], cas, false)],
-        notes: [expect.stringContaining('line 2')],
       });
   });
 

@@ -168,7 +168,7 @@ Next == Send \/ Receive`,
     );
   write('a.log', '2026-03-01 10:00:01.400 INFO sent\n');
   write('b.log', '2026-03-01 10:00:01.000 INFO got\n');
-  expect(await validate()).toMatchObject({
+  expect(await validate('--skew', '0')).toMatchObject({
     verdict: 'violation',
     remarks: [expect.stringContaining('--skew 500')],
   });

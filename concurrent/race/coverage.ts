@@ -45,6 +45,8 @@ export class Coverage {
   readonly routesWithWriteMethod = new Set<string>();
   /** The targets of the requests' outside calls, such as `localhost:6379`. */
   readonly outsideTargets = new Set<string>();
+  /** The targets of the calls of background tasks that were refused after a race. */
+  readonly refusedTargets = new Set<string>();
   readonly blindSpots: BlindSpot[] = [];
   readonly changedTables = new Set<string>();
   readonly pairs = new Map<string, PairAccount>();

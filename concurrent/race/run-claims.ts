@@ -104,13 +104,21 @@ export class Claims {
   #assign(held: Held, request: RunRequest): void {
     held.owner = request.id;
     request.isStalled = false;
-    const otherDatabase = this.#otherDatabaseWrittenBy(held);
-    if (otherDatabase !== undefined) {
-      // Only the raced database is restored, so this statement must never reach the server.
-      this.#options.onFailure(`a repetition would write to the database ${otherDatabase}`);
+    const obstacle = this.#obstacleOf(held, request);
+    if (obstacle !== undefined) {
+      // No restore would undo this statement, so it must never reach the server.
+      this.#options.onFailure(obstacle);
       held.link.destroy();
     } else if (this.#isHolding) request.unreleased.push(held);
     else held.link.release(held);
+  }
+
+  /** The reason why the statement may not be sent, if there is one. */
+  #obstacleOf(held: Held, { member }: RunRequest): string | undefined {
+    const database = this.#otherDatabaseWrittenBy(held);
+    if (database !== undefined) return `a repetition would write to the database ${database}`;
+    const thing = this.#options.adapter.lastingEffectOf(held.statement, member.write.texts);
+    return thing && `a repetition would change ${thing}, which cannot be put back`;
   }
 
   #otherDatabaseWrittenBy(held: Held): string | undefined {

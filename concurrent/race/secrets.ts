@@ -7,6 +7,8 @@ const secretName =
 const secretLengthMin = 4;
 /** Long runs of letters and digits: keys, digests, UUIDs and the parts of a JWT. */
 const randomText = /[\w+/=-]{20}[\w+/=-]*/g;
+/** The same in a command, whose paths and names of tests must stay. They consist of short words. */
+const randomWord = /\beyJ[\w.-]+|[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}|[A-Za-z\d+]{20,}/g;
 /** The password of a URL, which may itself contain `@` or `/`. */
 const urlPassword = /(:\/\/[^:/@\s]*:)\S{0,999}@/g;
 /** A name with its `=` or `:`, as in a URL, a connection string, a header or JSON inside a text. */
@@ -26,8 +28,8 @@ export const withoutUrlPassword = (text: string): string => text.replace(urlPass
 const looksRandom = (run: string): boolean =>
   /\d/.test(run) || run.replace(/[^A-Z]/g, '').length >= 6;
 
-export const withoutRandomText = (text: string): string =>
-  text.replace(randomText, (run) => (looksRandom(run) ? '***' : run));
+export const withoutRandomText = (text: string, pattern = randomText): string =>
+  text.replace(pattern, (run) => (looksRandom(run) ? '***' : run));
 
 /** Hides each value whose name suggests a secret, as in `token=abc`. */
 function withoutNamedValues(text: string): string {
@@ -47,12 +49,41 @@ function withoutNamedValues(text: string): string {
 }
 
 /** Hides the given secrets, and everything else in the text that looks like a credential. */
-export function redact(text: string, secrets: readonly string[]): string {
+export function redact(text: string, secrets: readonly string[], random = randomText): string {
   const withoutKnown = secrets
     .filter(({ length }) => length >= secretLengthMin)
     .sort((first, second) => second.length - first.length)
     .reduce((rest, secret) => rest.replaceAll(secret, '***'), withoutUrlPassword(text));
-  return withoutRandomText(withoutNamedValues(withoutKnown.replace(quotedByServer, '***')));
+  return withoutRandomText(withoutNamedValues(withoutKnown.replace(quotedByServer, '***')), random);
+}
+
+/** Whether the word after this flag is a secret. curl's `-u` takes `name:password`. */
+function takesSecret(flag: string, value: string): boolean {
+  if (flag === '-u' || flag === '--user') return value.includes(':');
+  return /^--?[\w-]+$/.test(flag) && isSecretName(flag) && !value.startsWith('-');
+}
+
+/** A flag with the word that follows it, inside a script for a shell. */
+const flagAndValue = /(?<=(?:^|\s)(--?[\w-]+)\s+)(?:'[^']*'|"(?:[^"\\]|\\.)*"|\\.|\S)+/g;
+/** A variable with its value, which may have quoted parts, inside a script for a shell. */
+const variableAndValue = /(?<=(?:^|\s)([\w-]+)=)(?:'[^']*'|"(?:[^"\\]|\\.)*"|\\.|\S)+/g;
+/** The name in a word that is `NAME=value` or a header. */
+const leadingName = /^([\w.-]+)(=|: ?)/;
+
+/** Hides the credentials in the words of a command. A word may be a whole script for a shell. */
+export function redactCommand(words: readonly string[]): readonly string[] {
+  return words.map((word, at) => {
+    const before = words[at - 1] ?? '';
+    if (takesSecret(before, word)) return '***';
+    const [head, name = ''] = leadingName.exec(word) ?? [];
+    // Only in a script does a space end the value. `auth:test` may be the name of an npm script.
+    const isNamed = !head?.endsWith(':') || /^(-H|--header)$/.test(before);
+    if (isSecretName(name) && isNamed && before !== '-c') return `${head}***`;
+    const script = word
+      .replace(flagAndValue, (value, flag) => (takesSecret(flag, value) ? '***' : value))
+      .replace(variableAndValue, (value, variable) => (isSecretName(variable) ? '***' : value));
+    return redact(script, [], randomWord);
+  });
 }
 
 function redactValue(name: string, value: unknown, secrets: readonly string[]): unknown {

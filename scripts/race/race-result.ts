@@ -59,7 +59,7 @@ function lackOfTime({ seconds, only = [] }: RaceOptions): string {
 }
 
 function problemsOf(racer: Racer, { ending, options }: Circumstances): readonly string[] {
-  const { pairs } = racer.coverage;
+  const { pairs, refusedTargets } = racer.coverage;
   const hasFailed = ending.exitCode !== 0 && !ending.isInterrupted;
   const missed = (options.only ?? []).filter(
     (name) => !pairs.has(name) || !isRaced(pairs.get(name)!),
@@ -68,8 +68,11 @@ function problemsOf(racer: Racer, { ending, options }: Circumstances): readonly 
     racer.damage && `The rows could not be put back: ${racer.damage}. Reset the database.`,
     racer.traffic.hasLateWrites &&
       'A repeated request wrote long after its answer, and that write was not undone.',
-    racer.hadOtherClient &&
-      'Another program connected during a race. If it wrote rows then, they were undone.',
+    racer.interference,
+    ...[...refusedTargets].map(
+      (target) =>
+        `After a race, a background task tried to call ${target}. That call was refused, because it may carry the work of a repeated request. Mock it in the tests.`,
+    ),
     ending.isInterrupted && 'The command was interrupted.',
     hasFailed &&
       `The command failed with ${ending.signal ?? `exit code ${ending.exitCode}`}.${

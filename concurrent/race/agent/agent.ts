@@ -16,6 +16,7 @@ import { watchBlindSpots } from './blind-spots.ts';
 import { followChildren } from './children.ts';
 import { catchCrashes } from './crashes.ts';
 import { redirectDatabase } from './database-sockets.ts';
+import { watchFiles } from './files.ts';
 import { recordHttpCalls } from './http-calls.ts';
 import { watchOutsideCalls } from './outside-calls.ts';
 import { awaitTimersOf, patchTimers, setHeld, setPaused } from './pause.ts';
@@ -23,7 +24,7 @@ import { repeat } from './repeat.ts';
 import { recorded, watchRequests } from './requests.ts';
 import { adjustRunner } from './runners.ts';
 import { lastPlaces } from './source-lines.ts';
-import { awaitWorkers, endRace, refusedStrays, watchServers } from './strays.ts';
+import { awaitWorkers, endRace, refusedStrays, watchStrays } from './strays.ts';
 import { current, type Work, works } from './work.ts';
 
 /**
@@ -71,7 +72,8 @@ function start(settings: Settings): void {
   redirectDatabase(settings);
   recordHttpCalls();
   patchTimers();
-  watchServers();
+  watchFiles(settings.folder);
+  watchStrays((target) => current.run(undefined, () => ask('refusedLate', target).catch(() => {})));
   catchCrashes();
   watchRequests(ask, socket);
   adjustRunner();

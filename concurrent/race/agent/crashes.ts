@@ -5,6 +5,7 @@
  * runner's handlers see such an error.
  */
 import { inspect } from 'node:util';
+import { refusalText } from './outside-calls.ts';
 import { placesOfError } from './source-lines.ts';
 import { isRaceRunning, undelivered } from './strays.ts';
 import { current, patch, type Work, works } from './work.ts';
@@ -55,6 +56,8 @@ function interceptUncaughtErrors(): void {
           // This tells Node that a listener has handled the error.
           return true;
         }
+        // The agent has caused this error, by refusing a call after the race.
+        if (String(args[0]?.message).includes(refusalText)) return true;
         for (const original of undelivered.keys()) original.originalHadUncaughtError = true;
         return emit.call(this, event, ...args);
       },

@@ -81,7 +81,7 @@ function patchHttpClients(): void {
       function (request: http.ClientRequest, ...rest) {
         const host = String(request.getHeader('host') ?? request.host);
         const call = newCall(request.method, host, request.path);
-        const work = attributeCall(host);
+        const work = attributeCall(host, request.method);
         if (work?.isRepetition) return replay(request, work, call);
         work?.httpCalls.push(call);
         if (work) record(request, call);
@@ -97,10 +97,11 @@ function patchHttpClients(): void {
 function patchFetch(): void {
   patch(globalThis, 'fetch', (fetch) => async (input, init) => {
     const url = URL.parse(String(input?.url ?? input));
-    const work = url?.host ? attributeCall(url.host) : undefined;
+    const method = String(init?.method ?? input?.method ?? 'GET');
+    const work = url?.host ? attributeCall(url.host, method) : undefined;
     const send = (): Promise<Response> => current.run(transport, () => fetch(input, init));
     if (!work || !url) return send();
-    const call = newCall(init?.method ?? input.method ?? 'GET', url.host, url.pathname);
+    const call = newCall(method, url.host, url.pathname);
     if (work.isRepetition) {
       const { status, headers, body } = takeResponse(work, call) ?? {};
       if (status === undefined) throw noteOutsideCall(call.host, work);

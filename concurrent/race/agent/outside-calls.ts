@@ -8,7 +8,7 @@ import dgram from 'node:dgram';
 import http2 from 'node:http2';
 import { syncBuiltinESMExports } from 'node:module';
 import net from 'node:net';
-import { attributeCall, transport } from './strays.ts';
+import { attributeBackgroundWrite, attributeCall, transport } from './strays.ts';
 import { current, type Method, patch, type Work } from './work.ts';
 
 /** The sockets to the database. Their traffic is not an outside call. */
@@ -17,6 +17,9 @@ export const databaseSockets = new WeakSet<object>();
 export const recordedRequests = new WeakSet<object>();
 /** The target of each other socket: `host:port`, or the path of a Unix socket. */
 const socketTargets = new WeakMap<object, string>();
+
+/** The start of the message with which a refused call fails. */
+export const refusalText = 'lockstep race: the work of a repeated request may not reach';
 
 export interface ConnectOptions {
   readonly host?: string;
@@ -45,7 +48,7 @@ export function connectArguments(args: readonly unknown[]): {
 export function noteOutsideCall(target: string, work: Work | undefined): Error | undefined {
   work?.outside.add(target);
   if (!work?.isRepetition) return undefined;
-  return new Error(`lockstep race: a repeated request may not call ${target}`);
+  return new Error(`${refusalText} ${target}`);
 }
 
 /**
@@ -88,11 +91,9 @@ function watchWrites(): void {
   const write: Method = net.Socket.prototype.write;
   net.Socket.prototype.write = function (this: net.Socket, ...args: unknown[]) {
     const target = outsideTargetOf(this);
-    // Unlike `attributeCall`, this lets a write without a request pass, because a client of Redis
-    // or of a broker polls all the time.
     const work = current.getStore();
     if (target === undefined || work === transport) return write.apply(this, args);
-    const refusal = noteOutsideCall(target, work);
+    const refusal = noteOutsideCall(target, attributeBackgroundWrite(target) ?? work);
     if (refusal === undefined) return write.apply(this, args);
     failSoon(this, refusal);
     return false;

@@ -18,6 +18,7 @@ import net from 'node:net';
 import { performance } from 'node:perf_hooks';
 import timers from 'node:timers';
 import promises from 'node:timers/promises';
+import { type Waker, wakerFor } from './sleepers.ts';
 import { isCalledByApplication } from './source-lines.ts';
 import { current, type Method, patch, type Work } from './work.ts';
 
@@ -157,15 +158,18 @@ function patchedTimeout(setTimeout: Method): Method {
     const millis = Number(delayArgument);
     const work = current.getStore();
     if (typeof callback !== 'function') return setTimeout(callback, delayArgument, ...args);
+    const kind = classifyTimeout(millis, work);
+    // The function that asks, `wakerFor` and the patched `setTimeout` are on the stack.
+    const wake = kind === 'poller' ? undefined : wakerFor(millis, () => isCalledByApplication(3));
     function fire(this: NodeJS.Timeout): void {
       if (mayBePoller(millis, work)) lastFired.set(millis, now());
-      callback.apply(this, args);
+      if (wake === undefined) callback.apply(this, args);
+      else wake(() => callback.apply(this, args));
     }
     function fireOrStartAnew(this: NodeJS.Timeout): void {
       if (isPaused) this.refresh();
       else fire.call(this);
     }
-    const kind = classifyTimeout(millis, work);
     if (kind === 'limit') return setStoppableTimeout(setTimeout, fire, millis);
     const onTimeout = isPausableTimeout(millis, work) ? fireOrStartAnew : fire;
     const timer = setTimeout(onTimeout, delayArgument);
@@ -178,15 +182,38 @@ function patchedTimeout(setTimeout: Method): Method {
 /** A pausable interval skips its turns while the process is paused. */
 function patchedInterval(setInterval: Method): Method {
   return (callback, millis, ...args) => {
-    function fireOrSkip(this: NodeJS.Timeout): void {
-      if (!isPaused) callback.apply(this, args);
-    }
+    if (typeof callback !== 'function') return setInterval(callback, millis, ...args);
+    const isOfApplication = isCalledByApplication(1);
+    const isPoller = millis <= pollMillisMax && isOfApplication;
+    const wake = isPoller ? undefined : wakerFor(millis, () => isOfApplication);
     const isPausable = millis >= pausableFromMillis && !current.getStore()?.isRepetition;
-    const action = isPausable && typeof callback === 'function' ? fireOrSkip : callback;
-    const timer = setInterval(action, millis, ...args);
-    if (millis <= pollMillisMax && isCalledByApplication(1)) addPoller(timer, Number(millis));
+    function fireOrSkip(this: NodeJS.Timeout): void {
+      if (isPausable && isPaused) return;
+      if (wake === undefined) callback.apply(this, args);
+      else wake(() => callback.apply(this, args));
+    }
+    const timer = setInterval(fireOrSkip, millis, ...args);
+    if (isPoller) addPoller(timer, Number(millis));
     return timer;
   };
+}
+
+/** Lets the timers of `node:timers/promises` wake sleepers too. They are never paused. */
+function patchPromiseTimers(): void {
+  async function* waking(turns: AsyncIterable<unknown>, wake: Waker): AsyncIterable<unknown> {
+    for await (const value of turns) {
+      wake(() => {});
+      yield value;
+    }
+  }
+  patch(promises, 'setTimeout', (setTimeout) => (millis, ...rest) => {
+    const wake = wakerFor(millis, () => isCalledByApplication(3));
+    return setTimeout(millis, ...rest).finally(() => wake(() => {}));
+  });
+  patch(promises, 'setInterval', (setInterval) => (millis, ...rest) => {
+    const wake = wakerFor(millis, () => isCalledByApplication(3));
+    return waking(setInterval(millis, ...rest), wake);
+  });
 }
 
 /**
@@ -238,6 +265,7 @@ export function patchTimers(): void {
     patch(object, 'setTimeout', patchedTimeout);
     patch(object, 'setInterval', patchedInterval);
   }
+  patchPromiseTimers();
   patchSocketTimeouts();
   patchSignalTimeouts();
   syncBuiltinESMExports();

@@ -2,6 +2,7 @@
 import https from 'node:https';
 import type { Repetition, Reply } from '../protocol.ts';
 import { isSecretName } from '../secrets.ts';
+import { copiesFor } from './files.ts';
 import { messageOf } from './http-calls.ts';
 import { memorySocket } from './memory-socket.ts';
 import { afterEnd, type Recorded, recorded, repetitions } from './requests.ts';
@@ -54,6 +55,7 @@ export function repeat(repetition: Repetition): Promise<Reply> {
   const original = recorded.get(originalId)!;
   const trigger = recorded.get(triggerId)!;
   const work = registerWork(id, original.work);
+  work.files = copiesFor(run);
   // GraphQL lists its errors in the body, even with the status 200.
   let hasErrors = false;
   const socket = memorySocket(addressesOf(original, trigger, run), (chunk) => {

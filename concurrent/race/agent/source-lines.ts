@@ -67,6 +67,10 @@ export function isCalledByApplication(agentFrames: number): boolean {
   return applicationFramesOf(capture(agentFrames + 3)).length > 0;
 }
 
+/** Whether the application's code is among the callers of the running function. */
+export const isApplicationOnStack = (): boolean =>
+  applicationFramesOf(capture(framesMax)).length > 0;
+
 const hook = createHook({ init: () => void current.getStore()?.stacks?.push(capture(framesMax)) });
 let tracedCount = 0;
 

@@ -2,16 +2,17 @@
  * A *stray* is an outside call that belongs to no unanswered request. For example, a worker that
  * takes a request's job from a queue in memory does not run as part of that request. The agent
  * cannot tell which request has caused a stray. So outside a race, a stray is noted for every
- * request whose answer has not been delivered. During a race, a stray is refused.
+ * request whose answer has not been delivered. During a race, a stray is refused. After a race, the
+ * call of a sleeper (sleepers.ts) is refused too.
  */
 import http from 'node:http';
 import https from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { pollMillis, sleep } from './pause.ts';
+import { isSleeper, isSleeperOfApplication, noteEndOfRace, queueMillis } from './sleepers.ts';
+import { isApplicationOnStack } from './source-lines.ts';
 import { agentId, current, patch, registerWork, type Work } from './work.ts';
 
-/** The shortest time that workers get to take their jobs. */
-const queueMillis = 300;
 /** The time that a periodic worker gets beyond its period. */
 const marginMillis = 50;
 /** The limit on how often the end of a race waits for the workers. */
@@ -31,6 +32,11 @@ const listening = new Set<http.Server>();
  * server. `strays` owns the stray calls, and is marked as a repetition so that they are refused.
  */
 let race: { readonly server: http.Server; readonly strays: Work } | undefined;
+/** The server of the last race. */
+let racedServer: http.Server | undefined;
+/** Owns the calls of sleepers, and is marked as a repetition so that they are refused. */
+const lateCalls = registerWork(`${agentId}.r`, transport);
+let onLateCall: (target: string) => void = () => {};
 
 export const isRaceRunning = (): boolean => race !== undefined;
 
@@ -39,6 +45,7 @@ export const refusedStrays = (): Iterable<string> => race?.strays.outside ?? [];
 
 export function beginRace(server: http.Server): void {
   race ??= { server, strays: registerWork(`${agentId}.r`, transport) };
+  racedServer = server;
 }
 
 /**
@@ -57,18 +64,35 @@ function isServedAt(target: string, server: http.Server): boolean {
 /**
  * Returns the work that is responsible for a call which the running code makes to the target. If
  * the call is a stray and no race is running, this also notes it for the undelivered requests. A
- * test's call to its own service is not a stray.
+ * test's call to its own service is not a stray. A sleeper may use an HTTP method that only reads.
  */
-export function attributeCall(target: string): Work | undefined {
-  const work = current.getStore();
-  if (work === transport) return undefined;
+export function attributeCall(target: string, method = ''): Work | undefined {
+  const store = current.getStore();
+  if (store === transport) return undefined;
+  const work = isSleeper(store) ? undefined : store;
   const hasOwner = work !== undefined && (work.isRepetition || !work.isAnswered);
   if (hasOwner) return work;
   if (race !== undefined) return isServedAt(target, race.server) ? work : race.strays;
+  const mayCarryJob = isSleeperOfApplication(store) && !/^(GET|HEAD|OPTIONS)$/i.test(method);
+  if (mayCarryJob && !isServedAt(target, racedServer!)) {
+    onLateCall(target);
+    return lateCalls;
+  }
   for (const [suspect, server] of undelivered)
     if (suspect !== work && !isServedAt(target, server))
       suspect.outside.add(`${target}, or a background task does`);
   return work;
+}
+
+/**
+ * As `attributeCall`, for a write to a file or to an open socket that no request makes. Only the
+ * application's own writes count, because test runners write files, and clients of Redis or of a
+ * broker poll all the time. Returns undefined for all other writes.
+ */
+export function attributeBackgroundWrite(target: string): Work | undefined {
+  const work = current.getStore();
+  const mayMatter = isSleeper(work) || (!work && (race !== undefined || undelivered.size > 0));
+  return mayMatter && isApplicationOnStack() ? attributeCall(target) : undefined;
 }
 
 /** Gives workers the time to take the jobs of the original request, before it is repeated. */
@@ -87,10 +111,13 @@ export async function endRace(): Promise<void> {
     await awaitWorkers();
     mayHaveJobs = refused!.size > 0;
   }
+  if (race !== undefined) noteEndOfRace();
   race = undefined;
 }
 
-export function watchServers(): void {
+/** `onRefusal` is called with the target of each call of a sleeper that is refused. */
+export function watchStrays(onRefusal: (target: string) => void): void {
+  onLateCall = onRefusal;
   for (const { prototype } of [http.Server, https.Server])
     patch(
       prototype,

@@ -2,6 +2,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { randomBytes } from 'node:crypto';
 import type { Crash } from '../protocol.ts';
+import type { FileCopies } from './file-copies.ts';
 
 /** An HTTP call to an outside service. */
 export interface HttpCall {
@@ -32,6 +33,8 @@ export interface Work {
   crash?: Crash;
   /** For a repetition: ends the wait for its answer, which may never come after a crash. */
   onCrash?(): void;
+  /** For a repetition: the private copies of the files that its run writes. */
+  files?: FileCopies;
   /** For a traced repetition: the stack at the start of each of its asynchronous operations. */
   stacks?: Error[] | undefined;
 }

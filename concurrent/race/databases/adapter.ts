@@ -83,6 +83,16 @@ export interface Adapter<State extends Saved = Saved> {
   namedDatabases?(statement: Statement): readonly string[];
   /** Describes a difference between two states that `restore` cannot undo, if there is one. */
   lastingEffect?(before: State, after: State): string | undefined;
+  /**
+   * Describes what a restore could not undo, if the statement may change such a
+   * thing. `original` has the texts of the request that is being repeated.
+   */
+  lastingEffectOf(statement: Statement, original: readonly string[]): string | undefined;
+  /**
+   * A table that another program has changed since the last `rehearse`, until `release`. Only an
+   * adapter whose `clientPorts` cannot show other programs has this. Its `restore` keeps the change.
+   */
+  changedByOthers?(): string | undefined;
   /** Describes a stream of the database's changes that the server has open, if it has one. */
   changeStream?(): Promise<string | undefined>;
   /** Describes the races that these statements may have when they overlap inside the server. */
@@ -104,6 +114,8 @@ export interface Adapter<State extends Saved = Saved> {
    * server's checksums of rows, sequences and triggers are what they were.
    */
   verify(state: State): Promise<void>;
+  /** Replaces Lockstep's connection, and rejects if the server does not accept the new one. */
+  reconnect(): Promise<unknown>;
   /** Closes Lockstep's connection, so that the suite may drop the database. */
   release(): Promise<void>;
 }

@@ -1,14 +1,11 @@
 /** The adapter for MongoDB. */
 
-import { type Checksums, lasting, requireSame } from '../../services/databases/checksums.ts';
+import { lasting } from '../../services/databases/checksums.ts';
 import { openMongo } from '../../services/databases/mongodb.ts';
 import { MongoAdmin } from '../../services/databases/mongodb-admin.ts';
 import {
-  checksumsOf,
-  dropNewCollections,
   reasonOf,
   rehearseDocuments,
-  restoreDocuments,
   type SavedDocuments,
   saveDocuments,
 } from '../../services/databases/mongodb-documents.ts';
@@ -22,11 +19,18 @@ import {
 } from '../../services/databases/mongodb-messages.ts';
 import { counted, described, outcomeOf } from '../../services/databases/mongodb-text.ts';
 import { Backlog, Refusal } from '../../services/databases/server.ts';
+import { serverKey } from '../protocol.ts';
 import type { Adapter, Statement, Wire } from './adapter.ts';
+import { MongoRestorer } from './mongodb-restorer.ts';
 import { Upserts } from './mongodb-upserts.ts';
+import { WriteLog } from './mongodb-writes.ts';
 
 const onlyReads =
   /^(find|getMore|count|distinct|aggregate|killCursors|list\w+|(coll|db)Stats|explain)$/;
+
+/** A command that changes the catalogue or the server, in the text of its statement. */
+const definitionCommand =
+  /^(?:start transaction; )?(?:[^{[]*\.)?((?:create|drop|grant|revoke)\w*|collMod|convertToCapped|renameCollection|update(?:User|Role))(?: |$)/;
 
 /** Whether a command may write. An aggregation does so if it ends with `$out` or `$merge`. */
 function mayWrite({ name, body }: Message): boolean {
@@ -54,15 +58,38 @@ function streamAmong(namespaces: readonly string[], database: string): string | 
   return found && `a change stream or tailable cursor on ${found.replace(/\.\$cmd.*/, '')}`;
 }
 
+/** What the wires and the adapters of one server share. */
+interface ServerState {
+  /** The sessions that have an open transaction, which may use any connection. */
+  readonly transactions: Set<string>;
+  readonly tailingCursors: TailingCursors;
+  readonly upserts: Upserts;
+  readonly writes: WriteLog;
+}
+
+/** By `serverKey`. The adapter of a database must know what any connection has sent to it. */
+const servers = new Map<string, ServerState>();
+
+function stateOf(key: string): ServerState {
+  const state = servers.get(key) ?? {
+    transactions: new Set(),
+    tailingCursors: new Map(),
+    upserts: new Upserts(),
+    writes: new WriteLog(),
+  };
+  servers.set(key, state);
+  return state;
+}
+
 class MongoWire implements Wire {
   id = 0;
   isOpaque = false;
   result = '';
-  /** The sessions that have an open transaction, which may use any connection. */
   readonly #transactions: Set<string>;
   readonly #messages = new WeakMap<Statement, Message>();
-  /** The ids of the messages to which the server owes an answer. */
-  readonly #unanswered = new Set<number>();
+  /** The messages to which the server owes an answer, by their ids. */
+  readonly #unanswered = new Map<number, Message>();
+  readonly #writes: WriteLog;
   readonly #tailingCursors: TailingCursors;
   readonly #upserts: Upserts;
   /**
@@ -74,7 +101,8 @@ class MongoWire implements Wire {
   /** The session of the last message that was forwarded. */
   #session = '';
 
-  constructor(transactions: Set<string>, tailingCursors: TailingCursors, upserts: Upserts) {
+  constructor({ transactions, tailingCursors, upserts, writes }: ServerState) {
+    this.#writes = writes;
     this.#transactions = transactions;
     this.#tailingCursors = tailingCursors;
     this.#upserts = upserts;
@@ -109,7 +137,8 @@ class MongoWire implements Wire {
   sent(statement: Statement): void {
     const message = this.#messages.get(statement)!;
     const { id, body, hasMoreToCome } = message;
-    if (!hasMoreToCome && !this.#waitsOnPurpose(message)) this.#unanswered.add(id);
+    if (!hasMoreToCome && !this.#waitsOnPurpose(message)) this.#unanswered.set(id, message);
+    if (statement.mayWrite) this.#writes.noteCommand(message);
     this.#noteCursorRequest(message);
     this.#session = JSON.stringify(body.lsid) ?? '';
     const leavesTransactionOpen = body.autocommit === false && !endsTransaction(message);
@@ -125,7 +154,10 @@ class MongoWire implements Wire {
       if (typeof connectionId === 'number') this.id = connectionId;
       if (this.#tailingRequests.has(reply.responseTo))
         this.#noteCursorReply(reply.responseTo, Object(cursor));
-      if (!this.#unanswered.delete(reply.responseTo)) continue;
+      const command = this.#unanswered.get(reply.responseTo);
+      if (command === undefined) continue;
+      this.#unanswered.delete(reply.responseTo);
+      this.#writes.noteReply(command, reply);
       // The message of an error may quote a value.
       const { error, count } = outcomeOf(reply);
       this.result = error
@@ -173,17 +205,15 @@ class MongoWire implements Wire {
 
 export function mongoAdapter(url: string): Adapter<SavedDocuments> {
   const admin = new MongoAdmin(url);
-  const transactions = new Set<string>();
-  const tailingCursors: TailingCursors = new Map();
-  const upserts = new Upserts();
+  const shared = stateOf(serverKey(admin.address));
+  const restorer = new MongoRestorer(admin, shared.writes);
   const rehearsed = new Set<string>();
-  const checksums = new WeakMap<SavedDocuments, Checksums>();
   const refuse = (error: Error): Promise<never> => Promise.reject(new Refusal(reasonOf(error)));
   return {
     name: 'MongoDB',
     address: admin.address,
     database: admin.database,
-    wire: () => new MongoWire(transactions, tailingCursors, upserts),
+    wire: () => new MongoWire(shared),
     server: async () => openMongo(url, true),
     // A connection belongs to no database.
     clientPorts: async () => [],
@@ -196,18 +226,26 @@ export function mongoAdapter(url: string): Adapter<SavedDocuments> {
         [...before.definitions].find(([key, old]) => definitions.get(key) !== old) ?? [];
       return lasting(name && `the definition of ${name}`);
     },
+    lastingEffectOf({ text = '' }) {
+      const [, command] = definitionCommand.exec(text) ?? [];
+      return command && `the schema (${command})`;
+    },
+    changedByOthers: () => restorer.changedByOthers,
     // A server before version 4.2 does not list cursors. The wires still know those of the service.
     changeStream: async () =>
       streamAmong(await admin.tailedNamespaces().catch(() => []), admin.database),
-    racesInServer: (texts) => upserts.remarksOn(texts, admin),
+    racesInServer: (texts) => shared.upserts.remarksOn(texts, admin),
     async rehearse(state) {
       await rehearseDocuments(admin, state, rehearsed).catch(refuse);
-      checksums.set(state, await checksumsOf(admin).catch(refuse));
+      await restorer.begin(state).catch(refuse);
     },
-    restore: (state) => restoreDocuments(admin, state).catch(refuse),
-    reorder: (state) => dropNewCollections(admin, state),
-    verify: async (state) =>
-      requireSame(checksums.get(state)!, await checksumsOf(admin).catch(refuse)),
-    release: () => admin.close(),
+    restore: (state) => restorer.restore(state).catch(refuse),
+    reorder: (state) => restorer.dropNewCollections(state),
+    verify: () => restorer.verify().catch(refuse),
+    reconnect: () => admin.close().then(() => admin.db()),
+    release() {
+      restorer.end();
+      return admin.close();
+    },
   };
 }

@@ -1,5 +1,11 @@
 /** The adapter for MySQL and MariaDB. */
 
+import {
+  type Checksums,
+  differing,
+  lasting,
+  requireSame,
+} from '../../services/databases/checksums.ts';
 import { mysqlErrorText } from '../../services/databases/error-text.ts';
 import { openMysql } from '../../services/databases/mysql.ts';
 import { linkedDatabases, readCatalogue } from '../../services/databases/mysql-catalogue.ts';
@@ -18,6 +24,8 @@ import {
 } from '../../services/databases/mysql-text.ts';
 import { Backlog, Refusal } from '../../services/databases/server.ts';
 import type { Adapter, Statement, Wire } from './adapter.ts';
+import { readDefinitions } from './mysql-definitions.ts';
+import { schemaChangeOf } from './schema-changes.ts';
 
 /** A write that names the database of its table, which need not be that of the connection. */
 const qualifiedTarget =
@@ -106,16 +114,28 @@ class MysqlWire implements Wire {
   }
 }
 
-export function mysqlAdapter(url: string): Adapter<SavedRows> {
+interface MysqlState extends SavedRows {
+  readonly definitions: Checksums;
+}
+
+export function mysqlAdapter(url: string): Adapter<MysqlState> {
   const rows = new MysqlRows(url);
   const { admin } = rows;
   const refuse = (error: Error): Promise<never> => Promise.reject(new Refusal(reasonOf(error)));
   let catalogue: Catalogue = new Map();
   let isCatalogueCurrent = false;
-  const save = async (): Promise<SavedRows> => {
-    if (!isCatalogueCurrent) catalogue = await readCatalogue(admin);
+  let definitions: Checksums = new Map();
+  const save = async (): Promise<MysqlState> => {
+    if (!isCatalogueCurrent) {
+      catalogue = await readCatalogue(admin);
+      definitions = await readDefinitions(admin);
+    }
     isCatalogueCurrent = true;
-    return rows.save();
+    return { ...(await rows.save()), definitions };
+  };
+  const verify = async (state: MysqlState): Promise<void> => {
+    await rows.verify(state);
+    requireSame(state.definitions, await readDefinitions(admin));
   };
   const rehearse = async (state: SavedRows): Promise<void> => {
     const [linked] = await linkedDatabases(admin);
@@ -146,10 +166,15 @@ export function mysqlAdapter(url: string): Adapter<SavedRows> {
     areWaiting: (ids) => admin.areWaiting(ids),
     save: () => save().catch(refuse),
     namedDatabases: (statement) => namedDatabases(sqlOfWrites.get(statement) ?? '', catalogue),
-    lastingEffect,
+    lastingEffect: (before, after) =>
+      lastingEffect(before, after) ?? lasting(differing(before.definitions, after.definitions)[0]),
+    // In MySQL, a schema is a database, and DO only evaluates an expression.
+    lastingEffectOf: ({ text = '' }, original) =>
+      schemaChangeOf(text.replace(/\bschema\b/gi, 'database').replace(/^do\b/i, ''), original),
     rehearse: (state) => rehearse(state).catch(refuse),
-    verify: (state) => rows.verify(state).catch(refuse),
+    verify: (state) => verify(state).catch(refuse),
     restore: (state, marksSequences) => rows.restore(state, marksSequences).catch(refuse),
+    reconnect: () => release().then(() => admin.all('do 0')),
     release,
   };
 }

@@ -15,7 +15,8 @@ import { postgresErrorText } from '../../services/databases/error-text.ts';
 import { parseRow } from '../../services/databases/postgres-tables.ts';
 import { Refusal, savedRowsMax } from '../../services/databases/server.ts';
 import type { Saved } from './adapter.ts';
-import { digestQuery, readSchema, type Schema } from './postgres-schema.ts';
+import { digestQuery } from './postgres-checksums.ts';
+import { readSchema, type Schema } from './postgres-schema.ts';
 
 /** The digest of a table without rows. See `digestQuery`. */
 const emptyDigest = '0 0';

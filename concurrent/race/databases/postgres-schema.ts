@@ -2,7 +2,8 @@
 import type { Client } from 'pg';
 import { sequenceMark } from '../../oracles/generated.ts';
 import { relationsQuery, tablesQuery } from '../../services/databases/postgres-tables.ts';
-import { Refusal, savedRowsMax } from '../../services/databases/server.ts';
+import { Refusal } from '../../services/databases/server.ts';
+import { readRemainder } from './postgres-checksums.ts';
 
 interface Table {
   readonly name: string;
@@ -43,25 +44,21 @@ export interface Schema {
   readonly obstacles: readonly Obstacle[];
   readonly sequences: readonly SequenceDefinition[];
   readonly foreignTables: readonly string[];
+  /** The tables that a restore does not write, such as those of extensions. */
+  readonly otherTables: readonly string[];
   /**
-   * The checksums of what a restore does not write, such as the definitions of tables. Each key is
+   * The checksums of everything that a restore does not write, such as the catalogue. Each key is
    * the phrase by which a message names the thing.
    */
   readonly unrestorable: ReadonlyMap<string, string>;
 }
 
-const tablesWithDefinitions = `select t.*,
+const tablesWithColumns = `select t.*,
     (select format('%s.%I', relnamespace::regnamespace, relname) from pg_class where oid = id) as type,
     (select string_agg(quote_ident(attname), ', ' order by attnum) from pg_attribute
       where attrelid = id and attnum > 0 and not attisdropped and attgenerated = '') as columns,
     array(select attname::text from pg_constraint join pg_attribute on attrelid = conrelid and attnum = any (conkey)
-      where conrelid = id and contype = 'p') as key,
-    (select encode(sha256(convert_to(coalesce(string_agg(line, ';' order by line), ''), 'utf8')), 'hex') from (
-      select concat_ws(' ', attname, atttypid, atttypmod) from pg_attribute where attrelid = id and attnum > 0
-      union all select concat(pg_get_triggerdef(oid), tgenabled) from pg_trigger where tgrelid = id and not tgisinternal
-      union all select concat(rulename, ev_enabled) from pg_rewrite where ev_class = id
-      union all select concat_ws(' ', conname, conislocal, pg_get_constraintdef(oid), obj_description(oid, 'pg_constraint'))
-        from pg_constraint where conrelid = id and not convalidated) lines (line)) as definition
+      where conrelid = id and contype = 'p') as key
   from (${tablesQuery}) t, lateral (select t.name::regclass::oid as id) ids`;
 
 const tiesQuery = `select a::regclass::text as name, b::regclass::text as other from (
@@ -94,42 +91,29 @@ const sequencesQuery = `select name, ${sequenceMark} between min_value and max_v
     join pg_class c on (relnamespace, relname) = (n.oid, sequencename), format('%I.%I', schemaname, sequencename) name
   where schemaname !~ '^pg_' and c.oid not in (select objid from pg_depend where deptype = 'e')`;
 
-const viewsQuery = `select name from (${relationsQuery('m')}) v
-  where "isReadable" and (select relispopulated from pg_class where oid = name::regclass)`;
-
-const largeObjectsQuery = `select count(*) || ' ' || coalesce(sum(oid::int8), 0) as digest from pg_largeobject_metadata`;
-
-/**
- * The query for two checksums of a table. The *digest* is the number of rows and a hash of their
- * values. The *layout* also depends on where the rows are stored.
- */
-export const digestQuery = (table: string): string =>
-  `select count(*) || ' ' || coalesce(sum(hash), 0) as digest, sum(hashtextextended(place::text, hash)) as layout
-    from (select hashtextextended((t.*)::text, 0), t.ctid from only ${table} t limit ${savedRowsMax + 1}) t (hash, place)`;
-
 export async function readSchema(admin: Client): Promise<Schema> {
   const queries = [
-    tablesWithDefinitions,
+    tablesWithColumns,
     tiesQuery,
     obstaclesQuery,
     sequencesQuery,
     relationsQuery('f'),
-    viewsQuery,
-    largeObjectsQuery,
   ];
   const results = [await admin.query(queries.join(';'))].flat().map(({ rows }) => rows);
-  const [tables = [], ties = [], obstacles = [], sequences = [], ...others] = results;
-  const [foreignTables = [], views = [], largeObjects = []] = others;
+  const [tables = [], ties = [], obstacles = [], sequences = [], foreign = []] = results;
   const hidden = tables.find(({ isReadable }) => !isReadable);
   if (hidden !== undefined)
     throw new Refusal(`the database's user may not read all rows of ${hidden.name}`);
-  const unrestorable = new Map([['the large objects', largeObjects[0].digest]]);
-  for (const { name, definition } of tables)
-    unrestorable.set(`the definition of ${name}`, definition);
-  for (const { name } of views) {
-    const { rows } = await admin.query(digestQuery(name));
-    unrestorable.set(`the materialized view ${name}`, rows[0].digest);
-  }
-  const foreignNames = foreignTables.map(({ name }) => name);
-  return { tables, ties, obstacles, sequences, foreignTables: foreignNames, unrestorable };
+  const restored = [...tables, ...sequences].map(({ name }) => name);
+  const { checksums, otherTables } = await readRemainder(admin, restored);
+  const foreignTables = foreign.map(({ name }) => name);
+  return {
+    tables,
+    ties,
+    obstacles,
+    sequences,
+    foreignTables,
+    otherTables,
+    unrestorable: checksums,
+  };
 }

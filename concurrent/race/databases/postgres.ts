@@ -6,7 +6,9 @@ import { Refusal } from '../../services/databases/server.ts';
 import { mentions } from '../write.ts';
 import type { Adapter } from './adapter.ts';
 import { lastingEffect, PostgresRows, type PostgresState, reasonOf } from './postgres-rows.ts';
+import type { Schema } from './postgres-schema.ts';
 import { PostgresWire } from './postgres-wire.ts';
+import { schemaChangeOf } from './schema-changes.ts';
 
 /**
  * The settings of Lockstep's own connection. Values must survive their text form, and a lock of the
@@ -21,13 +23,28 @@ const waitingQuery = `select bool_and(cardinality(pg_blocking_pids(id) || pg_saf
 const slotsQuery = 'select slot_name from pg_replication_slots where database = current_database()';
 const noSuchDatabase = '3D000';
 
+/** These have no known name, so a message says "the database behind" the table or `dblink`. */
+function databasesBehind(text: string, schema: Schema | undefined): readonly string[] {
+  const tables = schema?.foreignTables.filter((name) => mentions(text, name)) ?? [];
+  return [...tables, ...(/\bdblink\w* ?\(/i.test(text) ? ['dblink'] : [])].map(
+    (name) => `behind ${name}`,
+  );
+}
+
+/** Describes the rows that the statement may write, if they are of a table that is not restored. */
+function otherRowsWrittenBy(text: string, schema: Schema | undefined): string | undefined {
+  if (!/\b(insert|update|delete|merge|truncate|copy)\b/i.test(text)) return undefined;
+  const table = schema?.otherTables.find((name) => mentions(text, name));
+  return table && `the rows of ${table}`;
+}
+
 export function postgresAdapter(url: string): Adapter<PostgresState> {
   const { Client }: typeof pg = driverModules('pg', 'PostgreSQL')('pg');
   const newClient = (): pg.Client => new Client({ connectionString: url }).on('error', () => {});
   const { host, port, database = '' } = newClient();
   let connection: Promise<pg.Client> | undefined;
   let reader: Promise<PostgresRows> | undefined;
-  let foreignTables: readonly string[] = [];
+  let schema: Schema | undefined;
   const connect = async (): Promise<pg.Client> => {
     const client = newClient();
     await client.connect();
@@ -65,15 +82,13 @@ export function postgresAdapter(url: string): Adapter<PostgresState> {
     areWaiting: async (ids) => (await (await admin()).query(waitingQuery, [ids])).rows[0].waits,
     async save() {
       const state = await withRows((rows) => rows.save());
-      ({ foreignTables } = state.schema);
+      ({ schema } = state);
       return state;
     },
-    // These have no known name, so a message says "the database behind" the table or `dblink`.
-    namedDatabases: ({ text = '' }) => [
-      ...foreignTables.filter((name) => mentions(text, name)).map((name) => `behind ${name}`),
-      ...(/\bdblink\w* ?\(/i.test(text) ? ['behind dblink'] : []),
-    ],
+    namedDatabases: ({ text = '' }) => databasesBehind(text, schema),
     lastingEffect,
+    lastingEffectOf: ({ text = '' }, original) =>
+      otherRowsWrittenBy(text, schema) ?? schemaChangeOf(text, original),
     async changeStream() {
       const [slot] = (await (await admin()).query(slotsQuery)).rows;
       return slot && `the replication slot ${slot.slot_name}`;
@@ -86,6 +101,7 @@ export function postgresAdapter(url: string): Adapter<PostgresState> {
       reader = undefined;
       return withRows((rows) => rows.verify(state));
     },
+    reconnect: () => release().then(admin),
     release,
   };
 }

@@ -2,12 +2,17 @@
  * The rules that keep a race from leaving a trace: a request is repeated only if its effects can be
  * undone, the service's listeners hear nothing, and the last restore is verified.
  */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { lasting } from '../../services/databases/checksums.ts';
 import { Refusal } from '../../services/databases/server.ts';
 import type { Link } from '../link.ts';
 import type { DatabaseProxy } from '../proxy.ts';
 import type { Adapter, Saved, Statement } from './adapter.ts';
 
 const roundTripMillis = 5000;
+/** The time that a server gets to come back, if it cannot be reached for the last restore. */
+const restartMillis = 20_000;
+const reconnectMillis = 250;
 /**
  * The size limit of a changed table, in characters of JSON, since such a table is rewritten and
  * compared for each schedule. A byte of binary data counts as two characters.
@@ -25,15 +30,18 @@ export function otherDatabaseOf(adapter: Adapter, statement: Statement): string 
 export function requireUndoable(
   adapter: Adapter,
   [before, after]: readonly [Saved, Saved],
-  writes: readonly { readonly statement: Statement }[],
+  statements: readonly { readonly statement: Statement }[],
   changed: Iterable<string>,
 ): void {
-  for (const { statement } of writes) {
-    const other = otherDatabaseOf(adapter, statement);
-    if (other !== undefined) throw new Refusal(`it writes to the database ${other}`);
-  }
+  const texts = statements.map(({ statement }) => statement.text!);
   const effect = adapter.lastingEffect?.(before, after);
   if (effect !== undefined) throw new Refusal(effect);
+  for (const { statement } of statements) {
+    const other = otherDatabaseOf(adapter, statement);
+    if (other !== undefined) throw new Refusal(`it writes to the database ${other}`);
+    const reason = lasting(adapter.lastingEffectOf(statement, texts));
+    if (reason !== undefined) throw new Refusal(reason);
+  }
   for (const table of changed) {
     const lengths = (after.tables[table] ?? []).map((row) => JSON.stringify(row).length);
     if (lengths.reduce((sum, length) => sum + length, 0) > tableLengthMax)
@@ -73,9 +81,21 @@ export async function muteListeners(adapter: Adapter, proxy: DatabaseProxy): Pro
 export const unmuteListeners = (adapter: Adapter, proxy: DatabaseProxy): Promise<void> =>
   setMuted(adapter, proxy, false);
 
+/** Waits until the server accepts a new connection, or until `restartMillis` have passed. */
+async function awaitServer(adapter: Adapter): Promise<void> {
+  const deadline = performance.now() + restartMillis;
+  while (performance.now() < deadline) {
+    try {
+      return void (await adapter.reconnect());
+    } catch {
+      await sleep(reconnectMillis);
+    }
+  }
+}
+
 /**
  * Restores a state that was rehearsed, and throws unless the server's checksums are those of the
- * rehearsal. The second attempt has a new connection.
+ * rehearsal. The second attempt has a new connection, since the server may have restarted.
  */
 export async function putBack(adapter: Adapter, state: Saved): Promise<void> {
   const attempt = async (): Promise<void> => {
@@ -83,5 +103,5 @@ export async function putBack(adapter: Adapter, state: Saved): Promise<void> {
     await adapter.reorder?.(state).catch(() => {});
     await adapter.verify(state);
   };
-  await attempt().catch(() => adapter.release().then(attempt));
+  await attempt().catch(() => awaitServer(adapter).then(attempt));
 }

@@ -17,7 +17,9 @@ const signalCodes = [1643, 1644];
 /** A missing privilege, a missing table, and a violated check. These quote only names. */
 const mysqlNameCodes = [1044, 1142, 1143, 1146, 1227, 1419, 3819, 4025];
 
-const beforeQuotation = (message: string): string => message.replace(/['"`«»„“「{].*/s, '...');
+/** The apostrophe in a word such as "Can't" begins no quotation. */
+const beforeQuotation = (message: string): string =>
+  message.replace(/(?!(?<=n)'t )['"`«»„“「{].*/s, '...');
 
 export function postgresErrorText(error: ServerError & { readonly routine?: unknown }): string {
   const { message, code, routine } = error;

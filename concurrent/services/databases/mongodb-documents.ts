@@ -1,9 +1,8 @@
-/** Saves the documents of a MongoDB database as their bytes, and puts them back. Indexes stay. */
+/** Saves the documents of a MongoDB database as their bytes, and inserts them again. */
 import { createHash } from 'node:crypto';
 import type { CollectionInfo } from 'mongodb';
 import type { Tables } from '../../oracles/generated.ts';
 import { decode } from './bson.ts';
-import type { Checksums } from './checksums.ts';
 import { mongoErrorText } from './error-text.ts';
 import type { MongoAdmin } from './mongodb-admin.ts';
 import { Refusal, savedRowsMax, tooManyRows } from './server.ts';
@@ -18,7 +17,7 @@ export interface SavedDocuments {
 /** The collection that marks a test's database. */
 export const markName = 'lockstep_disposable';
 /** The collection in which a restore is rehearsed. */
-const scratchName = 'lockstep_rehearsal';
+export const scratchName = 'lockstep_rehearsal';
 /** A command has at most 16 MiB, which one document may fill. */
 const insertBytesMax = 1 << 20;
 
@@ -31,7 +30,11 @@ export async function collectionsOf(admin: MongoAdmin): Promise<readonly Collect
     .sort((one, other) => (one.name < other.name ? -1 : 1));
 }
 
-async function read(admin: MongoAdmin, name: string, limit: number): Promise<readonly Buffer[]> {
+export async function read(
+  admin: MongoAdmin,
+  name: string,
+  limit: number,
+): Promise<readonly Buffer[]> {
   const cursor = (await admin.db()).collection(name).find({}, { raw: true, limit });
   const documents: Buffer[] = [];
   // A driver may reuse the memory of raw documents.
@@ -71,22 +74,20 @@ export async function saveDocuments(admin: MongoAdmin): Promise<SavedDocuments> 
   return { tables, documents, definitions };
 }
 
-async function write(admin: MongoAdmin, command: object): Promise<void> {
+export async function write(admin: MongoAdmin, command: object): Promise<void> {
   const { writeErrors } = await (await admin.db()).command(command);
   if (writeErrors?.length > 0) throw new Error(writeErrors[0].errmsg);
 }
 
 /** A validator may be newer than a document. */
-const bypassOf = (collection: CollectionInfo | undefined): object =>
+export const bypassOf = (collection: CollectionInfo | undefined): object =>
   collection?.options?.validator ? { bypassDocumentValidation: true } : {};
 
-async function holds(admin: MongoAdmin, name: string, wanted: readonly Buffer[]): Promise<boolean> {
-  const found = await read(admin, name, wanted.length + 1);
-  return found.length === wanted.length && found.every((one, at) => one.equals(wanted[at]!));
-}
+export const areSame = (first: readonly Buffer[], second: readonly Buffer[]): boolean =>
+  first.length === second.length && first.every((one, at) => one.equals(second[at]!));
 
-/** Replaces the documents, and throws unless the server then returns the same bytes. */
-async function fill(
+/** Inserts the documents in their order, with these further fields in each command. */
+export async function insert(
   admin: MongoAdmin,
   name: string,
   wanted: readonly Buffer[],
@@ -100,16 +101,23 @@ async function fill(
     if (room < 0) room = insertBytesMax - bytes.length;
     batches.at(-1)!.push(admin.exact(bytes));
   }
-  await write(admin, { delete: name, deletes: [{ q: {}, limit: 0 }] });
   for (const documents of batches) await write(admin, { insert: name, documents, ...options });
-  if (!(await holds(admin, name, wanted)))
-    throw new Refusal('a document has other bytes after it is inserted again');
+}
+
+export const otherBytes = (): Refusal =>
+  new Refusal('a document has other bytes after it is inserted again');
+
+/** Throws unless the server returns the same bytes from the scratch collection. */
+async function fillScratch(admin: MongoAdmin, wanted: readonly Buffer[]): Promise<void> {
+  await write(admin, { delete: scratchName, deletes: [{ q: {}, limit: 0 }] });
+  await insert(admin, scratchName, wanted);
+  if (!areSame(await read(admin, scratchName, wanted.length + 1), wanted)) throw otherBytes();
 }
 
 export const reasonOf = (error: Error): string =>
   error instanceof Refusal ? error.message : `MongoDB says: ${mongoErrorText(error)}`;
 
-const notPutBack = (name: string, error: Error): Refusal =>
+export const notPutBack = (name: string, error: Error): Refusal =>
   new Refusal(
     `the documents of ${name} could not be put back: ${reasonOf(error)}`,
     'database-setup',
@@ -138,8 +146,7 @@ export async function rehearseDocuments(
       const digest = createHash('sha256').update(Buffer.concat(documents)).digest('hex');
       try {
         await requirePrivileges(admin, collection);
-        if (documents.length > 0 && !rehearsed.has(digest))
-          await fill(admin, scratchName, documents);
+        if (documents.length > 0 && !rehearsed.has(digest)) await fillScratch(admin, documents);
         rehearsed.add(digest);
       } catch (error) {
         throw notPutBack(collection.name, error as Error);
@@ -149,42 +156,4 @@ export async function rehearseDocuments(
     // An older server refuses to drop a collection that does not exist.
     await (await admin.db()).command({ drop: scratchName }).catch(() => {});
   }
-}
-
-/**
- * A collection that has changed is written anew, because a query without a sort returns its
- * documents in that order. One failure does not keep the other collections from being restored.
- */
-export async function restoreDocuments(admin: MongoAdmin, saved: SavedDocuments): Promise<void> {
-  const collections = new Map((await collectionsOf(admin)).map((one) => [one.name, one]));
-  const failures: Refusal[] = [];
-  for (const name of new Set([...collections.keys(), ...saved.documents.keys()])) {
-    const wanted = saved.documents.get(name) ?? [];
-    if (await holds(admin, name, wanted)) continue;
-    await fill(admin, name, wanted, bypassOf(collections.get(name))).catch((error) =>
-      failures.push(notPutBack(name, error)),
-    );
-  }
-  if (failures.length > 0) throw failures[0];
-}
-
-/** An insert creates its collection, which a restore only empties. */
-export async function dropNewCollections(admin: MongoAdmin, saved: SavedDocuments): Promise<void> {
-  for (const { name } of await collectionsOf(admin))
-    if (!saved.documents.has(name)) await (await admin.db()).command({ drop: name });
-}
-
-/** Some servers, such as a router, have no `dbHash`. There `fill` alone has compared the bytes. */
-export async function checksumsOf(admin: MongoAdmin): Promise<Checksums> {
-  const db = await admin.db();
-  const collections = await collectionsOf(admin);
-  const names = collections.map(({ name }) => name);
-  const hashes = await db.command({ dbHash: 1, collections: names }).catch(() => undefined);
-  const checksums = new Map<string, string>();
-  for (const { name, options } of collections) {
-    const indexes = (await db.collection(name).indexes()).map((one) => JSON.stringify(one));
-    checksums.set(`the documents of ${name}`, String(hashes?.collections[name]));
-    checksums.set(`the indexes or options of ${name}`, JSON.stringify([indexes.sort(), options]));
-  }
-  return checksums;
 }

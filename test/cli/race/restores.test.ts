@@ -2,8 +2,10 @@
  * A restore is exact, or is refused before anything has changed. Each group is skipped without its
  * server.
  */
-import { MongoClient, Timestamp } from 'mongodb';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type Db, MongoClient, Timestamp } from 'mongodb';
 import mysql from 'mysql2/promise';
+import pg from 'pg';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { Adapter } from '../../../concurrent/race/databases/adapter.ts';
 import { adapterFor } from '../../../concurrent/race/databases/adapters.ts';
@@ -17,7 +19,7 @@ import {
   startMysql,
   startPostgres,
 } from '../../../scripts/dev/bench/databases.ts';
-import { serve, url } from '../../concurrent/servers.ts';
+import { serve, throughWire, url } from '../../concurrent/servers.ts';
 import {
   fixture,
   newDatabase,
@@ -108,21 +110,61 @@ describe.runIf(isInstalled('postgres'))('PostgreSQL', () => {
   });
 
   const schema = `create table t (n int); create materialized view m as select count(*) from t;
-    create table cached (id int generated always as identity (cache 9)); insert into cached default values`;
+    create table cached (id int generated always as identity (cache 9)); insert into cached default values;
+    select lo_from_bytea(0, 'a')`;
   test.each([
-    ['insert into t values (1); refresh materialized view m', /materialized view m/],
+    ['insert into t values (1); refresh materialized view m', /rows of m/],
     ['select lo_create(0)', /large objects/],
     ['insert into cached default values', /sequence public.cached_id_seq/],
-    ['alter table t add other int', /definition of t/],
+    ['alter table t add other int', /table public.t/],
+    ['create index i on t (n)', /index public.i/],
+    ['create schema account', /schema account/],
+    ['create view v as select 1', /public.v/],
+    ['create sequence s', /sequence public.s/],
+    ["create type mood as enum ('good')", /mood/],
+    ['grant select on t to public', /table public.t/],
+    ["comment on column t.n is 'a'", /table public.t/],
+    ["select lo_put(min(oid), 0, 'b') from pg_largeobject_metadata", /large objects/],
   ])('does not repeat a request that runs %j', async (sql, reason) => {
     const database = await create(schema);
     expect(await lastingEffectOf(database, () => query(database, sql))).toMatch(reason);
   });
 
+  test('a temporary table and VACUUM change no checksum', async () => {
+    const database = await create(schema);
+    const client = new pg.Client({ connectionString: database });
+    await client.connect();
+    onTestFinished(() => client.end());
+    const change = async (): Promise<void> => {
+      await client.query('create temporary table scratch (id serial primary key, note text)');
+      await client.query('vacuum analyze');
+    };
+    expect(await lastingEffectOf(database, change)).toBeUndefined();
+  });
+
+  test('the last restore waits for a server that is down for a moment', async () => {
+    const database = await create('create table t (n int)');
+    const name = new URL(database).pathname.slice(1);
+    const allow = (isAllowed: boolean) =>
+      query(url, `alter database ${name} allow_connections ${isAllowed}`);
+    let restart: Promise<unknown> | undefined;
+    await undo(database, async () => {
+      await query(database, 'insert into t values (1)');
+      await allow(false);
+      await query(
+        url,
+        `select pg_terminate_backend(pid) from pg_stat_activity where datname = '${name}'`,
+      );
+      restart = sleep(500).then(() => allow(true));
+    });
+    await restart;
+    expect(await query(database, 'table t')).toEqual([]);
+  });
+
   test('a difference after the last restore is an error that names the table', async () => {
     const database = await create(schema);
     const sql = `create trigger late before update on t for each row execute function suppress_redundant_updates_trigger()`;
-    await expect(undo(database, () => query(database, sql))).rejects.toThrow(/definition of t$/);
+    await expect(undo(database, () => query(database, sql))).rejects.toThrow(/late on public.t$/);
   });
 
   test('a saved state has the primary key of each table', async () => {
@@ -234,6 +276,16 @@ for (const [name, isPresent, start] of [
       expect(await sql(database, 'select * from log')).toEqual([]);
     });
 
+    test.each([
+      'create table fresh (n int)',
+      'create view fresh as select 1 as n',
+      'create index fresh on t (n)',
+      'create procedure fresh() no sql do 0',
+    ])('does not repeat a request that runs %j', async (text) => {
+      const database = await create('create table t (n int)');
+      expect(await lastingEffectOf(database, () => sql(database, text))).toMatch(/definition of/);
+    });
+
     test('refuses a trigger that writes to another database', async () => {
       const database = await create(logged.replace('into log', 'into archive.events'));
       await expect(rehearsed(database)).rejects.toThrow(/database archive/);
@@ -297,9 +349,41 @@ describe.runIf(findServer('mongod'))('MongoDB', () => {
     return { database, db: client.db(), users: client.db().collection('users') };
   }
 
+  /** Makes changes as a repetition does, on a connection that Lockstep follows. */
+  const repeat = (database: string, change: (db: Db) => Promise<unknown>) =>
+    throughWire(database, async (followed) => {
+      const client = await MongoClient.connect(followed, { directConnection: true });
+      await change(client.db()).finally(() => client.close());
+    });
+
+  test("keeps another program's writes, and undoes those of the repetitions", async () => {
+    const { database, db, users } = await create();
+    const notes = db.collection('notes');
+    await notes.insertMany([{ n: 1 }, { n: 2 }]);
+    const { adapter, state } = await rehearsed(database);
+    await repeat(database, async (own) => {
+      await own.collection('users').insertOne({ name: 'copy' });
+      await own.collection('users').updateOne({ name: 'x' }, { $set: { n: 1 } }, { upsert: true });
+    });
+    await users.insertOne({ name: 'bob' });
+    await notes.updateOne({ n: 1 }, { $set: { n: 3 } });
+    await notes.deleteOne({ n: 2 });
+    await db.collection('fresh').insertOne({});
+    await putBack(adapter, state);
+    expect(await users.distinct('name')).toEqual(['ann', 'bob']);
+    expect(await notes.distinct('n')).toEqual([3]);
+    expect(await db.collection('fresh').countDocuments()).toBe(1);
+    expect(adapter.changedByOthers!()).toBeDefined();
+  });
+
   test('leaves no collection of a repetition or of the rehearsal', async () => {
     const { database, db, users } = await create();
-    await undo(database, () => users.deleteMany().then(() => db.collection('new').insertOne({})));
+    await undo(database, () =>
+      repeat(database, async (own) => {
+        await own.collection('users').deleteMany();
+        await own.collection('new').insertOne({});
+      }),
+    );
     expect(await db.listCollections().toArray()).toMatchObject([{ name: 'users' }]);
     expect(await users.find().toArray()).toMatchObject([{ name: 'ann' }]);
   });

@@ -1,6 +1,7 @@
 import pg from 'pg';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { Coverage, outOfTime } from '../../../concurrent/race/coverage.ts';
+import { redactCommand } from '../../../concurrent/race/secrets.ts';
 import { isInstalled, startPostgres } from '../../../scripts/dev/bench/databases.ts';
 import { commandWith } from '../../../scripts/race/race-options.ts';
 import { quotedForCmd } from '../../../scripts/race/suite.ts';
@@ -111,10 +112,26 @@ test.each([
   [['curl', '-u', 'admin:hunter2']],
   [['curl -u admin:hunter2']],
   [['curl', '-H', 'Authorization: Token hunter2']],
+  [['env', 'API_KEY=hunter2=hunter2']],
+  [['env', 'DB_PASS=correct hunter2']],
+  [['-c', "A=1 DB_PASS='correct hunter2' npm test"]],
+  [['-c', 'API_KEY=hunter2=a npm test']],
+  [['--config', '{"password":"hunter2"}']],
+  [['--config={"db": {"password": "a hunter2"}}']],
+  [['--password=a hunter2']],
 ])('the command that repeats %j has no secret', (words) => {
   const line = commandWith(['sh', ...words], { seconds: 1 }, []);
   expect(line).toContain('***');
   expect(line).not.toContain('hunter2');
+});
+
+test.each([
+  ['npm', 'run', 'auth:test'],
+  ['node', '--test', 'test/integration/v2/orders-2024.test.js'],
+  ['jest', 'test/auth/login.spec.js:12', '--passWithNoTests', '--ci'],
+  ['sh', '-c', 'PORT=3000 npm test'],
+])('a command without a secret stays as it is: %s %s %s', (...words) => {
+  expect(redactCommand(words)).toEqual(words);
 });
 
 test.each([

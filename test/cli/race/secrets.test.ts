@@ -64,5 +64,6 @@ test("a server's message keeps the names that it quotes, and loses the values", 
     mongoErrorText({ message: 'not authorized on app to execute command { a: "hunter2" }' }),
   ];
   expect(texts.filter((text) => text.includes('hunter2'))).toEqual([]);
+  expect(mysqlErrorText(0, "Can't add 'hunter2'")).toBe("Can't add ...");
   expect(postgresErrorText({ code: '23505', message: unique })).toBe(unique);
 });

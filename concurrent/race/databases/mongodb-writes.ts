@@ -1,0 +1,87 @@
+/**
+ * What the suite's connections have written to a MongoDB server. The server does not say who else
+ * uses a database, so a restore needs this to tell its own changes from another program's.
+ */
+import type { Document } from '../../services/databases/bson.ts';
+import { listOf, type Message } from '../../services/databases/mongodb-messages.ts';
+
+type Command = Pick<Message, 'name' | 'body'>;
+
+/** The writes to one collection. */
+export interface Written {
+  /** The documents that were inserted, by `keyOf`. */
+  readonly inserted: Set<string>;
+  /** Whether a command may have inserted a document whose `_id` is not known. */
+  mayInsertAny: boolean;
+  /** Whether a command may have changed or deleted a document. */
+  mayChange: boolean;
+}
+
+export const keyOf = (id: unknown): string => JSON.stringify(id);
+
+/** The namespaces that a command writes to. */
+function namespacesOf({ name, body }: Command): readonly string[] {
+  if (name === 'bulkWrite') return listOf(body.nsInfo).map(({ ns }) => String(ns));
+  const { $out, $merge } = listOf(body.pipeline).at(-1) ?? {};
+  const { replace, merge, reduce } = Object(body.out);
+  const output = $out ?? Object($merge).into ?? $merge ?? replace ?? merge ?? reduce ?? body.out;
+  const target = output ?? body[name];
+  const { db = body.$db, coll = target } = Object(target);
+  return typeof coll === 'string' ? [`${db}.${coll}`] : [];
+}
+
+/** The `_id` of each document that an upsert has inserted. */
+function upsertedIds({ upserted, lastErrorObject }: Document): readonly unknown[] {
+  const one = Object(lastErrorObject).upserted;
+  return [...listOf(upserted).map(({ _id }) => _id), ...(one === undefined ? [] : [one])];
+}
+
+export class WriteLog {
+  /** The namespaces that were ever written to. */
+  readonly #known = new Set<string>();
+  readonly #recent = new Map<string, Written>();
+
+  noteCommand(command: Command): void {
+    const { name, body } = command;
+    const ids = listOf(body.documents).map(({ _id }) => _id);
+    const isPlain = /^(insert|update|delete|findAndModify)$/i.test(name);
+    for (const written of this.#entriesOf(command)) {
+      for (const id of ids) written.inserted.add(keyOf(id));
+      // A write that asks for no answer does not learn the `_id` of its upsert.
+      const isUnacknowledged = Object(body.writeConcern).w === 0 && name === 'update';
+      written.mayInsertAny ||= !isPlain || isUnacknowledged || ids.includes(undefined);
+      written.mayChange ||= name !== 'insert';
+    }
+  }
+
+  noteReply(command: Command, { body }: Pick<Message, 'body'>): void {
+    for (const id of upsertedIds(body))
+      for (const { inserted } of this.#entriesOf(command)) inserted.add(keyOf(id));
+  }
+
+  wasEverWritten(namespace: string): boolean {
+    return this.#known.has(namespace);
+  }
+
+  /** The writes to the namespace since the last `clear`, if there were any. */
+  recentIn(namespace: string): Written | undefined {
+    return this.#recent.get(namespace);
+  }
+
+  clear(namespace: string): void {
+    this.#recent.delete(namespace);
+  }
+
+  #entriesOf(command: Command): readonly Written[] {
+    return namespacesOf(command).map((namespace) => {
+      this.#known.add(namespace);
+      const written = this.#recent.get(namespace) ?? {
+        inserted: new Set<string>(),
+        mayInsertAny: false,
+        mayChange: false,
+      };
+      this.#recent.set(namespace, written);
+      return written;
+    });
+  }
+}

@@ -1,0 +1,44 @@
+/**
+ * The checksums of a MySQL database's catalogue. They come from the server's own lists, and not from
+ * the restore's, so that they also show an object which the restore does not know.
+ */
+import { createHash } from 'node:crypto';
+import type { Checksums } from '../../services/databases/checksums.ts';
+import type { MysqlAdmin } from '../../services/databases/mysql-admin.ts';
+import { scratchName } from '../../services/databases/mysql-schema.ts';
+
+/**
+ * The views of `information_schema`, each with its column for the database and the columns to
+ * compare. The first of those names the object. Sizes and times are left out.
+ */
+const views: readonly (readonly [view: string, database: string, columns: string])[] = [
+  ['tables', 'table_schema', 'table_name, table_type, engine, table_collation, table_comment'],
+  [
+    'columns',
+    'table_schema',
+    'table_name, column_name, ordinal_position, column_default, is_nullable, column_type, collation_name, extra, column_comment',
+  ],
+  [
+    'statistics',
+    'table_schema',
+    'table_name, index_name, non_unique, seq_in_index, column_name, sub_part',
+  ],
+  ['table_constraints', 'table_schema', 'table_name, constraint_name, constraint_type'],
+  ['partitions', 'table_schema', 'table_name, partition_name, partition_description'],
+  ['views', 'table_schema', 'table_name, view_definition'],
+  ['routines', 'routine_schema', 'routine_name, routine_type, routine_definition'],
+  ['events', 'event_schema', 'event_name, event_definition, interval_value, interval_field'],
+];
+
+export async function readDefinitions(admin: MysqlAdmin): Promise<Checksums> {
+  const queries = views.map(
+    ([view, database, columns]) =>
+      `select ${columns} from information_schema.${view} where ${database} = database()`,
+  );
+  const lines = new Map<string, string[]>();
+  for (const [name, ...rest] of (await admin.all(queries.join(';'))).flat())
+    if (name !== scratchName) lines.set(name!, [...(lines.get(name!) ?? []), JSON.stringify(rest)]);
+  const digestOf = (all: string[]): string =>
+    createHash('sha256').update(all.sort().join()).digest('hex');
+  return new Map([...lines].map(([name, all]) => [`the definition of ${name}`, digestOf(all)]));
+}

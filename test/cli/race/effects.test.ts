@@ -1,0 +1,109 @@
+/** No effect of a repetition outlives its race. Each group is skipped without its server. */
+import { execFileSync } from 'node:child_process';
+import mysql from 'mysql2/promise';
+import { describe, expect, test } from 'vitest';
+import {
+  findServer,
+  isInstalled,
+  startMariadb,
+  startPostgres,
+} from '../../../scripts/dev/bench/databases.ts';
+import type { RaceResult } from '../../../scripts/race/race-result.ts';
+import { serve, url } from '../../concurrent/servers.ts';
+import {
+  fixture,
+  newDatabase,
+  node,
+  outcomesOf,
+  query,
+  race,
+  resultOf,
+  workingFolder,
+} from './support.ts';
+
+const folder = workingFolder();
+
+/** Runs the fixture `schema` alone and raced, each on a new database, and compares their dumps. */
+async function expectEqualDumps(
+  create: () => Promise<string>,
+  dump: (database: string) => Promise<string>,
+): Promise<RaceResult> {
+  const [alone, raced] = [await create(), await create()];
+  await node(folder, alone, [fixture('schema')]);
+  const result = resultOf(await race(folder, raced, fixture('schema'), '--json'));
+  const wanted = await dump(alone);
+  expect(wanted).toContain('report_1');
+  expect(await dump(raced)).toBe(wanted);
+  expect(result.routes.raced).toEqual(['POST /plain']);
+  return result;
+}
+
+describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
+  serve(startPostgres);
+
+  test('a worker that the race has not waited for sends nothing, and the test still can', async () => {
+    const ran = await race(folder, await newDatabase(), fixture('slow-worker'), '--json');
+    expect(ran.stderr).toContain('{"calls":["/test"],"hasFile":false}');
+    expect(resultOf(ran)).toMatchObject({ verdict: 'unknown', command: { exitCode: 0 } });
+    expect(resultOf(ran).problems).toContainEqual(
+      expect.stringMatching(/background task tried to call 127/),
+    );
+  });
+
+  test('the files are those that the suite leaves alone', async () => {
+    const alone = await node(folder, await newDatabase(), [fixture('files')]);
+    const ran = await race(folder, await newDatabase(), fixture('files'), '--json');
+    expect(alone.stdout).toContain('uploads/1/a.txt');
+    expect(ran.stderr).toBe(alone.stdout);
+    expect(outcomesOf(resultOf(ran))).toMatchObject({
+      'POST /append': 'ok',
+      'POST /upload': 'ok',
+      'POST /purge': 'skipped',
+    });
+  });
+
+  test.runIf(isInstalled('pg_dump'))('pg_dump shows no trace of a race', async () => {
+    async function create(): Promise<string> {
+      const database = await newDatabase();
+      await query(database, 'create table jobs (what text)');
+      // Only the owner of an extension may add a table to it.
+      await query(
+        `postgres://${new URL(url).username}@${database.split('@')[1]}`,
+        'alter extension plpgsql add table jobs',
+      );
+      return database;
+    }
+    async function dump(database: string): Promise<string> {
+      const text = execFileSync('pg_dump', ['--no-owner', database], { encoding: 'utf8' });
+      // A dump leaves out the tables of extensions, and may have a random key.
+      const jobs = JSON.stringify(await query(database, 'table jobs'));
+      return text.replace(/^\\(un)?restrict .*/gm, '') + jobs;
+    }
+    const { pairs } = await expectEqualDumps(create, dump);
+    expect(Object.fromEntries(pairs.map(({ name, reason }) => [name, reason]))).toMatchObject({
+      'POST /schema': 'it changes the schema tenant_1, which cannot be put back',
+      'POST /job': 'it changes the rows of jobs, which cannot be put back',
+      'POST /drop': 'a repetition would change the schema (DROP), which cannot be put back',
+    });
+  });
+});
+
+describe.runIf(findServer('mariadbd') && isInstalled('mariadb-dump'))('on MariaDB', () => {
+  serve(startMariadb);
+
+  test('mariadb-dump shows no trace of a race', async () => {
+    let count = 0;
+    async function create(): Promise<string> {
+      const connection = await mysql.createConnection(url);
+      await connection.query(`create database app${++count}_test`).finally(() => connection.end());
+      return url.replace(/mysql$/, `app${count}_test`);
+    }
+    async function dump(database: string): Promise<string> {
+      const { hostname, port, pathname } = new URL(database);
+      const login = ['--no-defaults', '-uroot', `-h${hostname}`, `-P${port}`];
+      const words = [...login, '--compact', '--routines', pathname.slice(1)];
+      return execFileSync('mariadb-dump', words, { encoding: 'utf8' });
+    }
+    await expectEqualDumps(create, dump);
+  });
+});

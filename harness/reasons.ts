@@ -228,7 +228,7 @@ const unknownInCommands = {
   },
   'undecided-race': {
     meaning:
-      '[`race`](../race.md) could not decide a pair, ran out of time, or your command failed.',
+      '[`race`](../race.md) skipped a route, could not decide a pair, ran out of time, or your command failed.',
     advice:
       'Read the cause in the summary. If your command failed, check whether its tests also fail without Lockstep.',
   },

@@ -25,12 +25,13 @@ function keywordOfIneffectiveWrite(steps: readonly Sent[]): string | undefined {
 }
 
 /**
- * Whether the statement is a read that may have shown a row to be absent. A count or a maximum
+ * Whether the statement has a read that may have shown a row to be absent. A count or a maximum
  * always qualifies, because it answers with one row even if the row that it looks for is absent.
  */
 const checksForAbsence = (step: Sent): boolean =>
-  !step.held.statement.mayWrite &&
-  (hasNoRows(step) || /\b(count|exists|max) ?\(|\.(count|aggregate)\b/i.test(textOf(step)));
+  /\bnot exists ?\(/i.test(textOf(step)) ||
+  (!step.held.statement.mayWrite &&
+    (hasNoRows(step) || /\b(count|exists|max) ?\(|\.(count|aggregate)\b/i.test(textOf(step))));
 
 /**
  * Whether both requests insert a row after a check that this row is absent. If the check finds a

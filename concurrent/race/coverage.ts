@@ -4,6 +4,7 @@
  * These *variants* are counted under one name.
  */
 import { type ScheduleCounts, shallowSchedules } from './budget.ts';
+import type { RaceInServer } from './databases/adapter.ts';
 import { haveOneCause, type Race } from './describe-race.ts';
 import type { BlindSpot } from './protocol.ts';
 import { withoutUrlPassword } from './secrets.ts';
@@ -99,6 +100,12 @@ export class Coverage {
   addRemark(name: string, text: string): void {
     const { remarks } = this.#openAccount(name);
     if (!remarks.includes(text)) remarks.push(text);
+  }
+
+  addRaceInServer(name: string, { text, isUnprotected }: RaceInServer): void {
+    if (!isUnprotected) this.addRemark(name, text);
+    else if (this.#accepted.includes(name)) this.recordOutcome(name, 'accepted');
+    else this.recordOutcome(name, 'unknown', text);
   }
 
   /** The highest outcome of the pair so far. A pair that has not been tried counts as skipped. */

@@ -5,7 +5,7 @@
 import net from 'node:net';
 import { Backlog } from '../services/databases/server.ts';
 import type { Address } from '../services/network.ts';
-import type { Adapter, Statement, Wire } from './databases/adapter.ts';
+import type { Adapter, Divided, Statement, Wire } from './databases/adapter.ts';
 import { framesOf, noOwner } from './frames.ts';
 
 /** A statement that has reached the proxy. The object stays in use after its release. */
@@ -15,6 +15,8 @@ export interface Held {
   /** The request that made the statement (see `Frame`). A run changes it when it adopts one. */
   owner: string;
   isReleased: boolean;
+  /** Whether its implicit commit may become a statement of its own. See `Wire.divide`. */
+  mayBeDivided?: boolean;
   /** A summary of the server's answer, once that has arrived. */
   result?: string;
 }
@@ -54,6 +56,8 @@ export class Link {
   /** Whether the client has sent bytes without a frame. No later bytes have a frame then. */
   #isUnframed = false;
   #hasClientEnded = false;
+  /** Set while the server executes a statement whose commit must be the next to follow. */
+  #divided: Divided | undefined;
 
   constructor(
     client: net.Socket,
@@ -137,6 +141,7 @@ export class Link {
     const forClient = this.wire.isOpaque ? bytes : this.wire.received(bytes);
     if (this.#client.writable && !this.#client.write(forClient)) this.#server.pause();
     if (this.last && !this.wire.isBusy) this.last.result ??= this.wire.result;
+    if (this.#divided && !this.wire.isBusy) this.#holdCommit(this.#divided);
     this.#callbacks.onActivity();
   }
 
@@ -149,13 +154,25 @@ export class Link {
     else this.#callbacks.onStatement(held);
   }
 
+  /** Queues the commit ahead of all other statements. A failed statement is ended at once. */
+  #holdCommit({ commit }: Divided): void {
+    const { owner, result } = this.last!;
+    const held: Held = { statement: commit(), link: this, owner, isReleased: false };
+    this.#divided = undefined;
+    this.queue.unshift(held);
+    if (result?.startsWith('error')) this.release(held);
+    else this.#callbacks.onStatement(held);
+  }
+
   #forwardReleased(): void {
-    while (this.queue[0]?.isReleased) {
+    while (this.#divided === undefined && this.queue[0]?.isReleased) {
       const held = this.queue.shift()!;
       // Bytes without a text may belong to the statement before them, such as the data of a COPY.
       if (held.statement.text !== undefined || !this.wire.isBusy) this.last = held;
-      this.wire.sent(held.statement);
-      this.#server.write(held.statement.bytes);
+      this.#divided = held.mayBeDivided ? this.wire.divide?.(held.statement) : undefined;
+      const statement = this.#divided?.uncommitted ?? held.statement;
+      this.wire.sent(statement);
+      this.#server.write(statement.bytes);
     }
     if (this.#hasClientEnded && this.queue.length === 0) this.#server.end();
   }

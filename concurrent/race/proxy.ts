@@ -1,6 +1,6 @@
 /**
  * The proxy between the application and its database servers. It accepts connections, makes a link
- * of each (link.ts), and lets other code wait for activity on the links. It changes no statement.
+ * of each (link.ts), and lets other code wait for activity on the links.
  */
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';

@@ -81,6 +81,7 @@ export class RunRequest {
   release(held: Held): void {
     this.unreleased.splice(this.unreleased.indexOf(held), 1);
     this.isWorkDone = false;
+    held.mayBeDivided = true;
     held.link.release(held);
   }
 }

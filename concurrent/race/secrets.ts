@@ -68,17 +68,18 @@ const flagAndValue = /(?<=(?:^|\s)(--?[\w-]+)\s+)(?:'[^']*'|"(?:[^"\\]|\\.)*"|\\
 /** A variable with its value, which may have quoted parts, inside a script for a shell. */
 const variableAndValue = /(?<=(?:^|\s)([\w-]+)=)(?:'[^']*'|"(?:[^"\\]|\\.)*"|\\.|\S)+/g;
 /** The name in a word that is `NAME=value` or a header. */
-const leadingName = /^([\w.-]+)(=|: ?)/;
+const leadingName = /^([\w-]+)(=|: ?)/;
 
 /** Hides the credentials in the words of a command. A word may be a whole script for a shell. */
 export function redactCommand(words: readonly string[]): readonly string[] {
   return words.map((word, at) => {
     const before = words[at - 1] ?? '';
     if (takesSecret(before, word)) return '***';
+    // In `npm run auth:test`, the last word is no header.
+    if (/^[\w-]+(:[\w-]+)+$/.test(word) && before === 'run') return word;
     const [head, name = ''] = leadingName.exec(word) ?? [];
-    // Only in a script does a space end the value. `auth:test` may be the name of an npm script.
-    const isNamed = !head?.endsWith(':') || /^(-H|--header)$/.test(before);
-    if (isSecretName(name) && isNamed && before !== '-c') return `${head}***`;
+    // Only in a script does a space end the value.
+    if (isSecretName(name) && before !== '-c') return `${head}***`;
     const script = word
       .replace(flagAndValue, (value, flag) => (takesSecret(flag, value) ? '***' : value))
       .replace(variableAndValue, (value, variable) => (isSecretName(variable) ? '***' : value));

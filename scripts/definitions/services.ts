@@ -29,6 +29,7 @@ export function addRace(program: Command): void {
       'accept any difference in this table; may be repeated',
       repeated,
     )
+    .option('--skip <route>', 'pass although this route cannot be raced; may be repeated', repeated)
     .action(async (words, options) => {
       const { race } = await import('../race.ts');
       process.exitCode = await race(words, options);

@@ -9,13 +9,14 @@ export interface RaceOptions {
   readonly only?: readonly string[];
   readonly accept?: readonly string[];
   readonly acceptTable?: readonly string[];
+  readonly skip?: readonly string[];
   readonly json?: boolean;
 }
 
 /** The command line with these flags. */
 export function commandWith(
   words: readonly string[],
-  { database, disposable, acceptTable = [] }: RaceOptions,
+  { database, disposable, acceptTable = [], skip = [] }: RaceOptions,
   flags: readonly string[],
 ): string {
   const usual = [
@@ -29,6 +30,7 @@ export function commandWith(
     'race',
     ...redactCommand(usual),
     ...tables,
+    ...skip.flatMap((route) => ['--skip', route]),
     ...flags,
     '--',
     ...redactCommand(words),

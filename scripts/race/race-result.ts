@@ -1,6 +1,5 @@
 /** The result of `lockstep race`, as `--json` prints it. */
-import { shallowSchedules } from '../../concurrent/race/budget.ts';
-import type { Coverage, Outcome, PairAccount } from '../../concurrent/race/coverage.ts';
+import { type Coverage, outOfTime, type PairAccount } from '../../concurrent/race/coverage.ts';
 import type { Race } from '../../concurrent/race/describe-race.ts';
 import type { Racer } from '../../concurrent/race/racer.ts';
 import type { Verdict } from '../../harness/conformance/api.ts';
@@ -47,9 +46,27 @@ interface Circumstances extends Setting {
 
 const sameCauseRemark =
   'A pair with the same cause may have a race of its own. Race it again after the fix.';
-const unknownRemark = 'Race an unknown pair again with --only, which gives it all of the time.';
 
 export const isRaced = ({ outcome }: PairAccount): boolean => outcome !== 'skipped';
+
+/** The accounts of the routes that were skipped, and were raced in no pair. */
+function skippedRoutesOf(pairs: readonly PairAccount[]): readonly PairAccount[] {
+  const raced = new Set(pairs.filter(isRaced).flatMap(({ routes }) => routes));
+  return pairs.filter(({ name, routes }) => routes.length === 1 && !raced.has(name));
+}
+
+/** A lack of time, and a pair that the user has chosen, are problems of their own. */
+function uncheckedRoutes(pairs: readonly PairAccount[], options: RaceOptions): readonly string[] {
+  const { skip = [], only = [] } = options;
+  const names = skippedRoutesOf(pairs)
+    .filter(({ name, reason }) => reason !== outOfTime && ![...skip, ...only].includes(name))
+    .map(({ name }) => name);
+  if (names.length === 0) return [];
+  const flags = command(...names.flatMap((name) => ['--skip', name]));
+  return [
+    `${plural(names.length, 'route')} could not be raced, for the reasons above. To pass without that check, add ${flags}.`,
+  ];
+}
 
 /** Pairs are left out before the time is over, unless the user has chosen them. See `Budget`. */
 function lackOfTime({ seconds, only = [] }: RaceOptions): string {
@@ -104,29 +121,27 @@ function lineRemarks({ blindSpots }: Coverage, races: readonly Race[]): readonly
 function depthRemarks(pairs: readonly PairAccount[]): readonly string[] {
   const unfinished = pairs.filter((pair) => pair.outcome === 'ok' && pair.untriedSchedules);
   if (unfinished.length === 0) return [];
-  const shallow = unfinished.filter(({ isShallow }) => isShallow).map(({ name }) => name);
   return [
     `${plural(unfinished.length, 'pair')} got only some schedules, to keep time for other routes. For the rest, raise --seconds or use --only.`,
-    ...(shallow.length > 0
-      ? [`These got only the shallow pass of ${shallowSchedules} schedules: ${shallow.join(', ')}.`]
-      : []),
   ];
 }
 
 function remarksOf({ pairs, changedTables }: Coverage, options: RaceOptions): readonly string[] {
-  const { accept = [], acceptTable = [] } = options;
+  const { accept = [], acceptTable = [], skip = [] } = options;
   const unused = accept.filter((name) => pairs.get(name)?.outcome !== 'accepted');
-  const hasOutcome = (outcome: Outcome): boolean =>
-    [...pairs.values()].some((pair) => pair.outcome === outcome);
+  const hasSameCause = [...pairs.values()].some(({ outcome }) => outcome === 'same cause');
+  const skipped = skippedRoutesOf([...pairs.values()]).map(({ name }) => name);
   return [
-    ...(hasOutcome('same cause') ? [sameCauseRemark] : []),
-    ...(hasOutcome('unknown') ? [unknownRemark] : []),
+    ...(hasSameCause ? [sameCauseRemark] : []),
     ...unused.map((name) => `${name} is accepted, but no race of that name was found.`),
-    ...acceptTable.map((table) =>
-      changedTables.has(table)
-        ? `The table ${table} is accepted, and was not compared.`
-        : `The table ${table} is accepted, but no request changed a table of that name.`,
-    ),
+    ...skip
+      .filter((name) => !skipped.includes(name))
+      .map((name) => `${name} was not skipped. Remove it from --skip.`),
+    ...acceptTable
+      .filter((table) => !changedTables.has(table))
+      .map(
+        (table) => `The table ${table} is accepted, but no request changed a table of that name.`,
+      ),
     ...depthRemarks([...pairs.values()]),
   ];
 }
@@ -148,7 +163,9 @@ export function resultOf(racer: Racer, circumstances: Circumstances): RaceResult
   const outcomeOf = (name: string): unknown => coverage.pairs.get(name)?.outcome;
   const races = coverage.races.filter(({ name }) => outcomeOf(name) === 'violation');
   const problems = [
-    ...(raced.length === 0 ? [whyNothingWasRaced(racer, circumstances)] : []),
+    ...(raced.length === 0
+      ? [whyNothingWasRaced(racer, circumstances)]
+      : uncheckedRoutes(pairs, options)),
     ...problemsOf(racer, circumstances),
   ];
   const isDoubtful = problems.length > 0 || pairs.some(({ outcome }) => outcome === 'unknown');

@@ -6,6 +6,7 @@ import { copiesFor } from './files.ts';
 import { messageOf } from './http-calls.ts';
 import { memorySocket } from './memory-socket.ts';
 import { afterEnd, type Recorded, recorded, repetitions } from './requests.ts';
+import { hideCallsFromVitest } from './runners.ts';
 import { trace } from './source-lines.ts';
 import { beginRace } from './strays.ts';
 import { current, patch, registerWork } from './work.ts';
@@ -62,6 +63,7 @@ export function repeat(repetition: Repetition): Promise<Reply> {
     hasErrors ||= chunk.includes('"errors":[{');
   });
   dropOutputOfRepetitions();
+  hideCallsFromVitest();
   beginRace(trigger.server);
   const endTracing = isTraced ? trace(work) : undefined;
   return new Promise<Reply>((resolve) => {

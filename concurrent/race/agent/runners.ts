@@ -63,6 +63,51 @@ function hideCallsFromJest(prototype: object): void {
   );
 }
 
+/** Makes a property give `standIn` of its value to repetitions, and the value to all others. */
+function replaceInRepetitions(
+  object: object,
+  name: string,
+  standIn: (list: readonly unknown[]) => unknown[],
+): void {
+  let list = Reflect.get(object, name);
+  Object.defineProperty(object, name, {
+    get: () => (isRepeating() ? standIn(list) : list),
+    set(value) {
+      list = value;
+    },
+  });
+}
+
+/** The mocks of Vitest that are not yet hidden, each with its configuration. */
+const newVitestMocks: (readonly [mock: { readonly mock?: object }, config: object])[] = [];
+
+/**
+ * Collects the mocks of Vitest 4 and later. Their module cannot be patched, because it is an ES
+ * module. But it puts each mock into a WeakMap, with the mock's configuration.
+ */
+function watchVitestMocks(): void {
+  patch(
+    WeakMap.prototype,
+    'set',
+    (set) =>
+      function (key, value) {
+        const isMock =
+          typeof key === 'function' && Object.hasOwn(Object(value), 'onceMockImplementations');
+        if (isMock) newVitestMocks.push([key, value]);
+        return set.call(this, key, value);
+      },
+  );
+}
+
+/** Does for Vitest what `hideCallsFromJest` does. It must be called before each repetition. */
+export function hideCallsFromVitest(): void {
+  for (const [{ mock: state = {} }, config] of newVitestMocks.splice(0)) {
+    replaceInRepetitions(config, 'onceMockImplementations', (list) => [...list]);
+    for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(state)))
+      if (Array.isArray(value)) replaceInRepetitions(state, name, () => []);
+  }
+}
+
 /** Wraps the function in which Sinon's spies and stubs count calls, so that repetitions skip it. */
 const hiddenFromSinon = (invoke: Method): Method =>
   function (behaviour, self, args) {
@@ -126,6 +171,7 @@ function patchMocksAndConsolesOnLoad(): void {
 export function adjustRunner(): void {
   patchMocksAndConsolesOnLoad();
   hideLogsFromVitest();
+  if (process.env.VITEST) watchVitestMocks();
   // nyc moves the lines of the code that it measures.
   if (process.env.NYC_CONFIG) process.setSourceMapsEnabled(true);
   if (!isMainThread) return;

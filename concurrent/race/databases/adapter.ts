@@ -1,6 +1,6 @@
 /**
  * What `lockstep race` needs from a kind of database. The application's connections pass through a
- * proxy, which decides when their statements are forwarded, and changes none of them.
+ * proxy, which decides when their statements are forwarded, and changes the meaning of none.
  */
 import type { Tables } from '../../oracles/generated.ts';
 import type { Server } from '../../services/databases/server.ts';
@@ -20,6 +20,14 @@ export interface Statement {
   readonly database: string | undefined;
 }
 
+/** A statement whose commit is sent separately. */
+export interface Divided {
+  /** Sent in place of the statement. */
+  readonly uncommitted: Statement;
+  /** Returns what ends the transaction, once the server has answered `uncommitted`. */
+  commit(): Statement;
+}
+
 /** Follows the protocol of one connection. It does no I/O. */
 export interface Wire {
   /** The server's number for the connection, or 0 until it is known. */
@@ -35,6 +43,11 @@ export interface Wire {
   split(bytes: Buffer): readonly Statement[];
   /** Called for each statement, in order, when the proxy forwards it. */
   sent(statement: Statement): void;
+  /**
+   * Separates the statement from its implicit commit, if another statement could overlap with it
+   * inside the server. The client still receives the answer to the whole statement.
+   */
+  divide?(statement: Statement): Divided | undefined;
   /** Takes the server's next bytes, and returns those for the client. */
   received(bytes: Buffer): Buffer;
   /**
@@ -58,6 +71,13 @@ export interface Saved {
   readonly tables: Tables;
   /** The columns of each table's primary key. MongoDB needs none, as it is always `_id`. */
   readonly keys?: ReadonlyMap<string, readonly string[]>;
+}
+
+/** A race that no schedule can show. */
+export interface RaceInServer {
+  readonly text: string;
+  /** Whether nothing is known to prevent it. The pair is then unknown. Otherwise it is a remark. */
+  readonly isUnprotected: boolean;
 }
 
 /**
@@ -95,8 +115,8 @@ export interface Adapter<State extends Saved = Saved> {
   changedByOthers?(): string | undefined;
   /** Describes a stream of the database's changes that the server has open, if it has one. */
   changeStream?(): Promise<string | undefined>;
-  /** Describes the races that these statements may have when they overlap inside the server. */
-  racesInServer?(texts: readonly string[]): Promise<readonly string[]>;
+  /** The races that these statements may have when they overlap inside the server. */
+  racesInServer?(texts: readonly string[]): Promise<readonly RaceInServer[]>;
   /** Throws unless `restore` could put this state, the current one, back. It changes nothing. */
   rehearse(state: State): Promise<void>;
   /**

@@ -5,7 +5,7 @@
  */
 import type { CollectionInfo } from 'mongodb';
 import { decode, elementOf } from '../../services/databases/bson.ts';
-import { type Checksums, requireSame } from '../../services/databases/checksums.ts';
+import { type Checksums, differing, requireSame } from '../../services/databases/checksums.ts';
 import type { MongoAdmin } from '../../services/databases/mongodb-admin.ts';
 import {
   areSame,
@@ -14,6 +14,7 @@ import {
   insert,
   notPutBack,
   otherBytes,
+  type Reader,
   read,
   type SavedDocuments,
   scratchName,
@@ -111,13 +112,16 @@ export class MongoRestorer {
   }
 
   /** One failure does not keep the other collections from being restored. */
-  async restore({ documents }: SavedDocuments): Promise<void> {
+  async restore({ documents }: SavedDocuments, reader: Reader): Promise<void> {
     const collections = new Map((await collectionsOf(this.#admin)).map((one) => [one.name, one]));
     const failures: Refusal[] = [];
     for (const name of new Set([...collections.keys(), ...documents.keys()]))
-      await this.#restoreCollection(name, documents.get(name) ?? [], collections.get(name)).catch(
-        (error) => failures.push(notPutBack(name, error)),
-      );
+      try {
+        const contents = [await reader(name, noLimit), documents.get(name) ?? []] as const;
+        await this.#restoreCollection(name, contents, collections.get(name));
+      } catch (error) {
+        failures.push(notPutBack(name, error as Error));
+      }
     if (failures.length > 0) throw failures[0];
   }
 
@@ -134,8 +138,12 @@ export class MongoRestorer {
   async verify(): Promise<void> {
     const now = await checksumsOf(this.#admin);
     // Another program may have written since the last restore has looked.
-    for (const collection of await collectionsOf(this.#admin))
-      await this.#readAndNoteForeign(collection.name, collection);
+    for (const collection of await collectionsOf(this.#admin)) {
+      const { name } = collection;
+      const isSame =
+        differing(this.#checksums.get(name) ?? new Map(), now.get(name) ?? new Map()).length === 0;
+      if (!isSame) this.#noteForeign(name, await read(this.#admin, name, noLimit), collection);
+    }
     const ownOf = (all: ReadonlyMap<string, Checksums>): Checksums =>
       new Map([...all].flatMap(([name, own]) => (this.#foreign.has(name) ? [] : [...own])));
     requireSame(ownOf(this.#checksums), ownOf(now));
@@ -145,16 +153,14 @@ export class MongoRestorer {
     return `${this.#admin.database}.${name}`;
   }
 
-  async #readAndNoteForeign(name: string, info: CollectionInfo | undefined): Promise<Documents> {
-    const found = await read(this.#admin, name, noLimit);
+  #noteForeign(name: string, found: Documents, info: CollectionInfo | undefined): void {
     const last = this.#last.get(name) ?? [];
-    if (areSame(found, last)) return found;
+    if (areSame(found, last)) return;
     const written = this.#writes.recentIn(this.#namespaceOf(name));
     // An insert into a capped collection may delete its oldest documents.
     if (written && info?.options?.capped) written.mayChange = true;
     for (const key of foreignKeys(last, found, written))
       this.#foreign.set(name, (this.#foreign.get(name) ?? new Set<string>()).add(key));
-    return found;
   }
 
   /**
@@ -163,11 +169,11 @@ export class MongoRestorer {
    */
   async #restoreCollection(
     name: string,
-    saved: Documents,
+    [all, saved]: readonly [found: Documents, saved: Documents],
     info: CollectionInfo | undefined,
   ): Promise<void> {
     const namespace = this.#namespaceOf(name);
-    const all = await this.#readAndNoteForeign(name, info);
+    this.#noteForeign(name, all, info);
     if (!this.#writes.wasEverWritten(namespace)) return;
     const foreign = this.#foreign.get(name);
     const withoutForeign = (documents: Documents): Documents =>

@@ -1,14 +1,15 @@
 /**
  * An upsert looks for a document, and inserts one if it finds none. MongoDB does that atomically
  * only if a unique index covers the filter. Otherwise two upserts that overlap inside the server
- * can both insert. No schedule shows that race, because a statement is one step, so it is reported
- * as a remark.
+ * can both insert. No schedule shows that race, because a statement is one step, so the indexes
+ * decide.
  */
 import type { IndexDescriptionInfo } from 'mongodb';
 import type { MongoAdmin } from '../../services/databases/mongodb-admin.ts';
 import { reasonOf } from '../../services/databases/mongodb-documents.ts';
 import { listOf, type Message } from '../../services/databases/mongodb-messages.ts';
 import { withoutRandomText } from '../secrets.ts';
+import type { RaceInServer } from './adapter.ts';
 
 type Command = Pick<Message, 'name' | 'body'>;
 
@@ -49,9 +50,12 @@ async function indexesOf(
 
 /**
  * A partial or sparse index leaves some documents out. Whether it has the inserted document depends
- * on the values of the filter and the update, which are not kept, so it counts as no protection.
+ * on the values of the filter and the update, which are not kept, so it may be no protection.
  */
-function remarkOn(upsert: Upsert, indexes: readonly IndexDescriptionInfo[]): string | undefined {
+function raceOf(
+  upsert: Upsert,
+  indexes: readonly IndexDescriptionInfo[],
+): RaceInServer | undefined {
   const { collection, fields } = upsert;
   const matching = indexes.filter(
     ({ unique, key }) => unique && Object.keys(key).every((field) => fields.includes(field)),
@@ -63,13 +67,17 @@ function remarkOn(upsert: Upsert, indexes: readonly IndexDescriptionInfo[]): str
     matching.length === 0
       ? `no unique index on ${filter}, ${risk}`
       : `only a partial or sparse unique index on ${filter}, ${risk} a document that it leaves out`;
-  return `${collection} has ${problem}. No schedule can show that`;
+  const text = `${collection} has ${problem}. No schedule can show that`;
+  return matching.length === 0
+    ? { text: `${text}. Add the index, or use --accept`, isUnprotected: true }
+    : { text, isUnprotected: false };
 }
 
-/** An error becomes a remark, because throwing it would discard the outcome of the race. */
-function remarkOnError({ collection }: Upsert, error: Error): string {
+/** An error becomes a doubt, because throwing it would discard the outcome of the race. */
+function doubtFrom({ collection }: Upsert, error: Error): RaceInServer {
   const cause = `the indexes of ${collection} could not be listed (${reasonOf(error)})`;
-  return `${cause}, so it is unknown whether two upserts at once may both insert`;
+  const text = `${cause}, so it is unknown whether two upserts at once may both insert`;
+  return { text, isUnprotected: true };
 }
 
 /** The upserts that the application has sent. */
@@ -81,19 +89,19 @@ export class Upserts {
     if (upserts.length > 0) this.#byText.set(text, upserts);
   }
 
-  /** A remark for each upsert among these statements that no unique index is known to protect. */
-  async remarksOn(texts: readonly string[], admin: MongoAdmin): Promise<readonly string[]> {
+  /** A race for each upsert among these statements that no unique index is known to protect. */
+  async racesOf(texts: readonly string[], admin: MongoAdmin): Promise<readonly RaceInServer[]> {
     const upserts = texts.flatMap((text) => this.#byText.get(text) ?? []);
-    const remarks = new Set<string>();
+    const races: RaceInServer[] = [];
     // A bulk write may have thousands of upserts with the same fields.
     for (const upsert of new Map(upserts.map((each) => [JSON.stringify(each), each])).values()) {
       if (upsert.fields.includes('_id')) continue;
-      const remark = await indexesOf(admin, upsert.collection).then(
-        (indexes) => remarkOn(upsert, indexes),
-        (error: Error) => remarkOnError(upsert, error),
+      const race = await indexesOf(admin, upsert.collection).then(
+        (indexes) => raceOf(upsert, indexes),
+        (error: Error) => doubtFrom(upsert, error),
       );
-      if (remark !== undefined) remarks.add(remark);
+      if (race !== undefined) races.push(race);
     }
-    return [...remarks];
+    return races;
   }
 }

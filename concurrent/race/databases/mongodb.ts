@@ -21,6 +21,7 @@ import { counted, described, outcomeOf } from '../../services/databases/mongodb-
 import { Backlog, Refusal } from '../../services/databases/server.ts';
 import { serverKey } from '../protocol.ts';
 import type { Adapter, Statement, Wire } from './adapter.ts';
+import { MongoContents } from './mongodb-contents.ts';
 import { MongoRestorer } from './mongodb-restorer.ts';
 import { Upserts } from './mongodb-upserts.ts';
 import { WriteLog } from './mongodb-writes.ts';
@@ -207,7 +208,12 @@ export function mongoAdapter(url: string): Adapter<SavedDocuments> {
   const admin = new MongoAdmin(url);
   const shared = stateOf(serverKey(admin.address));
   const restorer = new MongoRestorer(admin, shared.writes);
-  const rehearsed = new Set<string>();
+  const contents = new MongoContents(admin, shared.transactions);
+  const rehearsed = new WeakSet<readonly Buffer[]>();
+  const save = async (): Promise<SavedDocuments> => {
+    await contents.requireSmallEnough();
+    return saveDocuments(admin, await contents.reader());
+  };
   const refuse = (error: Error): Promise<never> => Promise.reject(new Refusal(reasonOf(error)));
   return {
     name: 'MongoDB',
@@ -218,7 +224,7 @@ export function mongoAdapter(url: string): Adapter<SavedDocuments> {
     // A connection belongs to no database.
     clientPorts: async () => [],
     areWaiting: (ids) => admin.areWaiting(ids),
-    save: () => saveDocuments(admin).catch(refuse),
+    save: () => save().catch(refuse),
     namedDatabases: (statement) =>
       databasesByStatement.get(statement)?.filter((name) => name !== '*') ?? [],
     lastingEffect(before, { definitions }) {
@@ -234,12 +240,16 @@ export function mongoAdapter(url: string): Adapter<SavedDocuments> {
     // A server before version 4.2 does not list cursors. The wires still know those of the service.
     changeStream: async () =>
       streamAmong(await admin.tailedNamespaces().catch(() => []), admin.database),
-    racesInServer: (texts) => shared.upserts.remarksOn(texts, admin),
+    racesInServer: (texts) => shared.upserts.racesOf(texts, admin),
     async rehearse(state) {
       await rehearseDocuments(admin, state, rehearsed).catch(refuse);
       await restorer.begin(state).catch(refuse);
     },
-    restore: (state) => restorer.restore(state).catch(refuse),
+    restore: (state) =>
+      contents
+        .reader()
+        .then((reader) => restorer.restore(state, reader))
+        .catch(refuse),
     reorder: (state) => restorer.dropNewCollections(state),
     verify: () => restorer.verify().catch(refuse),
     reconnect: () => admin.close().then(() => admin.db()),

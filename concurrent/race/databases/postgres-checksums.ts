@@ -5,18 +5,10 @@
  */
 import type { Client } from 'pg';
 import type { Checksums } from '../../services/databases/checksums.ts';
-import { savedRowsMax } from '../../services/databases/server.ts';
+import { digestQuery } from './postgres-digests.ts';
 
 /** The server gives smaller OIDs only to the objects that it comes with. */
 const firstUserOid = 16_384;
-
-/**
- * The query for two checksums of a table. The *digest* is the number of rows and a hash of their
- * values. The *layout* also depends on where the rows are stored.
- */
-export const digestQuery = (table: string, rowsMax: number | 'all' = savedRowsMax + 1): string =>
-  `select count(*) || ' ' || coalesce(sum(hash), 0) as digest, sum(hashtextextended(place::text, hash)) as layout
-    from (select hashtextextended((t.*)::text, 0), t.ctid from only ${table} t limit ${rowsMax}) t (hash, place)`;
 
 /** The tables of this database's catalogue, each with the first column, which names an object. */
 const cataloguesQuery = `select relname as name, attname as key

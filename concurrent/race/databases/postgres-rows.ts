@@ -14,8 +14,9 @@ import {
 import { postgresErrorText } from '../../services/databases/error-text.ts';
 import { parseRow } from '../../services/databases/postgres-tables.ts';
 import { Refusal, savedRowsMax } from '../../services/databases/server.ts';
+import { requireSmallEnough } from '../../services/databases/size-limit.ts';
 import type { Saved } from './adapter.ts';
-import { digestQuery } from './postgres-checksums.ts';
+import { type Digest, queryAll, readDigests } from './postgres-digests.ts';
 import { readSchema, type Schema } from './postgres-schema.ts';
 
 /** The digest of a table without rows. See `digestQuery`. */
@@ -76,21 +77,35 @@ export function lastingEffect(before: PostgresState, after: PostgresState): stri
 export const reasonOf = (error: Error): string =>
   error instanceof Refusal ? error.message : `PostgreSQL says: ${postgresErrorText(error)}`;
 
+/** What is known of the tables, so that one is read and rehearsed again only if it has changed. */
+export class Memory {
+  readonly contents = new Map<string, Content>();
+  readonly digests = new Map<string, Digest>();
+  readonly rehearsed = new Map<string, Content>();
+  #catalogue: Checksums = new Map();
+
+  /** Forgets everything if the schema is not that of the last call. */
+  keepFor({ unrestorable }: Schema): void {
+    if (differing(this.#catalogue, unrestorable).length === 0) return;
+    this.#catalogue = unrestorable;
+    for (const map of [this.contents, this.digests, this.rehearsed]) map.clear();
+  }
+}
+
 export class PostgresRows {
   readonly #admin: Client;
   readonly #schema: Schema;
-  /**
-   * The content of each table when it was last read. It is read again only if its digest changes.
-   */
-  readonly #lastContents = new Map<string, Content>();
+  readonly #memory: Memory;
 
-  constructor(admin: Client, schema: Schema) {
+  constructor(admin: Client, schema: Schema, memory: Memory) {
     this.#admin = admin;
     this.#schema = schema;
+    this.#memory = memory;
+    memory.keepFor(schema);
   }
 
-  static async open(admin: Client): Promise<PostgresRows> {
-    return new PostgresRows(admin, await readSchema(admin));
+  static async open(admin: Client, memory: Memory): Promise<PostgresRows> {
+    return new PostgresRows(admin, await readSchema(admin), memory);
   }
 
   save(): Promise<PostgresState> {
@@ -101,8 +116,11 @@ export class PostgresRows {
         0,
       );
       if (rowCount > savedRowsMax) throw new Refusal('the database has more than 100,000 rows');
+      requireSmallEnough(
+        new Map([...this.#memory.digests].map(([name, { size }]) => [name, size])),
+      );
       const changed = [...digests].filter(
-        ([name, digest]) => this.#lastContents.get(name)?.digest !== digest,
+        ([name, digest]) => this.#memory.contents.get(name)?.digest !== digest,
       );
       const results = await this.#queryAll([
         ...changed.map(
@@ -114,16 +132,18 @@ export class PostgresRows {
       for (const [name, digest] of changed) {
         const tableRows = results.shift()!;
         const records = tableRows.map(({ record }) => record!);
-        this.#lastContents.set(name, {
+        this.#memory.contents.set(name, {
           digest,
           records,
           rows: tableRows.map(({ json }) => parseRow(json!)),
         });
       }
       return {
-        tables: Object.fromEntries([...this.#lastContents].map(([name, { rows }]) => [name, rows])),
+        tables: Object.fromEntries(
+          [...this.#memory.contents].map(([name, { rows }]) => [name, rows]),
+        ),
         keys: new Map(this.#schema.tables.map(({ name, key }) => [name, key])),
-        contents: new Map(this.#lastContents),
+        contents: new Map(this.#memory.contents),
         layouts,
         sequences: results.flat() as unknown as Sequence[],
         schema: this.#schema,
@@ -131,9 +151,12 @@ export class PostgresRows {
     });
   }
 
-  /** Rewrites all tables in a transaction that is rolled back. */
+  /** Rewrites the tables that have not passed with these rows, in a transaction that is rolled back. */
   async rehearse(state: PostgresState): Promise<void> {
-    const names = [...state.contents.keys()];
+    const { rehearsed } = this.#memory;
+    const names = [...state.contents].flatMap(([name, content]) =>
+      rehearsed.get(name) === content ? [] : [name],
+    );
     const attempt = (tables: readonly string[]): Promise<void> =>
       this.#transaction('begin', 'rollback', async () => {
         await this.#rewrite(state, tables);
@@ -148,6 +171,7 @@ export class PostgresRows {
         });
       throw error;
     });
+    for (const [name, content] of state.contents) rehearsed.set(name, content);
     await this.#setSequences(state, false);
   }
 
@@ -179,9 +203,10 @@ export class PostgresRows {
    * Throws unless the checksums are the state's. It needs a new object, with a freshly read schema.
    */
   async verify(state: PostgresState): Promise<void> {
-    // A table with an unchanged digest is not read again.
+    // The proof rests on no earlier digest, but a table with an unchanged digest is not read again.
+    this.#memory.digests.clear();
     for (const { name } of this.#schema.tables)
-      if (state.contents.has(name)) this.#lastContents.set(name, state.contents.get(name)!);
+      if (state.contents.has(name)) this.#memory.contents.set(name, state.contents.get(name)!);
     requireSame(checksumsOf(state), checksumsOf(await this.save()));
   }
 
@@ -281,17 +306,15 @@ export class PostgresRows {
   }
 
   async #readDigests(): Promise<Record<'digests' | 'layouts', ReadonlyMap<string, string>>> {
-    const { tables } = this.#schema;
-    const results = await this.#queryAll(tables.map(({ name }) => digestQuery(name)));
-    const column = (key: string): ReadonlyMap<string, string> =>
-      new Map(tables.map(({ name }, at) => [name, results[at]![0]![key]!]));
+    const names = this.#schema.tables.map(({ name }) => name);
+    const all = await readDigests(this.#admin, names, this.#memory.digests);
+    const column = (key: 'digest' | 'layout'): ReadonlyMap<string, string> =>
+      new Map([...all].map(([name, digest]) => [name, digest[key]]));
     return { digests: column('digest'), layouts: column('layout') };
   }
 
-  /** Sends the statements in one round trip, and returns the rows of each. */
-  async #queryAll(statements: readonly string[]): Promise<Record<string, string>[][]> {
-    if (statements.length === 0) return [];
-    return [await this.#admin.query(statements.join(';'))].flat().map(({ rows }) => rows);
+  #queryAll(statements: readonly string[]): Promise<Record<string, string>[][]> {
+    return queryAll(this.#admin, statements);
   }
 
   async #transaction<T>(begin: string, end: string, action: () => Promise<T>): Promise<T> {

@@ -1,6 +1,6 @@
 /** A connection to PostgreSQL as the proxy sees it. It can withhold notifications. */
 import { postgresErrorText } from '../../services/databases/error-text.ts';
-import { mayWrite } from '../../services/databases/postgres-commit.ts';
+import { type Halves, halvesOf, mayWrite } from '../../services/databases/postgres-commit.ts';
 import { messagesOf, startupOf, sync, typeOf } from '../../services/databases/postgres-messages.ts';
 import {
   asksForEncryption,
@@ -13,7 +13,7 @@ import {
 } from '../../services/databases/postgres-protocol.ts';
 import { Backlog } from '../../services/databases/server.ts';
 import { statementsOf, type Token, unquoted } from '../../services/databases/sql-text.ts';
-import type { Statement, Wire } from './adapter.ts';
+import type { Divided, Statement, Wire } from './adapter.ts';
 
 /** The text of a statement, with `?` for each literal. A placeholder such as `$1` stays. */
 function withoutValues(tokens: readonly Token[]): string {
@@ -25,6 +25,16 @@ function withoutValues(tokens: readonly Token[]): string {
     })
     .join('');
 }
+
+/**
+ * The texts of statements that may decide what to write by reading rows which they do not lock: a
+ * write with a subquery, a MERGE, or a call of a procedure or of a function of the user's.
+ */
+const readsAndWrites = [
+  /^(?=.*\bselect\b).*(\b(insert|delete)\b|(?<!\b(for|key) )\bupdate\b)/is,
+  /^(call|do|execute|merge)\b/i,
+  /^select (\* from )?(?!pg_|nextval|set_config)[\w."]+ ?\([^()]*\)( as \w+)?$/i,
+];
 
 export class PostgresWire implements Wire {
   isOpaque = false;
@@ -41,12 +51,15 @@ export class PostgresWire implements Wire {
   /** The next ReadyForQuery answers a Sync of Lockstep's own. */
   #awaitsOwnReady = false;
 
+  /** The statement whose commit is sent separately, with the server's answers to both halves. */
+  #divided: { readonly halves: Halves; readonly answers: Buffer[][] } | undefined;
+
   get id(): number {
     return this.#protocol.id;
   }
 
   get isInTransaction(): boolean {
-    return this.#protocol.status !== 'idle';
+    return this.#protocol.status !== 'idle' || this.#divided !== undefined;
   }
 
   get isBusy(): boolean {
@@ -63,6 +76,28 @@ export class PostgresWire implements Wire {
     this.#asksForEncryption = asksForEncryption(messages[0]!);
     this.#protocol.sent(messages);
     if (statement.text !== undefined) this.result = '';
+  }
+
+  divide(statement: Statement): Divided | undefined {
+    const isAtRest = this.#protocol.isReady && !this.isInTransaction;
+    if (!isAtRest || !readsAndWrites.some((form) => form.test(statement.text!))) return undefined;
+    const { messages, executions } = this.#batches.get(statement)!;
+    const halves = halvesOf(
+      messages,
+      executions.map(({ sql }) => sql),
+    );
+    if (halves === undefined) return undefined;
+    const answers: Buffer[][] = [[]];
+    this.#divided = { halves, answers };
+    return {
+      uncommitted: this.#withMessages(statement, halves.first),
+      commit: () => {
+        const hasFailed = answers[0]!.some((message) => typeOf(message) === server.error);
+        answers.push([]);
+        const commit = { ...statement, text: 'commit', mayWrite: false };
+        return this.#withMessages(commit, [halves.second(hasFailed)]);
+      },
+    };
   }
 
   /**
@@ -95,10 +130,26 @@ export class PostgresWire implements Wire {
       const type = typeOf(message);
       const isMutedNotification = type === server.notification && this.#isMuted;
       const isOwnReady = type === server.readyForQuery && this.#awaitsOwnReady;
-      if (!isMutedNotification && !isOwnReady) forClient.push(message);
+      if (!isMutedNotification && !isOwnReady) forClient.push(...this.#joined(message));
       this.#read(type, message);
     }
     return Buffer.concat(forClient);
+  }
+
+  /** What the client gets for this message. It gets nothing until both halves are answered. */
+  #joined(message: Buffer): readonly Buffer[] {
+    if (this.#divided === undefined) return [message];
+    const { halves, answers } = this.#divided;
+    answers.at(-1)!.push(message);
+    if (answers.length === 1 || typeOf(message) !== server.readyForQuery) return [];
+    this.#divided = undefined;
+    return halves.join(answers[0]!, answers[1]!);
+  }
+
+  #withMessages(original: Statement, messages: readonly Buffer[]): Statement {
+    const statement = { ...original, bytes: Buffer.concat(messages) };
+    this.#batches.set(statement, { messages, executions: [] });
+    return statement;
   }
 
   #read(type: string, message: Buffer): void {

@@ -5,7 +5,13 @@ import { openPostgres } from '../../services/databases/postgres.ts';
 import { Refusal } from '../../services/databases/server.ts';
 import { mentions } from '../write.ts';
 import type { Adapter } from './adapter.ts';
-import { lastingEffect, PostgresRows, type PostgresState, reasonOf } from './postgres-rows.ts';
+import {
+  lastingEffect,
+  Memory,
+  PostgresRows,
+  type PostgresState,
+  reasonOf,
+} from './postgres-rows.ts';
 import type { Schema } from './postgres-schema.ts';
 import { PostgresWire } from './postgres-wire.ts';
 import { schemaChangeOf } from './schema-changes.ts';
@@ -44,6 +50,7 @@ export function postgresAdapter(url: string): Adapter<PostgresState> {
   const { host, port, database = '' } = newClient();
   let connection: Promise<pg.Client> | undefined;
   let reader: Promise<PostgresRows> | undefined;
+  const memory = new Memory();
   let schema: Schema | undefined;
   const connect = async (): Promise<pg.Client> => {
     const client = newClient();
@@ -53,7 +60,7 @@ export function postgresAdapter(url: string): Adapter<PostgresState> {
   };
   const admin = (): Promise<pg.Client> => (connection ??= connect());
   const withRows = <T>(use: (rows: PostgresRows) => Promise<T>): Promise<T> => {
-    reader ??= admin().then(PostgresRows.open);
+    reader ??= admin().then((client) => PostgresRows.open(client, memory));
     return reader.then(use).catch((error) => {
       throw new Refusal(reasonOf(error));
     });

@@ -1,5 +1,4 @@
 /** Saves the documents of a MongoDB database as their bytes, and inserts them again. */
-import { createHash } from 'node:crypto';
 import type { CollectionInfo } from 'mongodb';
 import type { Tables } from '../../oracles/generated.ts';
 import { decode } from './bson.ts';
@@ -60,17 +59,31 @@ function rowOf(bytes: Buffer): object {
   return { _id: document._id, ...(withSortedFields(document) as object) };
 }
 
-export async function saveDocuments(admin: MongoAdmin): Promise<SavedDocuments> {
+/** Reads at most `limit` documents of a collection, or all of them if that is 0. */
+export type Reader = (name: string, limit: number) => Promise<readonly Buffer[]>;
+
+/** The rows of each list of documents. A reader may return the same list again. */
+const rowsByDocuments = new WeakMap<readonly Buffer[], readonly object[]>();
+
+function rowsOf(documents: readonly Buffer[]): readonly object[] {
+  if (!rowsByDocuments.has(documents)) rowsByDocuments.set(documents, documents.map(rowOf));
+  return rowsByDocuments.get(documents)!;
+}
+
+export async function saveDocuments(
+  admin: MongoAdmin,
+  reader: Reader = (name, limit) => read(admin, name, limit),
+): Promise<SavedDocuments> {
   const documents = new Map<string, readonly Buffer[]>();
   let left = savedRowsMax;
   const definitions = new Map<string, string>();
   for (const { name, options, info } of await collectionsOf(admin)) {
     definitions.set(name, JSON.stringify([info?.uuid, options]));
-    documents.set(name, await read(admin, name, left + 1));
+    documents.set(name, await reader(name, left + 1));
     left -= documents.get(name)!.length;
     if (left < 0) throw tooManyRows();
   }
-  const tables = Object.fromEntries([...documents].map(([name, all]) => [name, all.map(rowOf)]));
+  const tables = Object.fromEntries([...documents].map(([name, all]) => [name, rowsOf(all)]));
   return { tables, documents, definitions };
 }
 
@@ -84,7 +97,8 @@ export const bypassOf = (collection: CollectionInfo | undefined): object =>
   collection?.options?.validator ? { bypassDocumentValidation: true } : {};
 
 export const areSame = (first: readonly Buffer[], second: readonly Buffer[]): boolean =>
-  first.length === second.length && first.every((one, at) => one.equals(second[at]!));
+  first === second ||
+  (first.length === second.length && first.every((one, at) => one.equals(second[at]!)));
 
 /** Inserts the documents in their order, with these further fields in each command. */
 export async function insert(
@@ -133,21 +147,20 @@ async function requirePrivileges(admin: MongoAdmin, collection: CollectionInfo):
 
 /**
  * Throws a Refusal unless the documents of every collection can be inserted into a scratch
- * collection unchanged. `rehearsed` keeps the digests of the contents that have passed.
+ * collection unchanged. `rehearsed` keeps the contents that have passed.
  */
 export async function rehearseDocuments(
   admin: MongoAdmin,
   saved: SavedDocuments,
-  rehearsed: Set<string>,
+  rehearsed: WeakSet<readonly Buffer[]>,
 ): Promise<void> {
   try {
     for (const collection of await collectionsOf(admin)) {
       const documents = saved.documents.get(collection.name) ?? [];
-      const digest = createHash('sha256').update(Buffer.concat(documents)).digest('hex');
       try {
         await requirePrivileges(admin, collection);
-        if (documents.length > 0 && !rehearsed.has(digest)) await fillScratch(admin, documents);
-        rehearsed.add(digest);
+        if (documents.length > 0 && !rehearsed.has(documents)) await fillScratch(admin, documents);
+        rehearsed.add(documents);
       } catch (error) {
         throw notPutBack(collection.name, error as Error);
       }

@@ -15,9 +15,11 @@ import {
   emptyChecksum,
   insertsOf,
   selected,
+  sizeQuery,
   stringLiteral,
 } from './mysql-values.ts';
 import { Refusal, savedRowsMax, tooManyRows } from './server.ts';
+import { requireSmallEnough } from './size-limit.ts';
 
 /** What the server reports of a state. The keys are the names of tables and sequences. */
 interface Summary {
@@ -89,8 +91,8 @@ export class MysqlRows {
   readonly admin: MysqlAdmin;
   readonly #triggers: MysqlTriggers;
   #schema: Schema | undefined;
-  /** The rows that were read last, under the table's name and checksum. */
-  #known = new Map<string, Rows>();
+  /** The rows that were read last, with their bytes, under the table's definition and checksum. */
+  #known = new Map<string, { readonly rows: Rows; readonly size: number }>();
   /** For each table, the definition and the checksum of its last successful rehearsal. */
   readonly #rehearsed = new Map<string, string>();
   #positions: readonly Position[] = [];
@@ -102,24 +104,32 @@ export class MysqlRows {
 
   forgetSchema(): void {
     this.#schema = undefined;
-    this.#known.clear();
   }
 
   async save(): Promise<SavedRows> {
     const { tables } = await this.#readSchema();
     const rows = new Map<string, Rows>();
-    const known = new Map<string, Rows>();
     return this.#transaction(snapshot, 'commit', async () => {
       const summary = await this.#summary();
       const counts = [...summary.checksums.values()].map((one) => Number.parseInt(one, 10));
       if (counts.reduce((sum, count) => sum + count, 0) > savedRowsMax) throw tooManyRows();
-      for (const { name, columns } of tables) {
-        const key = `${name} ${summary.checksums.get(name)}`;
-        const query = `select ${columns.map(selected)} from ${quoted(name)}`;
-        known.set(key, this.#known.get(key) ?? (await this.admin.rows(query)));
-        rows.set(name, known.get(key)!);
+      const keyOf = (table: Table): string =>
+        JSON.stringify([table.name, table.columns, summary.checksums.get(table.name)]);
+      const earlier = this.#known;
+      const sizes = new Map<string, number>();
+      for (const table of tables) {
+        const size =
+          earlier.get(keyOf(table))?.size ?? (await this.admin.rows(sizeQuery(table)))[0]![0];
+        sizes.set(table.name, Number(size));
       }
-      this.#known = known;
+      requireSmallEnough(sizes);
+      this.#known = new Map();
+      for (const table of tables) {
+        const { name, columns } = table;
+        const query = `select ${columns.map(selected)} from ${quoted(name)}`;
+        rows.set(name, earlier.get(keyOf(table))?.rows ?? (await this.admin.rows(query)));
+        this.#known.set(keyOf(table), { rows: rows.get(name)!, size: sizes.get(name)! });
+      }
       return { ...summary, tables: tablesOf(tables, rows), keys: keysOf(tables), rows };
     });
   }

@@ -18,6 +18,10 @@ const expressionOf = ({ name, type }: Column): string =>
 export const selected = (column: Column): string =>
   binaryTypes.test(column.type) ? `${quoted(column.name)} as ${bytesColumn}` : expressionOf(column);
 
+/** The query for the bytes of a table's values. */
+export const sizeQuery = ({ name, columns }: Table): string =>
+  `select coalesce(sum(${columns.map((one) => `ifnull(length(${quoted(one.name)}), 0)`).join(' + ')}), 0) from ${quoted(name)}`;
+
 /** It needs an `sql_mode` without NO_BACKSLASH_ESCAPES. */
 export const stringLiteral = (text: string): string => `'${text.replace(/['\\]/g, '\\$&')}'`;
 

@@ -171,20 +171,27 @@ function placesOf({ tla, code }: SceneStep): readonly Place[] {
   return [tla, code].filter((place) => place !== undefined);
 }
 
-/** A step without a source location borrows that of the previous step, or else of the next. */
+/** GitHub shows this many locations of a flow, and rejects a file with a much longer flow. */
+const flowLocationsMax = 1000;
+
+/**
+ * A step without a source location borrows that of the previous step, or else of the next. Of a
+ * long run only the end is kept, which leads to the finding.
+ */
 function flowOf(
   steps: readonly { readonly text: string; readonly places: readonly Place[] }[],
   locator: Pick<Locator, 'location'>,
 ): Pick<Result, 'codeFlows'> {
   let last = steps.find(({ places }) => places.length > 0)?.places[0];
   if (last === undefined) return {};
-  const locations = steps.flatMap(({ text, places }) => {
+  const visits = steps.flatMap(({ text, places }) => {
     const shown = places.length === 0 ? [last!] : places;
     last = shown.at(-1);
-    return shown.map((place) => ({
-      location: { ...locator.location(place), message: messageOf(text) },
-    }));
+    return shown.map((place) => ({ place, text }));
   });
+  const locations = visits.slice(-flowLocationsMax).map(({ place, text }) => ({
+    location: { ...locator.location(place), message: messageOf(text) },
+  }));
   return { codeFlows: [{ threadFlows: [{ locations }] }] };
 }
 

@@ -40,6 +40,18 @@ describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
     expect(stdout).not.toContain('orm.ts');
   });
 
+  test('finds a race inside one statement, and passes the statement with an index', async () => {
+    const result = resultOf(await race(folder, await newDatabase(), fixture('overlap'), '--json'));
+    expect(outcomesOf(result)).toEqual({
+      'POST /extended': 'violation',
+      'POST /simple': 'violation',
+      'POST /stored': 'violation',
+      'POST /indexed': 'ok',
+    });
+    expect(result.races[0]!.advice).toContain('A unique index on extended');
+    expect(result.command.exitCode).toBe(0);
+  });
+
   test('passes if the races are accepted by name', async () => {
     const flags = ['--accept', 'POST /users', '--accept', 'POST /orders', '--json'];
     const ran = await race(folder, await newDatabase(), shop, ...flags);

@@ -64,7 +64,7 @@ describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
     expect(result.races).toMatchObject([
       { table: 'flags', repeat: expect.stringContaining('--accept-table events') },
     ]);
-    expect(result.remarks).toEqual(['The table events is accepted, and was not compared.']);
+    expect(result.remarks).toEqual([]);
   });
 });
 

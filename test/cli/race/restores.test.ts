@@ -3,10 +3,11 @@
  * server.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
+import v8 from 'node:v8';
 import { type Db, MongoClient, Timestamp } from 'mongodb';
 import mysql from 'mysql2/promise';
 import pg from 'pg';
-import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Adapter } from '../../../concurrent/race/databases/adapter.ts';
 import { adapterFor } from '../../../concurrent/race/databases/adapters.ts';
 import { otherDatabaseOf, putBack } from '../../../concurrent/race/databases/undo.ts';
@@ -61,6 +62,31 @@ async function lastingEffectOf(database: string, change: Change): Promise<string
   await adapter.release();
   await change();
   return adapter.lastingEffect!(before, await adapter.save());
+}
+
+/** Whether a later save returns the very rows of `untouched` again, and new rows of `changed`. */
+async function savesOnlyChanges(database: string, change: Change): Promise<boolean> {
+  const adapter = open(database);
+  const before = (await adapter.save()).tables;
+  await adapter.release();
+  await change();
+  const after = (await adapter.save()).tables;
+  return (
+    after.untouched!.length > 0 &&
+    after.untouched === before.untouched &&
+    after.changed!.length === 1
+  );
+}
+
+const twoTables = 'create table changed (n int); create table untouched as select 1 as n';
+
+/** A heap with which the limit on a database's size is 1 MB. */
+function useSmallHeap(): void {
+  const real = v8.getHeapStatistics();
+  const spy = vi
+    .spyOn(v8, 'getHeapStatistics')
+    .mockReturnValue({ ...real, heap_size_limit: 20 << 20 });
+  onTestFinished(() => spy.mockRestore());
 }
 
 const writing = (text: string) => ({
@@ -175,6 +201,18 @@ describe.runIf(isInstalled('postgres'))('PostgreSQL', () => {
     expect(Object.fromEntries(keys!)).toEqual({ t: ['code'], u: [] });
   });
 
+  test('does not read an unchanged table again', async () => {
+    const database = await create(twoTables);
+    const insert = () => query(database, 'insert into changed values (1)');
+    expect(await savesOnlyChanges(database, insert)).toBe(true);
+  });
+
+  test('refuses a database that is too large', async () => {
+    useSmallHeap();
+    const database = await create("create table uploads as select repeat('a', 2000000)");
+    await expect(open(database).save()).rejects.toThrow(/more than 1 MB.* uploads/);
+  });
+
   test('dblink counts as another database', () => {
     expect(otherDatabaseOf(open(url), writing('select dblink_exec(?, ?)'))).toMatch(/dblink/);
   });
@@ -227,6 +265,19 @@ for (const [name, isPresent, start] of [
     test('a saved state has the primary key of each table', async () => {
       const database = await create('create table t (n int, code char(9) primary key)');
       expect(Object.fromEntries((await open(database).save()).keys!)).toEqual({ t: ['code'] });
+    });
+
+    test('does not read an unchanged table again', async () => {
+      const database = await create(twoTables);
+      const insert = () => sql(database, 'insert into changed values (1)');
+      expect(await savesOnlyChanges(database, insert)).toBe(true);
+    });
+
+    test('refuses a database that is too large', async () => {
+      useSmallHeap();
+      const database = await create(`create table uploads (body longtext);
+        insert into uploads values (repeat('a', 600000)), (repeat('a', 600000))`);
+      await expect(open(database).save()).rejects.toThrow(/more than 1 MB.* uploads/);
     });
 
     test('puts back values that fill most of a packet', async () => {
@@ -386,6 +437,20 @@ describe.runIf(findServer('mongod'))('MongoDB', () => {
     );
     expect(await db.listCollections().toArray()).toMatchObject([{ name: 'users' }]);
     expect(await users.find().toArray()).toMatchObject([{ name: 'ann' }]);
+  });
+
+  test('does not read an unchanged collection again', async () => {
+    const { database, db } = await create();
+    await db.collection('untouched').insertOne({});
+    const insert = () => db.collection('changed').insertOne({});
+    expect(await savesOnlyChanges(database, insert)).toBe(true);
+  });
+
+  test('refuses a database that is too large', async () => {
+    useSmallHeap();
+    const { database, db } = await create();
+    await db.collection('uploads').insertOne({ body: 'a'.repeat(2_000_000) });
+    await expect(open(database).save()).rejects.toThrow(/more than 1 MB.* uploads/);
   });
 
   test('refuses a document that an insert would change, and leaves it', async () => {

@@ -1,10 +1,11 @@
 /** A suite must pass under `lockstep race` as it does alone, whichever runner it has. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { isInstalled, startPostgres } from '../../../scripts/dev/bench/databases.ts';
+import { root } from '../../../scripts/repository.ts';
 import { serve } from '../../concurrent/servers.ts';
-import { fixture, newDatabase, race, resultOf, workingFolder } from './support.ts';
+import { fixture, newDatabase, node, race, resultOf, workingFolder } from './support.ts';
 
 describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
   serve(startPostgres);
@@ -25,6 +26,24 @@ describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
       'in the next file',
     ]);
     expect(resultOf(ran).verdict).toBe('ok');
+  });
+
+  test("a repetition does not count as a call of Vitest's mocks", async () => {
+    const vitest = join(root, 'node_modules/vitest/vitest.mjs');
+    const test = { root: dirname(fixture('vitest-mocks')), include: ['vitest-mocks.js'] };
+    const config = { cacheDir: join(folder, 'cache'), test };
+    writeFileSync(join(folder, 'vitest.config.mjs'), `export default ${JSON.stringify(config)};`);
+    const suite = [vitest, 'run'];
+    const words = [
+      join(root, 'bin/lockstep.js'),
+      'race',
+      '--json',
+      '--',
+      process.execPath,
+      ...suite,
+    ];
+    const ran = await node(folder, await newDatabase(), words);
+    expect(resultOf(ran), ran.stderr).toMatchObject({ verdict: 'ok', command: { exitCode: 0 } });
   });
 
   test('names the true line of a compiled async function, or no line', async () => {

@@ -98,22 +98,23 @@ describe.runIf(findServer('mongod'))('lockstep race on MongoDB', () => {
     let result: ReturnType<typeof resultOf>;
     const remarksOn = (route: string) => result.pairs.find(({ name }) => name === route)?.remarks;
     beforeAll(async () => {
-      result = resultOf(await race(folder, `${url}_upserts_test`, fixture('upserts'), '--json'));
+      // Lockstep finds the database itself, so its adapter is not the one that reads the commands.
+      vi.stubEnv('SUITE', JSON.stringify(`${url}_upserts_test`));
+      const flags = ['--json', '--accept', 'POST /modify'];
+      result = resultOf(await race(folder, '', fixture('upserts'), ...flags));
     }, 120_000);
 
-    test('ignores the order of the fields in a document', () => {
-      expect(outcomesOf(result)).toMatchObject({ 'POST /indexed': 'ok', 'POST /loose': 'ok' });
+    test('passes an upsert with a unique index, whatever the order of its fields', () => {
+      expect(outcomesOf(result)).toMatchObject({ 'POST /indexed': 'ok', 'POST /byId': 'ok' });
+      expect(['POST /indexed', 'POST /byId'].flatMap(remarksOn)).toEqual([]);
     });
 
-    test('warns only of an upsert that no unique index protects', () => {
-      expect(['POST /indexed', 'POST /byId', 'POST /loose', 'POST /modify'].map(remarksOn)).toEqual(
-        [
-          [],
-          [],
-          [expect.stringContaining('loose_votes has no unique index on survey, user')],
-          [expect.stringContaining('loose_votes has no unique index on user')],
-        ],
-      );
+    test('an upsert that no unique index protects is unknown, unless it is accepted', () => {
+      expect(result.pairs.find(({ name }) => name === 'POST /loose')).toMatchObject({
+        outcome: 'unknown',
+        reason: expect.stringContaining('loose_votes has no unique index on survey, user'),
+      });
+      expect(outcomesOf(result)['POST /modify']).toBe('accepted');
     });
 
     test.each(['sparse', 'partial'])('warns of an upsert whose unique index is %s', (kind) => {
@@ -133,8 +134,8 @@ describe.runIf(findServer('mongod'))('lockstep race on MongoDB', () => {
       const upserts = new Upserts();
       const body = { update, updates: [{ q: { user: 1 }, upsert: true }] };
       upserts.note('statement', { name: 'update', body });
-      expect(await upserts.remarksOn(['statement'], admin)).toEqual([
-        expect.stringContaining(remark),
+      expect(await upserts.racesOf(['statement'], admin)).toEqual([
+        { text: expect.stringContaining(remark), isUnprotected: true },
       ]);
     });
   });

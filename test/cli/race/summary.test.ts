@@ -10,8 +10,13 @@ import { summaryLines } from '../../../scripts/race/race-report.ts';
 import { reasonOfRace, resultOf } from '../../../scripts/race/race-result.ts';
 
 /** The summary of a run with one request, after `act` has noted what happened in it. */
-function summaryAfter(act: (racer: Racer) => void, exitCode = 0, warnings: string[] = []): string {
-  const options = { seconds: 60, only: [], accept: [], acceptTable: [] };
+function summaryAfter(
+  act: (racer: Racer) => void,
+  exitCode = 0,
+  warnings: string[] = [],
+  skip: string[] = [],
+): string {
+  const options = { seconds: 60, only: [], accept: [], acceptTable: [], skip };
   const databases = new SuiteDatabases(undefined, { follows: true, isDisposable: false });
   const racer = new Racer(databases, new DatabaseProxy(), new Agents(), {
     ...options,
@@ -46,6 +51,17 @@ test('a missing driver is named at once, and the tests are not blamed', async ()
   await expect.poll(() => warnings).toEqual([text]);
 });
 
+test('a route that was raced in no pair leaves the run unknown, until --skip names it', () => {
+  const act = ({ coverage }: Racer): void => {
+    coverage.recordOutcome('POST /notes', 'ok');
+    coverage.recordOutcome('POST /notes + PUT /notes', 'skipped', 'a rate limit answers 429');
+    coverage.recordOutcome('POST /users', 'skipped', 'it calls localhost:25');
+  };
+  expect(summaryAfter(act)).toMatch(/add --skip 'POST \/users'\.\n.*unknown/);
+  expect(summaryAfter(act, 0, [], ['POST /users'])).toMatch(/\[.*ok.*\] 0 races/);
+  expect(summaryAfter(act, 0, [], ['POST /notes'])).toContain('POST /notes was not skipped');
+});
+
 test('more time is not advised for a command that has failed', () => {
   const summary = summaryAfter(({ coverage }) => coverage.recordOutcome('POST /notes', 'ok'), 1);
   expect(summary).toContain('The command failed');
@@ -74,7 +90,6 @@ test('the summary names the pairs that got only the shallow pass', () => {
   expect(summary).toMatch(/PUT \/shallow: \d+ runs, only the shallow pass, 9 schedules left out/);
   expect(summary).toMatch(/PUT \/deeper: \d+ runs, 9 schedules left out/);
   expect(summary).toContain('2 pairs got only some schedules');
-  expect(summary).toContain('only the shallow pass of 3 schedules: PUT /shallow.');
 });
 
 test('a pair that names one route twice is explained', () => {

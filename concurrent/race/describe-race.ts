@@ -6,7 +6,7 @@ import type { Failure } from './pair.ts';
 import type { Crash, Place } from './protocol.ts';
 import { type RaceRow, rowsOf, tablesOf } from './race-rows.ts';
 import { redact, redactRow, withoutRandomText } from './secrets.ts';
-import { type Member, mentions } from './write.ts';
+import { isPlainInsert, type Member, mentions } from './write.ts';
 
 const rowsMax = 10;
 
@@ -52,7 +52,7 @@ function isOnlyAppendedTo(table: string, { sent }: Failure): boolean {
   const texts = sent
     .map(({ held }) => held.statement.text!)
     .filter((text) => mentions(text, table));
-  return texts.length > 0 && texts.every((text) => /^(\S+\.)?insert\b/i.test(text));
+  return texts.length > 0 && texts.every(isPlainInsert);
 }
 
 /**

@@ -97,7 +97,7 @@ function touchesTablesOf(texts: readonly string[], { changes }: Write): boolean 
   return [...changes.keys()].some((table) => texts.some((text) => mentions(text, table)));
 }
 
-function isPlainInsert(text: string): boolean {
+export function isPlainInsert(text: string): boolean {
   return /^(\S+\.)?insert\b/i.test(text) && !/\b(select|update)\b/i.test(text);
 }
 

@@ -178,7 +178,8 @@ export class MongoRestorer {
     const foreign = this.#foreign.get(name);
     const withoutForeign = (documents: Documents): Documents =>
       foreign ? documents.filter((one) => !foreign.has(keyOfDocument(one))) : documents;
-    const [found, wanted] = [withoutForeign(all), withoutForeign(saved)];
+    const found = withoutForeign(all);
+    const wanted = withoutForeign(saved);
     if (!areSame(found, wanted)) {
       // If this restore fails halfway, the next one must not take its changes for foreign ones.
       this.#writes.noteCommand({

@@ -28,7 +28,8 @@ async function expectEqualDumps(
   create: () => Promise<string>,
   dump: (database: string) => Promise<string>,
 ): Promise<RaceResult> {
-  const [alone, raced] = [await create(), await create()];
+  const alone = await create();
+  const raced = await create();
   await node(folder, alone, [fixture('schema')]);
   const result = resultOf(await race(folder, raced, fixture('schema'), '--json'));
   const wanted = await dump(alone);

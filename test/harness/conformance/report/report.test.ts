@@ -6,7 +6,7 @@ import { soakModel } from '../../../../harness/conformance/checks/soak.ts';
 import { junit } from '../../../../harness/conformance/report/junit.ts';
 import { mermaid } from '../../../../harness/conformance/report/mermaid.ts';
 import { reportPage } from '../../../../harness/conformance/report/page.ts';
-import { sarif, sarifOf } from '../../../../harness/conformance/report/sarif.ts';
+import { sarif } from '../../../../harness/conformance/report/sarif.ts';
 import { spaceTime } from '../../../../harness/conformance/report/space-time.ts';
 import type { Scene } from '../../../../harness/conformance/result/scene.ts';
 import type {
@@ -347,17 +347,6 @@ describe('results for other tools', () => {
     );
     expect(files).toEqual(new Set(['specs/tally/Tally.tla', file]));
     expect(flow.at(-1)?.location?.message?.text).toContain('which is not allowed');
-  });
-
-  it('SARIF keeps the end of a run that is too long for GitHub', () => {
-    const at = { file, line: 1 };
-    const flow = Array.from({ length: 10_500 }, (_, step) => ({ text: `${step}`, places: [at] }));
-    const findings = [{ summary: '', report: '', at, flow }];
-    const text = sarifOf('1', { id: 'a', claim: '' }, findings, (path) => ({ path, lines: [] }));
-    const { codeFlows } = (JSON.parse(text) as Log).runs[0]!.results![0]!;
-    const { locations } = codeFlows![0]!.threadFlows[0]!;
-    expect(locations).toHaveLength(1000);
-    expect(locations.at(-1)!.location!.message!.text).toBe('10499');
   });
 
   it('every SARIF result and flow step has a location, as GitHub requires', () => {

@@ -1,0 +1,109 @@
+import { type Db, MongoClient, Timestamp } from 'mongodb';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { putBack } from '../../../concurrent/race/databases/undo.ts';
+import { findServer, startMongo } from '../../../scripts/dev/bench/databases.ts';
+import { serve, throughWire, url } from '../../concurrent/servers.ts';
+import { open, rehearsed, savesOnlyChanges, undo, useSmallHeap } from './restoring.ts';
+import { fixture, race, resultOf, workingFolder } from './support.ts';
+
+const folder = workingFolder();
+
+describe.runIf(findServer('mongod'))('MongoDB', () => {
+  serve(startMongo);
+  let count = 0;
+  async function create() {
+    const database = `${url}${++count}_test`;
+    const client = await MongoClient.connect(database);
+    onTestFinished(() => client.close());
+    await client.db().collection('users').insertOne({ name: 'ann' });
+    return { database, db: client.db(), users: client.db().collection('users') };
+  }
+
+  /** Makes changes as a repetition does, on a connection that Lockstep follows. */
+  const repeat = (database: string, change: (db: Db) => Promise<unknown>) =>
+    throughWire(database, async (followed) => {
+      const client = await MongoClient.connect(followed, { directConnection: true });
+      await change(client.db()).finally(() => client.close());
+    });
+
+  test("keeps another program's writes, and undoes those of the repetitions", async () => {
+    const { database, db, users } = await create();
+    const notes = db.collection('notes');
+    await notes.insertMany([{ n: 1 }, { n: 2 }]);
+    const { adapter, state } = await rehearsed(database);
+    await repeat(database, async (own) => {
+      await own.collection('users').insertOne({ name: 'copy' });
+      await own.collection('users').updateOne({ name: 'x' }, { $set: { n: 1 } }, { upsert: true });
+    });
+    await users.insertOne({ name: 'bob' });
+    await notes.updateOne({ n: 1 }, { $set: { n: 3 } });
+    await notes.deleteOne({ n: 2 });
+    await db.collection('fresh').insertOne({});
+    await putBack(adapter, state);
+    expect(await users.distinct('name')).toEqual(['ann', 'bob']);
+    expect(await notes.distinct('n')).toEqual([3]);
+    expect(await db.collection('fresh').countDocuments()).toBe(1);
+    expect(adapter.changedByOthers!()).toBeDefined();
+  });
+
+  test('leaves no collection of a repetition or of the rehearsal', async () => {
+    const { database, db, users } = await create();
+    await undo(database, () =>
+      repeat(database, async (own) => {
+        await own.collection('users').deleteMany();
+        await own.collection('new').insertOne({});
+      }),
+    );
+    expect(await db.listCollections().toArray()).toMatchObject([{ name: 'users' }]);
+    expect(await users.find().toArray()).toMatchObject([{ name: 'ann' }]);
+  });
+
+  test('does not read an unchanged collection again', async () => {
+    const { database, db } = await create();
+    await db.collection('untouched').insertOne({});
+    const insert = () => db.collection('changed').insertOne({});
+    expect(await savesOnlyChanges(database, insert)).toBe(true);
+  });
+
+  test('refuses a database that is too large', async () => {
+    useSmallHeap();
+    const { database, db } = await create();
+    await db.collection('uploads').insertOne({ body: 'a'.repeat(2_000_000) });
+    await expect(open(database).save()).rejects.toThrow(/more than 1 MB.* uploads/);
+  });
+
+  test('refuses a document that an insert would change, and leaves it', async () => {
+    const { database, users } = await create();
+    const empty = new Timestamp({ t: 0, i: 0 });
+    // An insert replaces an empty timestamp with the time, and an update does not.
+    await users.updateOne({}, { $set: { at: empty } });
+    await expect(rehearsed(database)).rejects.toThrow(/documents of users could not be put back/);
+    expect((await users.findOne())!.at).toEqual(empty);
+  });
+
+  test('a difference after the last restore is an error that names the collection', async () => {
+    const { database, users } = await create();
+    await expect(undo(database, () => users.createIndex('name'))).rejects.toThrow(/ of users$/);
+  });
+
+  test('sees a change stream for as long as it is open', async () => {
+    const { database, users } = await create();
+    const stream = users.watch([], { maxAwaitTimeMS: 1 });
+    await stream.tryNext();
+    expect(await open(database).changeStream!()).toMatch(/change stream .*_test\.users/);
+    expect(await open(`${url}_other`).changeStream!()).toBeUndefined();
+    await stream.close();
+    expect(await open(database).changeStream!()).toBeUndefined();
+  });
+
+  test('lockstep race skips a pair while the service reads a change stream', async () => {
+    const ran = await race(folder, `${url}_test`, fixture('change-stream'), '--json');
+    expect(resultOf(ran)).toMatchObject({
+      command: { exitCode: 0 },
+      pairs: [
+        { name: 'POST /watched', reason: expect.stringContaining('change stream') },
+        { name: 'POST /unwatched', outcome: 'ok' },
+      ],
+    });
+  });
+});

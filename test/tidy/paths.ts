@@ -28,6 +28,9 @@ const exceptions: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^scripts\/dev\//, writing],
   // These replace the functions of node:fs for the code under test.
   [/^concurrent\/(control|services)\//, whole],
+  [/^concurrent\/race\/agent\/files\.ts$/, whole],
+  // The agent of `race` runs in the user's process. It fills and removes a folder that it has made.
+  [/^concurrent\/race\/agent\/file-copies\.ts$/, ['copyFile', 'rm']],
   // A note in the cache.
   [/^concurrent\/services\/databases\/ownership\.ts$/, ['rm', 'writeFile']],
 ];

@@ -110,7 +110,7 @@ export interface Adapter<State extends Saved = Saved> {
   lastingEffectOf(statement: Statement, original: readonly string[]): string | undefined;
   /**
    * A table that another program has changed since the last `rehearse`, until `release`. Only an
-   * adapter whose `clientPorts` cannot show other programs has this. Its `restore` keeps the change.
+   * adapter whose `clientPorts` cannot show other programs has this. `restore` keeps the change.
    */
   changedByOthers?(): string | undefined;
   /** Describes a stream of the database's changes that the server has open, if it has one. */

@@ -39,7 +39,7 @@ function idDocumentOf(document: Buffer): Buffer {
 
 const keyOfDocument = (document: Buffer): string => keyOf(decode(idDocumentOf(document))._id);
 
-/** The keys of the documents that differ between two contents, and that `written` cannot explain. */
+/** The keys of the documents that differ between two contents, other than by `written`. */
 function foreignKeys(last: Documents, found: Documents, written: Written | undefined): string[] {
   const rest = new Map(last.map((document) => [keyOfDocument(document), document]));
   const keys: string[] = [];

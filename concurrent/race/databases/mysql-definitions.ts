@@ -1,6 +1,6 @@
 /**
- * The checksums of a MySQL database's catalogue. They come from the server's own lists, and not from
- * the restore's, so that they also show an object which the restore does not know.
+ * The checksums of a MySQL database's catalogue. They come from the server's own lists, and not
+ * from the restore's, so that they also show an object which the restore does not know.
  */
 import { createHash } from 'node:crypto';
 import type { Checksums } from '../../services/databases/checksums.ts';

@@ -1,7 +1,7 @@
 /**
- * Reads the digests of PostgreSQL's tables. A digest needs every value, so it is computed again only
- * if the table's *version* has changed: a hash of each row's place and of the transaction that has
- * written it.
+ * Reads the digests of PostgreSQL's tables. A digest needs every value, so it is computed again
+ * only if the table's *version* has changed: a hash of each row's place and of the transaction that
+ * has written it.
  */
 import type { Client } from 'pg';
 import { savedRowsMax } from '../../services/databases/server.ts';

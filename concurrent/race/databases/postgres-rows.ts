@@ -151,7 +151,7 @@ export class PostgresRows {
     });
   }
 
-  /** Rewrites the tables that have not passed with these rows, in a transaction that is rolled back. */
+  /** Rewrites the tables whose rows have not passed yet, in a transaction that is rolled back. */
   async rehearse(state: PostgresState): Promise<void> {
     const { rehearsed } = this.#memory;
     const names = [...state.contents].flatMap(([name, content]) =>

@@ -13,6 +13,7 @@ import { keyName, type Message, type ServerRecord } from '../../impl/range-parti
 import { versionOf } from '../../impl/range-partitioning/shards.ts';
 import { recordsOf } from '../lib/world.ts';
 import {
+  copiedIn,
   copyIn,
   epochAt,
   isServer,
@@ -27,7 +28,7 @@ import {
 
 const spec = defineSignature({
   module: 'RangeMove',
-  variables: ['map', 'known', 'fenced', 'data', 'copies', 'asked'],
+  variables: ['map', 'known', 'fenced', 'data', 'copies', 'copied', 'ready', 'asked'],
   actions: {
     StartMove: ['s'],
     Commit: [],
@@ -37,7 +38,9 @@ const spec = defineSignature({
     Hear: ['s', 'n'],
     SendCopy: ['s'],
     TakeCopy: ['s', 'copy'],
+    SendCopied: ['s', 'n'],
     Fence: ['s'],
+    SendReady: ['s'],
     Write: ['epoch'],
     Restart: ['s'],
     Ask: ['epoch'],
@@ -63,6 +66,8 @@ export const mapping = spec.mapping({
       fenced: new Set(fenced),
       data: new Map(servers.map(([name, server]) => [name, versionOf(server, keyName(x))])),
       copies: new Set(sent(world, 'Copy').flatMap((message) => copyIn(versions, message))),
+      copied: new Set(sent(world, 'Copied').flatMap((message) => copiedIn(versions, message))),
+      ready: new Set(sent(world, 'Ready').flatMap(({ epoch }) => epochAt(versions, epoch))),
       asked: new Set([1, ...asked.flatMap(({ epoch }) => epochAt(versions, epoch))]),
     };
   },
@@ -93,6 +98,10 @@ function actionsOf(context: MappingContext): Mapped {
     const message = effect.message as Message;
     if (message.type === 'Copy')
       return copyIn(versions, message).map((): Action => ['SendCopy', node]);
+    if (message.type === 'Copied')
+      return copiedIn(versions, message).map(({ data }): Action => ['SendCopied', node, data]);
+    if (message.type === 'Ready')
+      return epochAt(versions, message.epoch).map((): Action => ['SendReady', node]);
     if (message.type !== 'Request' || message.operation.key !== x) return [];
     return epochAt(versions, message.epoch).map((epoch): Action => ['Ask', epoch]);
   });

@@ -32,6 +32,10 @@ export const model = defineModel({
         'a client sends its request before it sets its timers, and messages list keys in order',
     },
     { change: 'an owner fences a range only after the destination has acknowledged a batch' },
+    {
+      change: 'a commit needs the messages Copied and Ready, which are steps of the specification',
+      specification: 'changed',
+    },
   ],
   recorded,
   mapping,

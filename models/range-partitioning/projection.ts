@@ -80,3 +80,9 @@ export function copyIn(versions: readonly Version[], message: MessageOf<'Copy'>)
   if (entry === undefined) return [];
   return epochAt(versions, message.epoch).map((epoch) => ({ epoch, data: entry.version }));
 }
+
+/** The acknowledgement of a batch without the key says only that its sender knows of the move. */
+export function copiedIn(versions: readonly Version[], message: MessageOf<'Copied'>) {
+  const [, data = 0] = message.versions.find(([name]) => name === keyName(x)) ?? [];
+  return epochAt(versions, message.epoch).map((epoch) => ({ epoch, data }));
+}

@@ -15,43 +15,27 @@ InitWritten ==
     /\ known = [s \in Server |-> 1]
     /\ fenced = {}
     /\ data = [s \in Server |-> IF s = First THEN 1 ELSE 0]
-    /\ copies = {}
+    /\ copies = {} /\ copied = {} /\ ready = {}
     /\ asked = {1}
 
 \* RefinesOneCopy from that state on.
 RefinesWrittenCopy == [][OneCopy!Next]_(OneCopy!vars)
 
 \* The old owner goes on answering while the map changes.
-CommitOpen ==
-    /\ map[Last].to # Nobody
-    /\ known[map[Last].to] = Last
-    /\ data[map[Last].to] = data[Owner]
-    /\ map' = Decide(map[Last].to, Nobody)
-    /\ UNCHANGED <<known, fenced, data, copies, asked>>
+Always(s) == TRUE
 
 \* There is a copy, and no catch-up.
-CommitFirstCopy ==
-    /\ map[Last].to # Nobody
-    /\ Epoch(Last) \in fenced
-    /\ known[map[Last].to] = Last
-    /\ data[map[Last].to] > 0
-    /\ map' = Decide(map[Last].to, Nobody)
-    /\ UNCHANGED <<known, fenced, data, copies, asked>>
+IsCopiedOnce(s) == \E ack \in copied : ack.epoch = EpochAt(s) /\ ack.data > 0
 
 \* Data from an earlier move counts as copied.  The new owner deletes it when it
 \* hears late that the earlier move was given up.
-CommitOldCopy ==
-    /\ map[Last].to # Nobody
-    /\ Epoch(Last) \in fenced
-    /\ data[map[Last].to] = data[Owner]
-    /\ map' = Decide(map[Last].to, Nobody)
-    /\ UNCHANGED <<known, fenced, data, copies, asked>>
+IsCopiedInAnyMove(s) == \E ack \in copied : ack.data = data[s]
 
 \* The fence is kept in memory.
 RestartOpen(s) ==
     /\ Owns(s)
     /\ fenced' = fenced \ {EpochAt(s)}
-    /\ UNCHANGED <<map, known, data, copies, asked>>
+    /\ UNCHANGED <<map, known, data, messages>>
 
 \* A server believes any map, however late it comes.
 HearAny(s, n) ==
@@ -59,14 +43,14 @@ HearAny(s, n) ==
     /\ known' = [known EXCEPT ![s] = n]
     /\ data' = IF s \in {map[n].owner, map[n].to} THEN data
                ELSE [data EXCEPT ![s] = 0]
-    /\ UNCHANGED <<map, fenced, copies, asked>>
+    /\ UNCHANGED <<map, fenced, messages>>
 
 \* The last copy to arrive counts, and not the newest.
 TakeAnyCopy(s, copy) ==
     /\ map[known[s]].to = s
     /\ EpochAt(s) = copy.epoch
     /\ data' = [data EXCEPT ![s] = copy.data]
-    /\ UNCHANGED <<map, known, fenced, copies, asked>>
+    /\ UNCHANGED <<map, known, fenced, messages>>
 
 \* The server does not check whether the range is still its own.
 WriteAnywhere(epoch) ==
@@ -74,6 +58,6 @@ WriteAnywhere(epoch) ==
     /\ epoch \in asked
     /\ data[s] < MaxWrites
     /\ data' = [data EXCEPT ![s] = @ + 1]
-    /\ UNCHANGED <<map, known, fenced, copies, asked>>
+    /\ UNCHANGED <<map, known, fenced, messages>>
 
 ============================================================================

@@ -34,9 +34,12 @@ VARIABLES
     fenced,  \* the epochs that their owners have fenced
     data,    \* data[s]: the number of writes of the key that s has
     copies,  \* all copies of the key that were ever sent
+    copied,  \* the new owners' acknowledgements: "I have this much"
+    ready,   \* the epochs that their owners have reported as handed over
     asked    \* the epochs in requests that clients have sent
 
-vars == <<map, known, fenced, data, copies, asked>>
+messages == <<copies, copied, ready, asked>>
+vars == <<map, known, fenced, data, copies, copied, ready, asked>>
 
 Last == Len(map)
 Owner == map[Last].owner
@@ -52,6 +55,8 @@ TypeOK ==
     /\ fenced \subseteq 1..Last
     /\ data \in [Server -> 0..MaxWrites]
     /\ copies \subseteq [epoch : 1..Last, data : 1..MaxWrites]
+    /\ copied \subseteq [epoch : 1..Last, data : 0..MaxWrites]
+    /\ ready \subseteq 1..Last
     /\ asked \subseteq 1..Last
 
 Init ==
@@ -59,7 +64,7 @@ Init ==
     /\ known = [s \in Server |-> 1]
     /\ fenced = {}
     /\ data = [s \in Server |-> 0]
-    /\ copies = {}
+    /\ copies = {} /\ copied = {} /\ ready = {}
     /\ asked = {1}
 
 ----------------------------------------------------------------------------
@@ -74,32 +79,29 @@ StartMove(s) ==
     /\ s # Owner
     /\ Last + 2 <= MaxVersion
     /\ map' = Decide(Owner, s)
-    /\ UNCHANGED <<known, fenced, data, copies, asked>>
+    /\ UNCHANGED <<known, fenced, data, messages>>
 
-\* The old owner is fenced, and the new owner has all data.  The new owner must
-\* also know of this move.  Otherwise it could still hear that an earlier move
-\* to it was given up, and delete the data.
+\* The old owner has reported that it is fenced, and that the new owner has all
+\* data.
 Commit ==
     /\ map[Last].to # Nobody
-    /\ Epoch(Last) \in fenced
-    /\ known[map[Last].to] = Last
-    /\ data[map[Last].to] = data[Owner]
+    /\ Epoch(Last) \in ready
     /\ map' = Decide(map[Last].to, Nobody)
-    /\ UNCHANGED <<known, fenced, data, copies, asked>>
+    /\ UNCHANGED <<known, fenced, data, messages>>
 
 \* The move takes too long, because a server has crashed, say.  The range stays
 \* where it is.  It needs a new epoch, since the old one may be fenced.
 GiveUp ==
     /\ map[Last].to # Nobody
     /\ map' = Decide(Owner, Nobody)
-    /\ UNCHANGED <<known, fenced, data, copies, asked>>
+    /\ UNCHANGED <<known, fenced, data, messages>>
 
 \* One key sees only a new epoch when its range splits or merges.
 \* SplitMerge.tla tells the two apart.
 NewEpoch ==
     /\ Last < MaxVersion
     /\ map' = Decide(Owner, Nobody)
-    /\ UNCHANGED <<known, fenced, data, copies, asked>>
+    /\ UNCHANGED <<known, fenced, data, messages>>
 
 Split == map[Last].to = Nobody /\ NewEpoch
 Merge == map[Last].to = Nobody /\ NewEpoch
@@ -122,7 +124,7 @@ Hear(s, n) ==
     /\ known' = [known EXCEPT ![s] = n]
     /\ data' = IF s \in {map[n].owner, map[n].to} THEN data
                ELSE [data EXCEPT ![s] = 0]
-    /\ UNCHANGED <<map, fenced, copies, asked>>
+    /\ UNCHANGED <<map, fenced, messages>>
 
 \* First all data, then what was written since: the catch-up.
 SendCopy(s) ==
@@ -130,7 +132,7 @@ SendCopy(s) ==
     /\ Moves(s)
     /\ data[s] > 0
     /\ copies' = copies \cup {[epoch |-> EpochAt(s), data |-> data[s]]}
-    /\ UNCHANGED <<map, known, fenced, data, asked>>
+    /\ UNCHANGED <<map, known, fenced, data, copied, ready, asked>>
 
 \* A late copy does not replace a newer one.
 TakeCopy(s, copy) ==
@@ -138,7 +140,16 @@ TakeCopy(s, copy) ==
     /\ EpochAt(s) = copy.epoch
     /\ copy.data > data[s]
     /\ data' = [data EXCEPT ![s] = copy.data]
-    /\ UNCHANGED <<map, known, fenced, copies, asked>>
+    /\ UNCHANGED <<map, known, fenced, messages>>
+
+\* s acknowledges a batch: it has at least n writes of the key.  The epoch says
+\* that s knows of this move.  Otherwise s could still hear that an earlier move
+\* to it was given up, and delete the data.
+SendCopied(s, n) ==
+    /\ map[known[s]].to = s
+    /\ n <= data[s]
+    /\ copied' = copied \cup {[epoch |-> EpochAt(s), data |-> n]}
+    /\ UNCHANGED <<map, known, fenced, data, copies, ready, asked>>
 
 \* From here on s answers no requests, until it owns a new epoch.  The fence is
 \* durable: otherwise s would serve the range again after a restart.
@@ -146,7 +157,18 @@ Fence(s) ==
     /\ Serves(s)
     /\ Moves(s)
     /\ fenced' = fenced \cup {EpochAt(s)}
-    /\ UNCHANGED <<map, known, data, copies, asked>>
+    /\ UNCHANGED <<map, known, data, messages>>
+
+IsFenced(s) == EpochAt(s) \in fenced
+IsCopied(s) == [epoch |-> EpochAt(s), data |-> data[s]] \in copied
+
+\* The owner tells the map service that it may commit.
+SendReady(s) ==
+    /\ Owns(s)
+    /\ IsFenced(s)
+    /\ IsCopied(s)
+    /\ ready' = ready \cup {EpochAt(s)}
+    /\ UNCHANGED <<map, known, fenced, data, copies, copied, asked>>
 
 \* The server compares the epoch of the request with its own.
 Write(epoch) ==
@@ -156,7 +178,7 @@ Write(epoch) ==
     /\ EpochAt(s) = epoch
     /\ data[s] < MaxWrites
     /\ data' = [data EXCEPT ![s] = @ + 1]
-    /\ UNCHANGED <<map, known, fenced, copies, asked>>
+    /\ UNCHANGED <<map, known, fenced, messages>>
 
 Restart(s) == UNCHANGED vars
 
@@ -165,13 +187,15 @@ Restart(s) == UNCHANGED vars
 Ask(epoch) ==
     /\ epoch = Epoch(epoch)
     /\ asked' = asked \cup {epoch}
-    /\ UNCHANGED <<map, known, fenced, data, copies>>
+    /\ UNCHANGED <<map, known, fenced, data, copies, copied, ready>>
 
 ----------------------------------------------------------------------------
 Next ==
     \/ Commit \/ GiveUp \/ Split \/ Merge
     \/ \E s \in Server :
-        \/ StartMove(s) \/ SendCopy(s) \/ Fence(s) \/ Restart(s)
+        \/ StartMove(s) \/ SendCopy(s) \/ Fence(s) \/ SendReady(s)
+        \/ Restart(s)
+        \/ \E n \in 0..data[s] : SendCopied(s, n)
         \/ \E n \in 1..Last : Hear(s, n)
         \/ \E copy \in copies : TakeCopy(s, copy)
     \/ \E epoch \in 1..Last : Write(epoch) \/ Ask(epoch)
@@ -201,6 +225,9 @@ Fairness ==
     /\ \A s \in Server :
         /\ WF_vars(Hear(s, Last)) /\ WF_vars(SendCopy(s)) /\ WF_vars(Fence(s))
         /\ WF_vars(\E copy \in copies : TakeCopy(s, copy))
+        /\ WF_vars(/\ known[s] = Last /\ data[s] = data[Owner]
+                   /\ SendCopied(s, data[s]))
+        /\ WF_vars(known[s] = Last /\ SendReady(s))
 
 FairSpec == Spec /\ Fairness
 

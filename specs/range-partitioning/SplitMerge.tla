@@ -7,7 +7,8 @@
 (* The module records which keys a server stores, but not their values.    *)
 (* RangeMove.tla follows the values of one key through a move. A server    *)
 (* may receive any version of the map at any time, or never. All variables *)
-(* are durable, so a crash changes nothing.                                *)
+(* are durable, so a crash changes nothing. Commit assumes the hand-over,  *)
+(* whose messages are in RangeMove.tla.                                    *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences, FiniteSets
 

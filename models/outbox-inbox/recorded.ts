@@ -7,6 +7,8 @@ export const recorded = {
     "MCOutboxInboxTail.cfg": [653, 4447, 17],
     "MCOutboxInboxTailLiveness.cfg": [170, 839, 12],
     "MCOutboxInboxLiveness.cfg": [207, 950, 12],
+    "MCCommitHistory.cfg": [1902, 11753, 17],
+    "MCCommitHistoryTail.cfg": [1304, 8885, 17],
   },
   costs: {
     "messagesPerOperation": 41.7,

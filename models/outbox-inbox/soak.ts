@@ -24,13 +24,25 @@ const phaseTicks = (cluster: Cluster): number => 500 * slowdown(cluster);
 const callTicks = ({ ticks }: Cluster): number =>
   clients.length * ticks.retry + ticks.transaction + roundTrip;
 
-/** The number of committed changes that the warehouse lacks. */
-function lag({ state }: SoakView): number {
+/** The number of changes in this state of the shop that the warehouse lacks. */
+function lag(shop: Shop | undefined, { state }: SoakView): number {
   const rows = state<Warehouse>('warehouse')?.rows;
-  return [...(state<Shop>('shop')?.rows ?? [])].reduce(
-    (sum, [order, { version }]) => sum + version - (rows?.get(order)?.version ?? 0),
+  return [...(shop?.rows ?? [])].reduce(
+    (sum, [order, { version }]) => sum + Math.max(0, version - (rows?.get(order)?.version ?? 0)),
     0,
   );
+}
+
+/**
+ * Clients that never pause may commit faster than events are relayed, and the outbox then grows.
+ * The changes that are waiting must still arrive, as long as the broker is up.
+ */
+function convergence({ state }: SoakView): (later: SoakView) => boolean | string {
+  const shop = state<Shop>('shop');
+  return (later) => {
+    const missing = later.faulty.includes('broker') ? 0 : lag(shop, later);
+    return missing === 0 || `the warehouse lacks ${missing} of the changes that were waiting`;
+  };
 }
 
 export const soak = defineSoak<Cluster, Set<string>>({
@@ -67,7 +79,12 @@ export const soak = defineSoak<Cluster, Set<string>>({
       // A backlog drains at least as fast as it grew.
       withinTicks: (cluster) =>
         phaseTicks(cluster) + cluster.ticks.visibility + 2 * cluster.ticks.again,
-      holds: (view) => lag(view) <= clients.length || `it lacks ${lag(view)} changes`,
+      holds(view) {
+        // At full load the lag has no limit, so `convergence` takes the place of this check.
+        if (view.stress === 'catch-up under load') return true;
+        const missing = lag(view.state<Shop>('shop'), view);
+        return missing <= clients.length || `it lacks ${missing} changes`;
+      },
     },
     {
       name: 'both databases are equal, and no event is left between them',
@@ -91,7 +108,7 @@ export const soak = defineSoak<Cluster, Set<string>>({
         }),
     },
   ],
-  stress: { extended: true, build: outboxInbox },
+  stress: { extended: true, build: outboxInbox, convergence },
   growth: {
     clients: { ticks: 1, why: 'the clients lock the same orders' },
     'outage length': { state: 1, why: 'the outbox has no limit' },

@@ -99,6 +99,13 @@ const graceTicks = (drawn: Drawn): number =>
 
 const overLimit = { waived: 'the load exceeds the limit, and the store is not fair to limiters' };
 
+/**
+ * In these stress runs a client does not pause, so its key exceeds the limit, and the store is not
+ * fair to the limiters of one key. Clients that must all be served then have a key each.
+ */
+const withoutPauses = new Set(['skewed load', 'unequal distances', 'catch-up under load']);
+const ownKey = 'key of ';
+
 export const soak = defineSoak({
   draw: (fc) =>
     fc.record<Drawn>({
@@ -114,16 +121,18 @@ export const soak = defineSoak({
     }),
   cluster: (drawn) => clusterOf(settingOf(drawn)),
   memory: () => ({ refilledAt: 0 }),
-  load({ calls, random, sequence, setting, phase, memory, now }): Take {
+  load({ calls, random, sequence, setting, phase, memory, now, stress = '', client }): Take {
     if (phase === 'transient faults' || phase === 'lasting fault')
       memory.refilledAt = now + graceTicks(setting);
+    if (setting.isWithin && withoutPauses.has(stress))
+      return { type: 'take', key: `${ownKey}${client}`, tokens: 1 };
     if (setting.isWithin || calls % 2 === 0) return { type: 'take', key: hot, tokens: 1 };
     const key = random.chance(0.2) ? `${hot}${sequence}` : hot;
     return { type: 'take', key, tokens: 1 + random.below(2) };
   },
   thinkTicks: ({ setting }) => (setting.isWithin ? [20, 24] : [0, 2]),
   isSuccess: (outcome, { key }) =>
-    outcome.type === 'ok' && outcome.output === 'passed' && key === hot,
+    outcome.type === 'ok' && outcome.output === 'passed' && (key === hot || key.startsWith(ownKey)),
   // Above the limit a request may be denied, and a small table may have no room for its key.
   isError: ({ type }, _, { setting: { isWithin, keysMax }, phase, memory, now }) =>
     isWithin

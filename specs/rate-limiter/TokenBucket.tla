@@ -61,7 +61,8 @@ RateLimit == INSTANCE RateLimit
 RefinesRateLimit == RateLimit!Spec
 
 \* A request is denied only if some interval would exceed the limit.
-DenyOnlyIfOverInv == \A n \in 1..Burst : Has(n) \/ ~RateLimit!HasRoom(n)
+DenyOnlyIfOverInv ==
+    \A n \in 1..Burst : RateLimit!HasRoom(n) => ENABLED Take(n)
 
 \* The bucket is never further from full than an empty one.
 NoPermanentBlockInv == fullAt <= now * Gain + Burst * Cost

@@ -14,6 +14,8 @@ export const recorded = {
     "MCCausalBroadcastTwice.cfg": [1803, 6178, 20],
     "MCCausalBroadcastLiveness.cfg": [158, 371, 11],
     "MCCausalBroadcastLarge.cfg": [217587, 1198224, 28],
+    "MCCausalHistory.cfg": [2064, 8158, 19],
+    "MCCausalHistoryLiveness.cfg": [158, 371, 11],
   },
   costs: {
     "messagesPerOperationWithFault": 21.6,

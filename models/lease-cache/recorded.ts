@@ -5,6 +5,8 @@ export const recorded = {
     "MCLeaseCacheLiveness.cfg": [739, 3140, 13],
     "MCInvalidationDaemon.cfg": [144, 697, 11],
     "MCDaemonTimer.cfg": [54, 300, 9],
+    "MCLeaseClients.cfg": [9661, 54482, 21],
+    "MCLeaseClientsTwoWrites.cfg": [4639, 24072, 17],
   },
   costs: {
     "messagesPerOperationWithFault": 4.73,

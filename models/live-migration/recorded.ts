@@ -10,6 +10,8 @@ export const recorded = {
     "MCOrderedMigrationLagBack.cfg": [5532, 27333, 30],
     "MCOrderedMigrationCompare.cfg": [616, 2083, 18],
     "MCDualWrite.cfg": [3, 3, 3],
+    "MCWriteHistory.cfg": [1528, 5983, 23],
+    "MCWriteHistoryRollback.cfg": [1204, 3711, 13],
   },
   costs: {
     "messagesPerOperation": 3.91,

@@ -137,7 +137,7 @@ FifoOrderInv ==
         LET m == delivered[p][i]
         IN  m[2] = ClockBefore(p, i)[m[1]] + 1
 
-\* A message is delivered after all that its sender had delivered.
+\* A message is delivered after all that its vector clock counts.
 CausalOrderInv ==
     \A p \in Node : \A i \in DOMAIN delivered[p], o \in Node :
         LET m == delivered[p][i]

@@ -9,20 +9,14 @@ CONSTANT Speaker    \* the senders: the nodes that may broadcast
 
 Symmetric == Permutations(Node \ Speaker) \cup Permutations(Speaker)
 
+\* The actions as they are before a configuration replaces them.
+Original == INSTANCE CausalBroadcast
+
 \* Only the nodes in Speaker broadcast.
-BroadcastBySender(p) ==
-    /\ p \in Speaker \ gone
-    /\ Len(sent[p]) < MaxNumber
-    /\ sent' = [sent EXCEPT ![p] = Append(@, DeliveredClock(p))]
-    /\ have' = [have EXCEPT ![p][p] = @ + 1]
-    /\ UNCHANGED <<forgotten, delivered, gone>>
+BroadcastBySender(p) == p \in Speaker /\ Original!Broadcast(p)
 
 \* Only senders fail, which is the worst case for a message.
-RemoveSender(p) ==
-    /\ p \in Speaker \ gone
-    /\ Cardinality(gone) < MaxGone
-    /\ gone' = gone \cup {p}
-    /\ UNCHANGED <<sent, have, forgotten, delivered>>
+RemoveSender(p) == p \in Speaker /\ Original!Remove(p)
 
 ----------------------------------------------------------------------------
 (***************************************************************************)

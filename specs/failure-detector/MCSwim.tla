@@ -9,15 +9,13 @@ Symmetric == Permutations(Node)
 
 Never(j) == FALSE
 
+\* The actions as they are before a configuration replaces them.
+Original == INSTANCE Swim
+
 \* For liveness: from some moment on no probe of a live node fails.  So each
 \* node has an incarnation left to refute the last suspicion.
 SuspectFinitelyOften(i, j) ==
-    /\ IsMember(i)
-    /\ i # j
-    /\ view[i][j].status = "alive"
-    /\ IsUp(j) => view[i][j].inc < MaxInc
-    /\ Declare(i, j, "suspect", view[i][j].inc)
-    /\ UNCHANGED inc
+    (IsUp(j) => view[i][j].inc < MaxInc) /\ Original!Suspect(i, j)
 
 ----------------------------------------------------------------------------
 \* A stale `alive' overrides a newer `suspect' or `dead'.
@@ -52,5 +50,8 @@ HearAndRaise(i, j, update) ==
           /\ view' = [view EXCEPT ![i][j] =
                 [status |-> "alive", inc |-> view[i][j].inc + 1]]
     /\ UNCHANGED <<inc, told>>
+
+\* A node that has refuted a suspicion, or restarted, is never suspected again.
+SuspectOnce(i, j) == view[i][j].inc = 1 /\ Original!Suspect(i, j)
 
 =============================================================================

@@ -7,25 +7,11 @@ EXTENDS MCSwim
 
 CONSTANT Watcher
 
-WatcherSuspects(i, j) ==
-    /\ i = Watcher
-    /\ i # j
-    /\ view[i][j].status = "alive"
-    /\ Declare(i, j, "suspect", view[i][j].inc)
-    /\ UNCHANGED inc
+WatcherSuspects(i, j) == i = Watcher /\ Original!Suspect(i, j)
 
 \* The watched node may crash once.
-WatchedCrashes(j) ==
-    /\ j # Watcher
-    /\ IsUp(j)
-    /\ inc[j] = 1
-    /\ view' = [view EXCEPT ![j] = [i \in Node |-> Unknown]]
-    /\ UNCHANGED <<inc, told>>
+WatchedCrashes(j) == j # Watcher /\ inc[j] = 1 /\ Original!Crash(j)
 
-WatchedLeaves(j) ==
-    /\ j # Watcher
-    /\ IsMember(j)
-    /\ Declare(j, j, "left", inc[j])
-    /\ UNCHANGED inc
+WatchedLeaves(j) == j # Watcher /\ Original!Leave(j)
 
 =============================================================================

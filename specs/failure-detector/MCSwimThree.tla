@@ -17,26 +17,17 @@ HasRoute(i, j, update) ==
       [] i = c -> Knows(a, c) /\ Knows(a, j) /\ (j = b => Knows(c, a))
 
 HearOverRoutes(i, j, update) ==
-    /\ i # j
-    /\ IsGossiped(j, update)
-    /\ Newer(update, view[i][j])
-    /\ HasRoute(i, j, update)
-    /\ view' = [view EXCEPT ![i][j] = update]
-    /\ UNCHANGED <<inc, told>>
+    HasRoute(i, j, update) /\ Original!Hear(i, j, update)
 
 \* Only the watcher counts protocol periods.
-WatcherConfirms(i, j) ==
-    /\ i = Watcher
-    /\ view[i][j].status = "suspect"
-    /\ Declare(i, j, "dead", view[i][j].inc)
-    /\ UNCHANGED inc
+WatcherConfirms(i, j) == i = Watcher /\ Original!Confirm(i, j)
 
 \* b can learn of a suspicion only from the helper.
 RefuteAfterHelper(j) ==
     /\ j = b
     /\ view[c][b].status \in {"suspect", "dead"}
     /\ view[c][b].inc = inc[b]
-    /\ Begin(b)
+    /\ Original!Refute(b)
 
 \* The search ends where the helper is suspected, or b for a second time.
 OneSuspicion == \A claim \in told : claim.node = b /\ claim.inc = 1

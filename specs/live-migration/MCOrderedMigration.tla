@@ -10,19 +10,15 @@ Never == FALSE
 NeverMeddle(key, value) == FALSE
 NeverCompare(copy) == FALSE
 
+\* The actions as they are before a configuration replaces them.
+Original == INSTANCE OrderedMigration
+
 \* What random histories write.
 Numbers == 1..200
 
 \* Instances write only while there is a log, and delete nothing.
 WriteLogged(s, key, value) ==
-    /\ Serves(s)
-    /\ IsLogged(s)
-    /\ value # None
-    /\ Len(LogAt(s)) < MaxChanges
-    /\ data' = [data EXCEPT ![s][key] = value]
-    /\ log' = [log EXCEPT ![plan[known[s]].copy] =
-                    Append(@, [key |-> key, value |-> value])]
-    /\ UNCHANGED <<plan, known, taken, copies, copied>>
+    IsLogged(s) /\ value # None /\ Original!Write(s, key, value)
 
 WriteToX(s, key, value) == s = X /\ WriteLogged(s, key, value)
 WriteToY(s, key, value) == s = Y /\ WriteLogged(s, key, value)
@@ -30,24 +26,15 @@ WriteToY(s, key, value) == s = Y /\ WriteLogged(s, key, value)
 \* A row appears in Y after the backfill has passed it.
 MeddleLate(key, value) ==
     /\ Phase = "copy" /\ key \in copied /\ value # None
-    /\ data' = [data EXCEPT ![Y][key] = value]
-    /\ UNCHANGED <<plan, known, log, taken, copies, copied>>
+    /\ Original!Meddle(key, value)
 
 \* The phase "verify" copies only rows that differ.
 TakeIfDiffers(copy) ==
     /\ PhaseAt(Y) = "verify" => IsComparable(copy) /\ Differs(copy)
-    /\ data' = [data EXCEPT ![Y][copy.key] = copy.value]
-    /\ copied' = copied \cup {copy.key}
-    /\ copies' = {other \in copies : other.key # copy.key}
-    /\ UNCHANGED <<plan, known, log, taken>>
+    /\ Original!TakeCopy(copy)
 
 \* The operator goes back when Y serves.
-Return ==
-    /\ Phase = "reverse"
-    /\ Last < MaxPhases
-    /\ plan' = Decide("rollback")
-    /\ log' = Append(log, <<>>)
-    /\ UNCHANGED <<known, data, taken, copies, copied>>
+Return == Phase = "reverse" /\ Original!Back
 
 \* The stores are equal from the beginning.
 InitIn(name) ==
@@ -64,12 +51,8 @@ InitVerify == InitIn("verify")
 
 \* The operator goes back once at the most.
 BackOnce ==
-    /\ Phase \in DOMAIN Backward
     /\ \A n \in 2..Last : plan[n].name = Onward[plan[n - 1].name]
-    /\ Last < MaxPhases
-    /\ plan' = Decide(Backward[Phase])
-    /\ log' = Append(log, <<>>)
-    /\ UNCHANGED <<known, data, taken, copies, copied>>
+    /\ Original!Back
 
 ----------------------------------------------------------------------------
 \* The copier overwrites whatever is there.

@@ -13,6 +13,7 @@ export const recorded = {
     "MCHttpCacheRefinesTextbook.cfg": [756, 1082, 12],
     "MCTextbookHttpCache.cfg": [5664, 34591, 15],
     "MCTextbookHttpCacheThreeRequests.cfg": [5529, 39357, 17],
+    "MCHttpCacheCrash.cfg": [2945, 12086, 11],
   },
   costs: {
     "messagesPerOperation": 3.74,

@@ -8,6 +8,7 @@ export const recorded = {
     "MCRaftReconfigJoint.cfg": [501, 1527, 21],
     "MCRaftReconfigLarge.cfg": [6949, 67926, 18],
     "MCRaftReconfigLive.cfg": [601, 4186, 18],
+    "MCRaftReconfigRequests.cfg": [2979, 26299, 17],
   },
   costs: {
     "messagesPerOperation": 23.8,

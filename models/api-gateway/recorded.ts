@@ -6,6 +6,8 @@ export const recorded = {
     "MCGatewaySessionsRotation.cfg": [2517, 17954, 12],
     "MCComposition.cfg": [841, 2959, 11],
     "MCCompositionVersions.cfg": [1465, 4217, 9],
+    "MCRevocation.cfg": [2320, 15692, 9],
+    "MCRevocationSkew.cfg": [18702, 184042, 14],
   },
   costs: {
     "messagesPerOperation": 4.05,

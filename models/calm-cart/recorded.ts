@@ -4,6 +4,8 @@ export const recorded = {
     "MCCalmCart.cfg": [3250, 18714, 14],
     "MCCalmCartGossip.cfg": [5470, 33823, 14],
     "MCCalmCartOneReplica.cfg": [1636, 7360, 11],
+    "MCCartHistory.cfg": [3590, 11206, 11],
+    "MCCartHistoryThree.cfg": [817, 1817, 10],
   },
   costs: {
     "messagesPerOperation": 9.55,

@@ -6,6 +6,8 @@ export const recorded = {
     "MCCircuitBreakerForget.cfg": [506, 3885, 17],
     "MCCircuitBreakerLiveness.cfg": [654, 4995, 25],
     "MCCircuitBreakerEvict.cfg": [254, 1293, 17],
+    "MCCallHistory.cfg": [870, 5749, 29],
+    "MCCallHistoryTwoShards.cfg": [1260, 8569, 21],
   },
   costs: {
     "messagesPerOperation": 4.03,

@@ -6,6 +6,8 @@ export const recorded = {
     "MCConfigDistributionDeltas.cfg": [3445, 14904, 13],
     "MCConfigDistributionLiveness.cfg": [995, 4611, 15],
     "MCSchedule.cfg": [11466, 58611, 15],
+    "MCServedHistory.cfg": [1175, 5545, 17],
+    "MCServedHistoryOutage.cfg": [540, 2365, 16],
   },
   costs: {
     "messagesPerOperation": 2.4,

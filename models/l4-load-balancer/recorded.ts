@@ -6,6 +6,8 @@ export const recorded = {
     "MCL4LoadBalancerDaisyChain.cfg": [464, 5303, 18],
     "MCL4LoadBalancerFlood.cfg": [619, 7467, 19],
     "MCL4LoadBalancerLiveness.cfg": [436, 4005, 14],
+    "MCConnectionsPool.cfg": [375, 3498, 14],
+    "MCConnectionsRoutes.cfg": [340, 4015, 16],
   },
   costs: {
     "messagesPerOperation": 6.03,

@@ -5,6 +5,8 @@ export const recorded = {
     "MCMergeQueueReview.cfg": [1955, 5104, 19],
     "MCMergeQueueFlaky.cfg": [325, 1072, 17],
     "MCMergeQueueLiveness.cfg": [559, 1327, 25],
+    "MCReviewHistory.cfg": [307, 591, 15],
+    "MCReviewHistoryLiveness.cfg": [559, 1327, 25],
   },
   costs: {
     "messagesPerOperation": 3.88,

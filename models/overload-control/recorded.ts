@@ -10,6 +10,7 @@ export const recorded = {
     "MCBackpressureLiveness.cfg": [1075, 2620, 27],
     "MCBackpressureLivenessLarge.cfg": [17967, 58536, 40],
     "MCGoodput.cfg": [4664, 13993, 13],
+    "MCWaitHistory.cfg": [1316, 2690, 15],
   },
   costs: {
     "messagesPerOperation": 21.7,

@@ -6,6 +6,7 @@ export const recorded = {
     "MCPaxosCommitReplayLiveness.cfg": [2201, 6699, 16],
     "MCPaxosCommitBallotsLarge.cfg": [20035, 73329, 24],
     "MCPaxosCommitLivenessLarge.cfg": [42529, 190605, 21],
+    "MCPaxosCommitReplayTakeover.cfg": [1589, 3880, 19],
   },
   costs: {
     "messagesPerOperation": 58.9,

@@ -8,6 +8,7 @@ export const recorded = {
     "MCFeatureFlag.cfg": [8880, 53913, 24],
     "MCFeatureFlagLiveness.cfg": [1366, 10645, 17],
     "MCCanaryExperiment.cfg": [788, 5694, 5],
+    "MCBadVersion.cfg": [1873, 5213, 55],
   },
   costs: {
     "messagesPerOperation": 20.9,

@@ -15,7 +15,7 @@ RefinesThreeStates ==
     /\ \A s \in Shard : One(s)!Init
     /\ [][\A s \in Shard : [One(s)!Next]_(One(s)!vars)]_vars
 
-\* While a circuit is open, no call to its shard begins.
+\* An open circuit waits for the result of no call.
 NoCallWhileOpenInv ==
     \A s \in Shard : circuit[s].mode = "open" => circuit[s].current = {}
 

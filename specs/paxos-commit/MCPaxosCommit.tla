@@ -91,4 +91,11 @@ RefuseAfterPrepare(rm) ==
     /\ CastVote(rm, "aborted")
     /\ UNCHANGED <<answer, promised, accepted>>
 
+\* A participant rolls back, and votes "prepared".
+RefuseVotingPrepared(rm) ==
+    /\ phase[rm] = "working"
+    /\ phase' = [phase EXCEPT ![rm] = "aborted"]
+    /\ CastVote(rm, "prepared")
+    /\ UNCHANGED <<answer, promised, accepted>>
+
 ============================================================================

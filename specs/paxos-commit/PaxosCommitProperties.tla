@@ -18,9 +18,12 @@ ClientOutcomeInv ==
 \* Each instance of Paxos chooses one vote at most.
 OneVoteInv == \A rm \in RM : ~(Chosen(rm, "prepared") /\ Chosen(rm, "aborted"))
 
-\* "prepared" is chosen only for a participant that had prepared.
+\* "prepared" is chosen only for a participant that had prepared, and that has
+\* not aborted of its own accord.
 VoteValidityInv ==
-    \A rm \in RM : Chosen(rm, "prepared") => phase[rm] # "working"
+    \A rm \in RM : Chosen(rm, "prepared") =>
+        /\ phase[rm] # "working"
+        /\ phase[rm] = "aborted" => [type |-> "Abort"] \in messages
 
 \* A transaction aborts only if a participant has refused, or has timed out.
 NontrivialInv ==

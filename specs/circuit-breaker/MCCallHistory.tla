@@ -1,0 +1,83 @@
+--------------------------- MODULE MCCallHistory ----------------------------
+(***************************************************************************)
+(* CircuitBreaker, with a record of the calls that reach each shard and of *)
+(* their results. The properties compare that record with the state of the *)
+(* circuit, and read none of the breaker's counters.                       *)
+(*                                                                         *)
+(* The breaker does not crash here, and its table has room for all shards. *)
+(* A crash or an eviction closes a circuit.                                *)
+(***************************************************************************)
+EXTENDS MCCircuitBreaker
+
+ASSUME MaxShards >= Cardinality(Shard)
+
+\* For each shard, the calls that were forwarded since its circuit last changed
+\* state: those that are in flight, and the latest results of the others.
+VARIABLE calls
+
+NoCalls == [waiting |-> {}, results |-> <<>>]
+Kept == IF Window > Probes THEN Window ELSE Probes
+Latest(results, n) ==
+    IF Len(results) <= n THEN results
+    ELSE SubSeq(results, Len(results) - n + 1, Len(results))
+
+\* `ok' is the result of the call that ends in this step, if one does.
+Record(ok) ==
+    calls' = [s \in Shard |->
+        IF circuit'[s].mode # circuit[s].mode THEN NoCalls
+        ELSE [waiting |-> (calls[s].waiting \cap InFlight') \cup
+                          {c \in InFlight' \ InFlight : target'[c] = s},
+              results |-> IF calls[s].waiting \subseteq InFlight'
+                          THEN calls[s].results
+                          ELSE Latest(Append(calls[s].results, ok), Kept)]]
+
+RecordedNext ==
+    \/ \E c \in Call, ok \in BOOLEAN : Result(c, ok) /\ Record(ok)
+    \/ /\ \/ \E c \in Call, s \in Shard : Begin(c, s) \/ Reject(c, s)
+          \/ \E c \in Call : Timeout(c) \/ Serve(c)
+          \/ \E s \in Shard : CoolDown(s) \/ Fail(s) \/ Recover(s)
+       /\ Record(FALSE)
+
+RecordedSpec ==
+    /\ Init /\ calls = [s \in Shard |-> NoCalls]
+    /\ [][RecordedNext]_<<vars, calls>>
+
+Failures(results) == Cardinality({i \in DOMAIN results : ~results[i]})
+
+\* `Threshold' failures in the last `Window' calls open a circuit, and so does
+\* one failed probe.
+FailuresOpenInv ==
+    \A s \in Shard :
+        IF circuit[s].mode = "closed"
+        THEN Failures(Latest(calls[s].results, Window)) < Threshold
+        ELSE Failures(calls[s].results) = 0
+
+\* No call reaches a shard while its circuit is open.
+OpenForwardsNothingInv ==
+    \A s \in Shard : circuit[s].mode = "open" => calls[s] = NoCalls
+
+\* At most `Probes' calls reach a shard while its circuit is half-open.
+FewProbesInv ==
+    \A s \in Shard : circuit[s].mode = "half-open" =>
+        Cardinality(calls[s].waiting) + Len(calls[s].results) <= Probes
+
+\* A call to a shard that never fails is forwarded to it, and is not rejected.
+HealthyServedInv ==
+    \A s \in Steady, c \in Call \ InFlight :
+        /\ ENABLED (Begin(c, s) /\ c \in InFlight' /\ target'[c] = s)
+        /\ ~ENABLED Reject(c, s)
+
+-----------------------------------------------------------------------------
+\* The breaker forwards every call, and notes only those that it admits.
+BeginUnnoted(c, s) ==
+    /\ c \notin InFlight
+    /\ Use(s, {})
+    /\ Put(s, IF Admits(circuit[s])
+              THEN [circuit[s] EXCEPT !.current = @ \cup {c}] ELSE circuit[s])
+    /\ target' = (c :> s) @@ target
+    /\ UNCHANGED <<healthy, over, answers>>
+
+\* A timeout is counted as a success.
+TimeoutAsSuccess(c) == c \in InFlight /\ target[c] \notin Steady /\ End(c, TRUE)
+
+=============================================================================

@@ -154,7 +154,7 @@ function ineffectiveLibraries({ library = [] }: CheckOptions): readonly string[]
     .filter((path) => isFolder(path) !== true)
     .map((path) =>
       path.endsWith('.jar')
-        ? `--library ${path} has no effect: the CommunityModules are built in, and no module is read from a jar`
+        ? `no module is read from ${path}: the CommunityModules are built in`
         : `--library ${path} has no effect: there is no such folder`,
     );
 }

@@ -35,7 +35,10 @@ const startFailure =
 export function refuseFailedStart(output: string, jar: string): void {
   const [cause] = startFailure.exec(output) ?? [];
   if (cause === undefined) return;
-  throw new CommandError(exitCodes.unavailable, `Java could not start ${jar}`, cause);
+  const hint = output.includes('unmappable characters')
+    ? 'Without a locale, Java cannot read a path that is not ASCII. Set LC_ALL=C.UTF-8.'
+    : cause;
+  throw new CommandError(exitCodes.unavailable, `Java could not start ${jar}`, hint);
 }
 
 function fromEnvironment(env: NodeJS.ProcessEnv): readonly string[] {

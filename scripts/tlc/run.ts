@@ -130,7 +130,8 @@ export async function runTlc(options: TlcOptions): Promise<TlcResult> {
     }
     options.signal?.throwIfAborted();
     reader.end();
-    if (messages.length === 0) refuseFailedStart(lines.join('\n'), options.jar);
+    const hasStarted = messages.some(({ code }) => code === codes.sanyStart);
+    if (!hasStarted) refuseFailedStart(lines.join('\n'), options.jar);
     return outcomeOf({
       config: basename(options.config),
       module: basename(options.spec, '.tla'),

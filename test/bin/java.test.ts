@@ -17,10 +17,10 @@ writeFileSync(join(real, 'java'), '#!/bin/sh\necho "real Java: $*"\nexit 7\n', {
 writeFileSync(join(library, 'Step.tla'), '---- MODULE Step ----\nStep == 1\n====\n');
 writeFileSync(
   join(folder.path, 'Count.tla'),
-  "---- MODULE Count ----\nEXTENDS Naturals, Step\nVARIABLE x\nInit == x = 0\nNext == x' = x + Step\nCycle == x' = 1 - x\n====\n",
+  "---- MODULE Count ----\nEXTENDS Naturals, Step\nVARIABLE x\nInit == x = 0\nNext == x' = x + Step\nCycle == x' = 1 - x\nBit == x < 2\n====\n",
 );
 writeFileSync(join(folder.path, 'Endless.cfg'), 'INIT Init NEXT Next');
-writeFileSync(join(folder.path, 'Cycle.cfg'), 'INIT Init NEXT Cycle');
+writeFileSync(join(folder.path, 'Cycle.cfg'), 'INIT Init NEXT Cycle INVARIANT Bit');
 
 /** The command line of the TLA+ extension for VS Code. */
 function modelCheck(config: string, flags: string[] = [], javaOptions: string[] = []): string[] {

@@ -249,7 +249,7 @@ describe("TLC's flags", () => {
 
   test('--library says that it reads no jars, and of a folder that it is not there', async () => {
     const { stdout } = await typed('Loud --library Community.jar --library nowhere');
-    expect(stdout).toContain('--library Community.jar has no effect: the CommunityModules are');
+    expect(stdout).toContain('no module is read from Community.jar: the CommunityModules are');
     expect(stdout).toContain('--library nowhere has no effect: there is no such folder');
   });
 

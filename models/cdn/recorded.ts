@@ -10,8 +10,9 @@ export const recorded = {
     "MCOverlayRouting.cfg": [2110, 30888, 18],
     "OverlayConvergence.cfg": [934, 6743, 17],
     "MCCdnHierarchyRefinesTextbook.cfg": [571, 2027, 20],
-    "MCTextbookCdn.cfg": [400, 2843, 16],
-    "MCTextbookCdnShield.cfg": [77, 624, 14],
+    "MCTextbookCdn.cfg": [321, 2312, 15],
+    "MCTextbookCdnShield.cfg": [39, 305, 11],
+    "MCPurgeLogEdges.cfg": [265, 1518, 17],
   },
   costs: {
     "messagesPerOperation": 15.4,

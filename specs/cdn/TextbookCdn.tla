@@ -141,18 +141,18 @@ Spec == Init /\ [][Next]_vars
 IsAnswered(request) ==
   \E m \in Sent("Response") : m.dest = request.source /\ m.id = request.id
 
-\* The parent of c handles the request that c waits for.
-Serve(c) ==
+\* The parent of a reader or a cache handles a request that it waits for.
+Serve(n) ==
   \E m \in Sent("Request") :
-    /\ m.source = c /\ ~IsAnswered(m)
+    /\ m.source = n /\ ~IsAnswered(m)
     /\ IF m.dest = Origin THEN Respond(m)
        ELSE Hit(m.dest, m) \/ Miss(m.dest, m) \/ Collapse(m.dest, m)
 
 \* WF says that an action which stays enabled is eventually taken.
 FairSpec ==
   /\ Spec
-  /\ \A c \in Cache :
-       WF_vars(Serve(c)) /\ WF_vars(\E m \in messages : Fill(c, m))
+  /\ \A n \in Reader \cup Cache : WF_vars(Serve(n))
+  /\ \A c \in Cache : WF_vars(\E m \in messages : Fill(c, m))
 
 -----------------------------------------------------------------------------
 (***************************************************************************)
@@ -178,7 +178,7 @@ GenuineInv ==
     /\ m.source \in Cache =>
          \E n \in Sent("Response") : n.dest = m.source /\ n.version = m.version
 
-\* Every fill ends, so no collapsed request waits for ever. ~> reads "leads to".
+\* Every fill ends. ~> reads "leads to".
 FillEndsProp == \A c \in Cache : waiting[c] # {} ~> waiting[c] = {}
 
 \* Expected to fail: a cache can have a version that the origin has replaced.

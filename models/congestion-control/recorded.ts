@@ -10,6 +10,8 @@ export const recorded = {
     "MCRttSampling.cfg": [107, 795, 7],
     "MCTextbookCongestionControl.cfg": [213, 1172, 15],
     "MCTextbookCongestionControlWide.cfg": [775, 3998, 16],
+    "MCCongestionControlAnew.cfg": [349, 1502, 17],
+    "MCFairShareRate.cfg": [729, 1458, 1],
   },
   costs: {
     "messagesPerOperationWithFault": 26.3,

@@ -14,4 +14,10 @@ KeepWindow == UNCHANGED window
 \* Every loss halves the window.
 IsNeverOld(p) == FALSE
 
+\* A packet that has timed out is not sent again.
+ForgetLoss(p) ==
+  /\ p \in inFlight
+  /\ inFlight' = inFlight \ {p}
+  /\ old' = old \ {p}
+  /\ UNCHANGED <<unsent, window, messages>>
 =============================================================================

@@ -10,6 +10,8 @@ export const recorded = {
     "MCConsistentHashingRefinesTextbook.cfg": [607, 4016, 14],
     "MCTextbookRing.cfg": [4116, 37633, 13],
     "MCTextbookRingDense.cfg": [225, 3481, 9],
+    "MCConsistentHashingPut.cfg": [428, 2409, 13],
+    "MCTextbookRingRequests.cfg": [784, 2185, 9],
   },
   costs: {
     "messagesPerOperation": 29.5,

@@ -18,7 +18,8 @@ export const recorded = {
     "MCCrdtCoreLivenessDelta.cfg": [1580, 13169, 20],
     "MCCrdtCoreLivenessBackupLarge.cfg": [4636, 31049, 17],
     "MCCrdtCoreRefinesTextbook.cfg": [104, 385, 7],
-    "MCTextbookCrdt.cfg": [292, 2037, 11],
+    "MCTextbookCrdt.cfg": [996, 9085, 11],
+    "MCTextbookCrdtSeen.cfg": [1447, 13222, 13],
   },
   costs: {
     "messagesPerOperation": 4.6,

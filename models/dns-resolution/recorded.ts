@@ -15,8 +15,8 @@ export const recorded = {
     "MCDnsResolutionZeroTtl.cfg": [745, 2683, 15],
     "MCDnsResponses.cfg": [18, 101, 4],
     "MCDnsResolutionRefinesTextbook.cfg": [2808, 8010, 17],
-    "MCTextbookDns.cfg": [3722, 25481, 16],
-    "MCTextbookDnsThreeNames.cfg": [295, 3089, 17],
+    "MCTextbookDns.cfg": [8345, 65034, 20],
+    "MCTextbookDnsThreeNames.cfg": [484, 5636, 21],
   },
   costs: {
     "messagesPerOperation": 8.75,

@@ -16,7 +16,10 @@ Tree ==
 Bounded ==
   /\ now <= MaxTime
   /\ \A n \in Name : Current(n) <= MaxVersion
-  /\ asked <= MaxQuery
+
+\* No lookup begins after MaxQuery queries. One that has begun is not cut off,
+\* or ResolvesProp would hold for a resolver that never finishes.
+FewLookups == query = None /\ query' # None => asked < MaxQuery
 
 -----------------------------------------------------------------------------
 \* Any response counts as that to the open query.
@@ -25,4 +28,10 @@ IsAnyResponse(m) == query # None
 \* A TTL counts from the response, however slow it was.
 ExpiriesFromResponse(ttl) == {now + ttl}
 
+\* A lookup ends, but its answer is thrown away.
+FinishWithoutAddress(m) ==
+  /\ m \in Sent("Answer")
+  /\ IsAwaited(m)
+  /\ query' = None
+  /\ UNCHANGED <<now, published, addresses, referrals, asked, messages>>
 =============================================================================

@@ -173,6 +173,15 @@ StaleBoundInv ==
     IsFresh(n) /\ addresses[n].version < Current(n) =>
       now < published[n][addresses[n].version + 1] + AddressTtl
 
+\* A lookup ends with an address that was current at or after its last query.
+AnsweredProp ==
+  [][query # None /\ query' = None =>
+       LET n == query.name
+           address == addresses'[n]
+       IN  /\ address # None /\ address.version \in 1..Current(n)
+           /\ address.version < Current(n) =>
+                published[n][address.version + 1] >= query.at]_vars
+
 \* The resolver asks only the zones above a name, and the name's own.
 OnPathInv == \A m \in Sent("Query") : m.dest \in Path(m.name)
 

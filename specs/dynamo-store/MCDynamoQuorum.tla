@@ -9,22 +9,15 @@ Symmetric == Permutations(Replica) \cup Permutations(Read)
 
 \* Fewer states: an operation gets only as many answers as it needs, and one
 \* from each replica.  Which replicas answer is still open.
-AnswerOnce(n, o) ==
-    /\ o \in (Strong \cup Read) \cap begun
-    /\ view[o] = None
-    /\ LET taken == {a \in answers : a.operation = o}
-       IN  /\ Cardinality(taken) < ReadQuorum
-           /\ \A a \in taken : a.replica # n
-    /\ answers' = answers \cup
-        {[operation |-> o, replica |-> n, known |-> store[n]]}
-    /\ UNCHANGED <<begun, ended, view, store, sent, hint>>
+AnswerOnce ==
+    \A new \in answers' \ answers :
+        LET taken == {a \in answers : a.operation = new.operation}
+        IN  /\ view[new.operation] = None
+            /\ Cardinality(taken) < ReadQuorum
+            /\ \A a \in taken : a.replica # new.replica
 
 \* Fewer states: reads do not overlap.
-BeginSequentially(o) ==
-    /\ o \in (Strong \cup Read) \ begun
-    /\ o \in Read => begun \cap Read \subseteq ended
-    /\ begun' = begun \cup {o}
-    /\ UNCHANGED <<ended, answers, view, store, sent, hint>>
+SequentialReads == Cardinality((begun' \cap Read) \ ended') <= 1
 
 ----------------------------------------------------------------------------
 \* A strong read returns at once, and repairs later.
@@ -79,4 +72,6 @@ DropHintAtOnce(n) ==
     /\ hint' = [hint EXCEPT ![n] = EmptyEntry]
     /\ UNCHANGED <<begun, ended, answers, view, store, sent>>
 
+\* A replica sends nothing to the others.
+NeverTell(n) == FALSE /\ UNCHANGED vars
 ============================================================================

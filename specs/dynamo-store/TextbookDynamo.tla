@@ -191,7 +191,8 @@ FairSpec ==
 (***************************************************************************)
 (* What the store guarantees                                               *)
 (***************************************************************************)
-\* These versions have v itself, or one whose writer knew it.
+\* These versions have v itself, or one whose writer knew it. That trusts the
+\* vector clocks. NoLostPutProp of MCTextbookDynamoSiblings does without them.
 Includes(some, v) == \E other \in some : Descends(other, v)
 
 \* A get includes every put that returned before the get began. A put that is

@@ -14,6 +14,8 @@ export const recorded = {
     "MCTextbookHttpCache.cfg": [5664, 34591, 15],
     "MCTextbookHttpCacheThreeRequests.cfg": [5529, 39357, 17],
     "MCHttpCacheCrash.cfg": [2945, 12086, 11],
+    "MCHttpCacheServed.cfg": [770, 2273, 9],
+    "MCTextbookHttpCacheReads.cfg": [787, 4913, 13],
   },
   costs: {
     "messagesPerOperation": 3.74,

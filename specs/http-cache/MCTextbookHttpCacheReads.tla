@@ -1,0 +1,16 @@
+---------------------- MODULE MCTextbookHttpCacheReads ----------------------
+(***************************************************************************)
+(* StaleBoundInv would also hold for a browser that shows nothing. Here a  *)
+(* read that ends must show a page.                                        *)
+(***************************************************************************)
+EXTENDS MCTextbookHttpCache
+
+ShowsProp ==
+  [][askedAt # None /\ askedAt' = None =>
+       shown' # None /\ shown'.at = askedAt]_vars
+
+\* A faulty definition: the response is thrown away.
+FinishUnseen(version) ==
+  /\ askedAt' = None
+  /\ UNCHANGED <<now, published, stored, asked, shown, messages>>
+=============================================================================

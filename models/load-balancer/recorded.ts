@@ -6,7 +6,7 @@ export const recorded = {
     "MCLoadBalancerRemoval.cfg": [570, 4130, 20],
     "MCLoadBalancerHealth.cfg": [140, 989, 13],
     "MCLoadBalancerLiveness.cfg": [411, 1660, 13],
-    "MCLoadBalancerHealthLiveness.cfg": [6, 10, 4],
+    "MCLoadBalancerHealthLiveness.cfg": [48, 289, 5],
     "MCDeregistration.cfg": [196, 557, 8],
     "MCBackendViews.cfg": [1296, 36277, 9],
     "MCBackendViewsCounters.cfg": [94, 1057, 12],

@@ -12,6 +12,11 @@ RefinesOneServer == OneServer!Spec
 \* A request that must not be retried is executed at most once.
 AtMostOnceInv == \A r \in Once : done[r] <= 1
 
+\* A balancer that has members can pass a new request on to one of them.
+ForwardsInv ==
+    \A r \in Request : phase[r] = "asked" /\ Members(via[r]) # {} =>
+        \E b \in Backend : ENABLED (Route(r, b) /\ <<r, b>> \in sent')
+
 \* No request is in flight to a backend that has been removed.
 NoRouteToRemovedInv == \A try \in sent : try[2] \notin gone
 

@@ -18,22 +18,28 @@ Never == FALSE /\ UNCHANGED vars
 NeverOf(a) == Never
 NeverAt(a, b) == Never
 
-TakeOutDead(l, b) ==
-    /\ b \in Dead
-    /\ view[l][b] = "healthy"
-    /\ See(l, b, "failing")
-EjectGrey(l, b) ==
-    /\ b \in Grey
-    /\ view[l][b] = "healthy"
-    /\ See(l, b, "ejected")
+\* A balancer may misjudge any backend. Only its right verdicts are certain to
+\* come, so the three properties below assume that its mistakes end.
+FailsRequests(b) == b \in Grey
 
-HealthyEventuallyUsedProp ==
+JudgeRightly(l, b) ==
+    \/ b \in Dead /\ TakeOut(l, b)
+    \/ b \notin Dead /\ TakeBack(l, b)
+    \/ FailsRequests(b) /\ Eject(l, b)
+    \/ Readmit(l, b)
+
+HealthSpec ==
+    Spec /\ \A l \in Balancer, b \in Backend : WF_vars(JudgeRightly(l, b))
+
+MistakesEnd == <>[][\E l \in Balancer, b \in Backend : JudgeRightly(l, b)]_vars
+
+HealthyEventuallyUsedProp == MistakesEnd =>
     \A l \in Balancer, b \in Backend \ (Dead \cup Grey) :
         <>[](b \in Candidates(l))
-DeadEventuallyUnusedProp ==
+DeadEventuallyUnusedProp == MistakesEnd =>
     \A l \in Balancer, b \in Dead : <>[](b \notin Candidates(l))
 \* It is tried again now and then.
-GreyEventuallyUnusedProp ==
+GreyEventuallyUnusedProp == MistakesEnd =>
     \A l \in Balancer, b \in Grey : []<>(b \notin Candidates(l))
 
 ----------------------------------------------------------------------------
@@ -93,8 +99,6 @@ HearAndRelease(l, b, n) ==
     /\ UNCHANGED <<requestVars, change, gone, view>>
 
 \* One error now and then is enough, and every backend has one.
-EjectAnyone(l, b) ==
-    /\ \A c \in Backend : view[l][c] # "ejected"
-    /\ See(l, b, "ejected")
+AnyBackend(b) == TRUE
 
 =============================================================================

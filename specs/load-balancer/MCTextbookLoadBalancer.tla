@@ -17,4 +17,6 @@ PassCheckUnlessEjected(b) ==
   /\ misses' = [misses EXCEPT ![b] = 0]
   /\ UNCHANGED open
 
+\* The balancer does not count its open requests.
+NoLoad(b) == 0
 =============================================================================

@@ -107,19 +107,26 @@ FairSpec ==
 (***************************************************************************)
 GetsRequest(b) == open'[b] \ open[b] # {}
 
+\* The backends that should get requests. The properties do not use Candidates
+\* and Load, or they would share any mistake in them.
+InUse ==
+  LET passing == {b \in Backend : misses[b] < MissesMax}
+  IN  IF passing = {} THEN Backend ELSE passing
+
 \* No request goes to a backend that is busier than all other candidates.
 NeverBusiestProp ==
   [][\A b \in Backend :
-       GetsRequest(b) /\ Candidates # {b} =>
-         ~\A other \in Candidates \ {b} : Load(b) > Load(other)]_vars
+       GetsRequest(b) /\ InUse # {b} =>
+         \E other \in InUse \ {b} :
+           Cardinality(open[b]) <= Cardinality(open[other])]_vars
 
 \* An ejected backend gets no request, unless all are ejected.
-AvoidsEjectedProp ==
-  [][\A b \in Ejected : GetsRequest(b) => Ejected = Backend]_vars
+AvoidsEjectedProp == [][\A b \in Backend : GetsRequest(b) => b \in InUse]_vars
 
 \* Whatever the checks report, a request can be routed.
 RoutableInv ==
-  \A c \in Client : IsIdle(c) => \E b \in Backend : ENABLED Route(c, b)
+  \A c \in Client :
+    IsIdle(c) => \E b \in Backend : ENABLED (Route(c, b) /\ c \in open'[b])
 
 \* A dead backend is eventually ejected for good.
 DeadIsEjectedProp == <>[](Dead \subseteq Ejected)

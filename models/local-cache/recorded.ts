@@ -13,6 +13,8 @@ export const recorded = {
     "MCTextbookLocalCache.cfg": [1710, 13460, 14],
     "MCTextbookLocalCacheEviction.cfg": [877, 12395, 12],
     "MCTextbookLocalCacheTwoKeys.cfg": [844, 8949, 12],
+    "MCFreshnessCalls.cfg": [656, 1925, 11],
+    "MCTextbookLocalCacheReads.cfg": [950, 6190, 14],
   },
   costs: {
     "messagesPerOperation": 3.87,

@@ -11,6 +11,7 @@ export const recorded = {
     "MCHybridClockFaulty.cfg": [2349, 22154, 12],
     "MCTextbookClocks.cfg": [450, 5103, 5],
     "MCTextbookClocksIncrements.cfg": [1757, 20609, 5],
+    "MCLamportMutexOrder.cfg": [1832, 7561, 21],
   },
   costs: {
     "messagesPerOperation": 7.61,

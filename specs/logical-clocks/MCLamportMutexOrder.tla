@@ -1,0 +1,12 @@
+------------------------ MODULE MCLamportMutexOrder -------------------------
+(***************************************************************************)
+(* The order of grants in LamportMutex, without the operator IsBefore, by  *)
+(* which the processes decide.                                             *)
+(***************************************************************************)
+EXTENDS MCLamportMutex
+
+\* No request is granted while one with an earlier time waits.
+EarliestFirstInv ==
+    \A lock \in Lock : \A request \in Granted(lock) :
+        \A other \in AllRequests(lock) : request.time <= other.time
+=============================================================================

@@ -13,6 +13,7 @@ import {
   type Moves,
   type Mutant,
   mapByName,
+  openOperations,
   type Program,
   type Protocol,
   patch,
@@ -20,6 +21,7 @@ import {
   type SpecAction,
   scenario,
   type TypesOf,
+  timeOf,
   timer,
   type World,
   work,
@@ -37,13 +39,25 @@ type Named = Transaction & { readonly name: string };
 const begin = (name: string, type: Transaction['type'], ...shards: readonly string[]): Event =>
   call(name, { type, shards, name } satisfies Named);
 
-/** The next transaction may begin. The first is asked to begin again, which it must refuse. */
-function workload({ history }: World<Spanner>): readonly Event[] {
+/**
+ * The next transaction may begin, once its clock is at one end of the bound: a jump as a fault
+ * seldom hits the right node in time. A read waits for the read before it, since only a read that
+ * has returned obliges a later one. The first transaction is asked to begin again, and must refuse.
+ */
+function workload(world: World<Spanner>): readonly Event[] {
+  const { history } = world;
   const name = transactions[history.length];
   if (name === undefined) return [];
-  const writes = [['a'], ['b'], ['a', 'b']].map((shards) => begin(name, 'write', ...shards));
+  if (timeOf(world, name).wall === world.clock?.now)
+    return [epsilon, -epsilon].map((offset) => ({ type: 'jump', node: name, offset }));
+  const isReading = openOperations(world).some(({ operation }) => operation.type === 'read');
+  if (isReading && history.length > 2) return [];
+  const calls = [['a'], ['b'], ['a', 'b']].flatMap((shards) => [
+    begin(name, 'write', ...shards),
+    begin(name, 'read', ...shards),
+  ]);
   const again = history.length > 0 ? [begin('t1', 'write', 'a'), begin('t1', 'read', 'a')] : [];
-  return [...writes, begin(name, 'read', 'a', 'b'), ...again];
+  return [...calls, ...again];
 }
 
 const condition = isolationLevel<Named, Record<string, string | null>>(
@@ -54,11 +68,10 @@ const condition = isolationLevel<Named, Record<string, string | null>>(
   ],
 );
 
-function committedBefore(world: World<Spanner>, name: string): ReadonlySet<string> {
+function finishedBefore(world: World<Spanner>, name: string): ReadonlySet<string> {
   const began = lastOperation(world.history, name)?.invoke ?? 0;
   const earlier = world.history.filter(
-    ({ operation, outcome, return: ended = began }) =>
-      operation.type === 'write' && outcome?.type === 'ok' && ended < began,
+    ({ outcome, return: ended = began }) => outcome?.type === 'ok' && ended < began,
   );
   return new Set(earlier.map(({ process }) => process));
 }
@@ -74,7 +87,7 @@ const mapping = mapByName({
   variables: {
     now: ({ clock }) => clock?.now ?? 0,
     before: (world: World<Spanner>) =>
-      new Map(transactions.map((name) => [name, committedBefore(world, name)])),
+      new Map(transactions.map((name) => [name, finishedBefore(world, name)])),
   },
   actions: { elapse: ({ event }) => ticksFor(event.ticks) },
 });
@@ -142,6 +155,13 @@ const mutants: readonly Mutant[] = [
     ],
     spec: brokenSpec('MCTextbookSpannerBrokenNoCommitWait.cfg', 'ExternalConsistencyInv'),
     demonstration: 'a read on a slow clock begins one tick after a write has its timestamp',
+  },
+  {
+    name: 'the shards commit before the commit wait',
+    source: `${paper}, section 4.1.2: no client may see the data before the wait`,
+    harm: 'One read sees the write, and a later read on a slower clock misses it.',
+    code: [patch(file, 'chooseTimestamp', '[setTimer(', "[...tell(state, 'Commit'), setTimer(")],
+    spec: brokenSpec('MCTextbookSpannerBrokenEarlyCommit.cfg', 'StrictlySerializableInv'),
   },
   {
     name: 'a node trusts its clock',

@@ -45,6 +45,7 @@ export const recorded = {
     "MCTextbookRaftAnyLogs.cfg": [8913, 114883, 20],
     "MCTextbookRaftThreeServers.cfg": [20646, 278105, 20],
     "MCTextbookRaftTwoServers.cfg": [28910, 305052, 25],
+    "MCTextbookRaftCommands.cfg": [2435, 36396, 26],
   },
   costs: {
     "messagesPerOperation": 27.2,

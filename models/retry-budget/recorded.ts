@@ -13,6 +13,7 @@ export const recorded = {
     "MCRetriesRefinesTextbook.cfg": [281, 843, 14],
     "MCTextbookRetry.cfg": [229, 743, 9],
     "MCTextbookRetryCheap.cfg": [685, 2456, 11],
+    "MCTextbookRetryCalls.cfg": [2389, 7187, 12],
   },
   costs: {
     "messagesPerOperation": 9.14,

@@ -20,7 +20,8 @@ BudgetNeverNegativeInv == \A s \in Server : budget[s] >= 0
 
 \* Each call causes one attempt, and 1 / RetryCost of a retry.
 AmplificationInv ==
-    RetryCost * (made - Cardinality(Asked)) <= Cardinality(Asked)
+    /\ Cardinality({c \in Call : phase[c] = "open"}) <= made
+    /\ RetryCost * (made - Cardinality(Asked)) <= Cardinality(Asked)
 
 ----------------------------------------------------------------------------
 (***************************************************************************)

@@ -13,6 +13,7 @@ export const recorded = {
     "MCTextbookSnapshotIsolation.cfg": [5288, 16736, 17],
     "MCTextbookSnapshotIsolationThree.cfg": [6208, 16705, 16],
     "MCSnapshotIsolationRefinesTextbook.cfg": [1354, 2559, 14],
+    "MCTextbookSnapshotIsolationClients.cfg": [1112, 3031, 13],
   },
   costs: {
     "messagesPerOperation": 17.3,

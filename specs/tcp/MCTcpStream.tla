@@ -21,4 +21,10 @@ AcknowledgeHighest ==
        IN  acks' = acks \cup {[acked |-> highest, edge |-> Room]}
     /\ UNCHANGED <<written, sender, buffer, ahead, read, left>>
 
+\* The reader is told of an abort as if the writer had closed.
+ReadAbortAsEnd ==
+    /\ LET isCut == "sender" \in left /\ read = <<>> /\ buffer = <<>>
+       IN  read' = read \o (IF isCut THEN <<End>> ELSE buffer)
+    /\ buffer' = <<>>
+    /\ UNCHANGED <<written, sender, acks, ahead, left>>
 ============================================================================

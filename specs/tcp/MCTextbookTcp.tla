@@ -17,6 +17,10 @@ Bounded ==
   /\ sndNxt <= 100 + MaxNumbers
   /\ isn <= 300 + MaxAnswers
 
+\* For liveness, further SYNs count as lost. Bounded alone would cut off the
+\* fair step that receives one, and with it the behaviours that follow.
+TakesAnotherSyn == serverPhase = "LISTEN" /\ isn < 300 + MaxAnswers
+
 \* To the two applications, all connections together are one queue of bytes.
 Stream == INSTANCE ByteStream WITH End <- 0, read <- delivered
 

@@ -88,10 +88,12 @@ Connect ==
   /\ Transmit(Control("Syn", sndNxt))
   /\ UNCHANGED <<written, queue, sndUna, sndLimit, peerIsn, server>>
 
+IsListening == serverPhase = "LISTEN"
+
 \* Second segment. The server cannot tell a new SYN from an old duplicate. So it
 \* takes no data yet, and picks a fresh ISN that the client must acknowledge.
 ReceiveSyn(m) ==
-  /\ m.type = "Syn" /\ serverPhase = "LISTEN"
+  /\ m.type = "Syn" /\ IsListening
   /\ serverPhase' = "SYN-RECEIVED"
   /\ isn' = isn + 1
   /\ rcvNxt' = m.seq + 1

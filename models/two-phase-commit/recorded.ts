@@ -15,6 +15,7 @@ export const recorded = {
     "MCTwoPhaseCommitRefinesTextbook.cfg": [11787, 81536, 31],
     "MCTextbookTwoPhaseCommitLiveness.cfg": [136, 706, 11],
     "MCTextbookTwoPhaseInductive.cfg": [3381, 14425, 1],
+    "MCTextbookTwoPhaseCommitSuccess.cfg": [35, 107, 11],
   },
   costs: {
     "messagesPerOperationWithFault": 22.7,

@@ -15,6 +15,7 @@ export const recorded = {
     "MCTextbookTwoPhaseLockingLiveness.cfg": [601, 1537, 13],
     "MCTextbookTwoPhaseLockingThree.cfg": [2891, 8705, 19],
     "MCTwoPhaseLockingRefinesTextbook.cfg": [2738, 3280, 37],
+    "MCTextbookTwoPhaseLockingClients.cfg": [8712, 29449, 23],
   },
   costs: {
     "messagesPerOperation": 13.4,

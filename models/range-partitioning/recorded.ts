@@ -3,7 +3,7 @@ export const recorded = {
   states: {
     "MCRangeMove.cfg": [13081, 112877, 25],
     "MCRangeMoveWrites.cfg": [3625, 29065, 21],
-    "MCRangeMoveLarge.cfg": [18502, 175358, 22],
+    "MCRangeMoveLarge.cfg": [126695, 1178463, 29],
     "MCRangeMoveLiveness.cfg": [277, 1903, 15],
     "MCSplitMerge.cfg": [836, 2854, 11],
     "MCRangeScan.cfg": [3322, 44841, 15],

@@ -66,14 +66,16 @@ describe.each([
 });
 
 test.each([
-  ['without a disk', { options: '{}' }],
-  ['without options', { disk: 'd' }],
-  ['with a malformed timeline', { disk: 'd', options: '{}', timeline: '7' }],
-])('a greeting %s gets no answer', async (_, credentials) => {
-  const { node } = await startKeeper(temporaryFolder(), { cluster: 'test' });
+  ['that is well formed', true, { disk: 'd', options: '{}' }],
+  ['without a disk', false, { options: '{}' }],
+  ['with a malformed disk', false, { disk: 7, options: '{}' }],
+  ['with malformed options', false, { disk: 'd', options: '[]' }],
+  ['with a malformed timeline', false, { disk: 'd', options: '{}', timeline: '[{}]' }],
+])('a greeting %s is answered: %s', async (_, isAnswered, credentials) => {
+  const { node } = await startKeeper(temporaryFolder());
   const greeting = { type: 'Greeting', cluster: 'test', source: 'b', dest: 'a', ...credentials };
   const socket = connect(node.port, '127.0.0.1').resume();
   socket.end(frameOf(toBytes(greeting)));
   await once(socket, 'close');
-  expect(socket.bytesRead).toBe(0);
+  expect(socket.bytesRead > 0).toBe(isAnswered);
 });

@@ -138,7 +138,7 @@ test('of two nodes that open one folder at once, one is refused until the other 
 test.each([
   ['new', undefined],
   ['existing', 0o755],
-])('a %s folder is accessible only to its owner', async (_, mode) => {
+])('the %s folder of a node is accessible only to its owner', async (_, mode) => {
   const folder = join(temporaryFolder(), 'a');
   if (mode !== undefined) {
     (await openKeeper(folder)).node.close();

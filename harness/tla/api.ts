@@ -81,6 +81,9 @@ export { faultAtEnd } from './trace/printed-states.ts';
 export { judgeTrace } from './trace/judge.ts';
 export { closingStep, type TraceState } from './trace/label.ts';
 export { type OutcomeJson, outcomeJson } from './trace/outcome-json.ts';
+export type { NamedState } from './trace/simulated-behaviour.ts';
+export { signatureOf, type TlcAction, tlcLocation } from './trace/tlc-actions.ts';
+export { tlcSteps } from './trace/tlc-counterexample.ts';
 export {
   behaviourModule,
   counterexampleGraph,

@@ -5,7 +5,7 @@
 import { evaluationFailure } from './diagnostic.ts';
 import { type Limits, limitBehind, OverLimit, overLimit } from './explore/limits.ts';
 import { because, type Violation } from './explore/violation.ts';
-import { type Host, host, withHost, withoutWrites } from './modules/host.ts';
+import { type Host, host, repeating, withHost } from './modules/host.ts';
 import { place } from './report.ts';
 import { changesDuringSearch, type Recording } from './run-host.ts';
 import type { Specification } from './specification.ts';
@@ -66,7 +66,7 @@ export function livenessVerdict(
   const redrawn = found.steps === undefined ? refuseRandom(spec, 'steps') : undefined;
   const refused = refusal(merging ?? redrawn ?? refuseRandom(spec, 'formulas'));
   if (refused !== undefined) return refused;
-  const finding = muted(() => searchForCounterexample(spec, plan, found, options));
+  const finding = repeating(() => searchForCounterexample(spec, plan, found, options));
   const passes =
     found.prefix === undefined && (finding === undefined || finding.verdict === 'vacuous');
   return (passes ? refusal(refuseRandom(spec, 'steps')) : undefined) ?? finding;
@@ -84,7 +84,7 @@ export function cutOffFinding(
 ): { readonly cutOff?: readonly CutOffAction[]; readonly remarks?: readonly string[] } {
   const { get, onState } = recordedAnswers(found.recording);
   try {
-    const cutOff = muted(() =>
+    const cutOff = repeating(() =>
       withHost({ get }, () =>
         cutOffActions(spec, plan, { ...found, onState }, watchOf(found, options)),
       ),
@@ -101,11 +101,6 @@ export function cutOffFinding(
 
 function remarkOnCutOff({ constraint, fairness, span }: CutOffAction): string {
   return `the constraint ${constraint} cuts off ${fairness} at ${place(span)}: in some state it removes every step of that action, so temporal properties were not checked on behaviours that end there. Put the bound into the action's guard`;
-}
-
-/** Steps and atoms are evaluated again, without the prints and writes that have happened. */
-function muted<Result>(evaluate: () => Result): Result {
-  return withoutWrites(() => withHost({ print: () => undefined, set: () => undefined }, evaluate));
 }
 
 function watchOf(found: Searched, options: LivenessOptions): Watch {

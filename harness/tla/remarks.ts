@@ -11,8 +11,8 @@ import { refuseMerged } from './temporal/merging.ts';
 /** The remarks for every verdict, including runs that were refused or had only assumptions. */
 export function remarksOn(spec: Specification, mode: string): readonly string[] {
   const remarks = [...spec.remarks, ...remarksOnAssignments(spec), ...remarksOnJava(spec)];
-  if (mode === 'simulate' && spec.postconditions.length + spec.possible.length > 0)
-    remarks.push('POSTCONDITION and _POSSIBLE are not checked in simulation mode');
+  if (mode === 'simulate' && spec.possible.length > 0)
+    remarks.push('_POSSIBLE is not checked in simulation mode');
   if (mode !== 'simulate' && [spec.init, spec.next].some((expr) => expr && isRandom(expr)))
     remarks.push('of the random values, only those drawn with this seed were explored');
   return remarks;

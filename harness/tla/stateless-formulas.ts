@@ -5,9 +5,11 @@ import { explainFalse } from './explore/explain.ts';
 import { locateError } from './explore/locate.ts';
 import type { Scene } from './explore/place.ts';
 import { because, sceneOf, type Violation } from './explore/violation.ts';
-import { host, withHost, withoutWrites } from './modules/host.ts';
+import { atLevel, host, withHost, withoutWrites } from './modules/host.ts';
 import { levelOf } from './semantics/levels.ts';
 import type { NamedFormula, Specification } from './specification.ts';
+import { makeSet, recordOf } from './values/make.ts';
+import type { Value } from './values/value.ts';
 
 type Kind = 'assumption' | 'invariant' | 'postcondition';
 
@@ -37,10 +39,11 @@ export function brokenPostcondition(
   spec: Specification,
   unwitnessed: ReadonlySet<NamedFormula>,
 ): Violation | undefined {
-  const { get } = host();
+  const none = (): Value => recordOf({ action: makeSet([]), state: makeSet([]) });
+  const { counterexample = none } = host();
   // There is no current state, which TLC calls level 0.
-  const violation = withHost({ get: (name) => (name === 'level' ? 0 : get(name)) }, () =>
-    firstBroken(spec, spec.postconditions, 'postcondition'),
+  const violation = withHost({ counterexample }, () =>
+    atLevel(0, () => firstBroken(spec, spec.postconditions, 'postcondition')),
   );
   const [first] = unwitnessed;
   if (violation !== undefined || first === undefined) return violation;

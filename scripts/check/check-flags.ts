@@ -194,7 +194,8 @@ function optionOf(
     case queueProperty:
       return value === 'StateDeque' && !simulates ? ['--dfs'] : undefined;
     case '-depth':
-      return simulates ? ['--depth', value] : undefined;
+      // TLC counts the steps of a behaviour, and `--depth` its states.
+      return simulates ? ['--depth', String(Number(value) + 1)] : undefined;
     case '-loadTrace':
       return ['--load-trace', value];
     case '-seed':

@@ -10,9 +10,9 @@ import {
   counterexampleGraph,
   counterexampleModule,
   dotGraph,
+  type NamedState,
   type Specification,
   stateList,
-  type Value,
   writeGraph,
   writeTrace,
 } from '../../harness/tla/api.ts';
@@ -30,6 +30,7 @@ import { before, tooLate } from '../engine/deadline.ts';
 import type { EngineRun } from '../engine/engine.ts';
 import { refuseMissingFolders } from '../repository.ts';
 import { refuseTlcOutputs, type TlcFile } from './check-flags.ts';
+import { engineOptions } from './check-input.ts';
 import type { CheckOptions } from './check-options.ts';
 
 type Finished = Extract<EngineRun, { specification: Specification }>;
@@ -89,11 +90,14 @@ function writeTlcFile(run: Finished, file: TlcFile, options: CheckOptions): read
     if (outcome.trace.length > 0) writeOwned(file.file, traceText(run, file), counterexample);
     return [];
   }
-  const { seconds, states, depth, dfs } = options;
+  const { seconds } = options;
+  const { mode, statesMax, depthMax, seed = 0 } = engineOptions(options);
   const limits = {
     keepGoing: options.continue === true,
-    ...(states === undefined ? {} : { statesMax: states }),
-    ...(depth === undefined || dfs === true ? {} : { depthMax: depth }),
+    isDepthFirst: mode === 'depthFirst',
+    seed,
+    ...(statesMax === undefined ? {} : { statesMax }),
+    ...(depthMax === undefined ? {} : { depthMax }),
   };
   const pieces =
     file.kind === 'states'
@@ -149,7 +153,7 @@ function traceText(
  */
 export function behaviourWriter(
   prefix: string,
-): (spec: Specification, states: readonly (readonly Value[])[]) => void {
+): (spec: Specification, states: readonly NamedState[]) => void {
   let number = 0;
   return (spec, states) => {
     const file = `${prefix}_0_${number++}`;

@@ -17,12 +17,15 @@ export const toolCodes = {
   starting: 2185,
   finished: 2186,
   mode: 2187,
+  simulationMode: 2188,
   computingInitial: 2189,
   initialComputed: 2190,
   checkingTemporal: 2192,
   coverageStart: 2201,
   coverageEnd: 2202,
   simulationProgress: 2209,
+  postconditionFalse: 2404,
+  postconditionEvaluationFailed: 2405,
   actionCoverage: 2772,
   initialCoverage: 2773,
 } as const;
@@ -57,12 +60,6 @@ export function timestamp(): string {
   const now = new Date();
   const local = new Date(now.getTime() - now.getTimezoneOffset() * 60_000);
   return local.toISOString().slice(0, 19).replace('T', ' ');
-}
-
-/** The form of a location in states, coverage and parse errors. */
-export function moduleLocation({ file, line, column, endLine, endColumn }: Span): string {
-  const module = identifier(basename(file, '.tla'));
-  return `line ${line}, col ${column} to line ${endLine}, col ${endColumn} of module ${module}`;
 }
 
 /** The form of a location that editors turn into a link in an error message. */

@@ -5,21 +5,22 @@
  */
 import { existsSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
-import type {
-  CheckObserver,
-  Definition,
-  Diagnostic,
-  OutcomeJson,
-  SearchProgress,
-  SearchResult,
-  Specification,
+import {
+  type CheckObserver,
+  type Definition,
+  type Diagnostic,
+  type OutcomeJson,
+  type SearchProgress,
+  type SearchResult,
+  type Specification,
+  tlcLocation,
 } from '../../harness/tla/api.ts';
 import { commandErrorOf } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import type { EngineRun } from '../engine/engine.ts';
 import { version } from '../repository.ts';
 import type { CheckOptions } from './check-options.ts';
-import { moduleLocation, printMessage, printText, timestamp } from './tool-format.ts';
+import { printMessage, printText, timestamp } from './tool-format.ts';
 import {
   type Counts,
   type CoverageRow,
@@ -40,25 +41,27 @@ export class ToolReport implements CheckObserver {
   readonly print = printText;
   private readonly file: string;
   private readonly options: CheckOptions;
-  private readonly isBreadthFirst: boolean;
+  private readonly isExhaustive: boolean;
   private readonly startMilliseconds = performance.now();
   private spec: Specification | undefined;
   private hasParsed = false;
   private hasInitialStates = false;
   private dueSeconds = 1;
   private counts: Counts | undefined;
-  private labels: readonly Definition[] = [];
   private coverage: readonly CoverageRow[] = [];
 
   /** Writes the first messages. `file`: the root module. */
   constructor(file: string, options: CheckOptions) {
     this.file = file;
     this.options = options;
-    this.isBreadthFirst = options.dfs !== true && options.simulate !== true;
+    this.isExhaustive = options.simulate !== true;
     const search = `${options.dfs === true ? 'depth' : 'breadth'}-first search Model-Checking`;
     const mode = options.simulate === true ? 'Random Simulation' : search;
     printMessage('version', `Lockstep ${version()}`);
-    printMessage('mode', `Running ${mode} with Lockstep ${version()}.`);
+    printMessage(
+      options.simulate === true ? 'simulationMode' : 'mode',
+      `Running ${mode} with Lockstep ${version()}.`,
+    );
     printMessage('sanyStart', 'Starting SANY...');
   }
 
@@ -71,10 +74,11 @@ export class ToolReport implements CheckObserver {
 
   onProgress(progress: SearchProgress): void {
     this.counts = progress;
-    if (this.isBreadthFirst) this.endInitialStates(progress.distinct);
+    if (this.isExhaustive) this.endInitialStates(progress.distinct);
     if (progress.seconds < this.dueSeconds) return;
     this.dueSeconds = progress.seconds + Math.min(progress.seconds, intervalMaxSeconds);
-    (this.options.simulate === true ? printSimulated : printProgress)(progress);
+    if (this.options.simulate === true) printSimulated(progress.generated, progress.diameter ?? 0);
+    else printProgress(progress);
   }
 
   onSearched(found: SearchResult, labels: readonly Definition[]): void {
@@ -82,14 +86,13 @@ export class ToolReport implements CheckObserver {
     const { distinct, generated, depth, initialStates, violation, limit } = found;
     const isComplete = violation === undefined && limit === undefined;
     // The state that was being expanded has left the queue.
-    const isExpanding = violation !== undefined && initialStates > 0;
+    const isExpanding = violation !== undefined && initialStates > 0 && this.options.dfs !== true;
     const queue = Math.max(0, found.queue - (isExpanding ? 1 : 0));
     this.counts = { distinct, generated, depth, queue };
-    this.labels = labels;
     if (initialStates === 0 && !isComplete) return;
     this.endInitialStates(initialStates);
-    // Only a breadth-first search counts the new states of each action.
-    if (this.options.coverage === true && this.isBreadthFirst)
+    // A simulation does not count the new states of each action.
+    if (this.options.coverage === true && this.isExhaustive)
       this.coverage = coverageRows(spec, found, labels);
     if (!isComplete || spec.liveness.length === 0) return;
     printProgress(this.counts);
@@ -108,10 +111,11 @@ export class ToolReport implements CheckObserver {
     if (!('diagnostics' in run)) {
       const { specification: spec, outcome } = run;
       if (outcome.violation === undefined) printVerdict(result);
-      else printViolations({ spec, outcome, labels: this.labels });
+      else printViolations({ spec, outcome });
       printCoverage(this.coverage);
-      if (this.counts !== undefined && this.options.simulate === true) printSimulated(this.counts);
-      else if (this.counts !== undefined) printTotals(this.counts, outcome.verdict === 'ok');
+      if (this.counts !== undefined && this.options.simulate === true)
+        printSimulated(this.counts.generated, outcome.simulation?.traces ?? 0);
+      else if (this.counts !== undefined) printTotals(this.counts, outcome.verdict !== 'unknown');
     }
     // Without the final message, an editor shows the run as stopped.
     if (exitCode !== exitCodes.interrupted) this.printFinished();
@@ -153,9 +157,7 @@ export class ToolReport implements CheckObserver {
       const own = errors.filter(({ span }) => resolve(span.file) === path);
       if (own.length > 0) printText(`Semantic errors:\n\n*** Errors: ${own.length}\n`);
       for (const { span, message, hint } of own)
-        printText(
-          `${moduleLocation(span)}\n\n${message}\n${hint === undefined ? '' : `${hint}\n`}`,
-        );
+        printText(`${tlcLocation(span)}\n\n${message}\n${hint === undefined ? '' : `${hint}\n`}`);
     }
     printMessage('sanyEnd', 'SANY finished.');
     printMessage('starting', `Starting... (${timestamp()})`);

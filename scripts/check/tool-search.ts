@@ -9,9 +9,10 @@ import {
   type SearchResult,
   type Span,
   type Specification,
+  tlcLocation,
 } from '../../harness/tla/api.ts';
 import { count } from '../command/output.ts';
-import { identifier, moduleLocation, printMessage, timestamp } from './tool-format.ts';
+import { identifier, printMessage, timestamp } from './tool-format.ts';
 
 export type Counts = Pick<SearchProgress, 'distinct' | 'generated' | 'depth' | 'queue'>;
 
@@ -28,16 +29,17 @@ export function printProgress({ distinct, generated, depth, queue }: Counts): vo
 }
 
 /** A simulation stores no states, so only their number is known. */
-export function printSimulated({ generated }: Counts): void {
-  printMessage('simulationProgress', `Progress: ${generated} states checked.`);
+export function printSimulated(generated: number, traces: number): void {
+  const states = `${generated} states generated, -1 distinct states found, -1 states left on queue`;
+  printMessage('simulationProgress', `Progress(${traces}) at ${timestamp()}: ${states}.`);
 }
 
-export function printTotals(counts: Counts, isComplete: boolean): void {
+export function printTotals(counts: Counts, hasDepth: boolean): void {
   const { distinct, generated, depth, queue } = counts;
   printProgress(counts);
   const states = `${generated} states generated, ${distinct} distinct states found`;
   printMessage('stats', `${states}, ${queue} states left on queue.`);
-  if (isComplete)
+  if (hasDepth)
     printMessage('searchDepth', `The depth of the complete state graph search is ${depth}.`);
 }
 
@@ -74,16 +76,23 @@ export function coverageRows(
   ];
 }
 
-/** A coverage row points at the name of a definition, not at its body. */
-function nameOf({ name, span }: Definition): Pick<CoverageRow, 'name' | 'span'> {
-  return { name, span: { ...span, endLine: span.line, endColumn: span.column + name.length - 1 } };
+/** A coverage row points at the name and the parameters of a definition, not at its body. */
+function nameOf({
+  name,
+  span,
+  parameters,
+  leading,
+}: Definition): Pick<CoverageRow, 'name' | 'span'> {
+  const last = parameters.slice(leading).at(-1)?.span;
+  const endColumn = last === undefined ? span.column + name.length - 1 : last.endColumn + 1;
+  return { name, span: { ...span, endLine: last?.endLine ?? span.line, endColumn } };
 }
 
 export function printCoverage(rows: readonly CoverageRow[]): void {
   if (rows.length === 0) return;
   printMessage('coverageStart', `The coverage statistics at ${timestamp()}`);
   for (const [i, { name, span, distinct, generated }] of rows.entries()) {
-    const text = `<${identifier(name)} ${moduleLocation(span)}>: ${distinct}:${generated}`;
+    const text = `<${identifier(name)} ${tlcLocation(span)}>: ${distinct}:${generated}`;
     printMessage(i === 0 ? 'initialCoverage' : 'actionCoverage', text);
   }
   printMessage('coverageEnd', 'End of statistics.');

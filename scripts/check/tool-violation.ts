@@ -5,36 +5,28 @@
 import {
   type CheckOutcome,
   type Counterexample,
-  closingStep,
   codeOf,
-  type Definition,
   describeOutcome,
   place,
-  resolveOverride,
-  type Span,
   type Specification,
-  show,
   showPretty,
+  signatureOf,
   Tag,
+  type TlcAction,
   type TraceState,
+  tlcLocation,
+  tlcSteps,
   type Value,
   type Violation,
   variableOrder,
 } from '../../harness/tla/api.ts';
 import { exitCodes } from '../command/exit-codes.ts';
-import {
-  identifier,
-  linkedLocation,
-  moduleLocation,
-  printMessage,
-  type toolCodes,
-} from './tool-format.ts';
+import { identifier, linkedLocation, printMessage, type toolCodes } from './tool-format.ts';
 
-/** A finished check. `labels`: the definitions that name its steps. */
+/** A finished check. */
 export interface Checked {
   readonly spec: Specification;
   readonly outcome: CheckOutcome;
-  readonly labels: readonly Definition[];
 }
 
 export function printViolations(checked: Checked): void {
@@ -60,6 +52,13 @@ function headlineOf(
   if (kind === 'assumption' && error !== undefined) return ['assumptionEvaluationFailed', message];
   if (outcome.exitCode === exitCodes.invariantEvaluation && error !== undefined)
     return ['invariantEvaluationFailed', `Evaluating an invariant failed.\n${message}`];
+  const postcondition = spec.postconditions.find((each) => each.name === name);
+  if (kind === 'postcondition' && postcondition !== undefined) {
+    const named = `${name} at ${tlcLocation(postcondition.expr.span)}`;
+    return error === undefined
+      ? ['postconditionFalse', `Postcondition ${named} is false.`]
+      : ['postconditionEvaluationFailed', `Evaluating postcondition ${named} failed.\n${message}`];
+  }
   if (kind === 'assert') return ['assertionFailed', message];
   if (error !== undefined) return ['general', message];
   switch (kind) {
@@ -74,9 +73,9 @@ function headlineOf(
     case 'deadlock':
       return ['deadlock', 'Deadlock reached.'];
     case 'liveness':
-      return ['temporalPropertyViolated', `Temporal properties were violated.\n${message}`];
+      return ['temporalPropertyViolated', `Temporal property ${name} was violated.`];
     case 'assumption':
-      return ['assumptionFalse', `Assumption ${span ? moduleLocation(span) : name} is false.`];
+      return ['assumptionFalse', `Assumption ${span ? tlcLocation(span) : name} is false.`];
     default:
       return ['general', message];
   }
@@ -100,6 +99,8 @@ function explanationOf({ spec, outcome }: Checked, violation: Violation): readon
 
 function printTrace(checked: Checked, { trace, loop }: Counterexample): void {
   const { spec } = checked;
+  const steps = tlcSteps(spec, { trace, ...(loop !== undefined && { loop }) });
+  const labels = ['<Initial predicate>', ...steps.map(({ action }) => actionLabel(action))];
   if (loop === undefined)
     printMessage('behaviorSoFar', 'The behavior up to this point is:', 'error');
   else
@@ -108,10 +109,8 @@ function printTrace(checked: Checked, { trace, loop }: Counterexample): void {
       'The following behavior constitutes a counter-example:',
       'error',
     );
-  for (const [i, step] of trace.entries()) {
-    const label = i === 0 ? '<Initial predicate>' : actionLabel(checked, step);
-    printMessage('state', `${i + 1}: ${label}\n${stateText(spec, step)}\n`, 'state');
-  }
+  for (const [i, step] of trace.entries())
+    printMessage('state', `${i + 1}: ${labels[i]}\n${stateText(spec, step)}\n`, 'state');
   if (loop === undefined) return;
   const rows = trace.slice(loop).map(({ state }) => Int32Array.from(state, codeOf));
   const first = rows[0] as Int32Array;
@@ -119,26 +118,13 @@ function printTrace(checked: Checked, { trace, loop }: Counterexample): void {
     printMessage('stuttering', `${trace.length + 1}: Stuttering`, 'state');
     return;
   }
-  const label = actionLabel(checked, closingStep(spec, trace, loop) as TraceState);
-  printMessage('backToState', `${loop + 1}: Back to state: ${label}\n`, 'state');
+  printMessage('backToState', `${loop + 1}: Back to state: ${labels.at(-1)}\n`, 'state');
 }
 
-/** `<Send(1, "a") line 3, col 9 to line 5, col 20 of module M>`. */
-function actionLabel(checked: Checked, { action, args }: TraceState): string {
-  const call = args.length === 0 ? '' : `(${args.map(show).join(', ')})`;
-  return `<${identifier(action)}${call} ${moduleLocation(actionSpan(checked, action))}>`;
-}
-
-/** The action's body. If the name does not identify one, the next-state relation. */
-function actionSpan({ spec, labels }: Checked, action: string): Span {
-  const [first, ...others] = labels
-    .filter(({ name }) => name === action)
-    .map((label) => {
-      const definition = resolveOverride(label);
-      return 'value' in definition ? label.span : definition.body().span;
-    });
-  if (first !== undefined && others.every((other) => place(other) === place(first))) return first;
-  return (spec.next as NonNullable<Specification['next']>).span;
+/** `<Send(1,"a") line 3, col 9 to line 5, col 20 of module M>`. */
+function actionLabel(action: TlcAction): string {
+  const name = action.name.split('!').map(identifier).join('!');
+  return `<${signatureOf({ ...action, name })} ${tlcLocation(action.span)}>`;
 }
 
 /** The variables in TLC's order, or the fields of the ALIAS. */

@@ -48,7 +48,7 @@ export const stateGraph = fileStarting('a state graph that `check` wrote', (text
 
 export const behaviour = fileStarting(
   'a behaviour that `check -simulate` wrote',
-  /^-+ MODULE .* -+\s+STATE_1 ==/,
+  /^-+ MODULE .* -+\s+(\\\* <|STATE_1 ==)/,
 );
 
 /** The module starts with TLC's messages, and the configuration names the generated actions. */

@@ -60,7 +60,8 @@ export function compileCall(
       ? []
       : args.map((argument) => builder.argument(argument, context));
     const direct = directNatives.get(`${definition.module}!${definition.name}`);
-    return `${direct ?? builder.constant(native.apply)}(${values.join(', ')})`;
+    const apply = (context.reading === 'next' && native.applyNext) || native.apply;
+    return `${direct ?? builder.constant(apply)}(${values.join(', ')})`;
   }
   if (mustInline(definition)) return inlineCall(definition, args, context);
   const lazy = lazyParameters(definition);

@@ -35,6 +35,7 @@ import { leafOf } from './leaf.ts';
 import { compileLet } from './let.ts';
 import { bindArguments } from './parameters.ts';
 import { compilePredicate } from './predicate.ts';
+import { callsTlcGet } from './purity.ts';
 import { runtime } from './runtime.ts';
 import { functionOf, sharesCode } from './shared-code.ts';
 
@@ -179,7 +180,8 @@ class ProgramBuilder implements Builder {
     const level = byName.length > 0 ? 2 : definitionLevel(definition);
     // Only primed variables can belong to an instance.
     const own = reading === 'next' || level >= 2 ? owner : undefined;
-    const effective: Reading = level === 0 && own === undefined ? 'current' : reading;
+    const isConstant = level === 0 && own === undefined && !callsTlcGet(definition.body());
+    const effective: Reading = isConstant ? 'current' : reading;
     const key = `${definition.id}${effective}${byName}${own === undefined ? '' : this.constant(own)}`;
     const known = this.compiled.get(key);
     if (known !== undefined) return known;

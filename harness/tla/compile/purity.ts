@@ -37,10 +37,19 @@ const impure = new Set([
   'CSVWriteRecord',
   'SVGSerialize',
   '_TEPosition',
+  'Trace',
+  'CounterExample',
 ]);
 
 /** Built-in operators whose value depends on the progress of the search. */
-const runQueries = new Set(['TLCGet', 'TLCGetOrDefault', 'TLCGetAndSet', '_TEPosition']);
+const runQueries = new Set([
+  'TLCGet',
+  'TLCGetOrDefault',
+  'TLCGetAndSet',
+  '_TEPosition',
+  'Trace',
+  'CounterExample',
+]);
 
 const isImpure = reaches(
   ({ name, native }) => impure.has(name) || native?.refusal !== undefined,

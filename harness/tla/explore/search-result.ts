@@ -12,6 +12,8 @@ export interface SearchProgress {
   readonly generated: number;
   /** The level of the state that is being expanded. */
   readonly depth: number;
+  /** The level under a prime, where that is not `depth`. */
+  readonly nextDepth?: number;
   /** The level of the deepest state found, where that is not `depth`. */
   readonly diameter?: number;
   /** The number of initial states that were generated. */

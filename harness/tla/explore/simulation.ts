@@ -1,8 +1,8 @@
 /**
  * Random simulation. Each behaviour starts in a random initial state and takes random successors
- * until it reaches the depth limit, a deadlock or a state outside the constraints. Each chosen
- * state is checked. No states are stored, so a run without a violation proves nothing, and its
- * verdict is `unknown`. A behaviour depends only on the seed and its number, so workers can try
+ * until it reaches the depth limit, or a state without a successor within the constraints. Each
+ * chosen state is checked. No states are stored, so a run without a violation proves nothing, and
+ * its verdict is `unknown`. A behaviour depends only on the seed and its number, so workers can try
  * different ones.
  */
 
@@ -28,8 +28,16 @@ export interface SimulationOptions {
   readonly traces?: number;
   /** The maximum number of states per behaviour. Default: 100. */
   readonly depth?: number;
-  /** Called with each completed behaviour. */
-  readonly onTrace?: (rows: readonly Int32Array[]) => void;
+}
+
+export const simulationDefaults = { traces: 1000, depth: 100 } as const;
+
+/** The first states of a behaviour. */
+export interface Walked {
+  readonly length: number;
+  readonly stateAt: (index: number) => Int32Array;
+  /** The index of the state among the successors of the one before. */
+  readonly choiceAt: (index: number) => number;
 }
 
 export interface SimulationStatistics {
@@ -44,7 +52,11 @@ export interface SimulationStatistics {
 
 export interface SimulationSettings extends SearchOptions, SimulationOptions {
   readonly seed: number;
-  /** Called with each behaviour that violates nothing, as far as it is within the constraints. */
+  /** Receives a function that returns the behaviour up to the state that a formula reads. */
+  readonly watchBehaviour?: (walked: (isNext: boolean) => Walked | undefined) => void;
+  /** Called with each completed behaviour. */
+  readonly onTrace?: ((walked: Walked) => void) | undefined;
+  /** Called with each behaviour that violates nothing. */
   readonly onSafeTrace?: ((rows: readonly Int32Array[]) => void) | undefined;
 }
 
@@ -94,8 +106,10 @@ export class Simulation {
   private readonly rows: Int32Array;
   private random: () => number = () => 0;
   private phase: Phase = 'initial';
-  /** Whether the constraints exclude the last state or step. */
-  private isOutside = false;
+  /** For each state of the behaviour, its index among the choices. */
+  private readonly choices: Int32Array;
+  /** Whether a formula about the last step is being evaluated, which starts in the state before. */
+  private isInStep = false;
 
   /** `initial`: the initial states, if another simulation of the same program collects them. */
   constructor(
@@ -107,7 +121,7 @@ export class Simulation {
     this.plan = plan;
     this.resources = resources;
     this.options = options;
-    this.tracesMax = options.traces ?? 1000;
+    this.tracesMax = options.traces ?? simulationDefaults.traces;
     const taken = new Array<number>(plan.program.labels.length + 1).fill(0);
     this.tally = { generated: 0, states: 0, longest: 0, taken };
     this.failing = predicatesOf(plan.program).failing;
@@ -115,15 +129,30 @@ export class Simulation {
     this.initial = initial;
     this.successors = new Choices(width);
     this.rows = new Int32Array(this.depthMax * width);
+    this.choices = new Int32Array(this.depthMax);
     const start = resources.clock();
     this.milliseconds = () => resources.clock() - start;
     const bytes = (): number => this.initial.bytes + this.successors.bytes;
     this.checkLimits = limitsOf(options, bytes, this.milliseconds);
     resources.watch?.(() => this.progress());
+    options.watchBehaviour?.((isNext) => this.walked(this.level(isNext)));
+  }
+
+  /** `TLCGet("level")`. */
+  level(isNext: boolean): number {
+    if (isNext) return this.length + (this.phase === 'step' ? 1 : 0);
+    return this.length - (this.isInStep ? 1 : 0);
+  }
+
+  private walked(length: number): Walked | undefined {
+    if (length === 0 || length > this.length) return undefined;
+    const width = this.plan.program.next.length;
+    const stateAt = (i: number): Int32Array => this.rows.subarray(i * width, (i + 1) * width);
+    return { length, stateAt, choiceAt: (i) => this.choices[i] as number };
   }
 
   private get depthMax(): number {
-    return this.options.depth ?? 100;
+    return this.options.depth ?? simulationDefaults.depth;
   }
 
   /**
@@ -166,9 +195,8 @@ export class Simulation {
   tryUntil(end: number): void {
     while (this.traces < end && !this.isDone()) {
       const isClean = this.behaviour(this.traces++);
-      this.options.onTrace?.(this.trace());
-      if (isClean)
-        this.options.onSafeTrace?.(this.trace().slice(0, this.isOutside ? -1 : undefined));
+      if (this.length > 0) this.options.onTrace?.(this.walked(this.length) as Walked);
+      if (isClean) this.options.onSafeTrace?.(this.trace());
       this.poll(this.traces % 16 === 0);
     }
   }
@@ -184,7 +212,8 @@ export class Simulation {
     return {
       distinct: 0,
       generated: this.tally.generated,
-      depth: this.length,
+      depth: this.level(false),
+      nextDepth: this.level(true),
       // In a simulation TLC's diameter is the number of behaviours so far.
       diameter: this.traces,
       queue: 0,
@@ -231,9 +260,8 @@ export class Simulation {
 
   private walk(): boolean {
     const { plan, depthMax, successors } = this;
-    const { taken } = this.tally;
     this.length = 0;
-    this.take(this.initial);
+    this.take(this.initial, this.randomChoice(this.initial.size));
     let goesOn = this.visit();
     while (goesOn === 'on' && this.length < depthMax) {
       plan.program.load(this.rows, this.offset);
@@ -244,12 +272,31 @@ export class Simulation {
         this.violations.push({ violation: { kind: 'deadlock' }, trace: this.trace() });
         return false;
       }
-      const label = this.take(successors);
-      const slot = label < 0 ? taken.length - 1 : label;
-      taken[slot] = (taken[slot] as number) + 1;
-      goesOn = this.visit();
+      goesOn = this.step();
     }
     return goesOn !== 'violation';
+  }
+
+  /** Takes a random step. As in TLC, one that the constraints exclude is replaced by another. */
+  private step(): 'on' | 'end' | 'violation' {
+    const { successors } = this;
+    const { taken } = this.tally;
+    let choice = this.randomChoice(successors.size);
+    let others: number[] | undefined;
+    for (;;) {
+      const label = this.take(successors, choice);
+      const slot = label < 0 ? taken.length - 1 : label;
+      taken[slot] = (taken[slot] as number) + 1;
+      const goesOn = this.visit();
+      if (goesOn !== 'end') return goesOn;
+      others ??= Array.from({ length: successors.size }, (_, i) => i).toSpliced(choice, 1);
+      if (others.length === 0) return 'end';
+      choice = others.splice(this.randomChoice(others.length), 1)[0] as number;
+    }
+  }
+
+  private randomChoice(count: number): number {
+    return Math.floor(this.random() * count);
   }
 
   /** Where the last state of the behaviour begins. */
@@ -257,10 +304,9 @@ export class Simulation {
     return (this.length - 1) * this.plan.program.next.length;
   }
 
-  /** Moves to a random one of the choices, and returns the step's label. */
-  private take(choices: Choices): number {
-    const choice = Math.floor(this.random() * choices.size);
-    this.length++;
+  /** Moves to one of the choices, and returns the step's label. */
+  private take(choices: Choices, choice: number): number {
+    this.choices[this.length++] = choice;
     choices.copy(choice, this.rows, this.offset);
     return choices.labelOf(choice);
   }
@@ -282,16 +328,18 @@ export class Simulation {
     (program.entries[entry] as () => void)();
   }
 
-  /** Checks the last state and the step that led to it. */
+  /** Checks the last state and its step, and takes them back if the constraints exclude them. */
   private visit(): 'on' | 'end' | 'violation' {
     const { plan, failing } = this;
     const isFirst = this.length === 1;
     this.tally.states++;
+    this.isInStep = false;
     plan.program.loadNext(this.rows, this.offset);
     this.phase = 'invariant';
     const broken = failing(plan.invariants);
     if (broken !== undefined) return this.report({ kind: 'invariant', name: broken.name });
     this.phase = 'property';
+    this.isInStep = !isFirst;
     const property = failing(isFirst ? plan.initialProperties : plan.actionProperties);
     if (property !== undefined)
       return this.report({
@@ -299,10 +347,15 @@ export class Simulation {
         name: property.name,
       });
     this.phase = 'constraint';
-    const outside =
-      failing(plan.constraints) ?? (isFirst ? undefined : failing(plan.actionConstraints));
-    this.isOutside = outside !== undefined;
-    return this.isOutside ? 'end' : 'on';
+    this.isInStep = false;
+    let outside = failing(plan.constraints);
+    this.isInStep = !isFirst;
+    if (!isFirst) outside ??= failing(plan.actionConstraints);
+    this.isInStep = false;
+    if (outside === undefined) return 'on';
+    this.tally.states--;
+    this.length--;
+    return 'end';
   }
 
   private report(violation: SearchViolation): 'violation' {

@@ -26,8 +26,15 @@ export function isUserRegister(register: Register): boolean {
 export interface Host {
   /** A line of PrintT or Print. */
   print(text: string): void;
-  /** TLCGet; undefined if the register has no value. */
-  get(register: Register): Value | undefined;
+  /**
+   * TLCGet; undefined if the register has no value. `isNext`: the formula reads the next state, as
+   * it does under a prime.
+   */
+  get(register: Register, isNext?: boolean): Value | undefined;
+  /** TLCExt's `Trace`. Undefined unless a simulation is in a state. */
+  trace?(isNext: boolean): Value | undefined;
+  /** TLCExt's `CounterExample`. Only a postcondition has it. */
+  counterexample?(): Value;
   /** TLCSet: a user's register, or `exit` or `pause`. */
   set(register: Register, value: Value): void;
   /** From 0 (included) to 1 (excluded); from the run's seed. */
@@ -86,4 +93,18 @@ export function withHost<Result>(parts: Partial<Host>, action: () => Result): Re
  */
 export function withoutWrites<Result>(action: () => Result): Result {
   return withHost(current.writeFile === undefined ? {} : { writeFile: () => undefined }, action);
+}
+
+/** For taking steps again: they print nothing, and write neither registers nor files. */
+export function repeating<Result>(action: () => Result): Result {
+  return withoutWrites(() => withHost({ print: () => undefined, set: () => undefined }, action));
+}
+
+/** Runs `action` as if the search were in a state on this level. */
+export function atLevel<Result>(level: number, action: () => Result): Result {
+  const { get } = current;
+  return withHost(
+    { get: (name, isNext) => (name === 'level' ? level : get(name, isNext)) },
+    action,
+  );
 }

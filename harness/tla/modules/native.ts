@@ -26,6 +26,8 @@ export interface Native {
   readonly isDeferred?: true;
   /** Set for an unsupported operator: the reason given when it is evaluated. */
   readonly refusal?: string;
+  /** Replaces `apply` where the formula reads the next state. */
+  readonly applyNext?: Operator;
   // biome-ignore lint/suspicious/noExplicitAny: parameters are values or operators, as `parameters` says.
   readonly apply: (...args: any) => Value;
 }

@@ -1,17 +1,18 @@
 /**
- * The module TLCExt. Operators that need TLC's internals, such as its fingerprints or the behaviour
- * so far, are refused.
+ * The module TLCExt. Operators that need TLC's internals, such as its fingerprints, are refused.
  */
 import { EvaluationError } from '../diagnostic.ts';
 import { equal } from '../values/equality.ts';
 import { applyFunction } from '../values/functions.ts';
 import { intern } from '../values/intern.ts';
-import { modelValue, str } from '../values/make.ts';
+import { makeTuple, modelValue, str } from '../values/make.ts';
 import { show } from '../values/print.ts';
+import { elementsOf } from '../values/sets.ts';
 import { Tag, type Value } from '../values/value.ts';
-import { host } from './host.ts';
+import { host, isUserRegister, type Register } from './host.ts';
 import {
   binary,
+  constant,
   higherOrder,
   type NativeModule,
   type Operator,
@@ -43,12 +44,33 @@ function defer(): true {
   );
 }
 
+function trace(isNext: boolean): Value {
+  const value = host().trace?.(isNext);
+  if (value !== undefined) return value;
+  throw new EvaluationError(
+    'Trace is not supported outside the states of a simulation: use a history variable',
+  );
+}
+
+function counterexample(): Value {
+  const value = host().counterexample?.();
+  if (value !== undefined) return value;
+  throw new EvaluationError('CounterExample is not supported outside a POSTCONDITION');
+}
+
+/** The states of a `CounterExample` as a sequence. Its set is sorted by their numbers. */
+function toTrace(graph: Value): Value {
+  const numbered = elementsOf(applyFunction(graph, str('state')));
+  return makeTuple(numbered.map((pair) => applyFunction(pair, 2)));
+}
+
 function toModelValue(name: Value): Value {
   if (typeof name === 'object' && name.tag === Tag.str) return modelValue(name.text);
   throw wrongArgument('argument', 'TLCModelValue', 'a string', name);
 }
 
-function register(k: Value, operator: string): number {
+function register(k: Value, operator: string): Register {
+  if (typeof k === 'object' && k.tag === Tag.str && isUserRegister(k.text)) return k.text;
   if (typeof k === 'number' && k >= 0) return k;
   throw wrongArgument('first argument', operator, 'a nonnegative integer', k);
 }
@@ -69,9 +91,9 @@ export const tlcExt: NativeModule = {
       ...refused('AssertError', [0, 0], "it compares TLC's error messages"),
       isDeferred: true,
     },
-    Trace: refused('Trace', [], 'the current behaviour is not stored; use a history variable'),
-    CounterExample: refused('CounterExample', [], '--dump-trace writes the counterexample'),
-    ToTrace: refused('ToTrace', [0], '--dump-trace writes the counterexample'),
+    Trace: { ...constant(() => trace(false)), applyNext: () => trace(true) },
+    CounterExample: constant(counterexample),
+    ToTrace: unary(toTrace),
     TLCFP: refused('TLCFP', [0], 'states have no fingerprints here'),
     TLCEvalDefinition: refused('TLCEvalDefinition', [0], 'use the definition itself'),
     TLCModelValue: unary(toModelValue),

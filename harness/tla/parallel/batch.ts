@@ -89,7 +89,7 @@ export class Batch {
   evaluate(evaluator: Evaluator): void {
     try {
       this.header[Field.length] = speculatively(
-        () => evaluator.level(this),
+        (isNext) => evaluator.level(this, isNext),
         () => evaluator.evaluate(this),
       );
     } catch (error) {
@@ -103,7 +103,7 @@ export interface Evaluator {
   /** Writes the result and returns its length. Throws if the batch must be refused. */
   evaluate(batch: Batch): number;
   /** The current value of `TLCGet("level")`. */
-  level(batch: Batch): number;
+  level(batch: Batch, isNext: boolean): number;
 }
 
 /** Rethrows internal errors. */
@@ -118,10 +118,14 @@ export function refusalOf(error: unknown): Refusal {
  * Runs `action`, and ends it at its first side effect, or its first question whose answer depends
  * on the search.
  */
-export function speculatively<Result>(level: () => number, action: () => Result): Result {
+export function speculatively<Result>(
+  level: (isNext: boolean) => number,
+  action: () => Result,
+): Result {
   const services: Partial<Host> = {
     print: () => refuse('print'),
-    get: (register) => (register === 'level' ? level() : refuse('register')),
+    get: (register, isNext = false) => (register === 'level' ? level(isNext) : refuse('register')),
+    trace: () => refuse('register'),
     set: () => refuse('register'),
     random: () => refuse('random'),
     readFile: () => refuse('file'),

@@ -10,7 +10,7 @@ const countMax = 2 ** 31 - 1;
 export function behaviourEvaluator(scratch: Simulation): Evaluator {
   const { tally } = scratch;
   return {
-    level: () => scratch.length,
+    level: (_, isNext) => scratch.level(isNext),
     evaluate({ from, to, result }) {
       Object.assign(tally, { generated: 0, states: 0, longest: 0 });
       tally.taken.fill(0);

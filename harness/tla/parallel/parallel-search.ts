@@ -101,7 +101,8 @@ export class ParallelSearch {
     const { table, clock } = resources;
     const { seed, depth } = settings;
     const simulation = new Simulation(plan, resources, settings);
-    const scratch = new Simulation(plan, { table, clock }, settings, simulation.initial);
+    const { watchBehaviour: _, ...unwatched } = settings;
+    const scratch = new Simulation(plan, { table, clock }, unwatched, simulation.initial);
     const pool = new WorkerPool(this.threads, { mode: 'simulate', seed, depth });
     const job = new BehaviourJob(simulation);
     return simulation.run(() =>

@@ -6,10 +6,11 @@
 import { callsTlcGet, hasEnabled } from '../compile/purity.ts';
 import { compareAttempts } from '../explore/attempts.ts';
 import { disabledAction, type TriedAction, tryActions, visitsMax } from '../explore/deadlock.ts';
+import { levelsOf } from '../explore/parents.ts';
 import { evaluate, type Scene } from '../explore/place.ts';
 import type { SearchResult } from '../explore/search-result.ts';
 import type { Rejection, Violation } from '../explore/violation.ts';
-import { host, withHost, withoutWrites } from '../modules/host.ts';
+import { atLevel, repeating } from '../modules/host.ts';
 import type { Untimed } from '../outcomes.ts';
 import type { Expr } from '../semantics/ir.ts';
 import type { NamedFormula, Specification } from '../specification.ts';
@@ -35,7 +36,6 @@ export function withRejection(spec: Specification, outcome: Untimed, found: Sear
     ...spec.actionConstraints.map(({ expr }) => expr),
     ...spec.constraints.map(({ expr }): Expr => ({ ...primed, args: [expr], span: expr.span })),
   ];
-  const muted = { print: () => undefined, set: () => undefined };
   const explain = (): Explained | undefined => {
     const formulas = [next, ...spec.actionConstraints.map(({ expr }) => expr)];
     const log = findLog(formulas, statelessScene(spec));
@@ -47,9 +47,7 @@ export function withRejection(spec: Specification, outcome: Untimed, found: Sear
     if (suspicion === 'stops' && last() === undefined) return undefined;
     return search.explain(search.furthest(found), 'furthest') ?? last();
   };
-  const explained = withoutWrites(() =>
-    withHost(muted, () => withFilesRead([next, ...also], statelessScene(spec), explain)),
-  );
+  const explained = repeating(() => withFilesRead([next, ...also], statelessScene(spec), explain));
   return explained ? { ...outcome, violation: { ...violation, ...explained } } : outcome;
 }
 
@@ -95,7 +93,7 @@ class StuckSearch {
 
   /** The states with the highest line number, or the deepest states if lines have no number. */
   furthest({ table, parents }: SearchResult): readonly Stop[] {
-    const levels = new Int32Array(table.size);
+    const levels = levelsOf(parents, table.size);
     let rows: number[] = [];
     let highest = Number.NEGATIVE_INFINITY;
     const stopAt = (row: number): Stop => {
@@ -104,8 +102,7 @@ class StuckSearch {
       return { codes, level: levels[row] as number };
     };
     for (let row = 0; row < table.size; row++) {
-      const level = (levels[parents?.at(row) ?? -1] ?? 0) + 1;
-      levels[row] = level;
+      const level = levels[row] as number;
       const reached = this.log?.cursor === undefined ? level : (this.lineAt(stopAt(row)) ?? 0);
       if (reached > highest) rows = [];
       highest = Math.max(highest, reached);
@@ -181,8 +178,7 @@ class StuckSearch {
   }
 
   private within<Result>({ codes, level }: Stop, action: (scene: Scene) => Result): Result {
-    const { get } = host();
     const scene = { ...this.scene, before: codes, after: codes };
-    return withHost({ get: (name) => (name === 'level' ? level : get(name)) }, () => action(scene));
+    return atLevel(level, () => action(scene));
   }
 }

@@ -11,7 +11,9 @@ import { intern, useVocabulary } from '../values/intern.ts';
 import { fromItfTrace, toItfTrace } from '../values/itf.ts';
 import { toTlcJson } from '../values/tlc-json.ts';
 import type { Value } from '../values/value.ts';
-import { closingStep, type TraceState } from './label.ts';
+import type { TraceState } from './label.ts';
+import { actionRecord } from './tlc-actions.ts';
+import { tlcSteps } from './tlc-counterexample.ts';
 
 export type LoadedState =
   /** One value for each variable of the specification. */
@@ -61,10 +63,11 @@ function tlcTrace(
       ),
     ];
   });
-  const step = (from: number, to: number, name: string) => [state[from], { name }, state[to]];
-  const action = trace.slice(1).map((taken, i) => step(i, i + 1, taken.action));
-  if (loop !== undefined)
-    action.push(step(trace.length - 1, loop, closingStep(spec, trace, loop)?.action ?? ''));
+  const action = tlcSteps(spec, { trace, ...(loop !== undefined && { loop }) }).map((step) => [
+    state[step.from],
+    toTlcJson(actionRecord(step.action)),
+    state[step.to],
+  ]);
   return { vars: spec.variables.map(({ name }) => name), counterexample: { action, state } };
 }
 

@@ -3,7 +3,7 @@
  */
 import { compileProgram } from '../compile/program.ts';
 import { evaluationFailure } from '../diagnostic.ts';
-import { host, setHost, withHost, withoutWrites } from '../modules/host.ts';
+import { atLevel, host, setHost, withHost, withoutWrites } from '../modules/host.ts';
 import type { Specification } from '../specification.ts';
 import { codeOf, intern, valueOfCode } from '../values/intern.ts';
 import { Tag, type Value } from '../values/value.ts';
@@ -53,7 +53,7 @@ export function labelTrace(spec: Specification, rows: readonly Int32Array[]): Tr
       args = program.labelArguments().filter((value) => value !== undefined);
     };
     try {
-      withoutWrites(program.entries[0] as () => void);
+      withoutWrites(() => atLevel(i, program.entries[0] as () => void));
     } catch (error) {
       evaluationFailure(error);
     }
@@ -75,7 +75,7 @@ export function closingStep(
   return withHost({ print: () => undefined }, () => labelTrace(spec, rows))[1];
 }
 
-function aliases(
+export function aliases(
   spec: Specification,
 ): ((row: Int32Array, next: Int32Array, level: number) => Value | undefined) | undefined {
   if (spec.alias === undefined) return undefined;

@@ -170,6 +170,6 @@ export const refusedOperators: Readonly<Record<string, string>> = {
   IOUtils: 'IOSerialize IODeserialize IOExec IOEnvExec IOExecTemplate IOEnvExecTemplate',
   ShiViz: 'Host Clock',
   SVG: 'NodesOfDirectedMultiGraph',
-  TLCExt: 'AssertError Trace CounterExample ToTrace TLCFP TLCEvalDefinition',
+  TLCExt: 'AssertError TLCFP TLCEvalDefinition',
   Toolbox: '_TETrace',
 };

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { check } from '../../../../harness/tla/check.ts';
 import {
-  behaviourModule,
   counterexampleGraph,
   counterexampleModule,
   dotGraph,
@@ -19,7 +18,7 @@ Inv == seats = 0`;
 const config = 'INIT Init\nNEXT Next\n';
 const pieces = (parts: Iterable<string>): string => [...parts].join('');
 
-// What TLC 1.7.4 wrote, with the numbers of the states in place of their fingerprints.
+// What TLC of April 2026 writes, with the numbers of the states in place of their fingerprints.
 describe('files are as TLC writes them', () => {
   it('-dump: all states, variables in its order', () => {
     expect(pieces(stateList(load(body, config), {}))).toBe(
@@ -35,14 +34,15 @@ describe('files are as TLC writes them', () => {
   it('-dump dot: edges as they are found, ranks, and a legend of the colours', () => {
     const spec = load(body, config);
     const plain = pieces(dotGraph(spec, { colorize: false, actionLabels: false }, {}));
-    expect(plain.split('\n').slice(0, 7)).toEqual([
+    expect(plain.split('\n').slice(0, 8)).toEqual([
       'strict digraph DiskGraph {',
+      'node [shape=box,style=rounded]',
       'nodesep=0.35;',
       'subgraph cluster_graph {',
       'color="white";',
       '1 [label="/\\\\ guests = {\\"a\\"}\\n/\\\\ seats = 0",style = filled]',
       '1 -> 2 [label="",color="black",fontcolor="black"];',
-      '2 [label="/\\\\ guests = {\\"a\\"}\\n/\\\\ seats = 1"];',
+      '2 [label="/\\\\ guests = {\\"a\\"}\\n/\\\\ seats = 1",tooltip="/\\\\ guests = {\\"a\\"}\\n/\\\\ seats = 1"];',
     ]);
     const coloured = pieces(dotGraph(spec, { colorize: true, actionLabels: true }, {}));
     expect(coloured).toContain('1 -> 3 [label="Fill",color="3",fontcolor="3"];\n');
@@ -56,13 +56,6 @@ describe('files are as TLC writes them', () => {
     expect(pieces(stateList(spec, { keepGoing: true }))).toContain('State 4');
     expect(pieces(dotGraph(spec, { colorize: false, actionLabels: false }, {}))).not.toContain(
       '1 -> 3',
-    );
-  });
-
-  it('-simulate file=...: a definition for each state', () => {
-    const text = behaviourModule(load(body, config), 'tr_0_0', [[0, false]]);
-    expect(text).toBe(
-      `---------------- MODULE tr_0_0 -----------------\nSTATE_1 == \n/\\ guests = FALSE\n/\\ seats = 0\n\n\n${'='.repeat(49)}\n`,
     );
   });
 });

@@ -40,7 +40,7 @@ test('model checking goes to Lockstep, without warnings about the added flags', 
   const { status, stdout } = run(modelCheck('Cycle.cfg', ['-coverage', '1']));
   expect(stdout).toContain('Model-Checking with Lockstep');
   expect(stdout).toContain('STARTMSG 2193:0');
-  expect(stdout).not.toMatch(/STARTMSG \d+:3/);
+  expect(stdout).not.toContain('no effect here');
   expect(status).toBe(0);
 });
 

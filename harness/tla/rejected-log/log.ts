@@ -1,8 +1,9 @@
 /**
  * Finds the log of a trace specification: the longest constant sequence that its steps read at a
- * position that depends on the state, as in `Log[line]`. A function from processes to such sequences
- * counts too, but has no single position. How the constant got its value does not matter.
+ * position that depends on the state, as in `Log[line]`. A function from processes to such
+ * sequences counts too, but has no single position. How the constant got its value does not matter.
  */
+import type { Surrounding } from '../compile/entry.ts';
 import { calledBy, callsTlcGet, isPure } from '../compile/purity.ts';
 import type { LineReader } from '../explore/attempts.ts';
 import { definitionOf } from '../explore/formula-parts.ts';
@@ -33,7 +34,7 @@ export interface Log {
 interface Lookup {
   readonly index: Expr;
   readonly constant: Expr;
-  /** The argument, if it is a function of the state alone and selects an element of the constant. */
+  /** The argument, if it depends on the state alone and selects an element of the constant. */
   readonly cursor: Located | undefined;
 }
 
@@ -77,9 +78,10 @@ function lookupsIn(formulas: readonly Expr[], scene: Scene): readonly Lookup[] {
     if (isConstant(expr)) return;
     if (expr.kind === 'index') {
       const constant = rootOf(expr.function);
-      const argument = { expr: expr.argument, place };
+      const around = bindingsFor({ expr: expr.argument, place });
+      const argument = { expr: expr.argument, place: { ...place, around: around ?? [] } };
       const level = levelAt(expr.argument, place.around);
-      const isFree = hasFreeName(argument);
+      const isFree = around === undefined;
       const varies = level > 0 || callsTlcGet(expr.argument);
       const isCursor = constant === expr.function && varies && level <= 1 && !isFree;
       if (isConstant(constant) && (varies || isFree))
@@ -113,12 +115,22 @@ function meaningOf(local: Local, { place }: Located): Located | undefined {
   return isOperatorArgument(argument) ? undefined : { expr: argument, place: at };
 }
 
-function hasFreeName(at: Located): boolean {
+/**
+ * The bindings that the expression needs, or undefined if it has a quantified name. The other
+ * bindings around it may have such names, and could then not be compiled.
+ */
+function bindingsFor(at: Located): readonly Surrounding[] | undefined {
   const { expr, place } = at;
-  if (expr.kind === 'callLocal') return true;
-  if (expr.kind !== 'local') return parts(expr).some((part) => hasFreeName({ expr: part, place }));
+  if (expr.kind === 'callLocal' || ('args' in expr && expr.args.some(isOperatorArgument)))
+    return undefined;
+  if (expr.kind !== 'local') {
+    const needed = parts(expr).map((part) => bindingsFor({ expr: part, place }));
+    return needed.includes(undefined) ? undefined : needed.flatMap((each) => each ?? []);
+  }
   const meaning = meaningOf(expr.local, at);
-  return meaning === undefined || hasFreeName(meaning);
+  const outer = meaning && bindingsFor(meaning);
+  if (meaning === undefined || outer === undefined) return undefined;
+  return [...outer, { kind: 'arguments', parameters: [expr.local], args: [meaning.expr] }];
 }
 
 function variablesAt(at: Located): readonly Variable[] {

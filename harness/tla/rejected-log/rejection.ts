@@ -131,7 +131,8 @@ class StuckSearch {
     let best: { readonly stop: Stop; readonly actions: readonly TriedAction[] } | undefined;
     for (const stop of stops) {
       const actions = budget.left > 0 ? this.failedActions(stop, budget, from) : [];
-      const [first, rival] = [actions[0], best?.actions[0]];
+      const [first] = actions;
+      const rival = best?.actions[0];
       if (first && (!rival || compareAttempts(first.furthest, rival.furthest) > 0))
         best = { stop, actions };
     }

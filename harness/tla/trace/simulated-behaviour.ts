@@ -73,7 +73,9 @@ export class SimulatedBehaviour {
     const { known } = this;
     this.actions ??= new TlcActions(this.spec);
     for (let i = 0; i < length; i++) {
-      const [codes, choice, before] = [stateAt(i), choiceAt(i), known[i - 1]];
+      const codes = stateAt(i);
+      const choice = choiceAt(i);
+      const before = known[i - 1];
       if (known[i]?.choice === choice && isSame(codes, known[i]?.codes)) continue;
       known.length = i;
       this.naming = i;

@@ -83,7 +83,7 @@ export class TlcActions {
 
   /** The specification must have a behaviour. */
   constructor(spec: Specification) {
-    const [init, next] = [spec.init, spec.next] as [Expr, Expr];
+    const next = spec.next as Expr;
     const scene = sceneOf(spec, undefined, new Int32Array(spec.variables.length), 'current');
     const unnamed = { name: 'Action', parameters: [] };
     const root = { expr: next, place: placeOf(scene) };
@@ -99,7 +99,7 @@ export class TlcActions {
       const values = place.around.flatMap((step) => (step.kind === 'value' ? [step.value] : []));
       return { action, run: () => entry(...values) };
     });
-    this.initial = unsplit(init, 'Init');
+    this.initial = unsplit(spec.init as Expr, 'Init');
     this.whole = unsplit(next, 'Next');
   }
 

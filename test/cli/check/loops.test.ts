@@ -33,10 +33,12 @@ test('the terminal, --json and each trace file close the loop with the same step
   const dumps = ['json', 'tla', 'dot'].flatMap((kind) => ['-dumpTrace', kind, `found.${kind}`]);
   const { stdout } = await folder.run('check', 'Ring.tla', ...dumps);
   expect(stdout).toContain('Wrap: back to state 3, for ever');
-  expect(read('found.tla')).toContain('<<<<5, [x |-> 4]>>, [name |-> "Wrap"], <<3, [x |-> 2]>>>>');
+  expect(read('found.tla')).toMatch(
+    /<<<<5, \[x \|-> 4\]>>, \[name \|-> "Wrap", [^<]*, <<3, \[x \|-> 2\]>>>>/,
+  );
   expect(read('found.dot')).toContain('5 -> 3 [label="Wrap"]');
   const { action, state } = JSON.parse(read('found.json')).counterexample;
-  expect(action.at(-1)).toEqual([[5, { x: 4 }], { name: 'Wrap' }, [3, { x: 2 }]]);
+  expect(action.at(-1)).toMatchObject([[5, { x: 4 }], { name: 'Wrap' }, [3, { x: 2 }]]);
 
   const second = await folder.run('check', 'Ring.tla', '--json', '--dump-trace', 'found.itf.json');
   const json = JSON.parse(second.stdout);

@@ -79,7 +79,7 @@ test('a successful check has the phases, coverage and counts', async () => {
   expect(lines).toContain(`Parsing file ${join(folder.path, 'Floors.tla')}`);
   expect(texts(2773, 2772)).toEqual([
     '<Init line 4, col 1 to line 4, col 4 of module Lift>: 1:1',
-    '<Up line 5, col 1 to line 5, col 2 of module Lift>: 2:3',
+    '<Up line 5, col 1 to line 5, col 5 of module Lift>: 2:3',
     '<Down line 6, col 1 to line 6, col 4 of module Lift>: 1:1',
   ]);
   expect(texts(2200)[0]).toMatch(

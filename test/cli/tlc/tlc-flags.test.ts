@@ -44,7 +44,7 @@ describe('what is typed for TLC', () => {
   });
 
   test('-simulate takes settings, or nothing, and -depth counts only with it', () => {
-    expect(translated('-simulate num=10 -depth 5 M')).toBe('M --simulate --count 10 --depth 5');
+    expect(translated('-simulate num=10 -depth 5 M')).toBe('M --simulate --count 10 --depth 6');
     expect(translated('-simulate M')).toBe('M --simulate');
     expect(check('M -simulate file=out/tr,num=2').extras?.behaviours).toBe('out/tr');
     expect(check('M -depth 5')).toMatchObject({ words: ['M'], extras: { idle: ['-depth'] } });

@@ -133,6 +133,7 @@ export const cases: Cases = {
     TLCModelValue: 'ToString(TLCModelValue("fresh")) = "fresh"',
     TLCCache: 'TLCCache(4, {}) = 4',
     TLCNoOp: 'TLCNoOp(4) = 4',
+    ToTrace: 'ToTrace([state |-> {<<2, "b">>, <<1, "a">>}]) = <<"a", "b">>',
     PickSuccessor: 'PickSuccessor(TRUE)',
     TLCDefer: 'TLCDefer(Head(<<>>))',
     TLCGetOrDefault: 'TLCGetOrDefault(1, 4) = 4 /\\ TLCSet(1, 5) /\\ TLCGetOrDefault(1, 4) = 5',
@@ -170,6 +171,6 @@ export const refusedOperators: Readonly<Record<string, string>> = {
   IOUtils: 'IOSerialize IODeserialize IOExec IOEnvExec IOExecTemplate IOEnvExecTemplate',
   ShiViz: 'Host Clock',
   SVG: 'NodesOfDirectedMultiGraph',
-  TLCExt: 'AssertError TLCFP TLCEvalDefinition',
+  TLCExt: 'AssertError Trace CounterExample TLCFP TLCEvalDefinition',
   Toolbox: '_TETrace',
 };

@@ -47,6 +47,12 @@ Next == LET x == Line(l)
         IN More /\ (Do("pay", Pay(x.d, x.n)) \/ Do("refund", Refund(x.d, x.n)))`,
   ],
   [
+    'the line is read in an action whose argument is a witness',
+    String.raw`At(d, i) == /\ Log[i].d = d /\ l' = l + 1
+            /\ IF Log[i].e = "pay" THEN Pay(d, Log[i].n) ELSE Refund(d, Log[i].n)
+Next == \E d \in 1..2 : LET same == d IN At(same, l)`,
+  ],
+  [
     'the level is the line number',
     String.raw`x == Log[TLCGet("level")]
 Next == l' = l /\ CASE x.e = "pay" -> Pay(x.d, x.n) [] OTHER -> Refund(x.d, x.n)`,

@@ -12,7 +12,7 @@ export const recorded = {
     "MCTextbookTcp.cfg": [1019, 7336, 27],
     "MCTextbookTcpWindow.cfg": [271, 2292, 21],
     "MCTextbookTcpLiveness.cfg": [201, 1339, 19],
-    "MCTextbookTcpClosingLiveness.cfg": [374, 1709, 21],
+    "MCTextbookTcpClosingLiveness.cfg": [817, 4175, 22],
     "MCTextbookTcpLivenessWindow.cfg": [377, 2693, 17],
   },
   costs: {

@@ -96,7 +96,7 @@ const unknownInTests = {
   },
   'shared-memory': {
     meaning:
-      'Two hosts that are functions share memory. One of them resumed the other through a shared lock, queue or promise, or wrote to a connection of the other.',
+      'Hosts that are functions share memory. One resumed another through a shared lock, queue or promise, or wrote to a connection of the other. Or a variable of a module has survived the crash of a host.',
     advice: "Create all state inside each host's function.",
   },
   'indivisible-step': {
@@ -133,7 +133,7 @@ const unknownInTests = {
   },
   'observe-mismatch': {
     meaning:
-      'A value of `observe` has only the wrong type, such as an array for a set, or the run passes with another value than the last in place of `undefined`.',
+      'A value of `observe` has only the wrong type, such as an array for a set, or `undefined` may hide a change: it lasts to the end of a run, or the run passes with another value in its place.',
     advice: 'Let observe return values of the same types as the variables of the specification.',
   },
 } as const satisfies Reasons;
@@ -194,7 +194,8 @@ const unknownInCommands = {
   'undecided-history': {
     meaning:
       'A client history could not be decided: its check reached a limit, it lacks the times or final reads that would decide, or two readings of it give different verdicts.',
-    advice: 'Check a shorter history, raise the limit, record what is missing, or give the option that the report names.',
+    advice:
+      'Check a shorter history, raise the limit, record what is missing, or give the option that the report names.',
   },
   'history-gaps': {
     meaning: 'Operations are missing from the files, which can hide a violation or cause one.',
@@ -214,7 +215,7 @@ const unknownInCommands = {
   },
   'unlogged-steps': {
     meaning:
-      'The trace was rejected with up to three unlogged steps in a row, but more such steps might explain it.',
+      'The trace was rejected with up to three unlogged steps in a row, but more such steps might explain it. Or an observed change needs one action several times.',
     advice: 'Set unloggedMax to the most steps in a row that the system takes without logging.',
   },
   'doubtful-trace': {

@@ -35,6 +35,22 @@ jobs:
           name: suite-${{ matrix.shard }}
           path: out
 
+  newest-test-runners:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with: { persist-credentials: false }
+      - uses: actions/setup-node@v5
+        with: { node-version: 24, check-latest: true, cache: npm }
+      - run: npm ci
+      - name: Install the Vitest and Jest that a new user gets
+        run: npm install --no-save --ignore-scripts --legacy-peer-deps vitest@latest jest@latest
+      - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends postgresql
+      - run: >-
+          npx vitest run test/concurrent/fresh-modules.test.ts
+          test/cli/race/runners.test.ts test/cli/race/jest.test.ts
+
   new-seed:
     strategy:
       fail-fast: false

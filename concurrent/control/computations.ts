@@ -1,8 +1,10 @@
 /**
- * Cryptography and compression. Node runs them on its thread pool, but their results do not depend
- * on timing. Each finishes within the turn that started it, and is delivered by a virtual timer.
+ * Cryptography, compression and Blobs. Node runs them in the background, but their results do not
+ * depend on timing. Each finishes within the turn that started it, and is delivered by a virtual
+ * timer.
  */
 import { AsyncResource } from 'node:async_hooks';
+import { Blob } from 'node:buffer';
 import crypto from 'node:crypto';
 import zlib from 'node:zlib';
 import { type AnyFunction, around, derivations, loadedModules, methodsOf } from './globals.ts';
@@ -20,16 +22,35 @@ interface Context {
   extendTurn(work: Promise<() => void>): void;
 }
 
-/** The substitutes, by the names of globals.ts. */
-export const derivationSubstitutes: Readonly<Record<string, AnyFunction>> = Object.fromEntries(
-  derivations.map((name) => [
-    `crypto.${name}`,
+/**
+ * The substitutes, by the names of globals.ts. A function without a twin is synchronous if it gets
+ * no callback. Node reports each job of OpenSSL as asynchronous work, so the job runs `outside`.
+ */
+export function derivationSubstitutes(
+  outside: Context['outside'],
+): Readonly<Record<string, AnyFunction>> {
+  const substitute =
+    (name: string): AnyFunction =>
     (...args) => {
-      const callback = args.pop();
-      setTimeout(callback, 1, null, Reflect.get(crypto, `${name}Sync` as string)(...args));
-    },
-  ]),
-);
+      const twin: AnyFunction | undefined = Reflect.get(crypto, `${name}Sync`);
+      const compute = (): unknown => outside(() => (twin ?? Reflect.get(crypto, name))(...args));
+      // Without a callback, a function that has a twin throws.
+      if (typeof args.at(-1) !== 'function')
+        return outside(() => Reflect.get(crypto, name)(...args));
+      const callback: AnyFunction = args.pop();
+      try {
+        const value = compute();
+        const { publicKey, privateKey } = Object(value);
+        const values = name === 'generateKeyPair' ? [publicKey, privateKey] : [value];
+        return void setTimeout(callback, 1, null, ...values);
+      } catch (error) {
+        // Node checks the arguments at once, and reports the errors of the job to the callback.
+        if (/^ERR_(?!OSSL|CRYPTO_OPERATION)/.test(Object(error).code)) throw error;
+        return void setTimeout(callback, 1, error);
+      }
+    };
+  return Object.fromEntries(derivations.map((name) => [`crypto.${name}`, substitute(name)]));
+}
 
 function interceptPromises(
   { isUnderTest, outside, extendTurn }: Context,
@@ -46,6 +67,24 @@ function interceptPromises(
       });
     }),
   );
+}
+
+/** Node reads even a Blob in memory through its event loop. */
+function interceptBlobs(context: Context): (() => void)[] {
+  const readers = ['arrayBuffer', 'bytes', 'text'].filter((key) => key in Blob.prototype);
+  const stream = around(Blob.prototype, 'stream', (original, blob: Blob) => {
+    if (!context.isUnderTest()) return original();
+    return new ReadableStream({
+      type: 'bytes',
+      async pull(controller) {
+        const bytes = new Uint8Array(await blob.arrayBuffer());
+        if (bytes.length > 0) controller.enqueue(bytes);
+        controller.close();
+        controller.byobRequest?.respond(0);
+      },
+    });
+  });
+  return [...interceptPromises(context, Blob.prototype, readers), stream];
 }
 
 interface ZlibHandle {
@@ -135,6 +174,7 @@ export function interceptComputations(context: Context): readonly (() => void)[]
       Reflect.get(globalThis, 'WebAssembly') ?? {},
       ['compile', 'instantiate'],
     ),
+    ...interceptBlobs(context),
     ...interceptZlib(context),
     interceptBcrypt(context),
   ];

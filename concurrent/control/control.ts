@@ -250,7 +250,7 @@ export class Control {
   #substitute(): void {
     const substitutes = {
       ...this.time.substitutes(),
-      ...derivationSubstitutes,
+      ...derivationSubstitutes(this.outside.bind(this)),
       ...randomSubstitutes(() => this.#random()),
     };
     active.lookup = (name, args) => {

@@ -36,7 +36,18 @@ const timerNames = ['Timeout', 'Interval', 'Immediate'].flatMap((kind) => [
   `clear${kind}`,
 ]);
 
-export const derivations: readonly string[] = ['pbkdf2', 'scrypt', 'hkdf'];
+/** Those of the names that this version of `node:crypto` has. */
+const existing = (names: string): readonly string[] =>
+  names.split(' ').filter((name) => name in crypto);
+
+export const randomFunctions = existing(
+  'randomUUID randomUUIDv7 randomBytes randomInt randomFill randomFillSync',
+);
+
+/** The functions of `node:crypto` that compute on the thread pool if they get a callback. */
+export const derivations = existing(
+  'pbkdf2 scrypt hkdf argon2 generateKey generateKeyPair generatePrime checkPrime sign verify diffieHellman encapsulate decapsulate',
+);
 
 /** The names of an object's own functions, without its classes. */
 export function methodsOf(owner: object): readonly string[] {
@@ -56,17 +67,13 @@ export function loadedModules(paths: RegExp): readonly object[] {
 const queriesOf = (owner: object): readonly string[] =>
   methodsOf(owner).filter((key) => /^(lookup|resolve|reverse)/.test(key));
 
-/**
- * The intercepted functions: their owner, the prefix of their names in a `Lookup`, and their keys.
- */
-function sources(): readonly (readonly [owner: object, prefix: string, keys: readonly string[]])[] {
+/** Intercepted functions: their owner, the prefix of their names in a `Lookup`, and their keys. */
+type Source = readonly [owner: object, prefix: string, keys: readonly string[]];
+
+/** Clocks and random numbers. Nothing would show that a module has saved the real function. */
+function readings(): readonly Source[] {
   const temporal = globalTemporal();
   return [
-    [globalThis, '', timerNames],
-    [timers, '', timerNames],
-    [timerPromises, 'promises.', ['setTimeout', 'setInterval', 'setImmediate']],
-    [timerPromises.scheduler, 'scheduler.', ['wait', 'yield']],
-    [AbortSignal, 'AbortSignal.', ['timeout']],
     // These are replaced on the object itself, because libraries save the object when they are
     // imported.
     [Date, 'Date.', ['now']],
@@ -75,8 +82,19 @@ function sources(): readonly (readonly [owner: object, prefix: string, keys: rea
     [process.hrtime, 'hrtime.', ['bigint']],
     [process, '', ['hrtime', 'uptime']],
     [Math, 'Math.', ['random']],
-    [crypto, 'crypto.', ['randomUUID', 'randomBytes', 'randomInt', 'randomFillSync']],
+    [crypto, 'crypto.', randomFunctions],
     [crypto.webcrypto, 'crypto.', ['randomUUID', 'getRandomValues']],
+  ];
+}
+
+/** Timers and I/O. A run notices the use of a real one. */
+function effects(): readonly Source[] {
+  return [
+    [globalThis, '', timerNames],
+    [timers, '', timerNames],
+    [timerPromises, 'promises.', ['setTimeout', 'setInterval', 'setImmediate']],
+    [timerPromises.scheduler, 'scheduler.', ['wait', 'yield']],
+    [AbortSignal, 'AbortSignal.', ['timeout']],
     [crypto, 'crypto.', derivations],
     [globalThis, '', 'fetch' in globalThis ? ['fetch'] : []],
     [dgram, 'dgram.', ['createSocket']],
@@ -151,11 +169,13 @@ function interceptor(name: string, real: AnyFunction): AnyFunction {
 
 /** `new Date()` and `Date()` read the intercepted `Date.now`. */
 function interceptDate(): readonly (() => void)[] {
+  if (active.interceptors.has(Date)) return [];
   const intercepted = new Proxy(Date, {
     construct: (real, args, target) =>
       Reflect.construct(real, args.length > 0 ? args : [real.now()], target),
     apply: (real) => String(new real(real.now())),
   });
+  active.interceptors.add(intercepted);
   return [
     replace(Date.prototype, 'constructor', intercepted),
     replace(globalThis, 'Date', intercepted),
@@ -186,8 +206,13 @@ function interceptFormats(): () => void {
  * Installs the interceptors, and returns a function that removes them. Installing them twice is
  * harmless.
  */
-export function interceptGlobals(): () => void {
-  const restorers = sources().flatMap(([owner, prefix, keys]) =>
+export const interceptGlobals = (): (() => void) => intercept([...readings(), ...effects()]);
+
+/** Lets a module that is imported later save a clock, as in `const { now } = Date`. */
+export const interceptReadings = (): void => void intercept(readings());
+
+function intercept(sources: readonly Source[]): () => void {
+  const restorers = sources.flatMap(([owner, prefix, keys]) =>
     keys.map((key) => replace(owner, key, interceptor(prefix + key, Reflect.get(owner, key)))),
   );
   restorers.push(...interceptDate(), interceptFormats());

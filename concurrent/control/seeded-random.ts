@@ -22,6 +22,10 @@ export function randomSubstitutes(random: () => number): Readonly<Record<string,
   }
   const deliver = (value: unknown, callback: AnyFunction | undefined): unknown =>
     callback === undefined ? value : void setImmediate(callback, null, value);
+  const uuid = (pattern: string): string =>
+    pattern.replace(/[xv]/g, (place) =>
+      Math.floor(place === 'x' ? random() * 16 : 8 + random() * 4).toString(16),
+    );
   return {
     'Math.random': random,
     'crypto.randomFillSync': fill,
@@ -33,9 +37,14 @@ export function randomSubstitutes(random: () => number): Readonly<Record<string,
       if (!(max > min)) throw new RangeError('The value of "max" is out of range');
       return deliver(min + Math.floor(random() * (max - min)), callback);
     },
-    'crypto.randomUUID': () =>
-      'xxxxxxxx-xxxx-4xxx-vxxx-xxxxxxxxxxxx'.replace(/[xv]/g, (place) =>
-        Math.floor(place === 'x' ? random() * 16 : 8 + random() * 4).toString(16),
-      ),
+    'crypto.randomFill': (target, ...rest) => {
+      const callback = rest.pop();
+      return deliver(fill(target, ...rest), callback);
+    },
+    'crypto.randomUUID': () => uuid('xxxxxxxx-xxxx-4xxx-vxxx-xxxxxxxxxxxx'),
+    'crypto.randomUUIDv7': () => {
+      const time = Date.now().toString(16).padStart(12, '0');
+      return uuid(`${time.slice(0, 8)}-${time.slice(8)}-7xxx-vxxx-xxxxxxxxxxxx`);
+    },
   };
 }

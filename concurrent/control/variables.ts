@@ -57,6 +57,66 @@ export function watchVariables(create: unknown): (() => readonly Variable[]) | u
   };
 }
 
+/** A Map, a Set, an array or a flag. Loggers and counters change in nearly every service. */
+const isState = (value: unknown): boolean =>
+  !types.isProxy(value) &&
+  (types.isMap(value) || types.isSet(value) || Array.isArray(value) || typeof value === 'boolean');
+
+/**
+ * The state in the project's modules that a function names, or that the functions which it names
+ * do. Each name has the content of its variable. Undefined without the inspector.
+ */
+export function moduleStateOf(main: unknown): ReadonlyMap<string, string> | undefined {
+  const inspector = openInspector();
+  if (inspector === undefined) return undefined;
+  const state = new Map<string, string>();
+  const functions = new Set([main]);
+  for (const code of functions) {
+    const scriptId = inspector.scriptOf(code);
+    const path = scriptId && inspector.pathOf(scriptId);
+    if (!path || isInPackage(path)) continue;
+    for (const { name, value, isInModule } of variablesNamedBy(inspector, code)) {
+      if (isInModule && isState(value))
+        state.set(`${name} (${basename(path)})`, inspect(value, wholeContent));
+      const next =
+        typeof value === 'function' || !isInModule || isOpaque(value) ? value : classOf(value);
+      if (typeof next === 'function' && !types.isProxy(next) && functions.size < functionsMax)
+        functions.add(next);
+    }
+  }
+  inspector.release();
+  return state;
+}
+
+const viteParameter = /^__vite_ssr_(import|import_meta|dynamic_import|exports)__$/;
+const wholeContent = { depth: 2, customInspect: false, maxArrayLength: 1000 };
+
+interface Named {
+  readonly name: string;
+  readonly value: unknown;
+  readonly isInModule: boolean;
+}
+
+/** The variables whose names are in a function's text, with such members of a module's objects. */
+function variablesNamedBy(inspector: Inspector, code: unknown): readonly Named[] {
+  const words = new Set(Function.prototype.toString.call(code).match(/[\w$]+/g));
+  // Vite puts each module into a function, whose parameters are a further scope.
+  const scopes = inspector
+    .scopesOf(code)
+    .map(({ object }) => object)
+    .filter((scope) => !Object.keys(scope).some((name) => viteParameter.test(name)));
+  return [...words].flatMap((name) => {
+    const scope = scopes.find((one) => Object.hasOwn(one, name));
+    if (scope === undefined) return [];
+    const value = unlessThrown(() => scope[name], undefined);
+    const isInModule = scope === scopes.at(-1);
+    const members = isInModule && !isOpaque(value) ? unlessThrown(() => membersOf(value), []) : [];
+    return [[name, value] as const, ...members.filter(([key]) => words.has(key))].map(
+      ([name, value]) => ({ name, value, isInModule }),
+    );
+  });
+}
+
 interface Closure {
   readonly code: unknown;
   readonly scriptId: string;

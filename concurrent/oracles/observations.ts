@@ -10,7 +10,7 @@ import { reloaded, weightOf } from '../../harness/tla/reload.ts';
 import type { State } from '../../harness/tla/spec.ts';
 import type { TraceHeader } from '../../harness/validation/trace/header.ts';
 import { agrees, withLogged } from '../../harness/validation/trace/logged.ts';
-import { Moves } from '../../harness/validation/trace/moves.ts';
+import { Moves, unloggedMaxDefault } from '../../harness/validation/trace/moves.ts';
 import { reportObservedInvariant } from '../../harness/validation/trace/rejection.ts';
 import type { Place } from '../../harness/validation/trace/state-path.ts';
 import { readStart, type Trace, type TraceEvent } from '../../harness/validation/trace/trace.ts';
@@ -29,6 +29,7 @@ import {
 import { changesOf as describeChange, remarksOnUndefined } from '../run/snapshot.ts';
 import { atEndsOfTurns, type Change, changesOf, eventsOf, withJoinedMessages } from './changes.ts';
 import { inThisRealm } from './realm.ts';
+import { repeatedAction, withoutRepetitions } from './repetitions.ts';
 import { wrongRepresentation } from './representation.ts';
 
 /** The engine never frees a value, so the specification is loaded again after this many. */
@@ -42,8 +43,6 @@ const outcomesMax = 2000;
 const successorsMax = 20_000;
 const candidatesMax = 1000;
 
-const withinChanges = 'The state was observed only where the code awaited or returned.';
-
 const joinedWrites =
   'Where TCP had joined several writes, each was allowed the steps of one change.';
 
@@ -54,6 +53,8 @@ interface Outcome extends Partial<ValidateResult> {
   readonly advice?: string;
   /** With `advice`: the line of the first change that the search has not explained. */
   readonly unexplained?: number;
+  /** The line of a change that an accepted run explains only by repeating an action. */
+  readonly repeatedAt?: number | undefined;
   /** The failure is a false invariant of observed variables. */
   readonly isObservedInvariant?: boolean;
 }
@@ -129,7 +130,9 @@ export class ObservationChecker {
     if (events > 1) recording.tried.add('spec');
     for (const name of Object.keys(outcome.actions ?? {})) recording.tried.add(`action ${name}`);
     recording.declaredActions = steps;
-    recording.remarks.push(withinChanges, ...(outcome.assumptions ?? []));
+    if (outcome.repeatedAt !== undefined)
+      recording.doubt ??= repeatedAction(recording, outcome.repeatedAt);
+    recording.remarks.push(...(outcome.assumptions ?? []));
     const hidden = this.#hidden(places);
     if (hidden.length > 0 && events > 0)
       recording.remarks.push(`Not observed, but inferred: ${hidden.join(', ')} of ${module}.`);
@@ -225,12 +228,28 @@ export class ObservationChecker {
   #judge(events: readonly TraceEvent[], places: readonly Place[]): Outcome {
     const outcome = this.#validate(events, places);
     if (isAccepted(outcome))
-      return { ...outcome, assumptions: this.#assumptionsOf(outcome, events) };
+      return {
+        ...outcome,
+        assumptions: this.#assumptionsOf(events),
+        repeatedAt: this.#repetitionIn(outcome, events, places),
+      };
     if (outcome.reasonCode !== 'trace-limit') return this.#withWrongType(outcome, events, places);
     const { line } = events[outcome.explained ?? 0] ?? {};
     const isStuck = line !== undefined && line > 0 && outcome.suspect === undefined;
     const advice = this.#adviceOnLimit(places);
     return { ...outcome, advice, ...(isStuck && { unexplained: line }) };
+  }
+
+  /** A test that sets `unloggedMax` has said how many steps a change may take. */
+  #repetitionIn(
+    { unlogged = 0 }: Outcome,
+    events: readonly TraceEvent[],
+    places: readonly Place[],
+  ): number | undefined {
+    if (unlogged === 0 || this.#header.unloggedMax !== undefined) return undefined;
+    const header = { ...this.#header, unloggedMax: unloggedMaxDefault };
+    const trace = { ...this.#traceOf(withoutRepetitions(events, places)), header };
+    return validate(this.#spec, trace, { seconds: this.#seconds }).failure?.line;
   }
 
   /** Blames a failure on `observe` if the rejected state differs only in type from a right one. */
@@ -292,16 +311,12 @@ export class ObservationChecker {
     return { file: 'state', header, events, isObserved: true, ...readStart(this.#spec, header) };
   }
 
-  #assumptionsOf({ unlogged = 0 }: Outcome, [first]: readonly TraceEvent[]): readonly string[] {
+  #assumptionsOf([first]: readonly TraceEvent[]): readonly string[] {
     const spec = this.#spec;
     const assumptions: string[] = [];
     if (first && !spec.initialStates().some((state) => agrees(first.after, state, state)))
       assumptions.push(
         `The first observed state is not an initial state of ${spec.module}, so create was assumed to have taken steps.`,
-      );
-    if (unlogged > 0 && this.#header.unloggedMax === undefined)
-      assumptions.push(
-        `A change was explained by several steps of ${spec.module}. To require single steps, set unloggedMax: 0.`,
       );
     return assumptions;
   }

@@ -37,8 +37,10 @@ export function checkRefusals(
   if (atOwnTimes(recording, () => requiring(isRefused)) === undefined) return undefined;
   const errors = errorsOf(Class, recording);
   for (const call of recording.history)
-    if (isRefused(call) && !errors.has(nameOf(call)))
+    if (isRefused(call) && !errors.has(nameOf(call))) {
+      recording.uncheckedRefusals.add(call.input.type);
       recording.remarks.push(unchecked(call, `${Class.name || 'the class'} never threw`));
+    }
   const finding = requiring((call) => isRefused(call) && errors.has(nameOf(call)));
   return finding?.verdict === 'violation' ? finding : undefined;
 }

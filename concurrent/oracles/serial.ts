@@ -119,10 +119,6 @@ export class Serial {
   async check(actual: Recording): Promise<SerialFinding | undefined> {
     if (actual.history.some(hasVisibleResult) || rowsOf(actual).length > 0)
       actual.tried.add('object');
-    if (actual.tables === undefined)
-      actual.remarks.push(
-        "Without env.database, 'serial' compares only results. Read the final state with finalCalls.",
-      );
     const finding = await this.#decide(actual);
     if (finding?.verdict !== 'unknown') return finding;
     actual.doubt ??= finding;

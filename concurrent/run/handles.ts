@@ -44,8 +44,19 @@ const sourceOf = (value: unknown): string => Function.prototype.toString.call(va
 const isCallable = (value: unknown): value is AnyFunction =>
   typeof value === 'function' && !/^class\b/.test(sourceOf(value));
 
+/** Compilers turn an async method into one that returns the promise of a helper. */
+const returnsPromise =
+  /^[^{]*(\{\s*return|=>)\s*(new Promise\b|Promise\s*\.|[\w.]*(__awaiter|__async|_asyncToGenerator)\()/;
+
+/** Whether the method is declared async, or does nothing but return a promise. */
 const isAsync = (value: unknown): boolean =>
-  types.isAsyncFunction(value) && !types.isGeneratorFunction(value);
+  types.isAsyncFunction(value)
+    ? !types.isGeneratorFunction(value)
+    : returnsPromise.test(sourceOf(value));
+
+/** Whether the method may return a promise, which only a call can tell. */
+const mayBeAsync = (value: unknown): boolean =>
+  isAsync(value) || /\bPromise\b|\.then\(/.test(sourceOf(value));
 
 /** Whether every object or every event emitter has this member. Calling it is no request. */
 export function isLocal(key: string | symbol, member: unknown): boolean {
@@ -77,14 +88,14 @@ function isDependency(value: object, isReturned: boolean, depth = 0): boolean {
 
 /**
  * Whether the object inherits methods from a class that is not built in. A returned object may be a
- * row with synchronous helpers, so only its async methods count.
+ * row with synchronous helpers, so only the methods that may return a promise count.
  */
 function hasClassMethods(object: object, isReturned: boolean): boolean {
   let prototype = Object.getPrototypeOf(object);
   for (; prototype !== null; prototype = Object.getPrototypeOf(prototype)) {
     if (typeof prototype.constructor !== 'function') continue;
     if (sourceOf(prototype.constructor).includes('[native code]')) return false;
-    if (ownMethodsOf(prototype).some((method) => !isReturned || isAsync(method))) return true;
+    if (ownMethodsOf(prototype).some((method) => !isReturned || mayBeAsync(method))) return true;
   }
   return false;
 }
@@ -229,8 +240,13 @@ export class Handles {
     );
     // The method is wrapped already, or calls one that is.
     if (this.#countRequests() > requestsBefore) return result;
-    const isPlainAccessor = isReturned && !isThenable(result) && !args.some(isCallable);
-    if (!isPlainAccessor)
+    const isPlainAccessor = isReturned && !args.some(isCallable);
+    // The effect has happened, so only the answer is left to schedule, and it gets no fault.
+    if (isPlainAccessor && types.isPromise(result)) {
+      result.catch(() => {});
+      return this.#send(name, () => result, args, { ...options, faults: [] });
+    }
+    if (!isPlainAccessor || isThenable(result))
       this.#raiseDoubt(
         `${name} is not scheduled, because it is not declared async. Declare it so, or pass its object through env.wrap.`,
       );

@@ -7,7 +7,7 @@ import { createHook } from 'node:async_hooks';
 import { isDeepStrictEqual } from 'node:util';
 import { noCall } from '../control/control.ts';
 import { projectLine, stackFrames } from '../control/source-line.ts';
-import { toTraceText } from '../data.ts';
+import { show, toTraceText } from '../data.ts';
 import type { Test } from '../options.ts';
 import type { Observation, RecordedCall } from './recording.ts';
 import type { RunParts } from './requests.ts';
@@ -18,8 +18,13 @@ const callersMax = 4;
 
 type Spec = NonNullable<Test['spec']>;
 
-/** Observes until the returned function is called. */
-export function startObserving(parts: RunParts, spec: Spec, subject: unknown): () => void {
+export interface Observing {
+  /** The variables and entries that have been `undefined` ever since that step. */
+  undefinedSince(step: number): readonly string[];
+  stop(): void;
+}
+
+export function startObserving(parts: RunParts, spec: Spec, subject: unknown): Observing {
   const { control, recording, scheduler } = parts;
   const observer = new Observer(parts, spec, subject);
   const locate = (): void => observer.locateChange();
@@ -52,15 +57,21 @@ export function startObserving(parts: RunParts, spec: Spec, subject: unknown): (
     observer.turn++;
     recording.messageCount = 1;
   };
-  return () => {
-    hook.disable();
-    scheduler.afterEvent = undefined;
-    scheduler.afterTurn = undefined;
+  return {
+    undefinedSince: (step) =>
+      [...observer.holes].flatMap(([place, since]) => (since <= step ? place : [])),
+    stop() {
+      hook.disable();
+      scheduler.afterEvent = undefined;
+      scheduler.afterTurn = undefined;
+    },
   };
 }
 
 class Observer {
   turn = 0;
+  /** What is `undefined` now, each with the step since which it has been. */
+  holes: ReadonlyMap<string, number> = new Map();
   readonly #parts: RunParts;
   readonly #spec: Spec;
   readonly #observe: () => unknown;
@@ -184,6 +195,15 @@ class Observer {
       partialObservations.push({ ...this.#observationOf(values), holes });
   }
 
+  #noteHoles(holes: readonly Hole[]): void {
+    if (holes.length + this.holes.size === 0) return;
+    const now = this.#parts.recording.steps.length;
+    const places = holes.map(
+      ([name = 'the whole state', ...keys]) => name + keys.map((key) => `[${show(key)}]`).join(''),
+    );
+    this.holes = new Map(places.map((place) => [place, this.holes.get(place) ?? now]));
+  }
+
   /**
    * Saves the current stack if the state has just changed. An assignment calls no hook, so the
    * nearest line is that of the next send, timer, `await` or return from an async function.
@@ -210,6 +230,7 @@ class Observer {
       if (!isEndOfStep) return snapshot;
       const holes = holesIn(values as Snapshot | undefined);
       for (const [name = 'the whole state'] of holes) recording.undefinedVariables.add(name);
+      this.#noteHoles(holes);
       if (recording.isDetailed && snapshot !== undefined) this.#addPartial(snapshot, holes);
       return snapshot;
     } catch (error) {

@@ -1,11 +1,12 @@
 /**
  * Hosts that are functions share the test's modules, so a module's mutex excludes all of them,
- * which it would not in production. Variables cannot be watched. But a lock, a queue or a pool
- * shows when one host resumes another, or writes to its connection.
+ * which it would not in production. A lock, a queue or a pool shows when one host resumes another,
+ * or writes to its connection. A variable that survives a crash shows when the host restarts.
  */
 import { promiseHooks } from 'node:v8';
 import type { Owner } from '../control/control.ts';
 import { callingFile, sourceLine, stackFrames } from '../control/source-line.ts';
+import { moduleStateOf } from '../control/variables.ts';
 import { unknown } from '../finding.ts';
 import type { Process, World } from './world.ts';
 
@@ -13,6 +14,15 @@ interface Waiter {
   readonly process: Process;
   readonly call: number;
 }
+
+/** What the runs of a check have learnt about the variables of hosts that restart. */
+export interface Restarts {
+  watched: number;
+  readonly changed: Set<string>;
+}
+
+/** Reading variables is slow, so only the first hosts of a check are watched. */
+const watchedHostsMax = 100;
 
 const remark =
   'The replicas and restarts of a host that is a function share the variables of modules. Those of a file do not.';
@@ -22,6 +32,7 @@ const advice =
 export class SharedMemory {
   readonly #world: World;
   readonly #earlier: Set<string>;
+  readonly #restarts: Restarts;
   /** The text of each function that has started a host. */
   readonly #functions = new Set<string>();
   /**
@@ -38,7 +49,8 @@ export class SharedMemory {
   #isFound = false;
 
   /** `earlier` has what the previous runs of the check have found. */
-  constructor(world: World, earlier: Set<string>) {
+  constructor(world: World, earlier: Set<string>, restarts: Restarts) {
+    this.#restarts = restarts;
     this.#world = world;
     this.#earlier = earlier;
   }
@@ -46,11 +58,31 @@ export class SharedMemory {
   /** The test declares a host. Returns the function that starts it. */
   watch<T>(main: () => T): () => T {
     if (++this.#hosts === 2) this.#begin();
+    if (this.#functions.has(String(main))) this.#world.remark(remark);
+    this.#functions.add(String(main));
+    const isWatched = this.#restarts.watched++ < watchedHostsMax;
+    const read = () => this.#world.parts.control.outside(() => moduleStateOf(main));
+    const first = isWatched ? read() : undefined;
+    let starts = 0;
     return () => {
-      if (this.#functions.has(String(main))) this.#world.remark(remark);
-      this.#functions.add(String(main));
+      if (++starts === 2 && isWatched) this.#compare(first, read());
       return main();
     };
+  }
+
+  /**
+   * A variable that changes in one run only is initialised on first use, and hides no lost state.
+   */
+  #compare(...[first, restarted]: ReturnType<typeof moduleStateOf>[]): void {
+    if (first === undefined || restarted === undefined) return this.#world.remark(remark);
+    const { changed } = this.#restarts;
+    for (const [name, content] of restarted) {
+      if (content === (first.get(name) ?? content)) continue;
+      const text = `The variable ${name} belongs to a module, so it keeps its changes when ${this.#world.process.machine.name} crashes. A real crash loses them. Create it in the host's function, or start the host from a file. If it stands in for a server or records the run, create it in create.`;
+      if (changed.has(name))
+        this.#world.parts.recording.doubt ??= unknown('shared memory', 'shared-memory', text);
+      changed.add(name);
+    }
   }
 
   #begin(): void {

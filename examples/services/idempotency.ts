@@ -1,5 +1,5 @@
 /** A service forgets its idempotency keys in a crash. The fix stores them with the payments. */
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Options, unique } from 'lockstep/concurrent';
@@ -9,7 +9,8 @@ function serve(isFixed: boolean): Server {
   let { count = 0, receipts = {} } = JSON.parse(stored);
   return createServer(({ url = '' }, response) => {
     receipts[url] ??= ++count;
-    writeFileSync('payments.json', JSON.stringify(isFixed ? { count, receipts } : { count }));
+    writeFileSync('payments.tmp', JSON.stringify(isFixed ? { count, receipts } : { count }));
+    renameSync('payments.tmp', 'payments.json');
     response.end(String(receipts[url]));
   }).listen(8080);
 }

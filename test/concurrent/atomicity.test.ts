@@ -5,7 +5,7 @@ import net from 'node:net';
 import { expect, test } from 'vitest';
 import type { Env } from '../../concurrent/concurrent.ts';
 import { expectSame, host, withServer } from './real-node.ts';
-import { check, simulate } from './support.ts';
+import { check, simulate, summary } from './support.ts';
 
 test('small writes may be divided once they exceed a segment together', async () => {
   const line = `${'x'.repeat(599)}\n`;
@@ -40,6 +40,28 @@ test('large appends interleave', async () => {
     expect(fs.readFileSync('log', 'utf8').replace(/a+|b+/g, '.')).toBe('....');
   }
   expect(await simulate((env) => env.host('a', main))).toBe('[ok]');
+});
+
+test.each([
+  ['count.json', /^\[violation].*open count.json 'w'.*FAULT: crash.*restart of api.*JSON/s],
+  ['count.tmp', /^\[ok]/],
+])('a crash inside writeFileSync empties %s', async (written, report) => {
+  function start() {
+    let count = fs.existsSync('count.json') ? JSON.parse(fs.readFileSync('count.json', 'utf8')) : 0;
+    return () => {
+      fs.writeFileSync(written, String(++count));
+      fs.renameSync(written, 'count.json');
+    };
+  }
+  async function create(env: Env) {
+    const api = await env.host('api', start, { faults: ['crash'] });
+    return { add: () => env.work().then(() => api.call((add) => add())) };
+  }
+  const options = { create, calls: { add: {} }, runs: 150 };
+  const result = await check(options);
+  expect(summary(result)).toMatch(report);
+  if (result.token)
+    expect((await check({ ...options, replay: result.token })).story).toBe(result.story);
 });
 
 test.each([

@@ -3,7 +3,8 @@
  * with its line.
  */
 import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks';
-import { generatePrime, pbkdf2, pbkdf2Sync, randomBytes, randomInt, randomUUID } from 'node:crypto';
+import { pbkdf2, pbkdf2Sync, randomBytes, randomInt, randomUUID } from 'node:crypto';
+import { lookup } from 'node:dns';
 import { EventEmitter, once } from 'node:events';
 import { readFile, stat } from 'node:fs/promises';
 import { scheduler, setInterval as ticks, setTimeout as wait } from 'node:timers/promises';
@@ -50,7 +51,7 @@ describe('what escapes control gives unknown', () => {
   });
 
   test('work on the thread pool', async () => {
-    expect(await run(() => generatePrime(8, () => {}))).toMatch(at('RANDOMPRIMEREQUEST'));
+    expect(await run(() => lookup('localhost', () => {}))).toMatch(at('GETADDRINFOREQWRAP'));
   });
 
   test('a timer function that was saved at import', async () => {

@@ -4,7 +4,7 @@
  */
 import { Readable } from 'node:stream';
 import { describe, expect, test } from 'vitest';
-import type { Env } from '../../concurrent/concurrent.ts';
+import { type Env, register, unique } from '../../concurrent/concurrent.ts';
 import { check, summary } from './support.ts';
 
 class Seats {
@@ -64,6 +64,11 @@ const scheduled: Readonly<Record<string, Shape>> = {
     const connect = env.wrap('connect', () => ({ count, store, take, taken: 0 }));
     return async () => book(await connect());
   },
+  'a returned function that is not declared async': (env, seats, book) => {
+    const { store, take } = env.wrap('seats', seats);
+    const prepare = env.wrap('count', () => () => seats.count());
+    return async () => book({ count: await prepare(), store, take, taken: 0 });
+  },
   "a transaction's callback": (env, seats, book) => {
     const db = env.wrap('db', { transaction: (body: Book) => body(seats) });
     return () => db.transaction(book);
@@ -101,14 +106,6 @@ const unscheduled: readonly (readonly [string, RegExp, Shape])[] = [
     (env, seats) => {
       const db = env.wrap('db', { seats: { take: () => ++seats.taken } });
       return async () => db.seats.take();
-    },
-  ],
-  [
-    'a returned function that is not declared async',
-    /prepare\(\) is not scheduled/,
-    (env, seats) => {
-      const prepare = env.wrap('prepare', () => () => seats.take());
-      return async () => (await prepare())();
     },
   ],
   [
@@ -181,4 +178,30 @@ test("data, and the code's own objects, come back as themselves", async () => {
     runs: 5,
   });
   expect(summary(result)).toBe('[ok]');
+});
+
+class Connection {
+  row = 0;
+  load() {
+    return Promise.resolve(this.row);
+  }
+  save(value: number) {
+    this.row = value;
+    return Promise.resolve();
+  }
+}
+
+test('the methods of a returned object are scheduled if they return promises', async () => {
+  async function create(env: Env) {
+    const db = await env.wrap('connect', async () => new Connection())();
+    let entry: number | undefined;
+    const write = async (value: number): Promise<void> => {
+      await db.save(value);
+      entry = undefined;
+    };
+    return { write, read: async () => (entry ??= await db.load()) };
+  }
+  const calls = { read: {}, write: { value: unique } };
+  const result = await check({ create, calls, object: register(0), runs: 300, microtasks: false });
+  expect(summary(result)).toMatch(/^\[violation].*connect\(\)\.load\(\)/s);
 });

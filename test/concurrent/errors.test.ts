@@ -157,6 +157,19 @@ describe.each([Seats, 'serial'])('a refusal under %s', (object) => {
   });
 });
 
+test('a method that is always refused is vacuous, unless the class refuses it too', async () => {
+  const calls = { book: { count: fc.constant(9) }, wait: {} };
+  const create = (env: Env) => ({ ...seats('checks')(env), wait: () => env.work() });
+  const options = { create, calls, refusals: /free/, atEnd: () => true };
+  expect(summary(await check(options))).toMatch(
+    /^\[vacuous] book was refused, and never succeeded/,
+  );
+  const object = class extends Seats {
+    wait(): void {}
+  };
+  expect(summary(await check({ ...options, object }))).toBe('[ok]');
+});
+
 describe('an HTTP status', () => {
   const counting = (result: (response: Response) => unknown) => async (env: Env) => {
     let count = 0;

@@ -35,6 +35,9 @@ const code = `
   let ids = 0;
   const unreadable = { get [Symbol.toStringTag]() { throw new Error('unreadable'); } };
   export const never = () => new Promise(() => unreadable && ids++);
+  const keys = new Set();
+  export const isNew = (key) => !keys.has(key) && keys.add(key);
+  export const forget = () => keys.clear();
   const seats = new Set();
   export async function book(work) {
     const seat = seats.size;
@@ -48,7 +51,7 @@ const preamble = `
   import { appendFileSync, mkdirSync } from 'node:fs';
   import { createRequire } from 'node:module';
   import fc from 'fast-check';
-  import { book, door, exclusively, never } from './code.mjs';
+  import { book, door, exclusively, forget, isNew, never } from './code.mjs';
   const { checkConcurrent } = createRequire(import.meta.url)('./concurrent.cjs');
   const log = (line) => appendFileSync('results.ndjson', JSON.stringify(line) + '\\n');
   const check = (act, options) => checkConcurrent({
@@ -160,4 +163,28 @@ test('a violation says so if the file cannot be run again', () => {
 test('a file is not run again for a bug whose runs change no module', () => {
   const program = `log({ verdict: 'started' }); log(await check((env) => env.assert(false, 'no')));`;
   expect(run(program).map(({ verdict }) => verdict)).toEqual(['started', 'violation']);
+});
+
+test.each([
+  ['Node', 'const test = (_, body) => body();', undefined],
+  ['Vitest', "import { test } from 'vitest';", ['node_modules/vitest/vitest.mjs', 'run']],
+])("under %s, a module's Set must not survive the crash of a host", (_, head, args) => {
+  const program = `${head}
+    const crashing = (mainOf) => checkConcurrent({
+      async create(env) {
+        forget();
+        const api = await env.host('api', mainOf(), { faults: ['crash'] });
+        return { pay: () => env.work().then(() => api.call((pay) => pay())) };
+      },
+      calls: { pay: {} },
+      runs: 40,
+    });
+    test('hosts', async () => {
+      log(await crashing(() => () => () => isNew(1)));
+      log(await crashing((recorded = []) => () => () => recorded.push(1)));
+    });`;
+  expect(run(program, args).slice(-2).map(summary)).toEqual([
+    expect.stringMatching(/^\[unknown] The variable keys \(code.mjs\).*when api crashes/),
+    '[ok]',
+  ]);
 });

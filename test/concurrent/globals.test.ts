@@ -3,9 +3,13 @@
  * running Node must be classified here, and a new version of Node fails this test until it is.
  */
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import crypto from 'node:crypto';
+import fs, { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { Volume } from 'memfs';
 import { expect, test } from 'vitest';
+import { derivations, randomFunctions } from '../../concurrent/control/globals.ts';
+import { unsupportedFunctions } from '../../concurrent/services/files.ts';
 import { root } from '../../scripts/repository.ts';
 import { simulate, sleep } from './support.ts';
 
@@ -63,6 +67,43 @@ test('every global of this Node is classified', () => {
     console.log(Object.getOwnPropertyNames(globalThis).filter((name) => !builtinModules.includes(name)).join(' '))`;
   const known = [...pure, ...controlled, ...watched, ...Object.values(unnoticed).flat()];
   expect(words(node([], script)).filter((name) => !known.includes(name))).toEqual([]);
+});
+
+/**
+ * The functions of `node:crypto` that are synchronous, and whose results a run does not control.
+ */
+const synchronousCrypto =
+  /^(create|get(Ciphers|CipherInfo|Curves|DiffieHellman|Fips|Hashes|Macs)$|(private|public)(En|De)crypt$|set(Engine|Fips)$|(hash|parsePKCS12|secureHeapUsed|timingSafeEqual)$)|Sync$/;
+
+/** The functions of `node:fs` that only call others of its functions. */
+const indirectFiles = /^(create(Read|Write)Stream|unwatchFile)$/;
+
+test('every function of node:crypto and node:fs is classified', () => {
+  const functionsOf = (module: object) =>
+    Object.keys(module).filter(
+      (name) => /^[a-z]/.test(name) && typeof Reflect.get(module, name) === 'function',
+    );
+  const intercepted = [...derivations, ...randomFunctions, 'getRandomValues'];
+  const isKnown = (name: string) => intercepted.includes(name) || synchronousCrypto.test(name);
+  expect(functionsOf(crypto).filter((name) => !isKnown(name))).toEqual([]);
+  const volume = new Volume();
+  const isSimulated = (name: string) => `${name.replace(/Sync$/, '')}Sync` in volume;
+  const files = [...functionsOf(fs), ...functionsOf(fs.promises)];
+  expect(
+    files.filter(
+      (name) =>
+        !(
+          isSimulated(name) ||
+          indirectFiles.test(name) ||
+          unsupportedFunctions.test(name.replace(/Sync$/, ''))
+        ),
+    ),
+  ).toEqual([]);
+});
+
+test('a clock that a module saves after the import of Lockstep is virtual', async () => {
+  const { now } = Date;
+  expect(await simulate(async () => expect(now()).toBe(Date.UTC(2030, 0)))).toBe('[ok]');
 });
 
 test('the manual lists what goes unnoticed', () => {

@@ -36,7 +36,7 @@ test('a stored token repeats its run with a fault, step for step', async () => {
   const replay =
     'bYwxCsNADAT_IlwKcbdSsPMWocKFAmmM48NFfh-lv2JhdhbWwQ9sWJ_s7p3p3L_ETst9vD93UkTUgIln16m12UcwDYyeXf7Bq0m7WpElykBQ0aGp1VQwLK3IBBQ_';
   const result = await check({ ...idempotencyTest(false), replay });
-  expect(result).toMatchObject({ kind: 'not linearizable', rows: 28 });
+  expect(result).toMatchObject({ kind: 'not linearizable', rows: 33 });
   expect(contentOf(result.token)).toBe(contentOf(replay));
 });
 

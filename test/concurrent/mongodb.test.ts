@@ -65,13 +65,13 @@ describe.runIf(findServer('mongod'))('MongoDB', () => {
     expect(summary(await check(options))).toMatch(
       /findAndModify.* waits.*commitTransaction.*{n: 10}/s,
     );
-    const { remarks } = await check({
+    const result = await check({
       ...options,
       create: (env) => create(env).then(() => ({ act: () => env.work() })),
       clients: 2,
       runs: 2,
     });
-    expect(remarks).toContainEqual(expect.stringContaining('mongodb has the real clock'));
+    expect(summary(result)).toBe('[ok]');
     expect(await directly(atomic)).toBe(1);
   });
 

@@ -93,14 +93,13 @@ test('an exhausted search needs no unloggedMax', async () => {
   expect((await check({ ...shop(false), spec })).verdict).toBe('violation');
 });
 
-test.each([[{}], [{ left: 2 }], [undefined]])('a constant %j is vacuous', async (values) => {
+test.each([[{}], [{ left: 2 }]])('a constant %j is vacuous', async (values) => {
   expect(summary(await check(shop(false, () => values)))).toMatch(/^\[vacuous] spec.observe never/);
 });
 
 test('an ok names liveness, hidden variables and the actions that no run took', async () => {
   expect((await counting([1])).remarks).toEqual([
     'Not checked: PROPERTY LargeProp of Stride. A checked PROPERTY has the form []P or [][A]_v, alone or under \\A.',
-    'The state was observed only where the code awaited or returned.',
     'Not observed, but inferred: stride of Stride.',
     'No run was seen to take Add.',
   ]);
@@ -129,7 +128,7 @@ test.each<[string, Parameters<typeof counting>, RegExp]>([
   ['a hidden choice binds', [[1, 4, 5], single], /^\[violation].*is Add.*\ncount' = count \+/s],
   ['undefined keeps the last value', [[1, undefined, 2], single], /^\[ok]/],
   ['undefined excuses nothing', [[1, undefined, 0], single], /^\[violation]/],
-  ['a change may be a few steps', [[1, 2, 6]], /^\[ok]/],
+  ['a change may be a few steps', [[1, 2, 6], { unloggedMax: 3 }], /^\[ok]/],
   ['more steps are unknown', [[1, 2, 9]], /^\[unknown].*more explain.*unloggedMax/],
   ['far more steps are unknown', [[1, 2, 500]], /^\[unknown].*unloggedMax.*count: 2 -> 500/s],
   ['unloggedMax allows them', [[1, 2, 9], { unloggedMax: 6 }], /^\[ok]/],
@@ -180,16 +179,28 @@ test('calls that start in one turn are separate changes', async () => {
   expect(summary(result)).toBe('[ok]');
 });
 
+test('an ok says that create has taken steps', async () => {
+  const { remarks } = await counting([2], {
+    ...single,
+    observe: ({ count }) => ({ count: count || 1 }),
+  });
+  expect(remarks?.join()).toContain('not an initial state');
+});
+
 test.each<[string, Parameters<typeof counting>]>([
-  ['the last value was assumed: count.', [[1, undefined]]],
+  ['undefined for count at the end', [[1, undefined]]],
   [
-    'assumed: the whole state.',
+    'undefined for the whole state',
     [[1, 9], { observe: ({ count }) => (count === 9 ? undefined : { count }) }],
   ],
-  ['not an initial state', [[2], { ...single, observe: ({ count }) => ({ count: count || 1 }) }]],
-  ['explained by several steps', [[1, 2, 4]]],
-])('an ok says: %s', async (remark, args) => {
-  expect((await counting(...args)).remarks?.join()).toContain(remark);
+  ['one action that is taken several times: count = 4', [[1, 2, 4]]],
+])('a change may be hidden, so the verdict is unknown: %s', async (text, args) => {
+  expect(summary(await counting(...args))).toMatch(new RegExp(`^\\[unknown].*${text}`));
+});
+
+test('a value may be undefined for a while, and unloggedMax allows an action to repeat', async () => {
+  expect(summary(await counting([1, undefined, 2]))).toBe('[ok]');
+  expect(summary(await counting([1, 2, 4], { unloggedMax: 1 }))).toBe('[ok]');
 });
 
 test('a violation names the values that it assumed', async () => {
@@ -256,9 +267,7 @@ describe('the replicated service', () => {
     expect(summary(result)).toBe('[ok]');
     expect(result.remarks).toEqual([
       expect.stringContaining('share the variables of modules'),
-      'The state was observed only where the code awaited or returned.',
       'Not observed, but inferred: votes, started of Replication.',
-      'Where observe returned undefined, the last value was assumed: view, lastNormal, log, logged, commit.',
     ]);
   }, 120_000);
 

@@ -107,7 +107,6 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
       expect(summary(await run({ reset: '' }, work))).toMatch(/^\[unknown].*clock: 'real'/);
       const result = await run({ reset: '', clock: 'real' }, work);
       expect(summary(result)).toBe('[ok]');
-      expect(result.remarks).toContainEqual(expect.stringContaining('real clock'));
     },
   );
 });

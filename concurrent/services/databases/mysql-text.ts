@@ -111,8 +111,8 @@ function dynamicSql(tokens: readonly Token[]): readonly (string | undefined)[] {
 }
 
 /**
- * The databases that the SQL names, with `anyDatabase` if it computes a statement. In `a.b`, `a` may
- * also be an alias. The catalogue decides that, and without one the preceding keyword does.
+ * The databases that the SQL names, with `anyDatabase` if it computes a statement. In `a.b`, `a`
+ * may also be an alias. The catalogue decides that, and without one the preceding keyword does.
  */
 export function namedDatabases(sql: string, catalogue?: Catalogue): readonly string[] {
   const tokens = tokensOf(sql);

@@ -72,8 +72,8 @@ const definitionsQuery = `select from pg_proc p where oid >= 16384
   union all select from pg_rewrite where oid >= 16384 and pg_get_ruledef(oid) ~* $1`;
 
 /**
- * The databases behind foreign tables, where their server names one. A definition that uses `dblink`
- * may reach any.
+ * The databases behind foreign tables, where their server names one. A definition that uses
+ * `dblink` may reach any.
  */
 export async function linkedDatabases(admin: Client): Promise<readonly string[]> {
   const { rows } = await admin.query(`select distinct option_value as name

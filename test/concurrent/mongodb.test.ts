@@ -201,10 +201,13 @@ describe.runIf(findServer('mongod'))('MongoDB', () => {
       _id: String(id),
       numbers: [1, 1, 1, '150e-2', '9223372036854775807'],
     });
-    await directly(
-      (counter, client) =>
-        counter.deleteOne().then(() => client.db().collection('later').insertOne({})),
-      to,
+    // The adapter restores only what has been written through one of its wires.
+    await throughWire(`${to}?directConnection=true`, (proxied) =>
+      directly(
+        (counter, client) =>
+          counter.deleteOne().then(() => client.db().collection('later').insertOne({})),
+        proxied,
+      ),
     );
     await adapter.restore(saved);
     expect(await bytes()).toEqual(before);

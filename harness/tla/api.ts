@@ -78,7 +78,7 @@ export { writeTrace, readTrace } from './trace/files.ts';
 export { writeGraph } from './trace/graph.ts';
 export { faultAtEnd } from './trace/printed-states.ts';
 export { judgeTrace } from './trace/judge.ts';
-export { type TraceState } from './trace/label.ts';
+export type { TraceState } from './trace/label.ts';
 export { type OutcomeJson, outcomeJson } from './trace/outcome-json.ts';
 export type { NamedState } from './trace/simulated-behaviour.ts';
 export { signatureOf, type TlcAction, tlcLocation } from './trace/tlc-actions.ts';

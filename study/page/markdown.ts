@@ -76,9 +76,26 @@ export function renderReadme(
   );
   const lessonEnd = referenceStart < 0 ? tokens.length : referenceStart;
   return {
-    lesson: renderTokens(tokens.slice(0, lessonEnd), { ...around, unlinked: new Set(ideas) }),
+    lesson: renderTokens(withClausesLast(tokens.slice(0, lessonEnd)), {
+      ...around,
+      unlinked: new Set(ideas),
+    }),
     reference: renderTokens(tokens.slice(lessonEnd), around),
   };
+}
+
+/** Whether this is the table that names a property for each clause of the guarantee. */
+export function isTableOfClauses(token: MarkedToken): token is Tokens.Table {
+  if (token.type !== 'table') return false;
+  return token.header.map(({ text }) => text).join('|') === 'clause|property|configuration';
+}
+
+/** Under the guarantee, that table would push the lesson's first figure off the first screen. */
+function withClausesLast(tokens: readonly MarkedToken[]): readonly Token[] {
+  const tables = tokens.filter(isTableOfClauses);
+  if (tables.length === 0) return tokens;
+  const others = tokens.filter((token) => !isTableOfClauses(token));
+  return [...others, ...lexer('## What checks the guarantee'), ...tables];
 }
 
 export function renderMarkdown(text: string, around: Surroundings): Rendered {

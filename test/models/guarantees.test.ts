@@ -11,14 +11,13 @@ import { parseConfig } from '../../harness/tla/api.ts';
 import { modelTargets, type Target } from '../../scripts/engine/target.ts';
 import { locateModel } from '../../scripts/models/located-model.ts';
 import { protocolNames, root, textbookOf } from '../../scripts/repository.ts';
+import { isTableOfClauses } from '../../study/page/markdown.ts';
 
 /** A protocol's folder, and the configurations of its full and of its textbook version. */
 interface Checked {
   readonly folder: string;
   readonly targets: readonly Target[];
 }
-
-const header = 'clause|property|configuration';
 
 function folderOf(protocol: string): string {
   return join(root, 'specs', protocol);
@@ -28,10 +27,6 @@ async function checkedOf(protocol: string): Promise<Checked> {
   const folder = folderOf(protocol);
   const models = await Promise.all([protocol, ...textbookOf(protocol)].map(locateModel));
   return { folder, targets: models.flatMap((model) => modelTargets(model, folder)) };
-}
-
-function isTableOfClauses(token: MarkedToken): token is Tokens.Table {
-  return token.type === 'table' && token.header.map(({ text }) => text).join('|') === header;
 }
 
 function hasBold(token: Token | undefined): boolean {

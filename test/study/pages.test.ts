@@ -58,9 +58,12 @@ describe('a README', () => {
     expect(/href="([^"]*)"/.exec(render(text))?.[1]).toBe(href);
   });
 
-  test('shows the table under its guarantee, with links to the configurations', () => {
+  test('ends its lesson with the table of clauses, which links to the configurations', () => {
     const row = '| one holder | `SafeInv` | [MCLockTwo](configs/MCLockTwo.cfg) |';
-    expect(render(`| clause | property | configuration |\n|---|---|---|\n${row}`)).toContain(
+    const table = `| clause | property | configuration |\n|---|---|---|\n${row}`;
+    const { lesson } = renderReadme(`# Lock\n\n**Safe.**\n\n${table}\n\n## A run\n`, around);
+    expect(lesson.body.text).toMatch(/A run.*What checks the guarantee.*<table>/);
+    expect(lesson.body.text).toContain(
       '<td><code>SafeInv</code></td><td><a href="#file=specs%2Flock%2Fconfigs%2FMCLockTwo.cfg">MCLockTwo</a></td>',
     );
   });

@@ -24,6 +24,12 @@ test('the name of a copied protocol means the copy, not the bundled one', async 
   expect(checked.stdout).toMatch(/2,?164/);
 });
 
+test('so does the name of its textbook version', async () => {
+  await own.run('new', 'saga', '--copy');
+  own.change('impl/saga/textbook.ts', 'saga.step === 1', 'saga.step >= 1');
+  expect((await own.run('replay', 'saga/textbook', '--no-shrink')).status).toBe(12);
+});
+
 test('`verify` without a name finds the copy', async () => {
   await own.run('new', 'saga', '--copy');
   own.change('models/saga/model.ts', 'export const model', 'const model');

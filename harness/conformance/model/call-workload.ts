@@ -1,4 +1,4 @@
-/** The one place that calls a model's workload, so that a workload that never returns is stopped. */
+/** Calls a model's workload, so that a workload that never returns can be stopped. */
 import { supervised } from '../../lib/supervised.ts';
 import type { Event } from '../../simulation/event.ts';
 import type { World } from '../../simulation/world.ts';

@@ -7,6 +7,7 @@ import type { ByName } from '../../../../harness/conformance/model/mapping.ts';
 import { Investigation } from '../../../../harness/conformance/shrink/investigation.ts';
 import { grammarFiles } from '../../../../harness/files.ts';
 import type { Event } from '../../../../harness/simulation/event.ts';
+import type { World } from '../../../../harness/simulation/world.ts';
 import { loadSpec } from '../../../../harness/tla/engine.ts';
 import { memoryResolver } from '../../../../harness/tla/resolver.ts';
 import { loadGrammar } from '../../../../harness/tla/syntax/grammar.ts';
@@ -27,6 +28,10 @@ Bid(b, n) ==
   /\ price' = [price EXCEPT ![b] = n]
   /\ messages' = messages \cup {[type |-> "Bid", source |-> b, dest |-> "seller", price |-> n]}
   /\ UNCHANGED <<bidders, best, isClosed, deadline>>
+Remind(b) ==
+  /\ price[b] > 0
+  /\ messages' = messages \cup {[type |-> "Bid", source |-> b, dest |-> "seller", price |-> price[b]]}
+  /\ UNCHANGED <<price, bidders, best, isClosed, deadline>>
 Count(b, m) ==
   /\ ~isClosed
   /\ bidders' = bidders \cup {b}
@@ -65,6 +70,7 @@ type Bug =
   | 'late deadline'
   | 'wrong best'
   | 'wrong price'
+  | 'wrong reminder'
   | 'no record'
   | 'late record'
   | 'unread record';
@@ -76,6 +82,7 @@ function protocolWith(bug: Bug | undefined, suffix: string) {
   const bid = named('bid', (state: Bidder, price: number): Step<Bidder> => {
     const sent = bug === 'wrong price' ? price + 1 : price;
     const message = send({ type: 'Bid', source: state.self, dest: 'seller', price: sent });
+    if (bug === 'wrong reminder' && state.price > 0) return { state, effects: [message] };
     const record = persist({ price });
     const effects = bug === 'late record' ? [message, record] : [record, message];
     return { state: { ...state, price }, effects: bug === 'no record' ? [message] : effects };
@@ -221,4 +228,19 @@ it('an action that the model names gets the same explanation of a branch', () =>
   };
   const summary = failureOf('no maximum', [bids('a', 9), arrives('a', 9)], { byName })?.summary;
   expect(summary).toMatch(/as Count\("a", .*\): m\.price < 9 is false/);
+});
+
+it('a message that is sent again with a wrong field is blamed on the action that repeats it', () => {
+  const next = String.raw`Work \/ \E b \in Bidder : Remind(b)`;
+  const events = [bids('a', 4), bids('a', 9)];
+  expect(failureOf('wrong reminder', events, { next, suffix: 'Unknown' })?.name).toBe('Remind');
+});
+
+it('a restart that ignores its records is named although the mapping reads them', () => {
+  const price = ({ nodes }: World) =>
+    new Map(['a', 'b', 'c'].map((b) => [b, (nodes.get(b)?.records.at(-1) as Bid)?.price ?? 0]));
+  const events = [bids('a', 4), crash, { type: 'restart', node: 'a' } as const, bids('a', 9)];
+  const { summary, story } = failureOf('unread record', events, { byName: { variables: { price } } })!;
+  expect(summary).toMatch(/crash lost price.* = 4, which Bid wrote in event 0/);
+  expect(story).toContain('a restarts in event 2 with 0');
 });

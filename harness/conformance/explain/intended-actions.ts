@@ -22,6 +22,9 @@ const sequencesMax = 200_000;
 /** A dearer sequence is a guess, unless the functions that ran confirm it. */
 const costMax = 3;
 
+/** A dearer sequence needs several mistakes, or lacks an action. */
+export const oneMistakeCostMax = 1.5;
+
 /** One mistake of the code costs about 1. */
 const costs = {
   guard: 0.8,
@@ -33,7 +36,8 @@ const costs = {
   /** A wrong value in a variable that an action of the sequence writes, or that none writes. */
   variable: 0.9,
   unwrittenVariable: 1.4,
-  field: 0.7,
+  /** Dearer than a false guard, with which the action sends exactly the code's message. */
+  field: 0.87,
   unsent: 0.9,
   /** A message that no action sends needs a whole action that the sequence lacks. */
   unexplained: 2.1,

@@ -11,10 +11,21 @@ import type { World } from '../../simulation/world.ts';
 import { mistakenSteps } from '../../tla/mistaken-steps.ts';
 import type { Spec, State, Successor } from '../../tla/spec.ts';
 import { show } from '../../tla/values/print.ts';
-import { argumentAt, imagesOf, isFunction, type Value } from '../../tla/values/value.ts';
+import {
+  argumentAt,
+  type FunctionValue,
+  imagesOf,
+  isFunction,
+  type Value,
+} from '../../tla/values/value.ts';
 import { comparedLines, cut } from '../lib/text.ts';
 import { isInterrupted, type NamedAction } from '../mapping/dictionary.ts';
-import { type Difference, differences, withoutCommon } from '../mapping/difference.ts';
+import {
+  type Difference,
+  differences,
+  selectorText,
+  withoutCommon,
+} from '../mapping/difference.ts';
 import type { Forbidden } from '../mapping/explained.ts';
 import { type StepFinding, summaryOf } from '../mapping/finding.ts';
 import { isFailureName, isRestartName } from '../mapping/following/failure-actions.ts';
@@ -309,11 +320,10 @@ function lostInMemory(session: Session, run: Run, found: StepFinding): StepFindi
   const toValue = (plain: unknown) => valueIfAny((each) => spec.toValue(each), plain);
   for (const [at, variable] of spec.variables.entries()) {
     const whole = found.forbidden.before[at] as Value;
-    const own = isFunction(whole)
-      ? imagesOf(whole).filter((_, i) => argumentAt(whole, i) === toValue(node))
-      : [];
-    const [value = whole] = own;
-    const path = own.length === 0 ? variable : `${variable}[${show(spec.toValue(node))}]`;
+    const images = isFunction(whole) ? imagesOf(whole) : [];
+    const own = images.findIndex((_, i) => argumentAt(whole as FunctionValue, i) === toValue(node));
+    const value = images[own] ?? whole;
+    const path = own < 0 ? variable : `${variable}${selectorText(whole, own)}`;
     const write = lastWrite(spec, earlier, { variable, path, values: [] });
     if (write?.step.node !== node) continue;
     const [written, restarted, current] = [write.after, restart.after, now].map(

@@ -36,6 +36,7 @@ import {
   type IntendedStep,
   intendedActions,
   isAmong,
+  oneMistakeCostMax,
   type Sequence,
   writesOf,
 } from './intended-actions.ts';
@@ -161,20 +162,17 @@ function byIntendedActions(
   };
   let sequence = intendedActions(comparisons, evidence);
   let { forbidden } = found;
-  if (correspondence === undefined && !explainsMessages(sequence)) {
+  const cost = sequence?.cost ?? Infinity;
+  const hasSeveral = cost > oneMistakeCostMax || sequence?.steps.filter(hasMistake)[1] !== undefined;
+  if (correspondence === undefined && hasSeveral) {
     const repeated = withoutResembling(session, forbidden);
     const other = intendedActions([wholeStateComparison(session, step, repeated)], evidence);
-    if (other && explainsMessages(other) && other.cost < (sequence?.cost ?? Infinity))
+    if (other !== undefined && other.cost < Math.min(cost, oneMistakeCostMax))
       [sequence, forbidden] = [other, repeated];
   }
   const better = sequence && bySequence(session, forbidden, sequence, evidence);
   const advice = found.followed?.advice ?? [];
   return better && { ...better, remarks: [...advice, ...(better.remarks ?? [])] };
-}
-
-function explainsMessages(sequence: Sequence | undefined): boolean {
-  const disagreements = sequence?.comparison.messageDisagreements(sequence.state);
-  return disagreements?.every(({ kind }) => kind !== 'unexplained') === true;
 }
 
 /** The plain values in the step's event, its effects and its changes, and the nodes. */

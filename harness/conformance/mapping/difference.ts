@@ -90,7 +90,7 @@ function sameDomain(values: readonly Value[]): boolean {
 }
 
 /** The text that selects the image with this index: `.term` in a record, or else `[s1]`. */
-function selectorText(value: Value, i: number): string {
+export function selectorText(value: Value, i: number): string {
   if (!isFunction(value)) return '';
   const argument = argumentAt(value, i);
   if (value.tag === Tag.record && typeof argument === 'object' && argument.tag === Tag.str) {

@@ -30,7 +30,7 @@ export async function measureReports(protocols: readonly string[]): Promise<void
         const isRight = namesExpected(cause, expected[protocol]?.[mutant]);
         grades.push(isRight);
         print(`${isRight ? 'right' : 'WRONG'}  ${protocol}: ${mutant}`);
-        if (!isRight || process.env.SHOW) print(cause.replace(/^/gm, '       '));
+        if (!isRight) print(cause.replace(/^/gm, '       '));
       }
     }
   }

@@ -240,7 +240,9 @@ it('a restart that ignores its records is named although the mapping reads them'
   const price = ({ nodes }: World) =>
     new Map(['a', 'b', 'c'].map((b) => [b, (nodes.get(b)?.records.at(-1) as Bid)?.price ?? 0]));
   const events = [bids('a', 4), crash, { type: 'restart', node: 'a' } as const, bids('a', 9)];
-  const { summary, story } = failureOf('unread record', events, { byName: { variables: { price } } })!;
+  const { summary, story } = failureOf('unread record', events, {
+    byName: { variables: { price } },
+  })!;
   expect(summary).toMatch(/crash lost price.* = 4, which Bid wrote in event 0/);
   expect(story).toContain('a restarts in event 2 with 0');
 });

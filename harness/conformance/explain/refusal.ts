@@ -163,7 +163,8 @@ function byIntendedActions(
   let sequence = intendedActions(comparisons, evidence);
   let { forbidden } = found;
   const cost = sequence?.cost ?? Infinity;
-  const hasSeveral = cost > oneMistakeCostMax || sequence?.steps.filter(hasMistake)[1] !== undefined;
+  const hasSeveral =
+    cost > oneMistakeCostMax || sequence?.steps.filter(hasMistake)[1] !== undefined;
   if (correspondence === undefined && hasSeveral) {
     const repeated = withoutResembling(session, forbidden);
     const other = intendedActions([wholeStateComparison(session, step, repeated)], evidence);

@@ -61,7 +61,7 @@ export interface TlcExtras {
 
 const silent: readonly FlagName[] = [
   ...(['-difftrace', '-modelcheck', '-noGenerateSpecTE', '-noGenerateSpecTEBin'] as const),
-  ...(['-noTE', '-noTEBin', '-Dtlc2.tool.impl.Tool.cdot='] as const),
+  ...(['-noTE', '-noTEBin', '-XX:', '-Dtlc2.tool.impl.Tool.cdot='] as const),
 ];
 
 type Part = Partial<Omit<TlcExtras, 'idle' | 'typed'>>;

@@ -71,9 +71,9 @@ const table = {
  * The sizes of Java's heap and stack, and its system properties. The value is part of the word, as
  * in `-Xmx8g`. A property is told from `-Deadlock` by its `=`.
  */
-const javaFlag = /^(-Xmx|-Xms|-Xss|-D[\w.-]+=)(.*)$/;
+const javaFlag = /^(-Xmx|-Xms|-Xss|-XX:|-D[\w.-]+=)(.*)$/;
 
-export type FlagName = keyof typeof table | '-Xmx' | '-Xms' | '-Xss' | `-D${string}=`;
+export type FlagName = keyof typeof table | '-Xmx' | '-Xms' | '-Xss' | '-XX:' | `-D${string}=`;
 
 /** With the value `StateDeque`, TLC searches depth-first. */
 export const queueProperty = '-Dtlc2.tool.queue.IStateQueue=';
@@ -124,7 +124,7 @@ export function readTlcFlags(typed: readonly string[]): Read {
     const word = typed[i] as string;
     const [, sized, size = ''] = javaFlag.exec(word) ?? [];
     if (sized !== undefined) {
-      if (!sized.endsWith('=')) refuseUnfit(sized as FlagName, 'size', size, false);
+      if (!/[=:]$/.test(sized)) refuseUnfit(sized as FlagName, 'size', size, false);
       flags.push({ name: sized as FlagName, value: size });
       continue;
     }

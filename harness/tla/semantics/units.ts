@@ -261,7 +261,8 @@ class UnitResolver implements Unfolder {
       const parameters = unit.parameters.map((p) => makeLocal(p.name, p.arity, p.span));
       const recursive = this.isRecursive(scope, unit.name.name);
       const body = () => resolve(unit.body, within(recursive ? context : before, parameters));
-      define(unit.name.name, body, { local: unit.local, recursive, parameters });
+      // As in TLC, a RECURSIVE declaration exports the name even if its definition is LOCAL.
+      define(unit.name.name, body, { local: unit.local && !recursive, recursive, parameters });
       return;
     }
     if (unit.kind === 'functionDefinition') {

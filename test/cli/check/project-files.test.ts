@@ -217,3 +217,20 @@ describe('a Toolbox model', () => {
     expect([status, stderr]).toEqual([64, expect.stringContaining('is not a Toolbox model')]);
   });
 });
+
+describe('a project that TLC accepts', () => {
+  beforeEach(() => {
+    const sum = 'RECURSIVE Sum(_)\nLOCAL Sum(n) == IF n = 0 THEN 0 ELSE n + Sum(n - 1)';
+    write('Sums.tla', `---- MODULE Sums ----\nEXTENDS Naturals\n${sum}\n====`);
+    write('Total.tla', '---- MODULE Total ----\nEXTENDS Sums\nASSUME Sum(3) = 6\n====');
+    write('Total.cfg', '');
+  });
+
+  it('may use an operator that is declared RECURSIVE and defined LOCAL', async () => {
+    expect(await check('Total.tla')).toMatchObject({ exitCode: 0 });
+  });
+
+  it("may pass Java's options for its garbage collector", async () => {
+    expect(await check('Total.tla', '-XX:+UseParallelGC')).toMatchObject({ exitCode: 0 });
+  });
+});

@@ -127,19 +127,23 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
     expect(await sql('ledger', 'table item')).toBe(3);
   });
 
-  test('a database that the test has filled, or that was disposable, is marked, and its copy is not', async () => {
+  test('a database that was disposable is marked, and its copy is not', async () => {
     const seed = 'insert into item select generate_series(1, 500)';
-    for (const [name, rows, disposable] of [
-      ['fresh', 0, false],
-      ['given', 500, true],
-    ] as const) {
-      await fill(name, rows);
-      expect(await use(name, { disposable, reset: `${reset}; ${seed}` })).toBe('[ok]');
-      await sql(name, seed);
-      await sql('postgres', `create database ${name}_copy template ${name}`);
-      await expect(use(`${name}_copy`)).rejects.toThrow("somebody's work");
-      expect(await use(name)).toBe('[ok]');
-    }
+    await fill('given', 500);
+    expect(await use('given', { disposable: true })).toBe('[ok]');
+    await sql('given', seed);
+    await sql('postgres', 'create database given_copy template given');
+    await expect(use('given_copy')).rejects.toThrow("somebody's work");
+    expect(await use('given')).toBe('[ok]');
+  });
+
+  test('a database that a check has filled is refused once it has one more row', async () => {
+    await fill('billing', 0);
+    const seeded = { reset: `${reset}; insert into item select generate_series(1, 150)` };
+    for (const _ of [1, 2]) expect(await use('billing', seeded)).toBe('[ok]');
+    await sql('billing', 'insert into item values (0)');
+    await expect(use('billing', seeded)).rejects.toThrow("somebody's work");
+    expect(await sql('billing', 'table item')).toBe(151);
   });
 
   test('a database that was empty once is refused when it has real data', async () => {
@@ -271,10 +275,11 @@ describe.runIf(isInstalled('redis-server'))('Redis', () => {
     await expect(use('/99', 'FLUSHDB')).rejects.toThrow('out of range');
   });
 
-  test('a database that the test has filled is marked, and the code does not see the mark', async () => {
+  test('a disposable database is marked, and the code does not see the mark', async () => {
     const isEmpty = async (redis: Redis) => expect(await redis.dbsize()).toBe(0);
     const keys = (count: number) => `for key = 1, ${count} do redis.call('set', key, 1) end`;
-    expect(await use('/3', `EVAL "${keys(150)}" 0`)).toBe('[ok]');
+    const options = { reset: 'FLUSHDB', disposable: true };
+    expect(await simulate((env) => env.database(`${url}/3`, options))).toBe('[ok]');
     await zero.eval(`redis.call('select', 3) ${keys(400)}`, 0);
     expect(await use('/3', 'FLUSHDB', isEmpty)).toBe('[ok]');
     await expect(use('/3?keyPrefix=test', 'FLUSHDB')).rejects.toThrow('parameter "keyPrefix"');

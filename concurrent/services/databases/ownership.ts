@@ -2,9 +2,9 @@
  * Decides, before the first reset, whether a database is the test's own. A wrong URL must not cost
  * anybody's data, so a database with a row needs a name for tests, a mark, or a note.
  *
- * A database gets a mark if it was `disposable`, or if it was empty and the check has filled it.
- * Being empty once is not enough: so is every new database that later holds real data. A note in
- * the user's cache folder describes the data that the last check has left.
+ * A database gets a mark only if the user has called it `disposable`. Being empty once is not
+ * enough: so is every new database that later holds real data. A note in the user's cache folder
+ * describes the data that the last check has left.
  */
 import { createHash } from 'node:crypto';
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
@@ -43,7 +43,6 @@ interface Inspection {
   readonly size: number;
   readonly identity: string;
   readonly isMarked: boolean;
-  readonly isShared: boolean;
   readonly objection: string | undefined;
   /** A database that is not named for tests, and that a statement in this one can change. */
   readonly reached: string | undefined;
@@ -55,7 +54,6 @@ export class Ownership {
   #admission: Promise<void> | undefined;
   #isAdmitted = false;
   #deservesMark = false;
-  #wasEmpty = false;
 
   constructor(server: Server) {
     const id = hashOf(`${showAddress(server.address)}/${server.database}`);
@@ -85,13 +83,8 @@ export class Ownership {
    * option `disposable`.
    */
   async leave(): Promise<void> {
-    await this.#markIfDeserved().catch(() => {});
+    if (this.#deservesMark) await this.#server.mark().catch(() => {});
     if (this.#isAdmitted) await this.noteLeftovers();
-  }
-
-  async #markIfDeserved(): Promise<void> {
-    const isFilled = this.#wasEmpty && (await this.#server.usage()).size > smallSizeMax;
-    if (this.#deservesMark || isFilled) await this.#server.mark();
   }
 
   /** Notes that the present data is a test's. The database must have passed the guard. */
@@ -116,7 +109,6 @@ export class Ownership {
       if (objection !== undefined) this.#refuse(objection);
     }
     this.#deservesMark ||= first.isMarked;
-    this.#wasEmpty = first.size === 0 && !first.isShared && !isNamedForWork(this.#server.database);
   }
 
   #refuse(objection: string): never {
@@ -127,13 +119,10 @@ export class Ownership {
     );
   }
 
-  async #hasOnlyLeftovers({ size, identity, isShared }: Inspection): Promise<boolean> {
+  async #hasOnlyLeftovers({ size, identity }: Inspection): Promise<boolean> {
     const note = await readFile(this.#note, 'utf8').catch(() => '');
     const [, left = Number.NaN, digest, noted] = /^(\d+) ?(\w*)\n(.*)$/s.exec(note) ?? [];
-    // Beside large fixtures, other tests may have added or removed a few rows.
-    const isLarge = Number(left) > smallSizeMax;
-    const tolerance = isLarge && !isShared ? Math.min(smallSizeMax, Number(left) / 10) : 0;
-    const hasSameSize = noted === identity && Math.abs(size - Number(left)) <= tolerance;
+    const hasSameSize = noted === identity && size === Number(left);
     return hasSameSize && (digest === '' || digest === (await this.#digest(size)));
   }
 
@@ -163,7 +152,7 @@ export class Ownership {
       : ', and its name is not that of a test database';
     const objection = `it has ${amount} ${unit}${size === 1 ? '' : 's'}${sign}`;
     const reached = linked?.find((name) => !isNamedForTests(name));
-    const found = { size, identity, isMarked, isShared, reached };
+    const found = { size, identity, isMarked, reached };
     return { ...found, objection: isWork ? objection : undefined };
   }
 }

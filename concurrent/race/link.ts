@@ -24,6 +24,8 @@ export interface Held {
 export interface LinkCallbacks {
   /** Called for each new statement. The callee must release the statement, now or later. */
   onStatement(held: Held): void;
+  /** Called when a statement goes to the server. */
+  onForward(held: Held): void;
   /** Called after bytes have arrived from either side. */
   onActivity(): void;
   /** Called when the connection to the server has closed. */
@@ -171,6 +173,7 @@ export class Link {
       if (held.statement.text !== undefined || !this.wire.isBusy) this.last = held;
       this.#divided = held.mayBeDivided ? this.wire.divide?.(held.statement) : undefined;
       const statement = this.#divided?.uncommitted ?? held.statement;
+      this.#callbacks.onForward(held);
       this.wire.sent(statement);
       this.#server.write(statement.bytes);
     }

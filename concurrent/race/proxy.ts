@@ -29,6 +29,8 @@ export class DatabaseProxy {
   readonly links = new Set<Link>();
   /** Called for each new statement. The callee must release the statement, now or later. */
   onStatement: (held: Held) => void = (held) => held.link.release(held);
+  /** During a race: the statements that may write, and that have gone to a server. */
+  forwardedWrites: Held[] | undefined;
   readonly #listeners: net.Server[] = [];
   /** The first adapter of each server. It makes all wires, which share that server's state. */
   readonly #firstAdapters = new Map<string, Adapter>();
@@ -92,6 +94,7 @@ export class DatabaseProxy {
     const wire = this.#firstAdapters.get(key)!.wire();
     const callbacks: LinkCallbacks = {
       onStatement: (held) => this.onStatement(held),
+      onForward: (held) => held.statement.mayWrite && this.forwardedWrites?.push(held),
       onActivity: () => this.notify(),
       onClose: () => {
         this.links.delete(link);

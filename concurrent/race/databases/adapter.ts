@@ -80,6 +80,30 @@ export interface RaceInServer {
   readonly isUnprotected: boolean;
 }
 
+/** SQL that the server may run when a statement names `cause`, as a trigger or a view has. */
+export interface Consequence {
+  /** The name of a table or a view. It is empty if any statement may be the cause. */
+  readonly cause: string;
+  /** It names the tables that it may write. SQL that the user may not read is `execute`. */
+  readonly sql: string;
+}
+
+/** What other-writers.ts needs of an SQL database. */
+export interface Sharing<State> {
+  consequences(): Promise<readonly Consequence[]>;
+  /** A state whose restore leaves the kept tables as they are `now`. */
+  keeping(state: State, now: State, kept: ReadonlySet<string>): State;
+}
+
+/** The entries of `saved`, in which those of the kept tables are replaced with those of `now`. */
+export function withKept<Value>(
+  saved: ReadonlyMap<string, Value>,
+  now: ReadonlyMap<string, Value>,
+  kept: ReadonlySet<string>,
+): ReadonlyMap<string, Value> {
+  return new Map([...saved, ...[...now].filter(([name]) => kept.has(name))]);
+}
+
 /**
  * The methods connect on demand, and are called one at a time. They throw a `Refusal` that names
  * the cause for what they cannot do, such as a table that the user may not read.
@@ -109,10 +133,11 @@ export interface Adapter<State extends Saved = Saved> {
    */
   lastingEffectOf(statement: Statement, original: readonly string[]): string | undefined;
   /**
-   * A table that another program has changed since the last `rehearse`, until `release`. Only an
-   * adapter whose `clientPorts` cannot show other programs has this. `restore` keeps the change.
+   * A table that another program has changed since the last `rehearse`, until `release`.
+   * `restore` keeps the change. An adapter with `sharing` gets this from other-writers.ts.
    */
   changedByOthers?(): string | undefined;
+  readonly sharing?: Sharing<State>;
   /** Describes a stream of the database's changes that the server has open, if it has one. */
   changeStream?(): Promise<string | undefined>;
   /** The races that these statements may have when they overlap inside the server. */

@@ -21,7 +21,7 @@ import {
   write,
 } from '../../services/databases/mongodb-documents.ts';
 import type { Refusal } from '../../services/databases/server.ts';
-import { keyOf, type WriteLog, type Written } from './mongodb-writes.ts';
+import { keyOf, mayMatch, type WriteLog, type Written } from './mongodb-writes.ts';
 
 type Documents = readonly Buffer[];
 
@@ -43,16 +43,23 @@ const keyOfDocument = (document: Buffer): string => keyOf(decode(idDocumentOf(do
 function foreignKeys(last: Documents, found: Documents, written: Written | undefined): string[] {
   const rest = new Map(last.map((document) => [keyOfDocument(document), document]));
   const keys: string[] = [];
+  // The first command that changes a document finds it as it was.
+  const mayHaveChanged = (old: Buffer): boolean => {
+    const document = decode(old);
+    return (
+      !!written && (written.mayChange || written.filters.some((one) => mayMatch(one, document)))
+    );
+  };
   for (const document of found) {
     const key = keyOfDocument(document);
     const old = rest.get(key);
     rest.delete(key);
     const isOwn = old
-      ? written?.mayChange || old.equals(document)
+      ? old.equals(document) || mayHaveChanged(old)
       : written?.mayInsertAny || written?.inserted.has(key);
     if (!isOwn) keys.push(key);
   }
-  return written?.mayChange ? keys : [...keys, ...rest.keys()];
+  return [...keys, ...[...rest].flatMap(([key, old]) => (mayHaveChanged(old) ? [] : [key]))];
 }
 
 /**
@@ -159,6 +166,7 @@ export class MongoRestorer {
     const written = this.#writes.recentIn(this.#namespaceOf(name));
     // An insert into a capped collection may delete its oldest documents.
     if (written && info?.options?.capped) written.mayChange = true;
+    if (written?.filters.length && info?.options?.collation) written.mayChange = true;
     for (const key of foreignKeys(last, found, written))
       this.#foreign.set(name, (this.#foreign.get(name) ?? new Set<string>()).add(key));
   }

@@ -13,7 +13,9 @@ export interface Written {
   readonly inserted: Set<string>;
   /** Whether a command may have inserted a document whose `_id` is not known. */
   mayInsertAny: boolean;
-  /** Whether a command may have changed or deleted a document. */
+  /** The filters of the updates and deletes. */
+  readonly filters: Document[];
+  /** Whether a command may have changed or deleted a document that none of `filters` matches. */
   mayChange: boolean;
 }
 
@@ -36,6 +38,25 @@ function upsertedIds({ upserted, lastErrorObject }: Document): readonly unknown[
   return [...listOf(upserted).map(({ _id }) => _id), ...(one === undefined ? [] : [one])];
 }
 
+/** With a collation, different texts can be equal, so such a filter counts as matching all. */
+function filtersOf({ name, body }: Command): readonly Document[] {
+  const parts = /^findAndModify$/i.test(name) ? [body] : listOf(body.updates ?? body.deletes);
+  return parts.map(({ q, query, collation }) => (collation ? {} : Object(q ?? query)));
+}
+
+/** Whether a decoded value equals only itself. A regular expression and a decimal do not. */
+const isExact = (value: unknown): boolean =>
+  typeof value === 'number' || (typeof value === 'string' && !/^\/|^-?\d+e-?\d+$/.test(value));
+
+/** False only if the filter asks for another plain value than the document has in a field. */
+export function mayMatch(filter: Document, document: Document): boolean {
+  return Object.entries(filter).every(([name, wanted]) => {
+    const found = document[name];
+    const areComparable = isExact(wanted) && isExact(found) && typeof wanted === typeof found;
+    return !areComparable || wanted === found;
+  });
+}
+
 export class WriteLog {
   /** The namespaces that were ever written to. */
   readonly #known = new Set<string>();
@@ -45,12 +66,14 @@ export class WriteLog {
     const { name, body } = command;
     const ids = listOf(body.documents).map(({ _id }) => _id);
     const isPlain = /^(insert|update|delete|findAndModify)$/i.test(name);
+    const filters = filtersOf(command);
     for (const written of this.#entriesOf(command)) {
       for (const id of ids) written.inserted.add(keyOf(id));
       // A write that asks for no answer does not learn the `_id` of its upsert.
       const isUnacknowledged = Object(body.writeConcern).w === 0 && name === 'update';
       written.mayInsertAny ||= !isPlain || isUnacknowledged || ids.includes(undefined);
-      written.mayChange ||= name !== 'insert';
+      for (const filter of filters) written.filters.push(filter);
+      written.mayChange ||= name !== 'insert' && filters.length === 0;
     }
   }
 
@@ -77,6 +100,7 @@ export class WriteLog {
       this.#known.add(namespace);
       const written = this.#recent.get(namespace) ?? {
         inserted: new Set<string>(),
+        filters: [],
         mayInsertAny: false,
         mayChange: false,
       };

@@ -23,7 +23,7 @@ import {
   withoutValues,
 } from '../../services/databases/mysql-text.ts';
 import { Backlog, Refusal } from '../../services/databases/server.ts';
-import type { Adapter, Statement, Wire } from './adapter.ts';
+import { type Adapter, type Statement, type Wire, withKept } from './adapter.ts';
 import { readDefinitions } from './mysql-definitions.ts';
 import { schemaChangeOf } from './schema-changes.ts';
 
@@ -118,6 +118,31 @@ interface MysqlState extends SavedRows {
   readonly definitions: Checksums;
 }
 
+/** The routines, the triggers, the views, and the foreign keys with an action. */
+const consequencesQuery = [
+  ["''", 'routine_definition', 'routines where routine_schema'],
+  ['event_object_table', 'action_statement', 'triggers where trigger_schema'],
+  ['table_name', 'view_definition', 'views where table_schema'],
+  [
+    'referenced_table_name',
+    'table_name',
+    "referential_constraints where concat(update_rule, delete_rule) regexp 'CASCADE|SET' and constraint_schema",
+  ],
+]
+  .map(
+    ([cause, sql, from]) => `select ${cause}, ${sql} from information_schema.${from} = database()`,
+  )
+  .join(';');
+
+function keeping(state: MysqlState, now: MysqlState, kept: ReadonlySet<string>): MysqlState {
+  return {
+    ...state,
+    rows: withKept(state.rows, now.rows, kept),
+    checksums: withKept(state.checksums, now.checksums, kept),
+    counters: withKept(state.counters, now.counters, kept),
+  };
+}
+
 export function mysqlAdapter(url: string): Adapter<MysqlState> {
   const rows = new MysqlRows(url);
   const { admin } = rows;
@@ -171,6 +196,13 @@ export function mysqlAdapter(url: string): Adapter<MysqlState> {
     // In MySQL, a schema is a database, and DO only evaluates an expression.
     lastingEffectOf: ({ text = '' }, original) =>
       schemaChangeOf(text.replace(/\bschema\b/gi, 'database').replace(/^do\b/i, ''), original),
+    sharing: {
+      consequences: async () =>
+        (await admin.all(consequencesQuery))
+          .flat()
+          .map(([cause, sql]) => ({ cause: cause ?? '', sql: sql || 'execute' })),
+      keeping,
+    },
     rehearse: (state) => rehearse(state).catch(refuse),
     verify: (state) => verify(state).catch(refuse),
     restore: (state, marksSequences) => rows.restore(state, marksSequences).catch(refuse),

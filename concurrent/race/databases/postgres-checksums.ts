@@ -8,7 +8,7 @@ import type { Checksums } from '../../services/databases/checksums.ts';
 import { digestQuery } from './postgres-digests.ts';
 
 /** The server gives smaller OIDs only to the objects that it comes with. */
-const firstUserOid = 16_384;
+export const firstUserOid = 16_384;
 
 /** The tables of this database's catalogue, each with the first column, which names an object. */
 const cataloguesQuery = `select relname as name, attname as key

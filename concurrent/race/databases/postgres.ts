@@ -4,7 +4,8 @@ import { driverModules } from '../../services/databases/drivers.ts';
 import { openPostgres } from '../../services/databases/postgres.ts';
 import { Refusal } from '../../services/databases/server.ts';
 import { mentions } from '../write.ts';
-import type { Adapter } from './adapter.ts';
+import { type Adapter, withKept } from './adapter.ts';
+import { firstUserOid } from './postgres-checksums.ts';
 import {
   lastingEffect,
   Memory,
@@ -27,6 +28,13 @@ const portsQuery = `select coalesce(client_port, 0) as port from pg_stat_activit
 const waitingQuery = `select bool_and(cardinality(pg_blocking_pids(id) || pg_safe_snapshot_blocking_pids(id)) > 0) as waits
   from unnest($1::int[]) id`;
 const slotsQuery = 'select slot_name from pg_replication_slots where database = current_database()';
+/** The routines, the rules and views, the foreign keys with an action, and the partitions. */
+const consequencesQuery = `select '' as cause, pg_get_functiondef(oid) as sql from pg_proc
+    where oid >= ${firstUserOid} and prokind in ('f', 'p') and probin is null
+  union all select ev_class::regclass::text, pg_get_ruledef(oid) from pg_rewrite where oid >= ${firstUserOid}
+  union all select confrelid::regclass::text, conrelid::regclass::text from pg_constraint
+    where confupdtype in ('c', 'n', 'd') or confdeltype in ('c', 'n', 'd')
+  union all select inhparent::regclass::text, inhrelid::regclass::text from pg_inherits`;
 const noSuchDatabase = '3D000';
 
 /** These have no known name, so a message says "the database behind" the table or `dblink`. */
@@ -42,6 +50,19 @@ function otherRowsWrittenBy(text: string, schema: Schema | undefined): string | 
   if (!/\b(insert|update|delete|merge|truncate|copy)\b/i.test(text)) return undefined;
   const table = schema?.otherTables.find((name) => mentions(text, name));
   return table && `the rows of ${table}`;
+}
+
+/** No sequence goes back, because a kept row may have one of its numbers. */
+function keeping(
+  state: PostgresState,
+  now: PostgresState,
+  kept: ReadonlySet<string>,
+): PostgresState {
+  const sequences = state.sequences.map((saved) => {
+    const current = now.sequences.find(({ name }) => name === saved.name);
+    return current?.isCalled && BigInt(current.value) >= BigInt(saved.value) ? current : saved;
+  });
+  return { ...state, contents: withKept(state.contents, now.contents, kept), sequences };
 }
 
 export function postgresAdapter(url: string): Adapter<PostgresState> {
@@ -96,6 +117,10 @@ export function postgresAdapter(url: string): Adapter<PostgresState> {
     lastingEffect,
     lastingEffectOf: ({ text = '' }, original) =>
       otherRowsWrittenBy(text, schema) ?? schemaChangeOf(text, original),
+    sharing: {
+      consequences: async () => (await (await admin()).query(consequencesQuery)).rows,
+      keeping,
+    },
     async changeStream() {
       const [slot] = (await (await admin()).query(slotsQuery)).rows;
       return slot && `the replication slot ${slot.slot_name}`;

@@ -46,6 +46,23 @@ describe.runIf(findServer('mongod'))('MongoDB', () => {
     expect(adapter.changedByOthers!()).toBeDefined();
   });
 
+  test("keeps another program's update in a collection that a repetition updates", async () => {
+    const { database, users } = await create();
+    await users.insertMany([{ name: 'bob' }, { name: 'cy' }, { name: 'dee' }]);
+    const { adapter, state } = await rehearsed(database);
+    await repeat(database, async (own) => {
+      await own.collection('users').updateOne({ name: 'ann' }, { $set: { name: 'anna' } });
+      await own.collection('users').findOneAndUpdate({ name: 'anna' }, { $set: { n: 1 } });
+      await own.collection('users').deleteOne({ name: 'dee' });
+    });
+    await users.updateOne({ name: 'bob' }, { $set: { n: 99 } });
+    await users.deleteOne({ name: 'cy' });
+    await putBack(adapter, state);
+    expect(await users.distinct('name')).toEqual(['ann', 'bob', 'dee']);
+    expect(await users.distinct('n')).toEqual([99]);
+    expect(adapter.changedByOthers!()).toBe('users');
+  });
+
   test('leaves no collection of a repetition or of the rehearsal', async () => {
     const { database, db, users } = await create();
     await undo(database, () =>

@@ -7,6 +7,7 @@ import { commandWith } from '../../../scripts/race/race-options.ts';
 import { quotedForCmd } from '../../../scripts/race/suite.ts';
 import { serve } from '../../concurrent/servers.ts';
 import {
+  expectOthersRowsKept,
   fixture,
   newDatabase,
   node,
@@ -75,6 +76,10 @@ describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
     const result = resultOf(await race(folder, await newDatabase(), fixture('late'), '--json'));
     expect(result.problems).toEqual([expect.stringContaining('Another program connected')]);
     expect(result.verdict).toBe('unknown');
+  });
+
+  test('keeps the rows that another program inserts during a race', async () => {
+    await expectOthersRowsKept(folder, await newDatabase());
   });
 
   test('is vacuous while another program is connected', async () => {

@@ -5,7 +5,14 @@ import { Upserts } from '../../../concurrent/race/databases/mongodb-upserts.ts';
 import { MongoAdmin } from '../../../concurrent/services/databases/mongodb-admin.ts';
 import { findServer, mysqlServers, startMongo } from '../../../scripts/dev/bench/databases.ts';
 import { serve, url } from '../../concurrent/servers.ts';
-import { fixture, outcomesOf, race, resultOf, workingFolder } from './support.ts';
+import {
+  expectOthersRowsKept,
+  fixture,
+  outcomesOf,
+  race,
+  resultOf,
+  workingFolder,
+} from './support.ts';
 
 const folder = workingFolder();
 afterEach(() => vi.unstubAllEnvs());
@@ -56,6 +63,10 @@ for (const { name: server, isPresent, start } of mysqlServers)
         expect(result.command.exitCode).toBe(0);
       },
     );
+
+    test('keeps the rows that another program inserts during a race', async () => {
+      await expectOthersRowsKept(folder, await newDatabase('other_test'));
+    });
 
     test('needs no URL', async () => {
       const database = (await newDatabase('found_test')).replace('owner', 'app:secret');

@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import pg from 'pg';
-import { afterAll } from 'vitest';
+import { afterAll, expect } from 'vitest';
 import { temporary, temporaryFolder } from '../../../scripts/command/evidence.ts';
 import { removeOwned } from '../../../scripts/command/owned-path.ts';
 import type { RaceResult } from '../../../scripts/race/race-result.ts';
@@ -62,6 +62,14 @@ export function race(
 }
 
 export const resultOf = ({ stdout }: Ran): RaceResult => JSON.parse(stdout);
+
+/** Races the fixture in which another program inserts a row into each of two tables. */
+export async function expectOthersRowsKept(cwd: string, database: string): Promise<void> {
+  const ran = await race(cwd, database, fixture('other-writer'), '--json');
+  expect(ran.stderr).toContain('[{"counts":"1 1 1"}]');
+  expect(resultOf(ran).problems).toContainEqual(expect.stringMatching(/^Another program changed/));
+  expect(resultOf(ran).problems.join()).not.toContain('could not be put back');
+}
 
 export const outcomesOf = ({ pairs }: RaceResult): Record<string, string> =>
   Object.fromEntries(pairs.map(({ name, outcome }) => [name, outcome]));

@@ -4,6 +4,7 @@ import { printable, printableLines } from '../harness/printable.ts';
 import { type ReasonCode, reasonLine } from '../harness/reasons.ts';
 import type { Gap } from './accounts.ts';
 import type { Doubt, Finding } from './finding.ts';
+import { redactKnown } from './race/secrets.ts';
 import type { Recording, Row } from './run/recording.ts';
 import { toToken } from './search/token.ts';
 import type { Trial } from './search/trial.ts';
@@ -91,6 +92,9 @@ function relevantRows(recording: Recording, { kind, line }: Finding): readonly R
   return rows.slice(0, rowCountByLine.get(line) ?? rows.length);
 }
 
+const reportText = (paragraphs: readonly string[]): string =>
+  printableLines(paragraphs.map((text) => redactKnown(text)).join('\n\n'));
+
 export const replayAdvice = (token: string): string =>
   `To repeat this run, add the option\nreplay: '${token}'`;
 
@@ -107,7 +111,7 @@ export function reportViolation(
   const paragraphs = [tableText, finding.explain(), ...advice, replayAdvice(token)];
   return {
     verdict: 'violation',
-    story: printableLines(paragraphs.join('\n\n')),
+    story: reportText(paragraphs),
     kind: finding.kind,
     token,
     calls: program.clients.flat().length,
@@ -124,7 +128,7 @@ export function reportUnknown(reason: Doubt, trial?: Trial): Report {
     parts.push(table(trial.recording.rows));
   if (trial?.finding?.verdict === 'violation') parts.push(trial.finding.explain());
   const { kind, reasonCode } = reason;
-  const report = printableLines([...parts, reasonLine(reasonCode)].join('\n\n'));
+  const report = reportText([...parts, reasonLine(reasonCode)]);
   return { verdict: 'unknown', reasonCode, story: report, kind };
 }
 

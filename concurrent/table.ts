@@ -4,6 +4,7 @@
  */
 import { wrapText } from '../harness/lib/text.ts';
 import { printable } from '../harness/printable.ts';
+import { redactKnown } from './race/secrets.ts';
 import type { Row } from './run/recording.ts';
 
 /** A longer table shows only its first and last rows. */
@@ -64,7 +65,7 @@ function headingOf(column: Column): string {
 
 /** The cells of each line that a row takes. Only the first line has the note. */
 function linesOf(row: Row, columns: readonly Column[]): readonly (readonly string[])[] {
-  const text = row.column === undefined ? '' : printable(row.text().slice(0, textMax));
+  const text = row.column === undefined ? '' : printable(redactKnown(row.text()).slice(0, textMax));
   return wrapText(text, widthMax, { breakBefore: ' -> ', indent: '    ' }).map((line, index) => [
     ...columns.map((column) => (row.column === column ? line : '')),
     index === 0 ? printable(noteOf(row)) : '',

@@ -2,7 +2,17 @@
 
 /** The names of columns, fields and headers that suggest a secret. `author` does not count. */
 const secretName =
-  /token|secret|pass|pwd|cookie|auth(?!or(?!i[sz]))|session|credential|signature|jwt|otp|salt|hash|nonce|key|code|(^|[^a-z])(sid|sess|pin)($|[^a-z])/i;
+  /token|secret|pass|pwd|cookie|auth(?!or(?!i[sz]))|session|credential|signature|jwt|otp|salt|hash|nonce|key|code|cv[vc]|card.?(number|num|no$)|credit.?card|social.?security|(^|[^a-z])(sid|sess|pin|pw|ssn|pan|iban)($|[^a-z])/i;
+/** Those of environment variables, which are fewer: `PWD` and `XDG_SESSION_TYPE` hold no secret. */
+const secretVariable =
+  /(token|secret|password|passwd|passphrase|apikey)(_\w+)?$|(^|_)(pass|pw|key|credentials?|salt)$|_pwd$/i;
+/** A variable of such a name that says where a secret is, or how it is used. */
+const settingVariable = /_(file|path|dir|url|name|type|header|ttl|length|expir\w+)$/i;
+/** Values of such variables that protect nothing, and are ordinary words or numbers of a report. */
+const placeholder =
+  /^(\d{0,5}|true|false|none|null|test(ing)?|secret|pass(word)?|token|root|admin|user|postgres|mysql|redis|mongo|example)$/i;
+/** The shortest start of a secret that is hidden if a report has cut the rest off. */
+const startLengthMin = 6;
 /** The shortest known secret that is hidden. A shorter one, such as `1`, would hide other text. */
 const secretLengthMin = 4;
 /** Long runs of letters and digits: keys, digests, UUIDs and the parts of a JWT. */
@@ -48,12 +58,43 @@ function withoutNamedValues(text: string): string {
   return result + text.slice(copiedUpTo);
 }
 
+/** The values of the environment variables that are named like secrets. */
+export function environmentSecrets(): readonly string[] {
+  return Object.entries(process.env).flatMap(([name, value = '']) =>
+    secretVariable.test(name) && !settingVariable.test(name) && !placeholder.test(value)
+      ? [value]
+      : [],
+  );
+}
+
+function withoutSecret(text: string, secret: string): string {
+  const parts = text.replaceAll(secret, '***').split('...');
+  const withoutStart = (part: string): string => {
+    for (let length = Math.min(secret.length, part.length); length >= startLengthMin; length--)
+      if (part.endsWith(secret.slice(0, length))) return `${part.slice(0, -length)}***`;
+    return part;
+  };
+  return [...parts.slice(0, -1).map(withoutStart), parts.at(-1)].join('...');
+}
+
+/** Hides the secrets, also as JSON, a URL or SQL quotes them, and the password of any URL. */
+export function redactKnown(text: string, secrets = environmentSecrets()): string {
+  const forms = secrets
+    .filter(({ length }) => length >= secretLengthMin)
+    .flatMap((secret) => [
+      secret,
+      JSON.stringify(secret).slice(1, -1),
+      encodeURIComponent(Buffer.from(secret).toString()),
+      secret.replaceAll("'", "''"),
+    ]);
+  return [...new Set(forms)]
+    .sort((first, second) => second.length - first.length)
+    .reduce(withoutSecret, withoutUrlPassword(text));
+}
+
 /** Hides the given secrets, and everything else in the text that looks like a credential. */
 export function redact(text: string, secrets: readonly string[], random = randomText): string {
-  const withoutKnown = secrets
-    .filter(({ length }) => length >= secretLengthMin)
-    .sort((first, second) => second.length - first.length)
-    .reduce((rest, secret) => rest.replaceAll(secret, '***'), withoutUrlPassword(text));
+  const withoutKnown = redactKnown(text, secrets);
   return withoutRandomText(withoutNamedValues(withoutKnown.replace(quotedByServer, '***')), random);
 }
 

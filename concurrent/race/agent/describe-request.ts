@@ -1,6 +1,6 @@
 /** The name of a request's route, and the values in it that must stay out of reports. */
 import type { IncomingMessage } from 'node:http';
-import { isSecretName } from '../secrets.ts';
+import { environmentSecrets, isSecretName } from '../secrets.ts';
 
 /** What Express, Koa and Fastify know of the route. */
 export interface Routed {
@@ -37,7 +37,10 @@ export function mutationOf(body: Buffer): string {
   return mutation.exec(body.toString('utf8', 0, 10_000))?.[1]?.replace(/^/, ' ') ?? '';
 }
 
-/** The values of the headers and fields that are named like secrets, and the values in the path. */
+/**
+ * The values of the headers, fields and environment variables that are named like secrets, and the
+ * values in the path.
+ */
 export function secretsOf(
   { headers }: IncomingMessage,
   url: string,
@@ -48,5 +51,5 @@ export function secretsOf(
   return [...Object.entries(headers), ...fields.map(([, name, value]) => [name!, value] as const)]
     .filter(([name]) => isSecretName(name))
     .flatMap(([, value]) => String(value).split(/[\s;,=]+/))
-    .concat(url.replace(/\?.*/s, '').split('/').filter(isValue));
+    .concat(url.replace(/\?.*/s, '').split('/').filter(isValue), environmentSecrets());
 }

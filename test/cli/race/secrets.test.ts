@@ -1,4 +1,6 @@
-import { expect, test } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
+import { checkConcurrent } from '../../../concurrent/concurrent.ts';
+import { secretsOf } from '../../../concurrent/race/agent/describe-request.ts';
 import { Coverage } from '../../../concurrent/race/coverage.ts';
 import { describeRace } from '../../../concurrent/race/describe-race.ts';
 import { redact, redactRow } from '../../../concurrent/race/secrets.ts';
@@ -7,6 +9,8 @@ import {
   mysqlErrorText,
   postgresErrorText,
 } from '../../../concurrent/services/databases/error-text.ts';
+
+afterEach(() => vi.unstubAllEnvs());
 
 test.each([
   ['amqp://app:hunter2@queue.example/x', 'amqp://app:***@queue.example/x'],
@@ -66,4 +70,31 @@ test("a server's message keeps the names that it quotes, and loses the values", 
   expect(texts.filter((text) => text.includes('hunter2'))).toEqual([]);
   expect(mysqlErrorText(0, "Can't add 'hunter2'")).toBe("Can't add ...");
   expect(postgresErrorText({ code: '23505', message: unique })).toBe(unique);
+});
+
+test('a row hides secrets of the environment, and columns of cards and identities', () => {
+  vi.stubEnv('SMTP_PASSWORD', 'Winter27pw');
+  vi.stubEnv('POSTGRES_PASSWORD', 'postgres');
+  const secrets = secretsOf({ headers: {} } as never, '/', Buffer.of());
+  const hidden = { note: 'Winter27pw', pw: 'a', cvv: 737, ssn: '1', card_number: '42' };
+  const shown = { company: 'postgres', card_id: 1, upward: 2 };
+  expect(Object.values(redactRow(hidden, secrets) as object)).toEqual(Array(5).fill('***'));
+  expect(redactRow(shown, secrets)).toEqual(shown);
+});
+
+test('the report of a check hides secrets of the environment, even if they are cut or quoted', async () => {
+  const secrets = { API_TOKEN: `Winter27${'x'.repeat(2000)}`, ADMIN_PASSWORD: 'Winter27 "pw"' };
+  for (const [name, value] of Object.entries(secrets)) vi.stubEnv(name, value);
+  const { story } = await checkConcurrent({
+    create(env) {
+      const api = env.wrap('api', { send: async (..._: string[]) => {} });
+      return { login: () => api.send('key=k1', ...Object.values(secrets)) };
+    },
+    calls: { login: {} },
+    atEnd: () => `refused ${encodeURIComponent(secrets.ADMIN_PASSWORD)}`,
+    clients: 1,
+    runs: 2,
+  });
+  expect(story).toContain('key=k1');
+  expect(story).not.toContain('Winter');
 });

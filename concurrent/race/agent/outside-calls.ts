@@ -8,6 +8,7 @@ import dgram from 'node:dgram';
 import http2 from 'node:http2';
 import { syncBuiltinESMExports } from 'node:module';
 import net from 'node:net';
+import threads from 'node:worker_threads';
 import { attributeBackgroundWrite, attributeCall, transport } from './strays.ts';
 import { current, type Method, patch, type Work } from './work.ts';
 
@@ -121,6 +122,33 @@ function watchChildProcesses(): void {
     watchMethod(childProcess, name, target);
 }
 
+/**
+ * Keeps repetitions from giving work to a thread, where nothing would tell it from other work. An
+ * original request does not count, since it may use a thread only once, to compile a module.
+ */
+function watchThreads(): void {
+  const refuseRepetition = (): void => {
+    const work = current.getStore();
+    if (work?.isRepetition) throw noteOutsideCall('a worker thread', work);
+  };
+  patch(
+    threads.Worker.prototype,
+    'postMessage',
+    (postMessage) =>
+      function (...args) {
+        // Node runs the hooks of a loader, which each `import()` calls, in such a thread.
+        if (this.constructor.name !== 'InternalWorker') refuseRepetition();
+        return postMessage.apply(this, args);
+      },
+  );
+  threads.Worker = new Proxy(threads.Worker, {
+    construct(target, args, newTarget) {
+      refuseRepetition();
+      return Reflect.construct(target, args, newTarget);
+    },
+  });
+}
+
 function watchHttp2(): void {
   patch(http2, 'connect', (connect) => (authority, ...rest) => {
     const session = connect(authority, ...rest);
@@ -147,6 +175,7 @@ export function watchOutsideCalls(): void {
   watchConnects();
   watchWrites();
   watchChildProcesses();
+  watchThreads();
   watchHttp2();
   dropRepeatedDatagrams();
   // Named imports, as in `import { execSync }`, see the patches only after this call.

@@ -5,6 +5,7 @@
  * strays.ts refuses their outside calls.
  */
 import { promiseHooks } from 'node:v8';
+import { randomWord, withoutRandomText } from '../secrets.ts';
 import { isApplicationOnStack } from './source-lines.ts';
 import { agentId, current, registerWork, type Work } from './work.ts';
 
@@ -17,6 +18,10 @@ const ofPackage = registerWork(`${agentId}.`);
 /** The real functions, which are saved at the start because fake timers replace them. */
 const real = { queueMicrotask, nextTick: process.nextTick };
 let endedRaceCount = 0;
+/** The URLs that sleepers have read since one of them last woke. */
+const readUrls = new Set<string>();
+/** The hosts at which a sleeper has read one URL twice. */
+const hostsWithJobs = new Set<string>();
 
 export function noteEndOfRace(): void {
   endedRaceCount++;
@@ -31,6 +36,18 @@ export const isSleeper = (work: Work | undefined): boolean =>
  */
 export function isSleeperOfApplication(work: Work | undefined): boolean {
   return work === ofApplication || (work === ofPackage && isApplicationOnStack());
+}
+
+/**
+ * Notes a sleeper's call with a method such as GET, and returns whether it may carry a job. A task
+ * that polls reads each URL once when it wakes. The jobs of repetitions are copies of each other,
+ * apart from random ids.
+ */
+export function isRepeatedRead(host: string, path: string): boolean {
+  const url = host + withoutRandomText(path, randomWord);
+  if (readUrls.has(url)) hostsWithJobs.add(host);
+  readUrls.add(url);
+  return hostsWithJobs.has(host);
 }
 
 /**
@@ -58,6 +75,7 @@ export function wakerFor(millis: number, isSetByApplication: () => boolean): Wak
   return (action) => {
     const isOfOpenRequest = work !== undefined && !isSleeper(work) && !work.isAnswered;
     if (endedRaceCount === countAtStart || isOfOpenRequest) return action();
+    readUrls.clear();
     if (sleeper === ofApplication && work === undefined) markContinuations();
     current.run(sleeper, action);
   };

@@ -9,7 +9,13 @@ import http from 'node:http';
 import https from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { pollMillis, sleep } from './pause.ts';
-import { isSleeper, isSleeperOfApplication, noteEndOfRace, queueMillis } from './sleepers.ts';
+import {
+  isRepeatedRead,
+  isSleeper,
+  isSleeperOfApplication,
+  noteEndOfRace,
+  queueMillis,
+} from './sleepers.ts';
 import { isApplicationOnStack } from './source-lines.ts';
 import { agentId, current, patch, registerWork, type Work } from './work.ts';
 
@@ -64,17 +70,17 @@ function isServedAt(target: string, server: http.Server): boolean {
 /**
  * Returns the work that is responsible for a call which the running code makes to the target. If
  * the call is a stray and no race is running, this also notes it for the undelivered requests. A
- * test's call to its own service is not a stray. A sleeper may use an HTTP method that only reads.
+ * test's call to its own service is not a stray. A sleeper may poll with a method that only reads.
  */
-export function attributeCall(target: string, method = ''): Work | undefined {
+export function attributeCall(target: string, method = '', path = ''): Work | undefined {
   const store = current.getStore();
   if (store === transport) return undefined;
   const work = isSleeper(store) ? undefined : store;
   const hasOwner = work !== undefined && (work.isRepetition || !work.isAnswered);
   if (hasOwner) return work;
   if (race !== undefined) return isServedAt(target, race.server) ? work : race.strays;
-  const mayCarryJob = isSleeperOfApplication(store) && !/^(GET|HEAD|OPTIONS)$/i.test(method);
-  if (mayCarryJob && !isServedAt(target, racedServer!)) {
+  const isLate = isSleeperOfApplication(store) && !isServedAt(target, racedServer!);
+  if (isLate && (!/^(GET|HEAD|OPTIONS)$/i.test(method) || isRepeatedRead(target, path))) {
     onLateCall(target);
     return lateCalls;
   }

@@ -51,6 +51,17 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
     );
   });
 
+  test('a thread gets no job of a repetition, and a slow worker sends none with GET', async () => {
+    const ran = await race(folder, await newDatabase(), fixture('handed-on'), '--json');
+    expect(ran.stderr).toContain('{"sent":1,"polled":true,"threadJobs":1}');
+    expect(resultOf(ran).pairs).toMatchObject([
+      { name: 'POST /thread', reason: expect.stringContaining('a worker thread') },
+      { name: 'POST /queue', outcome: 'ok' },
+    ]);
+    const refusals = resultOf(ran).problems.filter((text) => text.includes('background task'));
+    expect(refusals).toHaveLength(1);
+  });
+
   test('the files are those that the suite leaves alone', async () => {
     const alone = await node(folder, await newDatabase(), [fixture('files')]);
     const ran = await race(folder, await newDatabase(), fixture('files'), '--json');

@@ -78,6 +78,11 @@ describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
     expect(result.verdict).toBe('unknown');
   });
 
+  test("does not take a repetition's indirect writes for another program's", async () => {
+    const ran = await race(folder, await newDatabase(), fixture('indirect'), '--json');
+    expect(resultOf(ran)).toMatchObject({ verdict: 'ok', problems: [] });
+  });
+
   test('keeps the rows that another program inserts during a race', async () => {
     await expectOthersRowsKept(folder, await newDatabase());
   });

@@ -64,6 +64,16 @@ for (const { name: server, isPresent, start } of mysqlServers)
       },
     );
 
+    test("does not take a repetition's indirect writes for another program's", async () => {
+      const ran = await race(
+        folder,
+        await newDatabase('indirect_test'),
+        fixture('indirect'),
+        '--json',
+      );
+      expect(resultOf(ran)).toMatchObject({ verdict: 'ok', problems: [] });
+    });
+
     test('keeps the rows that another program inserts during a race', async () => {
       await expectOthersRowsKept(folder, await newDatabase('other_test'));
     });

@@ -206,16 +206,24 @@ function interceptFormats(): () => void {
  * Installs the interceptors, and returns a function that removes them. Installing them twice is
  * harmless.
  */
-export const interceptGlobals = (): (() => void) => intercept([...readings(), ...effects()]);
+export const interceptGlobals = (): (() => void) =>
+  intercept([...readings(), ...effects()], () => [...interceptDate(), interceptFormats()]);
 
-/** Lets a module that is imported later save a clock, as in `const { now } = Date`. */
-export const interceptReadings = (): void => void intercept(readings());
+/**
+ * Lets a module that is imported later save a clock, as in `const { now } = Date`. The class `Date`
+ * stays the same, because libraries compare it with a reference that they have saved earlier.
+ */
+export const interceptReadings = (): void => void intercept(readings(), () => []);
 
-function intercept(sources: readonly Source[]): () => void {
+/** `interceptMore` installs further interceptors, and returns the functions that remove them. */
+function intercept(
+  sources: readonly Source[],
+  interceptMore: () => readonly (() => void)[],
+): () => void {
   const restorers = sources.flatMap(([owner, prefix, keys]) =>
     keys.map((key) => replace(owner, key, interceptor(prefix + key, Reflect.get(owner, key)))),
   );
-  restorers.push(...interceptDate(), interceptFormats());
+  restorers.push(...interceptMore());
   // Named imports, such as `import { setTimeout } from 'node:timers/promises'`, change only after
   // this call.
   const { syncBuiltinESMExports } = nodeModule;

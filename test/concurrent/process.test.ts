@@ -79,6 +79,15 @@ test.runIf(isWhole)(
   },
 );
 
+test('importing the entry leaves the class Date as it is', () => {
+  const { stdout } = runScript(
+    'const saved = Date;',
+    `await import('${address('concurrent/concurrent.ts')}');`,
+    'console.log(Date === saved, new Date().constructor === saved);',
+  );
+  expect(stdout).toBe('true true\n');
+});
+
 test.runIf(isWhole).each([
   ['a synchronous loop', 'for (;;);'],
   ['a loop of microtasks', 'for (;;) await null;'],

@@ -2,6 +2,7 @@
  * `lockstep check <folder>`: checks the configurations of a suite in a pool of processes, prints
  * one table, and writes out/check/junit.xml.
  */
+
 import { mkdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { basename, join } from 'node:path';
@@ -22,6 +23,7 @@ import { writeOwned } from '../command/owned-path.ts';
 import { progressUnless } from '../command/progress.ts';
 import { searchLine } from '../command/search-line.ts';
 import { reported, verdictOf } from '../command/verdict-codes.ts';
+import { defaultBytesMax } from '../engine/long-search.ts';
 import { splitByEffort, type Target } from '../engine/target.ts';
 import { outFolder } from '../repository.ts';
 import { untilInterrupted } from '../verify/interruption.ts';
@@ -81,6 +83,9 @@ async function checkAll(
     options.workers === undefined ? availableParallelism() : workerCount(options.workers);
   // With fewer configurations than cores, each search gets several threads.
   const workers = String(Math.max(1, Math.floor(cores / targets.length)));
+  // The searches that run at the same time share the default limit of one search.
+  const searches = Math.max(1, Math.min(cores, targets.length));
+  const { memory = Math.floor(defaultBytesMax() / searches / 2 ** 20) } = options;
   const pool = partPool(Math.max(1, cores));
   const line = progressUnless(options.json, 'check');
   let done = 0;
@@ -88,7 +93,7 @@ async function checkAll(
     line.update({ done, total: targets.length, unit: 'configurations', detail });
   const checkOne = async (target: Target): Promise<CheckedTarget> => {
     const { name = '' } = target;
-    const config = { target, options: { ...options, workers } };
+    const config = { target, options: { ...options, workers, memory } };
     const checked = await pool
       .run({ protocol: name, part: 'check', options: {}, config }, (_, { detail }) =>
         show(`${name}, ${detail}`),

@@ -63,6 +63,8 @@ const sliceMilliseconds = 500;
 /** Without `--memory`, the share of the machine's memory that a search may fill. */
 const machineShare = 0.75;
 
+export const defaultBytesMax = (): number => machineShare * machineBytes();
+
 /** Throws CommandError if the folder or the checkpoint cannot be used. */
 export async function searchLong(
   spec: Specification,
@@ -81,7 +83,7 @@ export async function searchLong(
     if ((recover ?? metadir) !== undefined && !(await folder.lock()))
       throw new CheckpointError('another search is using it');
     const recovered = recover === undefined ? undefined : unchanged(path, inputs);
-    const { bytesMax = machineShare * machineBytes(), memory } = options;
+    const { bytesMax = defaultBytesMax(), memory } = options;
     const store = new SearchStore(folder, { bytesMax, memory, recovered });
     const search = new LongSearch(store, settings);
     try {

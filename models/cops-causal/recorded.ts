@@ -4,6 +4,7 @@ export const recorded = {
     "MCCops.cfg": [2845, 7567, 13],
     "MCCopsLiveness.cfg": [2548, 15965, 16],
     "MCCopsGt.cfg": [26176, 34244, 16],
+    "MCFinalGets.cfg": [160, 329, 17],
   },
   costs: {
     "messagesPerOperation": 10.5,

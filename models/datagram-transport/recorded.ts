@@ -8,6 +8,7 @@ export const recorded = {
     "MCDatagramTransportCrash.cfg": [9098, 15220, 25],
     "MCDatagramTransportLiveness.cfg": [3049, 5184, 27],
     "MCMigration.cfg": [271, 609, 15],
+    "MCWriteHistory.cfg": [60, 73, 12],
   },
   costs: {
     "messagesPerOperation": 6.67,

@@ -6,6 +6,8 @@ export const recorded = {
     "MCShuffleSharding.cfg": [3564, 40665, 17],
     "MCShuffleShardingLiveness.cfg": [535, 4029, 12],
     "MCShuffleShardingChurn.cfg": [893, 4534, 14],
+    "MCShardHistory.cfg": [913, 6938, 16],
+    "MCTenantHistory.cfg": [1357, 4645, 29],
   },
   costs: {
     "messagesPerOperation": 4.73,

@@ -7,6 +7,7 @@ export const recorded = {
     "MCPerfectLinkLiveness.cfg": [492, 1081, 9],
     "MCPerfectLinkLivenessNoCrash.cfg": [83, 125, 7],
     "MCAuthenticatedLink.cfg": [129, 289, 9],
+    "MCSendHistory.cfg": [492, 1081, 9],
   },
   costs: {
     "messagesPerOperation": 2.01,

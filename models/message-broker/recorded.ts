@@ -9,6 +9,7 @@ export const recorded = {
     "MCConsumerGroup.cfg": [13717, 32833, 27],
     "MCConsumerGroupLarge.cfg": [25288, 58561, 29],
     "MCConsumerGroupLiveness.cfg": [5228, 12121, 23],
+    "MCConfirmHistory.cfg": [499, 2577, 17],
   },
   costs: {
     "messagesPerOperation": 9.7,

@@ -5,6 +5,7 @@ export const recorded = {
     "MCMultiPaxosSlots.cfg": [477, 834, 19],
     "MCMultiPaxosLiveness.cfg": [477, 834, 19],
     "MCMultiPaxosLarge.cfg": [29811, 150950, 29],
+    "MCAppliedLogs.cfg": [477, 834, 19],
   },
   costs: {
     "messagesPerOperation": 12.2,

@@ -9,6 +9,7 @@ export const recorded = {
     "MCRaftReconfigLarge.cfg": [6949, 67926, 18],
     "MCRaftReconfigLive.cfg": [601, 4186, 18],
     "MCRaftReconfigRequests.cfg": [2979, 26299, 17],
+    "MCChangeHistory.cfg": [223, 1819, 18],
   },
   costs: {
     "messagesPerOperation": 23.8,

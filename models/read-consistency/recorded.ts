@@ -7,6 +7,8 @@ export const recorded = {
     "MCReadIndex.cfg": [1142, 8188, 15],
     "MCReadClocksLease.cfg": [46716, 329245, 17],
     "MCReadClocksBound.cfg": [688, 5637, 13],
+    "MCResultHistory.cfg": [2061, 7575, 14],
+    "MCResultHistoryFaults.cfg": [1409, 8920, 20],
   },
   costs: {
     "messagesPerOperation": 13.9,

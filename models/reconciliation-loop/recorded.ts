@@ -8,6 +8,7 @@ export const recorded = {
     "MCReconcilerRollback.cfg": [409, 778, 28],
     "MCAutoscaler.cfg": [527, 1936, 16],
     "MCAutoscalerFlapping.cfg": [921, 3865, 16],
+    "MCApplyHistory.cfg": [1075, 3267, 33],
   },
   costs: {
     "messagesPerOperation": 16.6,

@@ -6,6 +6,7 @@ export const recorded = {
     "MCMetricsPipelineLiveness.cfg": [225, 481, 17],
     "MCBurnRate.cfg": [3370, 22897, 8],
     "MCBurnRateLiveness.cfg": [765, 3688, 8],
+    "MCSampleHistory.cfg": [765, 3688, 8],
   },
   costs: {
     "messagesPerOperation": 2.41,

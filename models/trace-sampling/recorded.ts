@@ -6,6 +6,7 @@ export const recorded = {
     "MCTailSampling.cfg": [100, 615, 10],
     "MCSamplingHistory.cfg": [3060, 27059, 14],
     "MCSamplingHistoryTwoCollectors.cfg": [731, 5549, 14],
+    "MCErrorHistory.cfg": [1369, 9569, 15],
   },
   costs: {
     "messagesPerOperation": 8.81,

@@ -196,8 +196,10 @@ describe.each([
     const words = ['-XX:+UseParallelGC', '-cp', jar, 'tlc2.TLC', 'Lift.tla', '-tool', '-cleanup'];
     const { status, stdout } = spawnSync(java, words, { cwd: folder.path, encoding: 'utf8' });
     const theirs = read(stdout);
+    // TLC 1.7.4 does not name a temporal property.
+    const unnamed = (line = '') => line.replace('property Stays was', 'properties were');
     const headlines = (errors: readonly TlcMessage[]) =>
-      errors.map((error) => [error.code, error.text.split('\n')[0]]);
+      errors.map(({ code, text }) => [code, unnamed(text.split('\n')[0])]);
     expect(ours.status).toBe(status);
     expect(headlines(ours.errors)).toEqual(headlines(theirs.errors));
     // TLC 1.7.4 omits the arguments of an action.

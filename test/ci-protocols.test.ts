@@ -59,6 +59,7 @@ test.each([
   ['test/cli/race/safety.test.ts', 'scripts/command/owned-path.ts'],
   ['test/concurrent/observe.test.ts', 'harness/tla/engine.ts'],
   ['test/cli/cluster/run.test.ts', 'scripts/models/located-model.ts'],
+  ['test/cli/cluster/run.test.ts', 'models/raft/run.ts'],
   ['test/study/site.test.ts', 'harness/simulation/apply.ts'],
   ['test/study/site.test.ts', 'scripts/a-file-that-nothing-imports.ts'],
   ['test/package.test.ts', 'tsconfig.build.json'],

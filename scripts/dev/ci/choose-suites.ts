@@ -2,6 +2,9 @@
  * Chooses the slow suites that .ci/run leaves to the full suite, because their subject is
  * unchanged. The subject of a suite is all that its tests and its `sources` import.
  */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { protocolNames, root } from '../../repository.ts';
 import type { ImportGraph } from './import-graph.ts';
 
 export interface Suite {
@@ -15,6 +18,10 @@ export interface Suite {
 
 const protocols = ['specs/', 'impl/', 'models/'];
 const commandLine = ['bin/', 'scripts/lockstep.ts'];
+/** The commands load models by name, so no import leads to their settings for a real cluster. */
+const clusterSettings = protocolNames()
+  .map((name) => `models/${name}/run.ts`)
+  .filter((path) => existsSync(join(root, path)));
 
 export const slowSuites: readonly Suite[] = [
   {
@@ -48,6 +55,7 @@ export const slowSuites: readonly Suite[] = [
     sources: [
       ...commandLine,
       'impl/',
+      ...clusterSettings,
       'scripts/cluster/',
       'scripts/run',
       'scripts/call',

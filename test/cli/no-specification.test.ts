@@ -79,7 +79,7 @@ test('all problems of a model are reported at once', async () => {
   const { status, stderr } = await own.run('replay', 'tally');
   expect([status, stderr.match(/model\.(name|re\w+\.\w+)/g)]).toEqual([
     64,
-    ['model.name', 'model.replay.workload', 'model.replay.faults'],
+    ['model.replay.work', 'model.name', 'model.replay.workload', 'model.replay.faults'],
   ]);
 });
 

@@ -39,6 +39,12 @@ function renamed(text: string): readonly string[] {
   });
 }
 
+/** Later versions of TLC give the nodes a shape, and repeat each state's label as its tooltip. */
+const asInTlc174 = (dot: string): string =>
+  dot
+    .replace('node [shape=box,style=rounded]\n', '')
+    .replace(/label=(".*"),tooltip=\1/g, 'label=$1');
+
 test.skipIf(found === undefined)('-dump writes what TLC writes', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-dump-'));
   try {
@@ -51,7 +57,7 @@ test.skipIf(found === undefined)('-dump writes what TLC writes', async () => {
       const run = async (verb: string) => {
         const words = [verb, 'Shop', '-dump', ...kind, verb];
         expect(await lockstep(words, folder)).toMatchObject({ status: 0 });
-        return renamed(readFileSync(join(folder, `${verb}.${ending}`), 'utf8'));
+        return renamed(asInTlc174(readFileSync(join(folder, `${verb}.${ending}`), 'utf8')));
       };
       expect(await run('check')).toEqual(await run('tlc'));
     }

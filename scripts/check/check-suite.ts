@@ -35,8 +35,18 @@ import { resultTable } from './result-table.ts';
 
 /** The options that apply to every configuration of a suite. */
 export const suiteOptions = [
-  ...['config', 'thorough', 'json', 'library', 'deadlock', 'states', 'seconds', 'memory'],
-  ...['unsound', 'keepTranslation', 'allowRead', 'allowWrite'],
+  'config',
+  'thorough',
+  'json',
+  'library',
+  'deadlock',
+  'states',
+  'seconds',
+  'memory',
+  'unsound',
+  'keepTranslation',
+  'allowRead',
+  'allowWrite',
 ];
 
 /** `name`: the folder, as it was typed. Returns the exit code. */

@@ -14,6 +14,7 @@ import { filesWith } from '../engine/spec-files.ts';
 import type { Target } from '../engine/target.ts';
 import { engineOptions } from './check-input.ts';
 import type { CheckOptions } from './check-options.ts';
+import { pluscalRemarks } from './pluscal-remarks.ts';
 
 /** Plain data, so that a worker process can take it. */
 export interface TargetJob {
@@ -40,12 +41,25 @@ export async function checkTarget(
       ...more,
     },
   );
-  const result = withExpectation(checkResult(run, name, basename(spec, '.tla')), expected);
-  if (!('outcome' in run)) return { result, remarks: [] };
+  const found = checkResult(run, name, basename(spec, '.tla'));
+  if (!('outcome' in run)) return { result: withExpectation(found, expected), remarks: [] };
   const { specification, outcome } = run;
+  // Without a behaviour, an algorithm in the module has not been checked.
+  const unchecked =
+    specification.init === undefined
+      ? pluscalRemarks(specification, options.keepTranslation === true)
+      : [];
+  const isVacuous = found.verdict === 'ok' && unchecked.length > 0;
+  const result: CheckResult = isVacuous
+    ? { ...found, verdict: 'vacuous', exitCode: exitCodes.vacuous }
+    : found;
   return {
-    result,
-    remarks: [...(outcome.remarks ?? []), ...remarksOnPassing(specification, outcome)],
+    result: withExpectation(result, expected),
+    remarks: [
+      ...unchecked,
+      ...(outcome.remarks ?? []),
+      ...remarksOnPassing(specification, outcome),
+    ],
   };
 }
 

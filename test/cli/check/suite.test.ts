@@ -124,3 +124,12 @@ test.skipIf(tools === undefined)('tlc takes the same folder', async () => {
   const { status, stdout } = await own.run('tlc', '.', '--jar', tools?.jar ?? '');
   expect([status, stdout]).toEqual([4, expect.stringContaining('violation of Small is expected')]);
 });
+
+test('a configuration does not pass if its PlusCal algorithm was not checked', async () => {
+  const algorithm = '(* --algorithm a { variable x = 0; { l: assert x = 1; } } *)';
+  write({ 'a/A.tla': `---- MODULE A ----\nEXTENDS TLC\n${algorithm}\n====`, 'a/A.cfg': '' });
+  const alone = await own.run('check', 'a/A.tla', '--keep-translation');
+  const inSuite = await own.run('check', 'a', '--keep-translation');
+  expect([alone.status, inSuite.status]).toEqual([3, 3]);
+  expect(inSuite.stdout).toContain('PlusCal');
+});

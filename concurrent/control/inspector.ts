@@ -2,6 +2,7 @@
 import type { Debugger, Profiler, Runtime, Session } from 'node:inspector';
 import { isAbsolute } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { askInspector } from './ask-inspector.ts';
 import { realProcess } from './real-process.ts';
 import { isOwnFile } from './source-line.ts';
 
@@ -65,14 +66,8 @@ export class Inspector {
     return result;
   }
 
-  /** On its own thread, a session answers at once. */
   ask<T>(method: string, parameters: object = {}): T {
-    let answer: unknown;
-    this.#session.post(method, parameters, (error, result) => {
-      answer = error ?? result;
-    });
-    if (answer instanceof Error) throw answer;
-    return answer as T;
+    return askInspector(this.#session, method, parameters);
   }
 
   /** The text that V8 has compiled, which a test runner may have transformed. */

@@ -6,6 +6,7 @@
  */
 import type { AnyNode, ExportDefaultDeclaration, Identifier, Literal, Program } from 'acorn';
 import { nodeRequire } from '../../control/real-process.ts';
+import { childrenOf, declaredBy } from './syntax.ts';
 
 /** The variable through which the rewritten code reaches its loader. */
 export const hooksName = '__lockstep';
@@ -28,18 +29,6 @@ export interface Rewritten {
 
 const nameOf = (node: Identifier | Literal): string =>
   node.type === 'Identifier' ? node.name : String(node.value);
-
-function declaredBy(node: AnyNode | null | undefined): readonly string[] {
-  if (!node) return [];
-  if (node.type === 'Identifier') return [node.name];
-  if (node.type === 'VariableDeclaration') return node.declarations.flatMap(declaredBy);
-  if (node.type === 'ObjectPattern') return node.properties.flatMap(declaredBy);
-  if (node.type === 'ArrayPattern') return node.elements.flatMap(declaredBy);
-  if (node.type === 'Property') return declaredBy(node.value);
-  if (node.type === 'RestElement') return declaredBy(node.argument);
-  if (node.type === 'AssignmentPattern') return declaredBy(node.left);
-  return 'id' in node ? declaredBy(node.id) : [];
-}
 
 function dependencyOf(node: AnyNode): Dependency | undefined {
   if (!('source' in node) || node.source?.type !== 'Literal') return undefined;
@@ -146,8 +135,8 @@ class Rewriter {
     const { await: isForAwait, kind } = Object(node);
     this.#awaits ||=
       isTopLevel && (type === 'AwaitExpression' || isForAwait === true || kind === 'await using');
-    for (const child of Object.values(node).flat())
-      if (child?.type !== undefined) this.#visit(child, isTopLevel && !type.includes('Function'));
+    for (const child of childrenOf(node))
+      this.#visit(child, isTopLevel && !type.includes('Function'));
   }
 
   /**

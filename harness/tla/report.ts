@@ -56,10 +56,15 @@ function describeCounterexample(
     const end = { before: trace.at(-1)?.state, level: trace.length };
     const back = closing && namedStep(spec, closing, end);
     const by = back === undefined || back.action === 'Stuttering' ? '' : `${callOf(back)}: `;
-    lines.push(`     ${by}back to state ${loop + 1}, for ever`);
+    lines.push(`     ${by}${loopText(loop)}`);
   }
   if (trace.length > 0) lines.push('');
   return [...lines, violation.message, ...violationLines(spec, violation)];
+}
+
+/** How a lasso ends. `loop` is the index of the state to which it returns. */
+export function loopText(loop: number): string {
+  return `back to state ${loop + 1}, for ever`;
 }
 
 /** The lines below a violation's message: the false conjunct, the error, or the false guards. */

@@ -28,7 +28,6 @@ import { counterexampleOf } from './counterexample.ts';
 import type { CodeChange, Script } from './data.ts';
 import { definitionOf } from './definitions.ts';
 import { keySteps, runPlayback } from './frames.ts';
-import { wordsWithoutAdvice } from './model-advice.ts';
 import { worstOf } from './observe.ts';
 import { type Recording, recordingOf } from './playback.ts';
 import type { Play, Player } from './player.ts';
@@ -232,16 +231,18 @@ export async function shownFailure(
   return reported(failure);
 }
 
-/** The terminal's brief report. A recording takes the place of its list of events. */
+/**
+ * The terminal's brief report, without the advice on the model, which a reader cannot edit. A
+ * recording takes the place of the list of events.
+ */
 function reported(failure: Failure, recording?: Recording): Outcome {
   const { summary, outline, guilty } = failure;
+  const blame = guilty ? blameSentence({ party: guilty.party, reason: guilty.reason }) : [];
   const run = recording === undefined && outline !== undefined ? ['', ...outline.run] : [];
   return {
     verdict: 'violation',
-    words: wordsWithoutAdvice(
-      [sentence(summary), guilty ? blameSentence(guilty) : []].flat().join(' '),
-    ),
-    ...detailOf(textLines([...causeOf(failure), ...run])),
+    words: [sentence(summary), blame].flat().join(' '),
+    ...detailOf(textLines([...causeOf(failure, { advises: false }), ...run])),
   };
 }
 

@@ -19,8 +19,8 @@ import type { World } from '../../harness/simulation/world.ts';
 import { type Check, type Outcome, type Report, runInOrder, shownFailure } from './check-edits.ts';
 import { checkInvariant, checkModule } from './check-module.ts';
 import { withOutput } from './code-output.ts';
+import { describeShortfall, withShortfalls } from './code-searches.ts';
 import { type Script, shownStepsMax } from './data.ts';
-import { withShortfalls } from './model-advice.ts';
 import { adviceOn, firstStateProblem } from './module-mismatch.ts';
 import { similarEvent } from './observe.ts';
 import type { Player } from './player.ts';
@@ -44,7 +44,7 @@ export interface LabPlan {
 
 /** A draft that retries a few times fails only after as many losses in a row. */
 const searchEvents = 50_000;
-const brief = { buildsReport: false, shrinkTriesMax: 500 };
+const brief = { buildsReport: false, shrinkTriesMax: 500, describeShortfall };
 
 export const subjects = {
   regressions: 'Regression runs',

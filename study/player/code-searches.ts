@@ -11,6 +11,7 @@ import type { Model } from '../../harness/conformance/model/model.ts';
 import {
   type Account,
   notCheckedRemark,
+  type Shortfall,
   sumAccounts,
 } from '../../harness/conformance/result/accounts.ts';
 import type { Failure, RefineResult, Verdict } from '../../harness/conformance/result/result.ts';
@@ -19,7 +20,6 @@ import { Investigation } from '../../harness/conformance/shrink/investigation.ts
 import { Audit } from '../../harness/conformance/unchecked/audit.ts';
 import { auditedReplay } from '../../harness/conformance/unchecked/audited-replay.ts';
 import type { CodeChange } from './data.ts';
-import { withShortfalls } from './model-advice.ts';
 import type { Player } from './player.ts';
 import { plural } from './words.ts';
 
@@ -62,6 +62,14 @@ function reportOptions(
   };
 }
 
+/** A reader cannot edit the model, so its advice is left out. */
+export const describeShortfall = ({ text }: Shortfall): string => text;
+
+/** The words for a search that has found no violation, but has tested too little. */
+export function withShortfalls(passed: string, shortfalls: readonly string[]): string {
+  return `${passed}, but ${shortfalls.join('; ')}.`;
+}
+
 /** A fast search would otherwise flood the page with messages. */
 function throttled(onProgress: OnProgress): OnProgress {
   let shownAt = Number.NEGATIVE_INFINITY;
@@ -83,6 +91,7 @@ export async function searchAtRandom(subject: Subject, onProgress: OnProgress): 
       reload: () => player.withModel(player.data.model).model(change),
     }),
     roundsMax,
+    describeShortfall,
     onHistory: () => show(`${historyCount(++done)} so far`),
   });
   const { verdict, failure, histories, events, shortfalls } = result;

@@ -1,35 +1,35 @@
 /** Says where a learner's code and the learner's module differ. */
-import { MappingError } from '../../harness/conformance/mapping/dictionary.ts';
+import { foundLines } from '../../harness/conformance/explain/explain.ts';
+import { sentence } from '../../harness/conformance/lib/text.ts';
+import { summaryOf } from '../../harness/conformance/mapping/finding.ts';
+import { UnmatchedError } from '../../harness/conformance/mapping/named-variables.ts';
 import type { Model } from '../../harness/conformance/model/model.ts';
+import { checksOf, startRun } from '../../harness/conformance/run/run.ts';
 import { stageOf } from '../../harness/conformance/run/stage.ts';
-import { orError } from '../../harness/tla/diagnostic.ts';
 import type { Spec } from '../../harness/tla/spec.ts';
-import { show } from '../../harness/tla/values/print.ts';
-import type { Value } from '../../harness/tla/values/value.ts';
 import type { Outcome } from './check-edits.ts';
 import { failingStop } from './playback.ts';
 import { plainText } from './words.ts';
+
+const valueRules =
+  'A field that several nodes have is a function from all of them. An array is a sequence, and a Set is a set.';
 
 /** The variables that have no field, or that start with another value than Init gives them. */
 export function firstStateProblem(model: Model, configured: Spec): string | undefined {
   try {
     const { session } = stageOf(model, configured);
-    if (orError(() => session.startsInInit()) === true) return undefined;
-    const [wanted] = session.spec.initialStates();
-    const found = session.stateOf(session.initial);
-    const differences = session.spec.variables.flatMap((name, index) =>
-      wanted === undefined || wanted[index] === found[index]
-        ? []
-        : `${name} is ${show(found[index] as Value)} in your code, and ${show(wanted[index] as Value)} in Init.`,
-    );
-    return `The first states differ. ${differences.join(' ')} A field that several nodes have is a function from all of them. An array is a sequence, and a Set is a set.`;
+    const { found } = startRun(session, checksOf(model));
+    if (found?.kind !== 'initial') return undefined;
+    const differences = foundLines(session, found, () => undefined).map((line) => `${line}.`);
+    return [sentence(summaryOf(found)), ...differences, valueRules].join(' ');
   } catch (error) {
-    const missing = [...String(error).matchAll(/no node starts with a field (\w+)/g)];
-    if (!(error instanceof MappingError) || missing.length === 0) throw error;
-    const names = missing.map(([, name]) => name).join(', ');
-    const [, ofOutage] = /; if (\w+ says which nodes are down[^;.\n]*)/.exec(String(error)) ?? [];
-    const hint = ofOutage === undefined ? '' : ` If ${ofOutage}.`;
-    return `Your module has variables that no node has as a field: ${names}. Add each to its class with the value that Init gives it, or rename one side.${hint}`;
+    if (!(error instanceof UnmatchedError) || error.variables.length === 0) throw error;
+    const names = error.variables.map(({ name }) => name).join(', ');
+    return [
+      `Your module has variables that no node has as a field: ${names}.`,
+      'Add each to its class with the value that Init gives it, or rename one side.',
+      ...error.variables.flatMap(({ hint }) => (hint === '' ? [] : sentence(hint))),
+    ].join(' ');
   }
 }
 

@@ -11,7 +11,6 @@ import { hasSpecification } from '../../harness/conformance/model/no-specificati
 import type { Violation } from '../../harness/tla/explore/violation.ts';
 import type { Falsehood, State } from '../../harness/tla/spec.ts';
 import type { PropertyText } from './data.ts';
-import { linesWithoutAdvice, wordsWithoutAdvice } from './model-advice.ts';
 import { falseInvariants, type Located } from './observe.ts';
 import type { FalsePlace, Lamp, Verdict } from './playback.ts';
 import type { Play } from './player.ts';
@@ -55,7 +54,7 @@ export function wholeVerdictOf({ kind, found }: Located, { data, model, session 
   const falsehood = 'falsehood' in found ? found.falsehood : undefined;
   return {
     kind,
-    title: fullSentence(wordsWithoutAdvice(summaryOf(found))),
+    title: fullSentence(summaryOf(found)),
     words: found.kind === 'invariant' ? promiseOf(found.name, data.properties) : [],
     lines: textLines(foundLines(own, found, functionOf)),
     ...(falsehood && { at: placeOf(falsehood, found.name) }),
@@ -64,9 +63,7 @@ export function wholeVerdictOf({ kind, found }: Located, { data, model, session 
 
 /** A stack trace also has frames of the page's own script, which mean nothing to a reader. */
 export function textLines(lines: readonly string[]): readonly string[] {
-  return linesWithoutAdvice(lines).filter(
-    (line) => !/^\s*(at .*|\S*@)(blob:|\S*study\.js:)/.test(line),
-  );
+  return lines.filter((line) => !/^\s*(at .*|\S*@)(blob:|\S*study\.js:)/.test(line));
 }
 
 /** A violation that the model checker has found, or a step by hand. */

@@ -316,7 +316,7 @@ describe("code against the learner's module", () => {
 
   test.each<readonly [RegExp, Edit]>([
     [/no node has as a field: last\./, [/\blast\b/g, 'latest']],
-    [/last is .*alice \|-> -1.* in your code, and .*alice \|-> 0/, ['{ alice: 0', '{ alice: -1']],
+    [/last.*alice.*: 0 in Init, -1 in the code/, ['{ alice: 0', '{ alice: -1']],
   ])('names the difference in the first state: %s', async (words, edit) => {
     expect((await grade(withModule(lab), edited(code, [edit]), plan)).words).toMatch(words);
   });

@@ -47,11 +47,15 @@ export function blameUncovered(
   const fault = findSpecProblem(model.configs, check, investigation.begin('last'));
   if (fault?.broken === true) return { party: 'specification', reason: fault.reason };
   const waiver = `add \`waived: { ${action}: { edges: ${uncovered ?? '...'}, why: '...' } }\` to the scope of ${model.refine.config}`;
-  return undecided(
+  const [reason, advice] =
     model.requiredSteps === 'fair'
-      ? `fairness requires the step, so check the code. If only the bounds of the scope prevent it, ${waiver}`
-      : 'no property forbids or requires the step. If the code should take it, check the code and the workload. If it is only ' +
-          `allowed, ${waiver}, or \`requiredSteps: 'fair'\` to the model`,
-    fault,
-  );
+      ? [
+          'fairness requires the step, so check the code',
+          `If only the bounds of the scope prevent it, ${waiver}`,
+        ]
+      : [
+          'no property forbids or requires the step. If the code should take it, check the code and the workload',
+          `If it is only allowed, ${waiver}, or \`requiredSteps: 'fair'\` to the model`,
+        ];
+  return { ...undecided(reason, fault), advice };
 }

@@ -92,7 +92,7 @@ const valueMax = 40;
 const reorderAdvice = 'Effects run in order, so the record must come first.';
 
 function described(
-  { forbidden, followed, name }: StepFinding,
+  { forbidden, followed, name, advice }: StepFinding,
   action: string | undefined,
   description: { readonly summary: string; readonly lines: readonly string[] },
 ): StepFinding {
@@ -105,7 +105,8 @@ function described(
     forbidden: isOfCrash ? forbidden : { ...forbidden, actions: [], failing: 0 },
     falsehood: undefined,
     nearest: { ...description, ...(action && { action }), losesState: true },
-    remarks: followed?.advice ?? [],
+    remarks: followed?.remarks ?? [],
+    advice,
   };
 }
 

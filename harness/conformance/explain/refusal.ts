@@ -172,8 +172,8 @@ function byIntendedActions(
       [sequence, forbidden] = [other, repeated];
   }
   const better = sequence && bySequence(session, forbidden, sequence, evidence);
-  const advice = found.followed?.advice ?? [];
-  return better && { ...better, remarks: [...advice, ...(better.remarks ?? [])] };
+  const remarks = [...(found.followed?.remarks ?? []), ...(better?.remarks ?? [])];
+  return better && { ...better, remarks, advice: found.advice };
 }
 
 /** The plain values in the step's event, its effects and its changes, and the nodes. */

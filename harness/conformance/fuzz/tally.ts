@@ -7,6 +7,7 @@ import {
   type Account,
   type Accounted,
   accountShortfalls,
+  shortfallText,
   sumAccounts,
 } from '../result/accounts.ts';
 import { type FuzzCounts, type FuzzResult, noCounts } from '../result/fuzz-result.ts';
@@ -73,7 +74,7 @@ export class FuzzTally {
       ...(counts.unjudged > 0 ? [`${counts.unjudged} runs could not be checked`] : []),
       ...(counts.events === 0 ? ['no events occurred'] : []),
       ...(expectsAnswers && counts.operations === 0 ? ['no operation completed'] : []),
-      ...(counts.events === 0 ? [] : accountShortfalls(this.#accounts)),
+      ...(counts.events === 0 ? [] : accountShortfalls(this.#accounts).map(shortfallText)),
     ];
     const shortfalls = [...new Set(reasons)];
     return {

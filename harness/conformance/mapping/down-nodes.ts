@@ -64,7 +64,7 @@ export function downNodesHint(unmatched: UnmatchedVariable): string {
   const writers = spec.stepsWriting(spec.variables.indexOf(variable));
   const isOfFaults = writers.includes(outage.crash) && !spec.variables.includes(outage.variable);
   if (variable !== outage.variable && !isOfFaults) return '';
-  return `; if ${variable} says which nodes are down, ${outageProblem(unmatched, outage)}`;
+  return `if ${variable} says which nodes are down, ${outageProblem(unmatched, outage)}`;
 }
 
 /** The hint if the guess fails only because of one action's label. */
@@ -72,10 +72,10 @@ function restartNameHint(unmatched: UnmatchedVariable): string {
   const isFault = (name: string): boolean => isCrashName(name) || hasWord(name, restartWords);
   const guarding = mayNameDownNodes(unmatched) ? actionGuarding(unmatched, isFault) : undefined;
   if (guarding !== undefined)
-    return `; if ${guarding} adds a guard to a crash or a restart, move the guard into that action`;
+    return `if ${guarding} adds a guard to a crash or a restart, move the guard into that action`;
   const misnamed = actionsUndoingCrash(unmatched).filter((name) => !hasWord(name, restartWords));
   if (misnamed.length !== 1) return '';
-  return `; if ${misnamed[0]} is the restart after a crash, name it Restart`;
+  return `if ${misnamed[0]} is the restart after a crash, name it Restart`;
 }
 
 /**

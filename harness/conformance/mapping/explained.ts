@@ -85,7 +85,7 @@ export interface Forbidden {
   /** The actions that the search has left out, because they stand for a crash or a restart. */
   readonly excluded?: readonly string[];
   /** Set if only a failure action allows the step, which has no fault: what the report says. */
-  readonly advice?: readonly string[];
+  readonly failureNote?: FailureNote;
   /** The state to which the last of the closest actions leads, if that action is enabled. */
   readonly nearestResult?: State;
   /** Set if the search stopped at a limit, so that a longer sequence may allow the step. */
@@ -103,4 +103,10 @@ export function cutReason(time: number): string {
 export function checkedActions(answer: Explained): Reading {
   if (answer.kind === 'stutter') return answer.checked ?? [];
   return answer.kind === 'actions' ? answer.actions : [];
+}
+
+/** What failure actions have to do with a refused step, and what the model may say about them. */
+export interface FailureNote {
+  readonly remarks: readonly string[];
+  readonly advice: readonly string[];
 }

@@ -22,6 +22,11 @@ import { ownConjunct } from './own-conjunct.ts';
 export type Finding = AnyFinding & {
   /** Set if a further mapping found it: its index in `Model.mappings`, and its module. */
   readonly further?: { readonly index: number; readonly module: string };
+  /**
+   * Lines on what to change in the model. They belong here and in no other text of a finding,
+   * because a reader of the study site cannot edit the model.
+   */
+  readonly advice?: readonly string[] | undefined;
 };
 
 type Thrower = 'implementation' | 'mapping' | 'model' | 'specification';
@@ -64,10 +69,10 @@ type AnyFinding =
       readonly nearest?: StepDescription | undefined;
       /** Further lines for the report, which follow the values. */
       readonly remarks?: readonly string[];
-      /** With a mapping by name: the means to explain the step better, and advice on the model. */
+      /** With a mapping by name: the means to explain the step better, and remarks to keep. */
       readonly followed?: {
         readonly comparisons: readonly Comparison[];
-        readonly advice: readonly string[];
+        readonly remarks: readonly string[];
       };
     }
   | {
@@ -116,8 +121,6 @@ type AnyFinding =
       readonly name: string;
       readonly class: string;
       readonly message: string;
-      /** What to add to the model if the behaviour is intended. */
-      readonly advice?: string;
     }
   | {
       readonly kind: 'scenario';
@@ -139,9 +142,9 @@ type AnyFinding =
 /** A step the spec does not allow. The class holds the actions' names and the conjunct at fault. */
 export function forbiddenStep(spec: Spec, forbidden: Forbidden): Finding {
   const found = describeForbidden(spec, forbidden);
-  const { advice } = forbidden;
-  if (advice === undefined || found.kind !== 'step') return found;
-  return { ...found, remarks: advice, followed: { comparisons: [], advice } };
+  if (forbidden.failureNote === undefined || found.kind !== 'step') return found;
+  const { remarks, advice } = forbidden.failureNote;
+  return { ...found, remarks, advice, followed: { comparisons: [], remarks } };
 }
 
 function describeForbidden(spec: Spec, forbidden: Forbidden): Finding {
@@ -292,7 +295,7 @@ function stepSummary({ forbidden, falsehood, conjunct, nearest }: StepFinding): 
   if (nearest !== undefined) return nearest.summary;
   const action = forbidden.actions[forbidden.failing];
   if (action === undefined) {
-    if (forbidden.advice) return 'only a failure action makes the change of this step';
+    if (forbidden.failureNote) return 'only a failure action makes the change of this step';
     if (forbidden.isInferred) return 'no action of the specification makes the change of this step';
     return 'the mapping declares the event a stuttering step, but it changes the abstract state';
   }

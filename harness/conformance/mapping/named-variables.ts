@@ -28,6 +28,17 @@ export function withModule(spec: Spec, mapping: Mapping): Mapping {
   return { ...mapping, module: file?.replace(/^.*[/\\]|\.tla$/g, '') ?? spec.module };
 }
 
+/** The variables cannot be mapped by name. */
+export class UnmatchedError extends MappingError {
+  /** The variables that no node has as a field. `hint` may be empty. */
+  readonly variables: readonly { readonly name: string; readonly hint: string }[];
+
+  constructor(message: string, variables: readonly UnmatchedVariable[]) {
+    super(message);
+    this.variables = variables.map((each) => ({ name: each.variable, hint: downNodesHint(each) }));
+  }
+}
+
 /** The mapping with its abstraction. Throws MappingError with all variables that match nothing. */
 export function withNamedVariables(spec: Spec, mapping: Mapping, initial: World): Mapping {
   if (mapping.byName === undefined) return mapping;
@@ -55,6 +66,7 @@ function originsIn(
   const problems = given
     .filter((name) => !spec.variables.includes(name))
     .map((name) => `\`variables\` has ${name}, which is not one of ${spec.variables.join(', ')}`);
+  const withoutField: UnmatchedVariable[] = [];
   const origins = spec.variables.map((variable): Origin => {
     const nodes = owners.get(variable) ?? [];
     if (given.includes(variable)) return { variable, kind: 'model', nodes: [] };
@@ -66,16 +78,18 @@ function originsIn(
     if (namesDownNodes(missing))
       return { variable, kind: 'downNodes', nodes: flagOwners(missing, owners) };
     problems.push(unmatched(missing));
+    withoutField.push(missing);
     return { variable, kind: 'fields', nodes };
   });
   if (problems.length === 0) return origins;
   const candidates = unused.map((field) => `${field} (${owners.get(field)?.join(', ')})`);
-  throw new MappingError(
+  throw new UnmatchedError(
     [
       `the variables of ${module} cannot be mapped by name: ${problems.join('; ')}.`,
       `Fields without a variable: ${candidates.join(', ') || 'none'}.`,
       'Rename one side, or give the model `mapping: mapByName({ variables: { name: (world) => value } })`.',
     ].join('\n'),
+    withoutField,
   );
 }
 
@@ -95,8 +109,8 @@ export function unmatched(missing: UnmatchedVariable): string {
   const span = spec.spanOfVariable(variable);
   const where = span === undefined ? '' : ` (${span.file}:${span.line}:${span.column})`;
   const near = meantBy(variable, unused);
-  const hint = downNodesHint(missing) || (near === undefined ? '' : `; did you mean ${near}?`);
-  return `no node starts with a field ${variable}${where}${hint}`;
+  const hint = downNodesHint(missing) || (near === undefined ? '' : `did you mean ${near}?`);
+  return `no node starts with a field ${variable}${where}${hint && `; ${hint}`}`;
 }
 
 /**

@@ -24,6 +24,7 @@ import { integersIn, sentIn } from '../mapping/following/step-goal.ts';
 import { isSameState } from '../mapping/inferred-goal.ts';
 import type { Session } from '../mapping/session.ts';
 import type { Model } from '../model/model.ts';
+import type { Shortfall } from '../result/accounts.ts';
 import type { Run } from '../run/run.ts';
 
 /** One action of a run, or a step that has sent messages without an action. */
@@ -91,7 +92,7 @@ export class UntakenActions {
   }
 
   /** The reasons why the runs so far are too little evidence. */
-  shortfalls(): readonly string[] {
+  shortfalls(): readonly Shortfall[] {
     this.#examineMoves();
     if (!this.#isWritten && !this.#hasSampled && this.#open.size > 0) {
       this.#hasSampled = true;
@@ -106,9 +107,8 @@ export class UntakenActions {
     const names = [...this.#open].filter((name) => this.#isShowable.get(name) !== false);
     if (names.length === 0) return [];
     const entries = names.map((name) => `${name}: 'the reason'`).join(', ');
-    return [
-      `no history covered ${names.join(', ')}. If that is intended, add \`evidence: { untaken: { ${entries} } }\` to the model`,
-    ];
+    const advice = `. If that is intended, add \`evidence: { untaken: { ${entries} } }\` to the model`;
+    return [{ text: `no history covered ${names.join(', ')}`, advice }];
   }
 
   #examineMoves(): void {

@@ -28,9 +28,14 @@ export function briefReport(failure: Failure | SoakFailure): string {
   ]);
 }
 
-/** The lines between the summary and the run. */
-export function causeOf(failure: Failure): readonly string[] {
-  return [...(failure.outline?.cause ?? []), ...variationLines(failure).map((line) => cut(line))];
+/** The lines between the summary and the run. `advises`: with the advice on the model. */
+export function causeOf(failure: Failure, { advises = true } = {}): readonly string[] {
+  const { cause = [], advice = [] } = failure.outline ?? {};
+  return [
+    ...cause,
+    ...(advises ? advice : []),
+    ...variationLines(failure).map((line) => cut(line)),
+  ];
 }
 
 /** The sections that explain the bound come before the faults, and the timeline is left out. */

@@ -14,8 +14,7 @@ const zeroTexts = {
   object: () => 'no operation completed',
   requirements: () => 'the model has no requirement',
   outputs: () => 'no client history could have failed',
-  updates: () =>
-    'no acknowledged operation changed the state of the object; if none should, give the model `evidence: { readOnly: true }`',
+  updates: () => 'no acknowledged operation changed the state of the object',
   results: (name) =>
     `${name} never returns a value, so it cannot fail; if it fails by throwing, end it with \`return true\``,
   condition: (name) => `the condition '${name}' was never decided`,
@@ -35,15 +34,17 @@ const zeroTexts = {
   'soak.checks': (name) => `the check "${name}" was never decided`,
   'soak.bounds': (name) => `the bound ${name} is stated, but no run measured it`,
   'soak.stress': (name) => `stress.${name} is stated, but its condition was never applied`,
-  faults: (name) => `the fault '${name}' was never injected${faultHint(name)}`,
+  faults: (name) =>
+    `the fault '${name}' was never injected${name === 'reordering' ? ', because no message overtook another' : ''}`,
   settings: () => 'no history with a drawn setting had a workload',
   survives: (name) => `no history settled with ${name || 'a node'} of \`survives\` down`,
   clock: () => 'no history ran on a clock',
 } as const satisfies Record<string, (name: string) => string>;
 
-function faultHint(name: string): string {
-  if (name !== 'reordering') return '';
-  return ', because no message overtook another; if a link never holds two messages, remove it from `faults`';
+function zeroAdvice(kind: AccountKind, name: string): string {
+  if (kind === 'updates') return '; if none should, give the model `evidence: { readOnly: true }`';
+  if (kind !== 'faults' || name !== 'reordering') return '';
+  return '; if a link never holds two messages, remove it from `faults`';
 }
 
 export type AccountKind = keyof typeof zeroTexts;
@@ -95,13 +96,31 @@ export function sumAccounts(...lists: readonly Accounted['accounts'][]): readonl
   return [...sums.values()];
 }
 
-export function zeroText({ kind, name, why }: Pick<Account, 'kind' | 'name' | 'why'>): string {
-  return zeroTexts[kind](name) + (why === undefined ? '' : `: ${why}`);
+/** A reason why the runs are too little evidence. */
+export interface Shortfall {
+  readonly text: string;
+  /** Continues the text with what only the author of the model can use. */
+  readonly advice?: string;
+}
+
+export function shortfallText({ text, advice = '' }: Shortfall): string {
+  return text + advice;
+}
+
+type Zero = Pick<Account, 'kind' | 'name' | 'why'>;
+
+function zeroShortfall({ kind, name, why }: Zero): Shortfall {
+  const text = zeroTexts[kind](name) + (why === undefined ? '' : `: ${why}`);
+  return { text, advice: zeroAdvice(kind, name) };
+}
+
+export function zeroText(zero: Zero): string {
+  return shortfallText(zeroShortfall(zero));
 }
 
 /** The reasons for a `vacuous` verdict. */
-export function accountShortfalls(accounts: readonly Account[]): readonly string[] {
-  return accounts.filter(({ required, count }) => required && count === 0).map(zeroText);
+export function accountShortfalls(accounts: readonly Account[]): readonly Shortfall[] {
+  return accounts.filter(({ required, count }) => required && count === 0).map(zeroShortfall);
 }
 
 /** How the remark words the kinds that are no fields of the model. */

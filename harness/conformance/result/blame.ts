@@ -19,8 +19,10 @@ export type BlamedParty =
 export interface BlameSummary {
   readonly party: BlamedParty;
   readonly reason: string;
+  /** What to change in the model if neither the code nor the specification is wrong. */
+  readonly advice?: string;
 }
 
-export function blameSentence({ party, reason }: BlameSummary): string {
-  return `Likely at fault: ${party}. ${sentence(reason)}`;
+export function blameSentence({ party, reason, advice }: BlameSummary): string {
+  return `Likely at fault: ${party}. ${sentence(reason)}${advice ? ` ${sentence(advice)}` : ''}`;
 }

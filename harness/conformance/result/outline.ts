@@ -3,6 +3,8 @@
 export interface Outline {
   /** The lines below the summary: the values, and the places in the specification and the code. */
   readonly cause: readonly string[];
+  /** The lines on what to change in the model, which follow the cause. */
+  readonly advice?: readonly string[];
   /**
    * The table of events, and the final states if `settled` fails. Of more than 60 events it has a
    * selection.

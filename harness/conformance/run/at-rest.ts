@@ -89,7 +89,7 @@ export function checkFairness(
       unjudged: `${message}, unless one of too many hidden states disables it. ${advice}`,
     };
   const about = { name: `fair ${name}`, class: `settled|fair ${name}` };
-  return { found: { kind: 'settled', ...about, message, advice }, wasAtRest: true };
+  return { found: { kind: 'settled', ...about, message, advice: [advice] }, wasAtRest: true };
 }
 
 /** The check for a model that writes out its mapping, and has `fairness`. */

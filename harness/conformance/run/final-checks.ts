@@ -71,7 +71,7 @@ function checkCondition(condition: Condition | undefined, run: FinishedRun): Che
 const notesOnEnd: Readonly<Record<Settled['end'], string>> = {
   quiet: '',
   livelock: ' (from then on, the same events repeat)',
-  unfinished: ' (settling is unfinished; if it needs more events, raise settleEventsMax)',
+  unfinished: ' (settling is unfinished)',
 };
 
 /** Evaluates the model's `settled`. `end` says how settling has ended, for the message. */
@@ -88,5 +88,13 @@ export function checkSettled(
   // A message may end in a property name (`...: EventuallyDecidedProp`), which then identifies the
   // failure.
   const [name = 'settled'] = /(?<=: )\w+$/.exec(problem) ?? [];
-  return { kind: 'settled', name, class: `settled|${name}`, message: problem + notesOnEnd[end] };
+  const advice =
+    end === 'unfinished' ? ['If settling needs more events, raise settleEventsMax.'] : [];
+  return {
+    kind: 'settled',
+    name,
+    class: `settled|${name}`,
+    message: problem + notesOnEnd[end],
+    advice,
+  };
 }

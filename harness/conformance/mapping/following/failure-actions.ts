@@ -4,6 +4,7 @@ import { successorsMax } from '../../../tla/fair-steps.ts';
 import { openRelation } from '../../../tla/open-relation.ts';
 import type { Spec } from '../../../tla/spec.ts';
 import type { ByName } from '../../model/mapping.ts';
+import type { FailureNote } from '../explained.ts';
 import { isSameState } from '../inferred-goal.ts';
 
 const crashWords = /^(crash(es|ed)?|restarts?|reboots?)$/i;
@@ -53,12 +54,14 @@ function isReset(spec: Spec, action: string): boolean {
 export function onlyFailureAdvice(
   { name, text }: { readonly name: string; readonly text: string },
   failures: readonly string[],
-): readonly string[] {
+): FailureNote {
   const others = failures.filter((other) => other !== name).map((other) => `'${other}'`);
-  return [
-    `Only the failure action ${text} explains this step, but the step has no fault.`,
-    `If that action is no failure, add \`failures: [${others.join(', ')}]\` to \`mapByName\`.`,
-  ];
+  return {
+    remarks: [`Only the failure action ${text} explains this step, but the step has no fault.`],
+    advice: [
+      `If ${name} is no failure, add \`failures: [${others.join(', ')}]\` to \`mapByName\`.`,
+    ],
+  };
 }
 
 /**

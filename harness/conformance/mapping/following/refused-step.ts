@@ -7,7 +7,7 @@ import { EvaluationError, orError } from '../../../tla/diagnostic.ts';
 import type { Falsehood, State } from '../../../tla/spec.ts';
 import { pathTo } from '../action-search.ts';
 import { type NamedAction, showAction } from '../dictionary.ts';
-import type { Forbidden } from '../explained.ts';
+import type { FailureNote, Forbidden } from '../explained.ts';
 import { inShort, type StepFinding } from '../finding.ts';
 import { actionOf } from '../inferred-goal.ts';
 import type { Correspondence } from './correspondence.ts';
@@ -52,11 +52,18 @@ export function refusedStep(
   if (mistake !== undefined)
     return { ...finding, class: 'step|model', falsehood: undefined, nearest: mistake };
   const { subject, summary, lines } = describe(path, forbidden, falsehood);
-  const advice = failureAdvice(correspondence, starts, search.goal);
-  const nearest = { summary, lines: [...advice, ...lines] };
+  const { remarks = [], advice } = failureAdvice(correspondence, starts, search.goal) ?? {};
+  const nearest = { summary, lines: [...remarks, ...lines] };
   const isPlain = subject === 'ignored' || subject === 'order';
-  const followed = { comparisons: isPlain ? [] : comparisonsOf(correspondence, searches), advice };
-  return { ...finding, class: `step|${finding.name}|${subject}`, falsehood, nearest, followed };
+  const followed = { comparisons: isPlain ? [] : comparisonsOf(correspondence, searches), remarks };
+  return {
+    ...finding,
+    class: `step|${finding.name}|${subject}`,
+    falsehood,
+    nearest,
+    followed,
+    advice,
+  };
 }
 
 /** The step is described as if it had no rule, unless only the rule has refused it. */
@@ -168,33 +175,37 @@ function failureAdvice(
   correspondence: Correspondence,
   starts: Starts,
   goal: StepGoal,
-): readonly string[] {
+): FailureNote | undefined {
   const { failures } = correspondence;
   if (goal.failures === 'any') {
     const hasCrashed = goal.step?.after.nodes.get(goal.step.node)?.up === false;
-    if (!hasCrashed || failures.length > 0) return [];
-    return [
-      'The specification has no failure action, so a crash must lose no variable. If it does not model crashes, leave them out of `faults`.',
-    ];
+    if (!hasCrashed || failures.length > 0) return undefined;
+    return {
+      remarks: ['The specification has no failure action, so a crash must lose no variable.'],
+      advice: ['If the specification does not model crashes, leave them out of `faults`.'],
+    };
   }
-  if (failures.length === 0) return [];
+  if (failures.length === 0) return undefined;
   // The step has no fault. The search is repeated as if it had one.
   const reached = explanationWith(correspondence, starts, goal, { allowsFailures: true });
   const steps = reached === undefined ? [] : stepsTo(reached);
   const step = steps.find(({ action }) => failures.includes(action)) ?? steps[0];
-  if (step === undefined) return [];
+  if (step === undefined) return undefined;
   if (!failures.includes(step.action)) return unnamedFailureAdvice(correspondence);
   return onlyFailureAdvice({ name: step.action, text: showAction(actionOf(step)) }, failures);
 }
 
 /** A step may be named after Next, and then does not show which failure action it has taken. */
-function unnamedFailureAdvice({ failures, byName }: Correspondence): readonly string[] {
-  return [
-    `Only a failure action (${failures.join(' or ')}) explains this step, but the step has no fault.`,
-    ...(byName.failures === undefined
-      ? ['If such an action is no failure, list only the real ones in `failures` of `mapByName`.']
-      : []),
-  ];
+function unnamedFailureAdvice({ failures, byName }: Correspondence): FailureNote {
+  return {
+    remarks: [
+      `Only a failure action (${failures.join(' or ')}) explains this step, but the step has no fault.`,
+    ],
+    advice:
+      byName.failures === undefined
+        ? ['If such an action is no failure, list only the real ones in `failures` of `mapByName`.']
+        : [],
+  };
 }
 
 /** A mistake of the model that explains the refusal. */

@@ -248,13 +248,14 @@ describe('a behaviour that the code does not have', () => {
     });
     const upTo = (callsMax: number) => withSetup(tally(clients), { callsMax });
     const model = { checks, refine: { ...scope, protocol: upTo(1) } };
-    expect(run({ protocol: upTo(3), model }).failure?.guilty?.reason).toContain('only allowed');
+    expect(run({ protocol: upTo(3), model }).failure?.guilty?.advice).toContain('only allowed');
   });
 
   it('is left undecided if no property decides', () => {
     expect(run(oneClient).failure?.guilty).toMatchObject({
       party: 'undecided',
-      reason: expect.stringMatching(/no property forbids or requires.*waived: { Call: { edges: 8,/),
+      reason: expect.stringContaining('no property forbids or requires'),
+      advice: expect.stringContaining('waived: { Call: { edges: 8,'),
     });
   });
 });

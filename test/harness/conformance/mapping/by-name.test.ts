@@ -334,7 +334,7 @@ describe('a crash', () => {
 
   it('has an action that explains no handler', () => {
     expect(replay(modelOf({ forgets: true }), specOf()).failure?.story).toContain(
-      'If that action is no failure, add `failures: []` to `mapByName`.',
+      'If Restart is no failure, add `failures: []` to `mapByName`.',
     );
   });
 

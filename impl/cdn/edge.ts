@@ -2,10 +2,9 @@
  * An edge: a cache near the clients that applies the shield's purge log. Its cursor is volatile.
  * After a restart its cache is empty, so the purges that it has acknowledged before still hold.
  */
-import { invalidate } from '../http-cache/cache.ts';
+import { invalidate, spoiled } from '../http-cache/cache.ts';
 import type { Cache } from '../http-cache/cache-state.ts';
 import { emptyStore } from '../http-cache/store.ts';
-import { mapValues } from '../lib/collections/sorted-map.ts';
 import { send } from '../lib/effects.ts';
 import type { MessageOf } from './message.ts';
 import type { CdnSettings } from './options.ts';
@@ -37,8 +36,7 @@ export function applyBatch(edge: Edge, batch: MessageOf<'Purge'>): ServerStep<Ed
 }
 
 function flush(cache: Cache): Cache {
-  const open = mapValues(cache.open, (fill) => ({ ...fill, good: false }));
-  return { ...cache, ...emptyStore, open };
+  return { ...cache, ...emptyStore, open: spoiled(cache.open, () => true) };
 }
 
 export function edgeProgram(settings: CdnSettings): ServerProgram<Edge> {

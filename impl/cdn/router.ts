@@ -117,10 +117,14 @@ function selected(
   if (offer.distance === unreachable) return withdrawn(route, neighbour);
   const distance = offer.distance + cost;
   if (route.next !== neighbour && distance + hysteresisTicks >= route.distance) return route;
-  if (seq > route.seq) return { ...route, next: neighbour, distance, seq, feasible: distance };
   // Keeping the next hop cannot close a loop, even if its distance has grown.
-  if (route.next === neighbour || offer.distance < route.feasible)
-    return { ...route, next: neighbour, distance, feasible: Math.min(route.feasible, distance) };
-  // The neighbour's route may lead through this node.
-  return { ...route, requested: Math.max(route.requested, seq + 1) };
+  if (route.next !== neighbour && !isFeasible(route, offer))
+    return { ...route, requested: Math.max(route.requested, seq + 1) };
+  const feasible = seq > route.seq ? distance : Math.min(route.feasible, distance);
+  return { ...route, next: neighbour, distance, seq, feasible };
+}
+
+/** The route of a neighbour with a feasible offer cannot lead through this node. */
+function isFeasible(route: Route, offer: Update): boolean {
+  return offer.seq > route.seq || offer.distance < route.feasible;
 }

@@ -5,7 +5,7 @@
 import { send } from '../lib/effects.ts';
 import { andThen } from '../lib/steps.ts';
 import type { Program } from '../protocol.ts';
-import { fetchAll, hear, isReady, ready, sendCopy, takeCopy } from './copy.ts';
+import { fetchAll, hasCopies, hear, ready, sendCopy, takeCopy } from './copy.ts';
 import type { Message, MessageOf, RingEffect, ServerRecord } from './message.ts';
 import { recordsOf, type Server, type ServerStep, store, tell, withRecord } from './store.ts';
 import type { Setting, View } from './view.ts';
@@ -30,7 +30,7 @@ function answer(state: Server, request: Request): ServerStep {
 /** The ring service repeats the view until the server reports ready. */
 function receiveView(before: Server, view: View): ServerStep {
   const { state, effects } = hear(before, view) ?? { state: before, effects: [] };
-  return { state, effects: isReady(state) ? [...effects, ready(state)] : effects };
+  return { state, effects: hasCopies(state) ? [...effects, ready(state)] : effects };
 }
 
 export type ServerProgram = Program<Server, Message, ServerRecord, never, never, RingEffect>;

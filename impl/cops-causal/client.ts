@@ -15,7 +15,7 @@ import {
 } from '../lib/client/retrying-client.ts';
 import type { Effect, GiveUp, Program, Step } from '../protocol.ts';
 import { afterPut, afterRead, emptyContext } from './context.ts';
-import { type Found, staleReads, type Wanted } from './get-transaction.ts';
+import { type Found, stale, type Wanted } from './get-transaction.ts';
 import {
   type Config,
   type Context,
@@ -102,9 +102,9 @@ function receiveValue(client: Client, reply: MessageOf<'GetReply'>, rules: Rules
   const found = new Map(open.found).set(write.key, { write, covers });
   const reading = { ...open, wanted, found };
   if (wanted.length > 0) return { state: { ...client, open: reading }, effects: [] };
-  const stale = staleReads([...found.values()]);
-  if (stale.length === 0) return read(client, reading);
-  return sendRequest({ ...client, open: { ...reading, round: round + 1, wanted: stale } }, rules);
+  const again = stale([...found.values()]);
+  if (again.length === 0) return read(client, reading);
+  return sendRequest({ ...client, open: { ...reading, round: round + 1, wanted: again } }, rules);
 }
 
 /** @spec Cops!Read */

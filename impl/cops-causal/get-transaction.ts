@@ -22,7 +22,7 @@ export interface Wanted {
  * The keys that must be read again, because another result may depend on a newer version. Empty for
  * a consistent cut.
  */
-export function staleReads(found: readonly Found[]): readonly Wanted[] {
+export function stale(found: readonly Found[]): readonly Wanted[] {
   const required = highestVersions(found.flatMap(({ write }) => write.context.past));
   const horizon = Math.max(...found.map(({ write }) => write.context.horizon));
   return found.flatMap(({ write, covers }) => {

@@ -28,7 +28,7 @@ const emptyStore: Store = {
 };
 
 /** The newest write of the key up to a version: last-writer-wins, whatever the order of arrival. */
-export function newestUpTo(store: Store, key: string, limit: Version): Write {
+export function latest(store: Store, key: string, limit: Version): Write {
   for (const [, write] of entriesFrom(store.versions.get(key) ?? new Map(), -limit)) return write;
   return { key, version: 0, value: null, context: emptyContext };
 }

@@ -107,14 +107,14 @@ export function receive(before: Client, response: Response): ClientStep {
   const { open, received, sent } = state;
   // The responses to abandoned requests arrive first, and are discarded.
   if (open === undefined || received < sent) return { state, effects: [] };
-  return finish(state, outcomeOf(response, open));
+  return finish(state, meaning(response, open));
 }
 
 /**
  * A 5xx response does not say whether the request took effect. Nor does the refusal of a retried
  * write: its first copy may have.
  */
-function outcomeOf(response: Response, { request, isRetry }: Attempt): Outcome<Response> {
+function meaning(response: Response, { request, isRetry }: Attempt): Outcome<Response> {
   const { status } = response;
   const isRetriedWrite = isRetry && !isRead(request.method);
   if (status >= 500 || (status >= 400 && isRetriedWrite)) return unknown(`the status is ${status}`);

@@ -37,10 +37,17 @@ export function authenticatedLink(link: LinkProgram, keys: Keys): AuthenticatedP
     start: (...given) => withTags(link.start(...given)),
     call: (state, operation) => ifEnabled(link.call(state, operation)),
     timeout: (state, timer) => ifEnabled(link.timeout(state, timer)),
-    receive(state, { tag, ...message }) {
-      // A message for another node has a valid tag too, and an attacker may redirect it.
-      if (message.dest !== state.self || !keys.isTagOf(message, tag)) return undefined;
-      return ifEnabled(link.receive(state, message));
-    },
+    receive: (state, tagged) => ifEnabled(deliverTagged({ link, keys }, state, tagged)),
   };
+}
+
+/** Passes a genuine message on to the perfect link. */
+function deliverTagged(
+  { link, keys }: { readonly link: LinkProgram; readonly keys: Keys },
+  state: Link,
+  { tag, ...message }: Tagged,
+): Step<Link, LinkEffect> | undefined {
+  // A message for another node has a valid tag too, and an attacker may redirect it.
+  if (message.dest !== state.self || !keys.isTagOf(message, tag)) return undefined;
+  return link.receive(state, message);
 }

@@ -10,7 +10,7 @@ import { sha256 } from '../lib/hash/sha256.ts';
 import type { Value } from '../lib/key-value.ts';
 import { batchAt, logTaken, rowsTaken } from './following.ts';
 import type { Copy, MessageOf, Row, StoreRecord } from './message.ts';
-import { isChangedSince, type Store, type StoreStep, withRecord } from './store.ts';
+import { isOld, type Store, type StoreStep, withRecord } from './store.ts';
 
 /** 128 bits. The JSON form distinguishes the number 1 from the string "1". */
 function fingerprintOf(value: Value): string {
@@ -68,6 +68,6 @@ function differingRows(state: Store, { from, to, at, rows }: Copy): readonly str
     for (const [name, value] of state.rows.get(piece) ?? []) own.set(name, fingerprintOf(value));
   const expected = new Map(rows);
   return [...new Set([...expected.keys(), ...own.keys()])].filter(
-    (name) => !isChangedSince(state, name, at) && own.get(name) !== expected.get(name),
+    (name) => !isOld(state, name, at) && own.get(name) !== expected.get(name),
   );
 }

@@ -57,16 +57,16 @@ export function isEjected({ misses }: Balancer, backend: NodeId): boolean {
 }
 
 /** If all backends seem to have failed, the checks are probably at fault, and are ignored. */
-function candidatesOf(balancer: Balancer): readonly NodeId[] {
+function candidates(balancer: Balancer): readonly NodeId[] {
   const all = [...balancer.open.keys()].sort();
   const pool = all.filter((backend) => !isEjected(balancer, backend));
   return pool.length > 0 ? pool : all;
 }
 
 function betterOfTwo(balancer: Balancer, draws: Draws): NodeId {
-  const candidates = candidatesOf(balancer);
-  const first = candidates[draws[0] % candidates.length] as NodeId;
-  const others = candidates.filter((backend) => backend !== first);
+  const pool = candidates(balancer);
+  const first = pool[draws[0] % pool.length] as NodeId;
+  const others = pool.filter((backend) => backend !== first);
   const second = others[draws[1] % others.length] ?? first;
   const load = (backend: NodeId) => balancer.open.get(backend)?.size ?? 0;
   return load(second) < load(first) ? second : first;

@@ -13,7 +13,7 @@ import {
   type QueueEffect,
   type QueueStep,
   report,
-  speculate,
+  speculated,
   verdictOf,
 } from './builds.ts';
 import type { Commit } from './commit.ts';
@@ -66,14 +66,14 @@ function land(config: Config, queue: Queue): QueueStep {
 
 /** @spec MergeQueue!Bisect */
 function bisect(config: Config, queue: Queue): QueueStep {
-  return andThen(written(queue, { type: 'bisect' }), (state) => speculate(config, state));
+  return andThen(written(queue, { type: 'bisect' }), (state) => speculated(config, state));
 }
 
 /** @spec MergeQueue!Eject */
 function eject(config: Config, queue: Queue, { commit, failures }: Candidate): QueueStep {
   const [pull, failure] = [commit.changes[0]?.pull, failures.at(-1)] as [string, string];
   const step = written(queue, { type: 'eject', pull, failure });
-  return andThen(step, (state) => speculate(config, state));
+  return andThen(step, (state) => speculated(config, state));
 }
 
 function decideFirst(config: Config, queue: Queue): QueueStep | undefined {
@@ -95,7 +95,7 @@ function fetchCommit(queue: Queue, commit: Commit): QueueStep | undefined {
 
 function receiveCommits(config: Config, queue: Queue, { commits, height }: Commits): QueueStep {
   const fetched = forEachItem({ state: queue, effects: [] }, commits, fetchCommit);
-  const { state, effects } = andThen(fetched, (now) => speculate(config, now));
+  const { state, effects } = andThen(fetched, (now) => speculated(config, now));
   // The first copy of a page has asked for the next one. If every copy did, each poll would add a
   // stream of fetches.
   const isNews = commits.some((commit) => commit.height > queue.head.height);
@@ -122,7 +122,7 @@ function serve(config: Config, queue: Queue, request: Request): QueueStep | unde
       : ([decision, { type: 'ok', output: queue.serial + 1 }] as const);
   const step = written(queue, { type: 'request', client, answer: { number, outcome }, command });
   const replied = andThen(step, (state) => reply(state, outcome));
-  return andThen(replied, (state) => speculate(config, state));
+  return andThen(replied, (state) => speculated(config, state));
 }
 
 function handle(config: Config, queue: Queue, message: Message): QueueStep | undefined {
@@ -146,7 +146,7 @@ export function queueProgram(config: Config): QueueProgram {
   return {
     start(_, entries) {
       const queue = { ...restored(config.initial, entries), candidates: [] };
-      return andThen(speculate(config, queue), (state) => poll(config, state));
+      return andThen(speculated(config, queue), (state) => poll(config, state));
     },
     receive: (queue, message) => decided(queue, handle(config, queue, message)),
     timeout: (queue, timer) =>

@@ -63,9 +63,13 @@ interface Interval {
   readonly latest: number;
 }
 
+const earliest = (clock: number): number => clock - epsilon;
+
+const latest = (clock: number): number => clock + epsilon;
+
 /** TT.now(): an interval that contains the true time. */
 function trueTime({ wall }: Time): Interval {
-  return { earliest: wall - epsilon, latest: wall + epsilon };
+  return { earliest: earliest(wall), latest: latest(wall) };
 }
 
 // Read-write transactions (section 4.2.1)

@@ -80,15 +80,19 @@ function work({ queue: [job] }: Server, ticks: number): readonly CallEffect[] {
 }
 
 /**
- * Refuses the calls that would end too late, and starts the first of the others. Under overload
- * that call has no time to spare, so without the expected overrun every call would be worked on and
- * then refused.
+ * The calls that could still end in time if they started now. Under overload the first of them has
+ * no time to spare, so without the expected overrun every call would be worked on and then refused.
  */
+function kept({ queue, overrunTicks }: Server, workTicks: number, now: number): readonly Job[] {
+  return queue.filter(({ deadline }) => now + workTicks + overrunTicks <= deadline);
+}
+
+/** Refuses the calls that would end too late, and starts the first of the others. */
 function startNext(before: Server, workTicks: number, now: number): Step<Server, CallEffect> {
-  const isLate = ({ deadline }: Job): boolean => now + workTicks + before.overrunTicks > deadline;
-  const state = { ...before, startedAt: now, queue: before.queue.filter((job) => !isLate(job)) };
+  const state = { ...before, startedAt: now, queue: kept(before, workTicks, now) };
+  const inTime = new Set(state.queue);
   const refusals = before.queue
-    .filter(isLate)
+    .filter((job) => !inTime.has(job))
     .flatMap(({ key }) => [cancelTimer(`late ${key}`), refuse(state, key, workTicks)]);
   return { state, effects: [...refusals, ...work(state, workTicks)] };
 }

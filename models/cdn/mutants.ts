@@ -24,7 +24,7 @@ export const mutants: readonly Mutant[] = [
     name: 'only the edges are purged',
     source: 'a known race of tiered caches',
     harm: 'A purged edge fetches the old page from the shield.',
-    code: [patch(file('shield'), 'appendPurge', 'invalidate(shield.cache, uri)', 'shield.cache')],
+    code: [patch(file('shield'), 'purge', '{ ...shield, cache }', 'shield')],
     spec: brokenSpec('MCPurgeBarrierBrokenShield.cfg', barrier),
   },
   {
@@ -53,7 +53,7 @@ export const mutants: readonly Mutant[] = [
     name: 'any route is feasible',
     source: 'counting to infinity, RFC 8966, section 2.3',
     harm: 'Requests circle between two edges, and their readers get no page.',
-    code: [patch(file('router'), 'selected', 'offer.distance < route.feasible', 'true')],
+    code: [patch(file('router'), 'isFeasible', 'offer.distance < route.feasible', 'true')],
     spec: brokenSpec('MCOverlayRoutingBrokenInfinity.cfg', 'LoopFreeInv'),
     demonstration:
       'an edge that has lost its path does not route through the edge that depends on it',

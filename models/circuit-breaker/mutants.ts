@@ -21,7 +21,7 @@ export const mutants: readonly Mutant[] = [
     name: 'results from an earlier epoch are counted',
     source: 'nodeshift/opossum pull request 382',
     harm: 'A success from before the outage counts as a probe, so the circuit can close while the shard is down.',
-    code: [patch(circuits, 'report', 'circuit?.epoch !== epoch', 'circuit === undefined')],
+    code: [patch(circuits, 'count', 'circuit.epoch !== epoch', 'false')],
     spec: brokenSpec('MCCircuitBreakerBrokenLate.cfg', 'LateResultIgnoredProp'),
   },
   {

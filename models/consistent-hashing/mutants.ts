@@ -58,7 +58,7 @@ export const mutants: readonly Mutant[] = [
     code: [
       patch(
         copy,
-        'isReady',
+        'hasCopies',
         '2 * unfinished(state).length < state.setting.copies',
         '[...state.copied.values()].some(isCopyComplete)',
       ),

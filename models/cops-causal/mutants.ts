@@ -46,7 +46,7 @@ export const mutants: readonly Mutant[] = [
     name: 'a get-transaction has no second round',
     source: 'Lloyd et al. 2011, section 4.4',
     harm: 'A reader combines an old access list with a new, private album.',
-    code: [patch(file('client'), 'receiveValue', 'stale.length === 0', 'true')],
+    code: [patch(file('client'), 'receiveValue', 'again.length === 0', 'true')],
     demonstration: 'a get-transaction reads a key again if another result depends on it',
     spec: brokenSpec('MCCopsGtBrokenOneRound.cfg', 'ConsistentCutInv'),
   },

@@ -51,7 +51,7 @@ export const mutants: readonly Mutant[] = [
     code: [
       patch(
         client,
-        'outcomeOf',
+        'meaning',
         'if (status >= 500',
         "if (status >= 500) return { type: 'fail', reason: 'an error' };\n  if (status >= 500",
       ),

@@ -12,7 +12,7 @@ const stubborn = 'impl/link-abstractions/stubborn-link.ts';
 function covering(part: string): NonNullable<Mutant['code']> {
   return [
     patch(authenticated, 'authenticatedLink', 'keys.tagOf(message)', `keys.tagOf(${part})`),
-    patch(authenticated, 'authenticatedLink', 'isTagOf(message, tag)', `isTagOf(${part}, tag)`),
+    patch(authenticated, 'deliverTagged', 'isTagOf(message, tag)', `isTagOf(${part}, tag)`),
   ];
 }
 

@@ -30,7 +30,7 @@ export const mutants: readonly Mutant[] = [
     name: 'the backfill overwrites a newer row',
     source: dblog,
     harm: 'A write during the backfill is replaced by the older value, and is lost at the cutover.',
-    code: [patch(store, 'withCopy', 'isChangedSince(state, name, at)', 'false')],
+    code: [patch(store, 'withCopy', 'isOld(state, name, at)', 'false')],
     spec: brokenSpec('MCOrderedMigrationBrokenAnyCopy.cfg', 'RowVersionGuardInv'),
   },
   {

@@ -114,7 +114,7 @@ const mutants: readonly Mutant[] = [
     name: 'the balancer routes to ejected backends',
     source: 'Yanacek, Implementing health checks: a server that fails fast attracts requests',
     harm: 'A broken backend attracts requests, and fails them all.',
-    code: [patch(file, 'candidatesOf', 'pool.length > 0 ? pool : all', 'all')],
+    code: [patch(file, 'candidates', 'pool.length > 0 ? pool : all', 'all')],
   },
   {
     name: 'the balancer does not fail open',

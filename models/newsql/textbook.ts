@@ -167,7 +167,7 @@ const mutants: readonly Mutant[] = [
     name: 'a node trusts its clock',
     source: `${paper}, section 4.1.2: the start rule`,
     harm: 'A transaction gets a timestamp in the past, before a commit that has finished.',
-    code: [patch(file, 'trueTime', 'latest: wall + epsilon', 'latest: wall')],
+    code: [patch(file, 'trueTime', 'latest: latest(wall)', 'latest: wall')],
     spec: brokenSpec('MCTextbookSpannerBrokenLocalClock.cfg', 'ExternalConsistencyInv'),
   },
   {

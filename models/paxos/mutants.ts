@@ -84,6 +84,6 @@ export const mutants: readonly Mutant[] = [
     name: 'single decree: a proposer proposes its own value although a vote was reported',
     source: 'Lamport, Paxos Made Simple, 2001, section 2.2',
     harm: 'Two clients learn different values.',
-    code: [patch(proposer, 'propose', 'value: last.value', 'value: open.value')],
+    code: [patch(proposer, 'propose', "safe === 'any' ? open.value : safe[0]", 'open.value')],
   },
 ];

@@ -84,9 +84,9 @@ const mutants: readonly Mutant[] = [
     code: [
       patch(
         proposer,
-        'countReply',
-        '!isMajority(open.replies.size, state.setting.acceptors.length)',
-        'open.replies.size < 1',
+        'hasQuorum',
+        'isMajority(open.replies.size, state.setting.acceptors.length)',
+        'open.replies.size >= 1',
       ),
     ],
     demonstration: 'each of two proposers reaches only one acceptor',
@@ -95,7 +95,7 @@ const mutants: readonly Mutant[] = [
     name: 'a proposer keeps its own value although a vote was reported',
     source: `${simple}, section 2.2`,
     harm: 'A second value is chosen.',
-    code: [patch(proposer, 'propose', 'value: last.value', 'value: open.value')],
+    code: [patch(proposer, 'propose', "safe === 'any' ? open.value : safe[0]", 'open.value')],
     spec: brokenSpec('MCPaxosBrokenOwnValue.cfg', 'AgreementInv'),
     demonstration: 'two of three acceptors choose a value, and a later proposer learns it',
   },
@@ -103,7 +103,9 @@ const mutants: readonly Mutant[] = [
     name: 'a proposer takes the first reported vote, not the highest',
     source: `${simple}, section 2.2: the highest-numbered proposal`,
     harm: 'An abandoned value replaces the chosen one.',
-    code: [patch(proposer, 'propose', 'reported.ballot > last.ballot', 'last.ballot === 0')],
+    code: [
+      patch(proposer, 'safeValues', 'reported.ballot > (last?.ballot ?? 0)', 'last === undefined'),
+    ],
   },
   {
     name: 'an acceptor breaks its promise',

@@ -75,7 +75,7 @@ export const mutants: readonly Mutant[] = [
     name: 'missing data counts as good data',
     source: 'an alert without a rule for absent data',
     harm: 'An outage that silences all hosts pages no engineer.',
-    code: [patch(burnRate, 'tick', 'isSilent(recent, rule)', 'false')],
+    code: [patch(burnRate, 'tick', 'silent(recent, rule)', 'false')],
     spec: brokenSpec('MCBurnRateBrokenNoData.cfg', 'NoDataIsNotGoodInv'),
     demonstration: 'missing data pages',
   },

@@ -39,6 +39,9 @@ test.each(selectedProtocols)(
     for (const [comment] of readme.matchAll(/<!-- pair:[\s\S]*?-->/g)) {
       const pair = readPair(comment, texts, configs);
       expect.soft(pair, comment).toBeDefined();
+      // The function has the definition's name, with a small first letter.
+      const expectedName = pair?.spec.passage.name.replace(/^./, (first) => first.toLowerCase());
+      expect.soft(pair?.code.passage.name, comment).toBe(expectedName);
       const { config, patches = [] } = pair ?? {};
       if (config === undefined) continue;
       const restored = configs.find((each) => each.name === pair?.restored);

@@ -64,16 +64,27 @@ export function prepare(state: Proposer, value: string, retries: number): Propos
 
 /** Phase 2a: the value of the highest reported ballot, or the caller's if no acceptor reports one.
  *  @spec Paxos!Propose */
-export function propose(state: Proposer, open: Attempt): ProposerStep {
+export function propose(state: Proposer, open: Attempt): ProposerStep | undefined {
+  if (!hasQuorum(state, open)) return undefined;
   const { self: source, setting } = state;
-  let last: Proposal = { ballot: 0, value: open.value };
-  for (const reported of open.replies.values())
-    if (reported !== null && reported.ballot > last.ballot) last = reported;
-  const proposal = { ballot: open.ballot, value: last.value };
+  const safe = safeValues(open.replies);
+  const proposal = { ballot: open.ballot, value: safe === 'any' ? open.value : safe[0] };
   return {
     state: { ...state, open: { ...open, phase: 'accepting', replies: new Map() } },
     effects: setting.acceptors.map((dest) => send({ type: 'Accept', source, dest, proposal })),
   };
+}
+
+function hasQuorum(state: Proposer, open: Attempt): boolean {
+  return isMajority(open.replies.size, state.setting.acceptors.length);
+}
+
+/** A reported value may have been chosen, so only the one with the highest ballot is safe. */
+function safeValues(promises: Attempt['replies']): 'any' | readonly [string] {
+  let last: Proposal | undefined;
+  for (const reported of promises.values())
+    if (reported !== null && reported.ballot > (last?.ballot ?? 0)) last = reported;
+  return last === undefined ? 'any' : [last.value];
 }
 
 /** Only replies to the current phase of the current ballot count. */
@@ -87,9 +98,9 @@ function countReply(
   if (isPromise !== (state.open.phase === 'preparing')) return undefined;
   const reported = isPromise ? message.last : message.proposal;
   const open = { ...state.open, replies: withEntry(state.open.replies, message.source, reported) };
-  if (!isMajority(open.replies.size, state.setting.acceptors.length))
-    return { state: { ...state, open }, effects: [] };
-  if (isPromise) return propose(state, open);
+  const waiting = { state: { ...state, open }, effects: [] };
+  if (isPromise) return propose(state, open) ?? waiting;
+  if (!hasQuorum(state, open)) return waiting;
   return completeOperation(state, { type: 'ok', output: message.proposal.value });
 }
 

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { World } from '../../../harness/simulation/world.ts';
 import { copsCausal } from '../../../impl/cops-causal/cops-causal.ts';
-import { staleReads } from '../../../impl/cops-causal/get-transaction.ts';
+import { stale } from '../../../impl/cops-causal/get-transaction.ts';
 import { causal } from '../../../models/cops-causal/condition.ts';
 import { model } from '../../../models/cops-causal/model.ts';
 import { fixed } from '../../../models/cops-causal/settings.ts';
@@ -48,9 +48,7 @@ test('a key is read again exactly if a listed or a collected dependency may be n
           (horizon > covers && horizon > write.version),
       ),
     );
-    expect(staleReads([a, b]).map(({ key }) => key)).toEqual(
-      expected.map(({ write }) => write.key),
-    );
+    expect(stale([a, b]).map(({ key }) => key)).toEqual(expected.map(({ write }) => write.key));
   });
   fc.assert(property, { seed: 1, numRuns: 300 });
 });

@@ -69,7 +69,9 @@ export interface System {
   readonly entries?: readonly string[];
   /** The nodes that get faults. Default: all. */
   readonly targets?: readonly string[];
-  /** The mean duration of a fault, which should exceed the system's failover time. Default 1500. */
+  /**
+   * The mean duration of a fault, which should exceed the system's failover time. Default: 1500.
+   */
   readonly faultMillis?: number;
   /** If Lockstep runs as root, the nodes run as `nobody`. */
   readonly refusesRoot?: boolean;

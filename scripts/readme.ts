@@ -25,13 +25,7 @@ import {
 import { guarantees } from './readme/guarantees.ts';
 import { catalogue, lessonReadmes } from './readme/lessons.ts';
 import { reasonSections } from './readme/reason-tables.ts';
-import {
-  bookTable,
-  inBookOrder,
-  protocolList,
-  toleratedFaults,
-  withTable,
-} from './readme/tables.ts';
+import { bookTable, inBookOrder, protocolList, withTable } from './readme/tables.ts';
 import { readJson } from './replay/failure-file.ts';
 import { outFolder, protocolNames, readText } from './repository.ts';
 
@@ -56,10 +50,7 @@ export async function readme(program: Command, { check, json }: ReadmeOptions): 
     ...page('docs/fields.md', { fields: fieldTables() }),
     ...page('docs/reference/reasons.md', { reasons: reasonSections() }),
     ...page('docs/book.md', { book: bookTable(book) }),
-    ...page('docs/protocols.md', {
-      protocols: protocolList(models, guarantees),
-      faults: toleratedFaults(models),
-    }),
+    ...page('docs/protocols.md', { protocols: protocolList(models, guarantees) }),
     'docs/data/book.csv': book,
     'docs/data/guarantees.csv': guaranteesFile(models),
     ...resultFiles(models),

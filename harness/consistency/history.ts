@@ -172,6 +172,7 @@ export interface SequentialObject<State = unknown, Input = unknown, Output = unk
    * A coarser `key` for the search of one history. Two states may share it if, in any order of the
    * history's operations, the same observed outputs fit both. Orders of indeterminate operations
    * that no client can tell apart then count once.
+   * @internal
    */
   keyFor?(history: History<Input, Output>): SequentialObject<State, Input, Output>['key'];
   /**
@@ -189,25 +190,32 @@ export interface SequentialObject<State = unknown, Input = unknown, Output = unk
    * A pruning hint for objects that only grow (an appended string, a log). If `excludes` is true of
    * a state and a read's output, the read cannot return that output in any later state, unless an
    * operation that `resets` intervenes.
+   * @internal
    */
   readonly growth?: Growth<State, Input, Output>;
   /**
    * The operation as a plain read or write of its partition's register, which enables the
    * log-linear algorithm. `output` is absent if it is unknown. Returns `undefined` for other
    * operations, and for a write with an invalid output.
+   * @internal
    */
   asRegister?(input: Input, output: Output | undefined): RegisterAccess | undefined;
   /**
    * Declares the object a collection, which enables log-linear algorithms if every value is
    * inserted once.
+   * @internal
    */
   readonly collection?: CollectionHint<State, Input, Output>;
-  /** Lets the search go from read to read, which copes with many indeterminate updates. */
+  /**
+   * Lets the search go from read to read, which copes with many indeterminate updates.
+   * @internal
+   */
   readonly additive?: Additive<State, Input, Output>;
   /**
    * A quick check of one partition before the search, for an operation that is wrong in every
    * order. It need not find every such operation, but must never report a correct one, even with
    * indeterminate operations. `initial` is the object's initial state.
+   * @internal
    */
   impossible?(history: History<Input, Output>, initial: State): Impossible | undefined;
   /**
@@ -215,6 +223,7 @@ export interface SequentialObject<State = unknown, Input = unknown, Output = unk
    * history nothing. It names common anomalies such as a stale read, and must be just as certain.
    * `stuck` is the operation that no partial linearization got past; it is absent if the budget ran
    * out.
+   * @internal
    */
   diagnose?(
     history: History<Input, Output>,

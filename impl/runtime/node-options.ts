@@ -50,6 +50,7 @@ export interface Configuration {
   /**
    * Fault injection: the delay in milliseconds of each copy of a message. `[]` drops it. Default:
    * one copy, at once.
+   * @internal
    */
   readonly departures?: (message: Envelope) => readonly number[];
   /**
@@ -72,12 +73,13 @@ export interface Configuration {
   /**
    * For tests: the node stops at a message that it cannot send or on which its program throws.
    * Default: it drops it, and warns.
+   * @internal
    */
   readonly haltsOnBadMessage?: boolean;
-  /** Disables compaction, so that all records can be read later. */
+  /** @internal Disables compaction, so that all records can be read later. */
   readonly keepsRecords?: boolean;
-  /** Writes a journal of the node's steps. */
+  /** @internal Writes a journal of the node's steps. */
   readonly keepsJournal?: boolean;
-  /** Replaces the calls to the file system, so that a test can make them fail. */
+  /** @internal Replaces the calls to the file system, so that a test can make them fail. */
   readonly calls?: FileCalls;
 }

@@ -1,5 +1,5 @@
 /** The manual's tables of protocols, and how a generated table gets into its page. */
-import { guaranteesOf, type Model } from '../../harness/conformance/api.ts';
+import type { Model } from '../../harness/conformance/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 
@@ -30,18 +30,6 @@ export function protocolList(
     return [book?.[0] ?? '', `[${name}](../specs/${name})`, guarantee];
   });
   return markdownTable(['section', 'protocol', 'guarantee'], rows);
-}
-
-export function toleratedFaults(models: readonly Model[]): string {
-  const rows = models.map((model) => {
-    const { consistency, availableDuring, recoversFrom } = guaranteesOf(model);
-    const lists = [consistency, availableDuring, recoversFrom];
-    return [model.name, ...lists.map((list) => list.join('; ').replaceAll('*', '\\*'))];
-  });
-  return markdownTable(
-    ['protocol', 'client histories are', 'available during', 'recovers from'],
-    rows,
-  );
 }
 
 /** `csv` is the text of docs/data/book.csv. */

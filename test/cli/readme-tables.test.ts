@@ -76,7 +76,7 @@ test('the command writes all pages, and --check only reports', async () => {
     for (const folder of ['docs/data', 'docs/reference', 'out/latest'])
       mkdirSync(join(own.path, folder), { recursive: true });
     for (const name of ['commands', 'options', 'fields', 'book', 'protocols'])
-      writeFileSync(join(own.path, `docs/${name}.md`), marked(name) + marked('faults'));
+      writeFileSync(join(own.path, `docs/${name}.md`), marked(name));
     writeFileSync(join(own.path, 'docs/reference/reasons.md'), marked('reasons'));
     writeFileSync(join(own.path, 'docs/data/book.csv'), '13.2,Sagas,old,\n');
     writeFileSync(join(own.path, 'README.md'), marked('catalogue'));

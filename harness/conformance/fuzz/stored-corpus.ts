@@ -18,6 +18,7 @@ import type { Place, Walk } from './walk.ts';
  */
 export type StoredCorpus = readonly (readonly [before: number, moves: readonly unknown[]])[];
 
+/** One run is kept for each predicate of `sometimes`. The rest reach the rarest situations. */
 const placesMax = 500;
 
 export function stored({ corpus }: Explorer): StoredCorpus {

@@ -36,7 +36,7 @@ export interface Mutant {
   readonly demonstration?: string;
   /** The same bug in the specification, where the engine and TLC must find it. */
   readonly spec?: {
-    /** A configuration in specs/<protocol>/ that has the bug. */
+    /** A configuration, in the folder of the specification, that has the bug. */
     readonly config: string;
     /** The invariant or property that it must violate. */
     readonly killedBy: string;

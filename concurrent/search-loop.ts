@@ -21,7 +21,7 @@ import { repeat, repeatAll } from './search/repeat.ts';
 import { Sampler } from './search/sampler.ts';
 import { fromToken } from './search/token.ts';
 import { notRepeatable, type Trial } from './search/trial.ts';
-import { remarkOnRun, Variations, variedChooser } from './search/variations.ts';
+import { Variations, variedChooser } from './search/variations.ts';
 import { type SearchSetting, TrialRunner } from './trial-runner.ts';
 
 /** How many of the first passing runs are repeated later, to detect state that survives runs. */
@@ -68,11 +68,6 @@ export class SearchLoop {
   #longestRunSteps = 0;
   /** The first reason why the runs that passed prove too little. */
   #doubt: Doubt | undefined;
-  /**
-   * The first doubt of a run that goes beyond a scenario's enumeration. The verdict is about the
-   * enumerated schedules, so this doubt is only a remark.
-   */
-  #remarkOnExtraRun: string | undefined;
 
   constructor(setting: SearchSetting) {
     const { test } = setting;
@@ -262,16 +257,8 @@ export class SearchLoop {
     const chooser = randomChooser(random, wholeTurns, this.#longestRunSteps);
     const trial = await this.runner.attempt(program, chooser);
     if (trial.finding !== undefined) return trial;
-    // A known failure that was skipped has become a doubt, which must rule out `ok`.
-    if (this.#test.knownFailures) this.#doubt ??= trial.recording.doubt;
-    this.#noteExtraRun(trial);
+    this.#doubt ??= trial.recording.doubt;
     return undefined;
-  }
-
-  #noteExtraRun(trial: Trial): void {
-    const { doubt } = trial.recording;
-    if (doubt !== undefined)
-      this.#remarkOnExtraRun ??= remarkOnRun({ ...trial, finding: doubt }, 'in a random schedule');
   }
 
   /**
@@ -292,7 +279,7 @@ export class SearchLoop {
       const variedTrial = await attempt({ ...program, variation }, chooser);
       const trial = await this.#variations.judged(variedTrial, attempt);
       if (trial.finding !== undefined) return trial;
-      this.#noteExtraRun(trial);
+      this.#doubt ??= trial.recording.doubt;
     }
     return undefined;
   }
@@ -330,7 +317,6 @@ export class SearchLoop {
     const remarks = [
       ...this.#inference.remarks(counts.accounts),
       ...(await this.#variations.remarks(this.runner.attempt)),
-      ...(this.#remarkOnExtraRun === undefined ? [] : [this.#remarkOnExtraRun]),
       ...this.#accounts.remarks(),
     ];
     return {

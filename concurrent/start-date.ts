@@ -10,8 +10,8 @@ import { type Result, withRemark } from './result.ts';
 import { fromToken } from './search/token.ts';
 import { hasRealDates } from './services/services.ts';
 
-const cause = 'The database has dates of the real present';
-const advice = 'Create such data in reset, from now().';
+const realDates =
+  'The database has dates of the real present, which look years old to the virtual clock of 2030. Create such data in reset, from now().';
 
 type Check = (test: Test, startsToday: boolean) => Promise<Result>;
 
@@ -22,8 +22,7 @@ export async function withFittingDate(test: Test, control: Control, check: Check
   // A check throws if a reset or `create` fails. The date may have caused that error too.
   const resultIn2030 = await checkIn2030.catch(() => undefined);
   if (resultIn2030?.verdict === 'unknown' || !(await hasRealDates(control))) return checkIn2030;
-  if (resultIn2030?.verdict === 'ok')
-    return withRemark(resultIn2030, `${cause}, and the virtual clock starts in 2030. ${advice}`);
+  if (resultIn2030?.verdict === 'ok') return withRemark(resultIn2030, realDates);
   return checkFromToday(test, check, resultIn2030);
 }
 
@@ -44,8 +43,5 @@ async function checkFromToday(
   if (resultToday.verdict === 'violation') return resultToday;
   // A search that is undecided or vacuous is no reason to drop the earlier result.
   if (resultToday.verdict !== 'ok') return resultIn2030 ?? resultToday;
-  return withRemark(
-    resultToday,
-    `${cause}, and the test does not pass in 2030, so the virtual clock started today. ${advice}`,
-  );
+  return withRemark(resultToday, realDates);
 }

@@ -26,6 +26,8 @@ export const refused = Object.freeze({ refused: true });
  */
 const timesMax = 32;
 const sequencesMax = 80;
+/** The highest limit of a class, such as a capacity, that is found although no run reaches it. */
+const limitMax = 128;
 
 interface Timed {
   readonly input: Input;
@@ -143,7 +145,7 @@ export function atOwnTimes<T>(recording: Recording, check: () => T): T {
   return check();
 }
 
-/** The errors that the class throws in short sequences of the run's calls, as `method wording`. */
+/** The errors that the class throws in some sequences of the run's calls, as `method wording`. */
 export function errorsOf(Class: Model, recording: Recording): ReadonlySet<string> {
   const { history, argumentsOf, startMillis: millis } = recording;
   const own = history.map(({ input }) => ({ input, millis }));
@@ -155,7 +157,10 @@ export function errorsOf(Class: Model, recording: Recording): ReadonlySet<string
     if (short.length < sequencesMax && calls.length < 3)
       short.push(...distinct.map((call) => [...calls, call]));
   // A limit may need many calls of one kind.
-  const repeated = distinct.map((call) => Array<Timed>(own.length + 1).fill(call));
+  const refusals = history.filter(({ outcome }) => outcome === 'fail');
+  const repeated = distinct
+    .filter(({ input }) => refusals.some((call) => call.input.type === input.type))
+    .map((call) => Array<Timed>(Math.max(own.length, limitMax) + 1).fill(call));
   const found = new Set<string>();
   for (const calls of [own, ...repeated, ...short.slice(-sequencesMax)])
     for (const [at, { thrown }] of repliesTo(Class, recording, calls).entries())

@@ -20,12 +20,7 @@ import { searchWitness } from '../../harness/validation/trace/witness.ts';
 import { showCall } from '../data.ts';
 import { type Finding, unknown } from '../finding.ts';
 import type { Test } from '../options.ts';
-import {
-  type Observation,
-  observedInvariantsAccount,
-  type Recording,
-  untiedResults,
-} from '../run/recording.ts';
+import { type Observation, observedInvariantsAccount, type Recording } from '../run/recording.ts';
 import { changesOf as describeChange, remarksOnUndefined } from '../run/snapshot.ts';
 import { atEndsOfTurns, type Change, changesOf, eventsOf, withJoinedMessages } from './changes.ts';
 import { inThisRealm } from './realm.ts';
@@ -172,10 +167,7 @@ export class ObservationChecker {
   }
 
   /** What ties no inferred step to the call that took it. */
-  #untied(
-    { actions = {} }: Outcome,
-    { argumentsOf, history, hasResults }: Recording,
-  ): readonly string[] {
+  #untied({ actions = {} }: Outcome, { argumentsOf, history }: Recording): readonly string[] {
     const { spec = { file: '' } } = this.#test;
     const hasArguments = Object.keys(actions).some(
       (name) => this.#spec.actions.get(name)?.parameters.length,
@@ -183,14 +175,11 @@ export class ObservationChecker {
     const knowsCaller = history.some(({ input, process }) =>
       argumentsOf.get(input)?.includes(process),
     );
-    return [
-      ...(hasArguments && knowsCaller && spec.actions === undefined
-        ? [
-            'The arguments of each action were inferred, so a step in the name of another caller would pass. Name them with spec.actions.',
-          ]
-        : []),
-      ...(hasResults ? [untiedResults] : []),
-    ];
+    return hasArguments && knowsCaller && spec.actions === undefined
+      ? [
+          'The arguments of each action were inferred, so a step in the name of another caller would pass. Name them with spec.actions.',
+        ]
+      : [];
   }
 
   #placesOf({ observations }: Recording): readonly Place[] {

@@ -39,18 +39,19 @@ export function checkRefusals(
   for (const call of recording.history)
     if (isRefused(call) && !errors.has(nameOf(call))) {
       recording.uncheckedRefusals.add(call.input.type);
-      // A class cannot refuse a call because of another open call, a fault or a delay.
-      if (call.isDisturbed || overlapsAnother(call, recording)) continue;
+      // A class cannot refuse a call because another call is open.
+      if (overlapsAnother(call, recording)) continue;
+      const name = Class.name || 'the class';
       recording.remarks.push(
-        `${unchecked(call, `${Class.name || 'the class'} never threw`)} To check that, let the class throw the same error.`,
+        `${call.input.type} refused with ${call.failure!.wording}, which ${name} never threw. To check whether such a refusal is due, let ${name} throw the same error.`,
       );
     }
   const finding = requiring((call) => isRefused(call) && errors.has(nameOf(call)));
   return finding?.verdict === 'violation' ? finding : undefined;
 }
 
-function unchecked({ input, failure }: RecordedCall, clause: string): string {
-  return `${input.type} refused with ${failure!.wording}, which ${clause}. It was not checked whether such a refusal was due.`;
+function lostRace({ input, failure }: RecordedCall): string {
+  return `${input.type} failed with ${failure!.wording}, which no serial order gave. That is a bug, unless it is meant as the answer to a conflict. The other results and the data were right.`;
 }
 
 function overlapsAnother(call: RecordedCall, { history, times }: Recording): boolean {
@@ -88,12 +89,8 @@ export async function checkSerial(serial: Serial, actual: Recording): Promise<Fi
   const lenient = changed(false);
   const finding = await serial.check(lenient);
   actual.doubt ??= lenient.doubt;
-  for (const { input, failure } of waived)
-    actual.remarks.push(
-      `${input.type} got ${failure!.wording}, which no serial order gave. The other results and the data were right.`,
-    );
-  for (const call of refusals)
-    if (!given.has(nameOf(call))) actual.remarks.push(unchecked(call, 'no serial order gave'));
+  const unexplained = refusals.filter((call) => !given.has(nameOf(call)));
+  actual.remarks.push(...[...waived, ...unexplained].map(lostRace));
   const isChecked = refusals.some((call) => given.has(nameOf(call)));
   return finding ?? (isChecked ? serial.check(changed(true)) : undefined);
 }

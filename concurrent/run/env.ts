@@ -56,7 +56,6 @@ function checkAssertion(parts: RunParts, condition: unknown, message: string): v
 function recordAction(parts: RunParts, { spec }: Test, action: string, args: unknown[]): void {
   const { control, recording } = parts;
   if (recording.isClosed) return;
-  recording.hasNamedActions = true;
   const describe = (): string => (args.length > 0 ? showCall(action, args) : action);
   if (spec !== undefined && spec.observe === undefined) {
     recording.trace.push(toTraceText({ action, args }));

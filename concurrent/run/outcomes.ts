@@ -46,8 +46,7 @@ export const statusWording = (status: number | undefined): string => `the status
 function unexpectedError(call: Call, error: unknown): Violation {
   const explain = (): string => {
     const where = lineOfError(error);
-    const advice =
-      'If this error is expected, match it with refusals (the call had no effect) or indeterminate (it may have had one).';
+    const advice = `If this error is intended, add the option below. If the call may have had an effect, write indeterminate instead.\nrefusals: ${patternFor(errorText(error))}`;
     return `Unexpected error from ${call.type}${where ? `, at ${where}` : ''}: ${quoted(error)}\n${advice}`;
   };
   return { verdict: 'violation', kind: 'unexpected error', origin: originOf(error), explain };

@@ -82,6 +82,24 @@ describe('after the faults have ended', () => {
   });
 });
 
+test.each([
+  [true, /^\[violation].*No recovery: after the delays.*timed out/s],
+  [false, /^\[ok]/],
+])('a timeout must not outlast its delay (cached: %s)', async (isCached, report) => {
+  async function create(env: Env) {
+    await env.host('api', () => http.createServer((_, response) => response.end()).listen(80));
+    const giveUp = () => sleep(2000).then(() => Promise.reject(new Error('connect timed out')));
+    let connection: Promise<unknown> | undefined;
+    async function use(): Promise<void> {
+      if (!isCached || !connection) connection = Promise.race([fetch('http://api/'), giveUp()]);
+      await connection;
+    }
+    return { use };
+  }
+  const options = { create, calls: { use: {} }, clients: 2, runs: 40, shrink: false };
+  expect(summary(await check(options))).toMatch(report);
+});
+
 describe("an error that reaches a host's handler", () => {
   const logging = (fail: (env: Env) => () => Promise<unknown>) => ({
     async create(env: Env) {
@@ -156,9 +174,29 @@ describe.each([Seats, 'serial'])('a refusal under %s', (object) => {
     const { verdict, remarks } = await check({ ...options, create: seats('sheds') });
     expect(verdict).toBe('ok');
     // No class can refuse a call because another is open, so there is nothing to advise.
-    const isNamed = /refused with "too many bookings are open".*not checked/.test(String(remarks));
+    const isNamed = /failed with "too many bookings are open".*a conflict/.test(String(remarks));
     expect(isNamed).toBe(object === 'serial');
   });
+});
+
+test('a refusal must be due even if no run reaches the limit of the class', async () => {
+  const object = class extends Seats {
+    override free = 100;
+  };
+  const create = (env: Env) => {
+    let isHeld = false;
+    async function book(): Promise<boolean> {
+      if (isHeld) throw new Error('only 0 are free');
+      isHeld = true;
+      await env.work();
+      isHeld = false;
+      return true;
+    }
+    return { book };
+  };
+  const calls = { book: { count: fc.constant(1) } };
+  const result = await check({ create, calls, refusals: /free/, object, atEnd: () => true });
+  expect(result.kind).toBe('not linearizable');
 });
 
 test('an ok names a refusal that needs no other call, if the class never gives it', async () => {
@@ -167,7 +205,7 @@ test('an ok names a refusal that needs no other call, if the class never gives i
   };
   const calls = { book: { count: fc.constant(2) } };
   const options = { create: seats('checks'), calls, refusals: /free/, object, atEnd: () => true };
-  expect((await check(options)).remarks?.join()).toMatch(/are free.*let the class throw/);
+  expect((await check(options)).remarks?.join()).toMatch(/are free.*let object throw/);
 });
 
 test('a method that is always refused is vacuous, unless the class refuses it too', async () => {

@@ -261,7 +261,7 @@ test.each([
     `process.on('uncaughtException', () => {}); ${serving(thrown)}`,
     /^\[violation].*TypeError.*The uncaughtException handler of api got/s,
   ],
-  [`require('http').get = () => {}; ${serving('1')}`, /^\[ok] All hosts share node:http.get/],
+  [`require('http').get = () => {}; ${serving('1')}`, /^\[ok]/],
   [`const fs = require('fs'); ${serving("fs.close(fs.openSync('/dev/null')) ?? 1")}`, /^\[ok]/],
   ['process.exitCode = 2', /^\[violation].*ended with exit code 2/s],
   ["process.env.TZ = 'Pacific/Chatham'", /^\[unknown].*TZ=Pacific/s],

@@ -94,6 +94,24 @@ describe('an error after a delay', () => {
     expect(summary(await check({ ...options, earlyTimersMax: 0 }))).toBe('[ok]');
   });
 
+  test('passes with the line that the report prints, if the code throws it on purpose', async () => {
+    const create = (env: Env) => {
+      const lease = { until: 0, token: 0 };
+      const act = async (): Promise<void> => {
+        if (lease.until > Date.now()) return;
+        const { token } = Object.assign(lease, { until: Date.now() + 50, token: lease.token + 1 });
+        await env.work();
+        if (token !== lease.token) throw new Error(`lease ${token} lost`);
+        lease.until = 0;
+      };
+      return { act };
+    };
+    const options = { create, calls: { act: {} }, runs: 200 };
+    const [, pattern] = /^refusals: \/(.+)\/$/m.exec(summary(await check(options))) ?? [];
+    expect(pattern).toContain('lost');
+    expect(summary(await check({ ...options, refusals: new RegExp(pattern!) }))).toBe('[ok]');
+  });
+
   test('is a remark if it needs none', async () => {
     const create = (env: Env) => {
       const until = Date.now() + 60_000;
@@ -256,26 +274,18 @@ describe('a class that reads the clock', () => {
   });
 });
 
-describe('a doubt that only a run beyond the enumeration of a scenario has is a remark', () => {
+describe('a doubt that only a run beyond the enumeration of a scenario has rules out ok', () => {
   const scenario = [[{ type: 'act' }], [{ type: 'act' }]] as const;
   /** A synchronous method of a nested object cannot be scheduled, which raises a doubt. */
   const databaseOf = (env: Env) => env.wrap('db', { ping: async () => {}, cache: { peek() {} } });
 
-  async function expectRemarkOnDoubt(
-    create: Options<{ act(): unknown }>['create'],
-    condition: string,
-  ) {
-    const options = { create, scenario };
-    const result = await check(options);
-    expect(summary(result)).toBe('[ok]');
-    const remark = result.remarks?.find((text) => text.includes('db.cache.peek is not scheduled'));
-    expect(remark).toContain(`The test is undecided ${condition}`);
-    const [, replay = ''] = /replay: '(.*?)'/.exec(remark!) ?? [];
-    expect((await check({ ...options, replay })).reasonCode).toBe('not-scheduled');
+  async function expectDoubt(create: Options<{ act(): unknown }>['create']) {
+    const report = summary(await check({ create, scenario }));
+    expect(report).toMatch(/^\[unknown].*db.cache.peek is not scheduled/s);
   }
 
   test('in a variation', () =>
-    expectRemarkOnDoubt((env) => {
+    expectDoubt((env) => {
       const db = databaseOf(env);
       let isStarting = false;
       const act = (): Promise<void> => {
@@ -285,10 +295,10 @@ describe('a doubt that only a run beyond the enumeration of a scenario has is a 
         return db.ping();
       };
       return { act };
-    }, 'if calls share a turn'));
+    }));
 
   test('in a random schedule, whose steps take time', () =>
-    expectRemarkOnDoubt(async (env) => {
+    expectDoubt(async (env) => {
       await env.host('api', () => {});
       const db = databaseOf(env);
       const act = async (): Promise<void> => {
@@ -299,5 +309,5 @@ describe('a doubt that only a run beyond the enumeration of a scenario has is a 
         if (Date.now() > began && Date.now() < began + 10) db.cache.peek();
       };
       return { act };
-    }, 'in a random schedule'));
+    }));
 });

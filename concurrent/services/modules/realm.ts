@@ -40,8 +40,7 @@ export class Realm {
 
   constructor(world: World) {
     this.#world = world;
-    for (const [name, owner] of Object.entries({ globalThis, console, process, Error }))
-      this.#watch(name, owner);
+    for (const owner of [globalThis, console, process, Error]) this.#watch(owner);
     // Node does not let this property be intercepted.
     const { exitCode } = process;
     world.onEnd.push(() => Object.assign(process, { exitCode }));
@@ -123,7 +122,7 @@ export class Realm {
 
   #load(name: string): unknown {
     const real = nodeRequire(name);
-    this.#watch(name, real);
+    this.#watch(real);
     if (!(name in lasting)) return real;
     const tracked = Object.entries(lasting[name]!).map(([key, methods]) => [
       key,
@@ -144,19 +143,15 @@ export class Realm {
   }
 
   /** Without this, each start would wrap the wrapper of the one before. */
-  #watch(name: string, owner: object): void {
+  #watch(owner: object): void {
     const before: PropertyDescriptorMap = Object.getOwnPropertyDescriptors(owner);
     this.#world.onEnd.push(() => {
       for (const key of Object.getOwnPropertyNames(owner)) {
         const { value } = Object.getOwnPropertyDescriptor(owner, key)!;
         const old = Object.hasOwn(before, key) ? before[key] : undefined;
         const isNewGlobal = old === undefined && owner === globalThis && value !== undefined;
-        if (!isNewGlobal && (typeof old?.value !== 'function' || !value || value === old.value))
-          continue;
-        restore(owner, key, old);
-        this.#world.parts.recording.remarks.push(
-          `All hosts share ${name}.${key}, which the code sets. If it holds state, keep that in a variable of a module.`,
-        );
+        const isReplaced = typeof old?.value === 'function' && value && value !== old.value;
+        if (isNewGlobal || isReplaced) restore(owner, key, old);
       }
     });
   }

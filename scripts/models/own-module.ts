@@ -10,6 +10,7 @@ import { InvalidModelError, placesIn } from '../../harness/conformance/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { readText, shortPath } from '../repository.ts';
+import { importRefused } from './async-packages.ts';
 
 type Exports = Readonly<Record<string, unknown>>;
 
@@ -41,6 +42,16 @@ export async function requireFrom(
   specifier: string,
   mayAwait = false,
 ): Promise<Exports> {
+  const { unlessStuck } = await import('./typescript.ts');
+  for (;;)
+    try {
+      return await requireOnce(from, specifier, mayAwait);
+    } catch (error) {
+      await unlessStuck(importRefused(error));
+    }
+}
+
+async function requireOnce(from: string, specifier: string, mayAwait: boolean): Promise<Exports> {
   const { requireTypeScript } = await import('./typescript.ts');
   const entries = new Map<string, Exports>([
     ['lockstep', await import('../../harness/lockstep.ts')],

@@ -6,6 +6,7 @@
 import type { ts } from 'ts-morph';
 import { mayHaveExportList, withSingleExports } from './export-lists.ts';
 import { type Compiler, loadCompiler } from './patch.ts';
+import { compileStringNames, mayHaveStringName } from './string-names.ts';
 
 /** A syntax error either rejects with SyntaxError, or appears when the module is evaluated. */
 export type Transpile = (file: string, text: string) => Promise<string>;
@@ -24,7 +25,9 @@ export const transpile: Transpile = async (filePath, text) => {
       filePath,
     }).code;
   const code = compile(text);
-  return mayHaveExportList(code) ? compile(withSingleExports(text, await loadCompiler())) : code;
+  if (!mayHaveExportList(code) && !mayHaveStringName(code)) return code;
+  const compiler = await loadCompiler();
+  return compileStringNames(withSingleExports(text, compiler), compiler, compile);
 };
 
 export function transpileWith(

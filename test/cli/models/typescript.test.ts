@@ -1,4 +1,5 @@
 /** Modules of a user's own are loaded as they write them, in whatever kind of project they are. */
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import Module from 'node:module';
 import { tmpdir } from 'node:os';
@@ -9,14 +10,20 @@ import { requireTypeScript } from '../../../scripts/models/typescript.ts';
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-typescript-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-function load(files: Readonly<Record<string, string>>): unknown {
+/** Returns the path of the first file. */
+function write(files: Readonly<Record<string, string>>): string {
   const home = mkdtempSync(join(folder, 'project-'));
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(dirname(join(home, name)), { recursive: true });
     writeFileSync(join(home, name), text);
   }
   const [first = ''] = Object.keys(files);
-  return requireTypeScript(join(home, first), join(home, first));
+  return join(home, first);
+}
+
+function load(files: Readonly<Record<string, string>>): unknown {
+  const file = write(files);
+  return requireTypeScript(file, file);
 }
 
 const lamp =
@@ -94,4 +101,40 @@ test('Node loads modules afterwards as it did before', () => {
 test('one statement may export several variables', () => {
   const text = 'export const a: number = Math.max(0, 1),\n  b = a + 1, { c } = { c: b + 1 };';
   expect(load({ 'list.ts': text })).toMatchObject({ a: 1, b: 2, c: 3 });
+});
+
+test('imports and exports may be named by strings', () => {
+  const files = {
+    'one.ts': `import { "max-size" as size, 'all of' as all, "default" as first } from './two.js';
+export { "it's" } from './two.js';
+export const seen = [size, all.a, first, 'text' as const];`,
+    'two.js': `const size = 2;
+export { size as "max-size", size as "default" };
+export { a as "it's" } from './three.js';
+export * as "all of" from './three.js';`,
+    'three.js': 'export const a = 3;',
+  };
+  expect(load(files)).toMatchObject({ seen: [2, 3, 2, 'text'], "it's": 3 });
+});
+
+test.each(['', 'await null;'])('packages may use top-level await, in a file with "%s"', (more) => {
+  const slow = (name: string) => ({
+    [`node_modules/${name}/package.json`]: '{"type":"module","exports":"./main.js"}',
+    [`node_modules/${name}/main.js`]: `export let count = await Promise.resolve(1);
+export default () => count++;`,
+  });
+  const file = write({
+    'one.ts': `import add, { count } from 'a';\nimport { other } from './two.ts';
+${more} add();\nexport const all = [count, other];`,
+    'two.ts': "export { count as other } from 'b';",
+    ...slow('a'),
+    ...slow('b'),
+  });
+  // The test runner has its own `import`, so the loader runs in a plain process.
+  const loader = new URL('../../../scripts/models/own-module.ts', import.meta.url);
+  const program = `const { loadOwnModule } = await import(${JSON.stringify(loader)});
+console.log(String((await loadOwnModule(process.argv[1], { mayAwait: true })).all));`;
+  const hook = new URL('../../read-typescript.js', import.meta.url).href;
+  const args = ['--import', hook, '--input-type=module', '-e', program, file];
+  expect(String(execFileSync(process.execPath, args))).toBe('2,1\n');
 });

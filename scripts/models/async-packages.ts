@@ -1,0 +1,36 @@
+/**
+ * Users' modules are loaded with `require`, which refuses a package that has a top-level `await`.
+ * Such a package is imported instead, and the user's module is then loaded again.
+ */
+import { pathToFileURL } from 'node:url';
+
+const refusedFiles = new WeakMap<object, string>();
+const imported = new Map<string, object>();
+
+/** `load` lets Node load the file into the module. */
+export function loadPackage(module: { exports?: unknown }, file: string, load: () => void): void {
+  if (imported.has(file)) {
+    module.exports = imported.get(file);
+    return;
+  }
+  try {
+    load();
+  } catch (error) {
+    // The error passes through the loaders of all importers, and belongs to the first of them.
+    const isAsync = Object(error).code === 'ERR_REQUIRE_ASYNC_MODULE';
+    if (isAsync && !refusedFiles.has(error as object)) refusedFiles.set(error as object, file);
+    throw error;
+  }
+}
+
+/** Imports the package that has caused this error. Throws any other error again. */
+export async function importRefused(error: unknown): Promise<void> {
+  const file = refusedFiles.get(error as object);
+  if (file === undefined) throw error;
+  const namespace = await import(pathToFileURL(file).href);
+  // Getters keep the bindings live, and `__esModule` makes `default` the default export.
+  const exports = Object.defineProperty({}, '__esModule', { value: true, configurable: true });
+  for (const name of Object.keys(namespace))
+    Object.defineProperty(exports, name, { enumerable: true, get: () => namespace[name] });
+  imported.set(file, exports);
+}

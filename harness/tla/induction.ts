@@ -89,20 +89,6 @@ function withOnly(
   { view, symmetry, ...spec }: Specification,
   properties: readonly string[],
 ): Specification {
-  const { constraints, actionConstraints, postconditions, possible } = spec;
-  const others = [
-    view ?? [],
-    symmetry ?? [],
-    constraints,
-    actionConstraints,
-    postconditions,
-    possible,
-  ].flat();
-  const unused = [
-    ...spec.properties.filter((name) => !properties.includes(name)),
-    ...others.map(({ name }) => name),
-  ];
-  const remark = `the verdict of the induction does not depend on ${unused.join(', ')} of the configuration`;
   return {
     ...spec,
     properties,
@@ -115,7 +101,6 @@ function withOnly(
     postconditions: [],
     possible: [],
     checkDeadlock: false,
-    remarks: unused.length === 0 ? spec.remarks : [...spec.remarks, remark],
   };
 }
 

@@ -1,6 +1,7 @@
 /** The caveats on the verdict of a check that follow from its configuration and mode. */
 import { remarksOnAssignments } from './assignments/assignments.ts';
 import { isRandom } from './compile/purity.ts';
+import { initialOnlyWarning } from './config/ignored.ts';
 import type { StateTable } from './explore/state-table.ts';
 import { remarksOnJava } from './java-overrides.ts';
 import type { CheckOutcome } from './outcomes.ts';
@@ -8,9 +9,26 @@ import { findAlgorithm } from './pluscal/algorithm.ts';
 import type { Specification } from './specification.ts';
 import { refuseMerged } from './temporal/merging.ts';
 
+interface Search {
+  readonly mode: string;
+  readonly verdict: CheckOutcome['verdict'];
+  /** Whether a second search has tried the state predicates under PROPERTY in all states. */
+  readonly isStrict: boolean;
+}
+
 /** The remarks for every verdict, including runs that were refused or had only assumptions. */
-export function remarksOn(spec: Specification, mode: string): readonly string[] {
-  const remarks = [...spec.remarks, ...remarksOnAssignments(spec), ...remarksOnJava(spec)];
+export function remarksOn(
+  spec: Specification,
+  { mode, verdict, isStrict }: Search,
+): readonly string[] {
+  const initialOnly = isStrict ? [] : (spec.likelyInvariants ?? []).map(initialOnlyWarning);
+  const remarks = [
+    ...spec.remarks,
+    ...initialOnly.map(({ message, hint }) => `${message}: ${hint}`),
+    ...(verdict === 'ok' ? [] : (spec.remarksOnCounterexamples ?? [])),
+    ...remarksOnAssignments(spec),
+    ...remarksOnJava(spec),
+  ];
   if (mode === 'simulate' && spec.possible.length > 0)
     remarks.push('_POSSIBLE is not checked in simulation mode');
   if (mode !== 'simulate' && [spec.init, spec.next].some((expr) => expr && isRandom(expr)))

@@ -4,6 +4,7 @@
  */
 import { assignmentMistakes } from './assignments/assignments.ts';
 import { isRandom } from './compile/purity.ts';
+import { guessRemark } from './modules/apalache.ts';
 import { missingCsvRemark } from './modules/csv.ts';
 import type { CheckOutcome, Untimed } from './outcomes.ts';
 import { place } from './report.ts';
@@ -39,6 +40,8 @@ export function afterSecondReading(
 function missingInput({ next }: Specification, first: FirstSearch): string | undefined {
   if ([...first.remarks].some((remark) => remark.startsWith(missingCsvRemark)))
     return 'no violation was found, but a CSV file is missing. If it is meant to be empty, create it';
+  if (first.remarks.has(guessRemark) && !first.unsound)
+    return 'no violation was found, but the other elements of a Guess were not tried: choose with \\E instead (--unsound accepts the first, as TLC does)';
   if (next !== undefined && isRandom(next) && !first.unsound)
     return 'no violation was found, but the next-state relation draws random values, and the other values were not tried: choose with \\E instead (--unsound accepts the sample, as TLC does)';
   return undefined;

@@ -117,6 +117,8 @@ async function searchAndReport(
   const pluscal = pluscalOf(run, input, options);
   const ofErrors = 'outcome' in run ? [] : pluscal;
   const all = [...remarks, ...late, ...ofErrors, ...unmetComment(run, input, options)];
+  if ('outcome' in run && run.outcome.violation?.kind === 'deadlock')
+    all.push(...search.onDeadlock);
   const folder = 'outcome' in run ? run.checkpoint : undefined;
   const checkpoint = folder && {
     folder: shortPath(resolve(folder)),

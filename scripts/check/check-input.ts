@@ -25,6 +25,8 @@ export interface CheckInput {
   readonly adjusted?: AdjustedConfig;
   /** Notes on defaults that were applied and flags that were ignored. */
   readonly remarks: readonly string[];
+  /** The notes to add if the search finds a deadlock. */
+  readonly onDeadlock: readonly string[];
   /** There is neither a behaviour nor an assumption. */
   readonly isEmpty: boolean;
   /** If there is a behaviour but no configuration: what the user could check, if anything. */
@@ -58,6 +60,7 @@ export function inputOf(spec: string, options: CheckOptions): CheckInput {
   } = input;
   const common = {
     remarks,
+    onDeadlock: source.onDeadlock ?? [],
     isEmpty: found?.isEmpty === true && invariants.length === 0,
     unconfigured: found?.unconfigured,
   };

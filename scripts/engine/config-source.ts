@@ -15,6 +15,8 @@ export interface ConfigSource {
   /** Absent if the module has no configuration. */
   readonly input?: EngineInput;
   readonly remarks: readonly string[];
+  /** What to add if the search finds a deadlock. */
+  readonly onDeadlock?: readonly string[];
 }
 
 /** Throws CommandError. */
@@ -27,16 +29,13 @@ export function findConfig(spec: string, named: string | undefined): ConfigSourc
     const unused = `the section CONFIG ${name} is not used: select it with --config ${shortPath(spec)}`;
     return sourceAt(spec, beside, sections.includes(name) ? [unused] : []);
   }
-  const none = `there is no ${shortPath(spec.replace(/\.tla$/, '.cfg'))}`;
-  if (sections.includes(name))
-    return sourceAt(spec, spec, [`${none}: the section CONFIG ${name} is used`]);
+  if (sections.includes(name)) return sourceAt(spec, spec);
   const remarks = sections.map(
     (other) => `the section CONFIG ${other} is not used: its name is not ${name}`,
   );
   const [model, ...others] = launchFilesOf(spec);
   if (model === undefined) return { remarks };
-  if (others.length === 0)
-    return sourceAt(spec, model, [...remarks, `${none}: the Toolbox model is used`]);
+  if (others.length === 0) return sourceAt(spec, model, remarks);
   const models = [model, ...others].map(shortPath).join(', ');
   return {
     remarks: [...remarks, `there are several Toolbox models; select one with --config: ${models}`],
@@ -60,7 +59,8 @@ function sourceAt(specPath: string, path: string, remarks: readonly string[] = [
   const text = readConfig(path);
   return {
     input: { specPath, config: { text, file }, folders: [dirname(path)] },
-    remarks: [...remarks, ...deadlockRemarks(specPath, text)],
+    remarks,
+    onDeadlock: deadlockRemarks(specPath, text),
   };
 }
 

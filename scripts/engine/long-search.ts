@@ -95,7 +95,8 @@ export async function searchLong(
         ...(recovered
           ? [`resumed with ${count(recovered.position.distinct)} distinct states`]
           : []),
-        ...search.remarks,
+        // A search that has ended needs no checkpoint.
+        ...(isConcluded(ending, store) ? [] : search.remarks),
       ];
       return { ending, remarks, checkpoint: keeps ? path : undefined };
     } catch (error) {

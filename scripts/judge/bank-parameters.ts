@@ -71,10 +71,9 @@ function withInferredTotal(report: AccountedReport, { history, object }: Subject
   const totals = partitions(history, object)
     .flatMap(([, operations]) => inferredTotal(operations.map((index) => history[index]!)) ?? [])
     .flatMap(({ total, hasOpeningRead }) => (hasOpeningRead ? [] : [total]));
-  const total = totals.find((each) => each !== jepsenTotal) ?? totals[0];
+  const total = totals.find((each) => each !== jepsenTotal);
   if (total === undefined) return report;
   const guess = `The total ${total} is taken from the first read; give it with --initial.`;
-  if (total === jepsenTotal) return withRemarks(report, [guess]);
   return undecided(
     report,
     `${guess}\nA transfer before that read may have changed it, and Jepsen's default is ${jepsenTotal}.`,

@@ -34,7 +34,8 @@ export const convergentTypes: ReadonlyMap<string, 'set' | 'counter'> = new Map([
 
 /**
  * Checks that the *final reads*, which follow all updates, have every acknowledged update. A
- * history may mark those reads. If it does not, the checker guesses them, and the report says so.
+ * history may mark those reads. If it does not, the checker guesses them, and the report of a
+ * violation says so.
  */
 export function judgeConvergence(
   name: string,
@@ -47,7 +48,7 @@ export function judgeConvergence(
     checkConvergence(checked, convergentTypes.get(name)!, { initial, faults });
   const finding = check(history);
   const guessesFinalReads =
-    finding.verdict !== 'unknown' && !history.some(({ isFinal }) => isFinal);
+    finding.verdict === 'violation' && !history.some(({ isFinal }) => isFinal);
   const bareReport = reportOf(finding, { name, level: 'eventual', history, begin }, options);
   const report = withElementCounts(
     withRemarks(bareReport, guessesFinalReads ? [guessedFinalReads] : []),
@@ -55,10 +56,7 @@ export function judgeConvergence(
   );
   // A violation must not rest on the guess, because a process's last read may have been early and
   // merely stale. So the violation is withdrawn if the very last reads of the history pass.
-  const mayBeStale =
-    guessesFinalReads &&
-    finding.verdict === 'violation' &&
-    check(withLastReadsFinal(history)).verdict === 'ok';
+  const mayBeStale = guessesFinalReads && check(withLastReadsFinal(history)).verdict === 'ok';
   return withAccounts(mayBeStale ? undecided(report, possiblyStale) : report, history, () =>
     finding.acknowledged === 0
       ? { result: vacuous('acknowledgement') }

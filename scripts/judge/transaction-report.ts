@@ -53,7 +53,7 @@ export class TransactionReport {
     const lines = [this.#levelsText(options.all === true)];
     const elleLevel = this.#elleLevelReport();
     if (elleLevel !== undefined) lines.unshift(`${elleLevel.text}\n`);
-    if (this.#check.history.isUntimed)
+    if (this.#check.history.isUntimed && !this.#check.isRequested)
       lines.push(
         'The history has no invocation times, so levels that need real-time order are not checked.',
       );

@@ -13,7 +13,6 @@ import { isRaced, type RaceResult, type ReportedRace } from './race-result.ts';
 const stepsMax = 60;
 const rowLengthMax = 240;
 const idleRoutesMax = 10;
-const sameRouteNote = 'two different requests that your tests sent to this route';
 
 export const letterOf = (request: number): string => 'AB'[request]!;
 
@@ -127,7 +126,6 @@ export function raceLines(race: ReportedRace, earlier: readonly Race[]): readonl
 
 function pairLines({
   name,
-  routes,
   outcome,
   reason,
   runs,
@@ -142,8 +140,7 @@ function pairLines({
   ];
   const cause = outcome === 'same cause' ? `as ${reason}` : reason;
   const first = `  ${outcome.padEnd(10)}  ${name}: ${cause ?? counts.join(', ')}`;
-  const notes = routes[0] === routes[1] ? [sameRouteNote, ...remarks] : remarks;
-  return [first, ...notes.map((note) => `${' '.repeat(16)}${note}`)];
+  return [first, ...remarks.map((note) => `${' '.repeat(16)}${note}`)];
 }
 
 export function summaryLines(result: RaceResult): readonly string[] {

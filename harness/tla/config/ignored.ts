@@ -19,7 +19,7 @@ export function withoutTrue(config: Config): Config {
   };
 }
 
-export function remarksOn({ semicolon, reward, emptySections = [] }: Config): readonly string[] {
+export function remarksOn({ semicolon, emptySections = [] }: Config): readonly string[] {
   const remarks = emptySections.map(
     ({ name, span }) => `${name} in line ${span.line} is followed by no name, so it has no effect`,
   );
@@ -27,8 +27,6 @@ export function remarksOn({ semicolon, reward, emptySections = [] }: Config): re
     remarks.push(
       `TLC reads the configuration only up to the ; in line ${semicolon.line}: leave it out`,
     );
-  if (reward !== undefined)
-    remarks.push('_RL_REWARD has no effect: a simulation chooses its steps uniformly');
   return remarks;
 }
 
@@ -50,9 +48,15 @@ export function predicatesAsProperties(
   });
 }
 
+export function initialOnlyWarning(name: string): { message: string; hint: string } {
+  const message = `PROPERTY ${name} is a state predicate, so only the initial states are checked`;
+  return { message, hint: `to check all states, write INVARIANT ${name}` };
+}
+
 export function initialOnlyProperties(config: Config, resolved: ResolvedModule): Diagnostic[] {
-  return predicatesAsProperties(config, resolved).map(({ name, span }) => {
-    const message = `PROPERTY ${name} is a state predicate, so only the initial states are checked`;
-    return { code: 'CFG501', message, span, hint: `to check all states, write INVARIANT ${name}` };
-  });
+  return predicatesAsProperties(config, resolved).map(({ name, span }) => ({
+    code: 'CFG501',
+    span,
+    ...initialOnlyWarning(name),
+  }));
 }

@@ -17,12 +17,13 @@ export function analyseConfig(
   if (specPath === undefined || diagnostics.length > 0)
     return { errors: diagnostics, warnings: [] };
   try {
-    const { resolved, remarks } = loadSpecification({ resolver, specPath, config: { text, file } });
+    const spec = loadSpecification({ resolver, specPath, config: { text, file } });
+    const { resolved, remarks, remarksOnCounterexamples = [] } = spec;
     const located = initialOnlyProperties(config, resolved);
     const span = { file, line: 1, column: 1, endLine: 1, endColumn: 1 };
-    const others = remarks
-      .filter((remark) => !located.some(({ message }) => remark.startsWith(message)))
-      .map((message): Diagnostic => ({ code: 'CFG500', message, span }));
+    const others = [...remarks, ...remarksOnCounterexamples].map(
+      (message): Diagnostic => ({ code: 'CFG500', message, span }),
+    );
     return { errors: [], warnings: [...located, ...others] };
   } catch (error) {
     if (!(error instanceof DiagnosticError)) throw error;

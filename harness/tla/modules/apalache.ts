@@ -8,13 +8,13 @@ import type { Value } from '../values/value.ts';
 import { host } from './host.ts';
 import { type NativeModule, refused, unary, wrongArgument } from './native.ts';
 
+export const guessRemark =
+  'Guess took only the first element of its set, as in TLC. Apalache tries every element';
+
 function guess(S: Value): Value {
   const [first, second] = elementsOf(asSet(S));
   if (first === undefined) throw wrongArgument('argument', 'Guess', 'a non-empty set', S);
-  if (second !== undefined)
-    host().remark?.(
-      'Guess took only the first element of its set, as in TLC. Apalache tries every element; to do that, write \\E x \\in S',
-    );
+  if (second !== undefined) host().remark?.(guessRemark);
   return first;
 }
 

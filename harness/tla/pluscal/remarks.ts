@@ -19,7 +19,7 @@ export function pluscalRemarks(
     const algorithm = findAlgorithm(text);
     if (algorithm === undefined) return [];
     const what = `the PlusCal algorithm ${algorithm.name} (${file}:${algorithm.line})`;
-    if (isKept) return `${what} was not read, because of --keep-translation`;
+    if (isKept && algorithm.translation !== undefined) return [];
     const command = translateCommand?.(file);
     const found = stale.find(({ span }) => span.file === file);
     if (found !== undefined) {

@@ -125,7 +125,8 @@ class LogReader {
       if (meaning.kind === 'event') {
         lastEvent = record;
         this.#errors.attempt(`${file}:${line}`, () => this.#addEvent(record, meaning, log, only));
-      } else if (meaning.kind === 'other' && meaning.hasRule) this.#skipped.other(meaning.label);
+      } else if (meaning.kind === 'other' && meaning.hasRule)
+        this.#skipped.other(meaning.label, true);
       else if (meaning.kind === 'other') {
         this.#withUnruledLines.add(log);
         this.#unused.compare(meaning.message ?? record.text, {

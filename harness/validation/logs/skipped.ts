@@ -43,6 +43,8 @@ const labelsMax = 1000;
 export class Skipped {
   count = 0;
   readonly #labels = new Map<string, number>();
+  /** The labels of the lines that no rule skips, and that the user may not know of. */
+  readonly #unruled = new Set<string>();
   /** The first unread line of each file. */
   readonly #first = new Map<string, Unread>();
   #unreadCount = 0;
@@ -52,9 +54,10 @@ export class Skipped {
   readonly #notices = new Map<string, Unread>();
 
   /** A line that is no event. */
-  other(label: string): void {
+  other(label: string, hasRule = false): void {
     const key = this.#labels.size < labelsMax || this.#labels.has(label) ? label : 'others';
     this.#labels.set(key, (this.#labels.get(key) ?? 0) + 1);
+    if (!hasRule) this.#unruled.add(key);
     this.count++;
   }
 
@@ -82,8 +85,8 @@ export class Skipped {
   }
 
   /** The labels by frequency. */
-  list(): string {
-    const kinds = [...this.#labels].sort(([, a], [, b]) => b - a);
+  list(labels = [...this.#labels]): string {
+    const kinds = labels.toSorted(([, a], [, b]) => b - a);
     const more = kinds.length > listedMax ? [`and ${kinds.length - listedMax} more`] : [];
     return [
       ...kinds.slice(0, listedMax).map(([what, count]) => `${what} (${count})`),
@@ -92,8 +95,9 @@ export class Skipped {
   }
 
   remarks(): readonly string[] {
+    const unruled = [...this.#labels].filter(([label]) => this.#unruled.has(label));
     return [
-      ...(this.count === 0 ? [] : [`skipped lines: ${this.list()}`]),
+      ...(unruled.length === 0 ? [] : [`skipped lines: ${this.list(unruled)}`]),
       ...this.#cutOff.map(({ file, line }) => cutOffRemark(file, line)),
     ];
   }

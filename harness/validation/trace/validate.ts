@@ -88,7 +88,6 @@ export function validate(spec: Spec, trace: Trace, options: ValidateOptions = {}
   const likeliest = isRejected && trace.added !== undefined ? run(withOpenStutters(trace)) : strict;
   const outcome = againstRivals(likeliest, trace.rivals ?? [], run);
   const { failure } = outcome;
-  const skipsStart = beginsLate(trace) && spec.properties.length > 0;
   return {
     explained: 0,
     states: 0,
@@ -104,7 +103,7 @@ export function validate(spec: Spec, trace: Trace, options: ValidateOptions = {}
     events: total,
     invariants: spec.invariants,
     properties: spec.properties,
-    unchecked: [...spec.undecided, ...(skipsStart ? ['the initial state of each PROPERTY'] : [])],
+    unchecked: spec.undecided,
   };
 }
 

@@ -38,10 +38,9 @@ async function remarksWith(config: string): Promise<string[] | undefined> {
   return (await json('check', 'Count.tla')).remarks;
 }
 
-test('a state predicate under PROPERTY gets a remark, and a temporal formula does not', async () => {
-  expect(await remarksWith('SPECIFICATION Spec PROPERTY Small')).toEqual([
-    expect.stringMatching(/only the initial states.*INVARIANT Small/),
-  ]);
+test('a state predicate under PROPERTY gets advice, and a temporal formula does not', async () => {
+  write('Count.cfg', 'SPECIFICATION Spec PROPERTY Small');
+  expect((await json('check', 'Count.tla')).limit).toMatch(/initial states.*INVARIANT Small/);
   expect(await remarksWith('SPECIFICATION Fair PROPERTY Three Spec')).toBeUndefined();
 });
 

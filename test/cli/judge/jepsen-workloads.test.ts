@@ -101,7 +101,7 @@ describe('a bank', () => {
     expect(await verdictOf(file, ...jepsen, '--initial', '6')).toBe('ok');
     expect(await verdictOf(file, ...jepsen, '--initial', '10')).toBe('violation');
     write(file, start[1]!, ...reads('{1 60, 2 40}'));
-    expect(await judge(file, ...jepsen)).toMatch(/total 100 is taken from.*\[ok]/);
+    expect(await verdictOf(file, ...jepsen)).toBe('ok');
   });
 
   test('may be overdrawn with --negative-balances, but may not lose money', async () => {

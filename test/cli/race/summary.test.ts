@@ -92,11 +92,6 @@ test('the summary names the pairs that got only the shallow pass', () => {
   expect(summary).toContain('2 pairs got only some schedules');
 });
 
-test('a pair that names one route twice is explained', () => {
-  const summary = summaryAfter(({ coverage }) => coverage.recordOutcome('PUT /a + PUT /a', 'ok'));
-  expect(summary).toContain('two different requests');
-});
-
 test('a pair with the same cause is to be raced again', () => {
   const summary = summaryAfter(({ coverage }) =>
     coverage.recordOutcome('PUT /b', 'same cause', 'PUT /a'),

@@ -56,7 +56,7 @@ ${more}
 G == INSTANCE Gauge WITH height <- level
 Mapped == G!${name}`;
   const outcome = run(text, 'INIT Init NEXT Rise PROPERTY Mapped', {}, { strict: true });
-  expect([outcome.verdict, outcome.remarks === undefined]).toEqual([verdict, verdict === 'ok']);
+  expect([outcome.verdict, outcome.remarks]).toEqual([verdict, undefined]);
 });
 
 test.each([
@@ -78,10 +78,19 @@ Rise == level' = (level + 1) % 5
 Low == level \in 0..3
 ${more}`;
   const outcome = run(text, config, {}, { strict: true });
-  expect([outcome.verdict, outcome.remarks === undefined]).toEqual([verdict, verdict === 'ok']);
+  expect([outcome.verdict, outcome.remarks]).toEqual([verdict, undefined]);
 });
 
 test('--unsound accepts a sample of random values', () => {
   const config = 'INIT Init NEXT Draw INVARIANT Shut';
   expect(run(tank, config, {}, { strict: true, unsound: true }).verdict).toBe('ok');
+});
+
+test('a Guess that leaves elements out is unknown, unless --unsound accepts it', () => {
+  const verdictOf = (set: string, unsound: boolean) => {
+    const text = `EXTENDS Apalache\nVARIABLE x\nInit == x = 1\nNext == x' = Guess(${set})\nOne == x = 1`;
+    return run(text, 'INIT Init NEXT Next INVARIANT One', {}, { strict: true, unsound }).verdict;
+  };
+  expect(verdictOf('{1, 2}', false)).toBe('unknown');
+  expect([verdictOf('{1, 2}', true), verdictOf('{1}', false)]).toEqual(['ok', 'ok']);
 });

@@ -23,6 +23,11 @@ it.each([
   expect(remarks?.[0]).toContain(`Spec also requires ${named}, which the state search ignores`);
 });
 
+it('a search that passes says nothing of such a conjunct', () => {
+  const { exitCode, remarks } = run(drops('Dry'), 'SPECIFICATION Spec');
+  expect([exitCode, remarks]).toEqual([0, undefined]);
+});
+
 it.each([
   'WF_level(Rise)',
   'SF_level(Rise) /\\ WF_level(Rise)',

@@ -41,6 +41,14 @@ describe("the manual's example", () => {
     .slice(4)
     .map((word) => word.replaceAll("'", ''));
 
+  test('passes without a remark, and a message without a rule gets one', async () => {
+    const resultOf = async (words: readonly string[]) =>
+      JSON.parse((await run(...words, '--skew', '20', '--json')).stdout);
+    expect(await resultOf(typed)).toMatchObject({ verdict: 'ok', skipped: 1, remarks: [] });
+    const { remarks } = await resultOf(typed.toSpliced(typed.indexOf('listening=_') - 1, 2));
+    expect(remarks).toEqual(['skipped lines: "listening" (1)']);
+  });
+
   test('is shown in the merged order, and its verdict depends on the skew', async () => {
     const { status, stdout } = await run(...typed);
     expect(status).toBe(2);
@@ -48,7 +56,6 @@ describe("the manual's example", () => {
     expect((await run(...typed, '--skew', '0')).status).toBe(12);
     expect(stdout).toContain('explains n2.log:1, Acquire(n2)');
     expect(stdout).toMatch(/n1.log:2 +1798291060535 +Acquire\(n1\)\n> +n2.log:1/);
-    expect(stdout).toContain('skipped lines: "listening" (1)');
     expect(stdout).toContain("--event 'lease released=Release(node)'");
     expect((await run(...typed, '--skew', '15')).status).toBe(12);
     expect((await run(...typed, '--skew', '20')).status).toBe(0);

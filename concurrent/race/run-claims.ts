@@ -27,6 +27,22 @@ interface ClaimsOptions {
   onFailure(reason: string): void;
 }
 
+/** The reason why a repetition's statement may not be sent. `texts` are those of its original. */
+export function obstacleOf(
+  held: Held,
+  texts: readonly string[],
+  { adapter, traffic }: Pick<ClaimsOptions, 'adapter' | 'traffic'>,
+): string | undefined {
+  const { statement } = held;
+  const database =
+    statement.mayWrite && traffic.isElsewhere(held)
+      ? (statement.database ?? 'of another server')
+      : otherDatabaseOf(adapter, statement);
+  if (database !== undefined) return `a repetition would write to the database ${database}`;
+  const thing = adapter.lastingEffectOf(statement, texts);
+  return thing && `a repetition would change ${thing}, which cannot be put back`;
+}
+
 export class Claims {
   /** The request that takes the current step. It gets the statements with no known owner. */
   stepping: RunRequest;
@@ -104,28 +120,12 @@ export class Claims {
   #assign(held: Held, request: RunRequest): void {
     held.owner = request.id;
     request.isStalled = false;
-    const obstacle = this.#obstacleOf(held, request);
+    const obstacle = obstacleOf(held, request.member.write.texts, this.#options);
     if (obstacle !== undefined) {
       // No restore would undo this statement, so it must never reach the server.
       this.#options.onFailure(obstacle);
       held.link.destroy();
     } else if (this.#isHolding) request.unreleased.push(held);
     else held.link.release(held);
-  }
-
-  /** The reason why the statement may not be sent, if there is one. */
-  #obstacleOf(held: Held, { member }: RunRequest): string | undefined {
-    const database = this.#otherDatabaseWrittenBy(held);
-    if (database !== undefined) return `a repetition would write to the database ${database}`;
-    const thing = this.#options.adapter.lastingEffectOf(held.statement, member.write.texts);
-    return thing && `a repetition would change ${thing}, which cannot be put back`;
-  }
-
-  #otherDatabaseWrittenBy(held: Held): string | undefined {
-    const { adapter, traffic } = this.#options;
-    const { statement } = held;
-    return statement.mayWrite && traffic.isElsewhere(held)
-      ? (statement.database ?? 'of another server')
-      : otherDatabaseOf(adapter, statement);
   }
 }

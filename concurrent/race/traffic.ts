@@ -35,7 +35,7 @@ export class Traffic {
   /** The databases that requests have written to, and that may not be raced. */
   readonly otherDatabases = new Set<string>();
   statementCount = 0;
-  /** Whether a repetition has written after the end of its race. */
+  /** Whether a repetition has tried to write after the end of its race. */
   hasLateWrites = false;
   /** Whether rows are saved before a request's first write. It is cleared when racing stops. */
   savesRows = true;
@@ -158,6 +158,11 @@ export class Traffic {
   /** Records a statement of the suite, and releases it once its request's rows have been saved. */
   #passOn(held: Held): void {
     const { link, statement } = held;
+    if (statement.mayWrite && isRepetition(held.owner)) {
+      // No restore follows, so the statement must never reach the server.
+      this.hasLateWrites = true;
+      return link.destroy();
+    }
     const request = this.#attribute(held);
     request?.statements.push(held);
     if (request?.isAnswered) request.isLate = true;
@@ -176,7 +181,6 @@ export class Traffic {
    * Notes the database to which the request writes, and at its first write starts to save the rows.
    */
   #beforeWrite(held: Held, request: Observed | undefined): void {
-    this.hasLateWrites ||= isRepetition(held.owner) && request === undefined;
     if (request === undefined) return;
     const { adapter, refusal } = this.#databases.admissionOf(held) ?? {};
     const { database } = held.statement;

@@ -33,3 +33,6 @@ export function agentFile(folder: string): string {
   });
   return outfile;
 }
+
+/** The agent loads acorn from here, since a checkout's agent lies outside the checkout. */
+export const parserFile = (): string => createRequire(import.meta.url).resolve('acorn');

@@ -84,7 +84,7 @@ function problemsOf(racer: Racer, { ending, options }: Circumstances): readonly 
   return [
     racer.damage && `The rows could not be put back: ${racer.damage}. Reset the database.`,
     racer.traffic.hasLateWrites &&
-      'A repeated request wrote long after its answer, and that write was not undone.',
+      'A repeated request tried to write long after its answer. Its connection was closed, which may have disturbed the tests.',
     racer.interference,
     ...[...refusedTargets].map(
       (target) =>

@@ -21,7 +21,8 @@ import { watchFiles } from './files.ts';
 import { recordHttpCalls } from './http-calls.ts';
 import { watchOutsideCalls } from './outside-calls.ts';
 import { awaitTimersOf, patchTimers, setHeld, setPaused } from './pause.ts';
-import { takeBackJobs } from './queues.ts';
+import { rollBackMemory } from './memory/rollback.ts';
+import { fireTimers } from './memory/timers.ts';
 import { repeat } from './repeat.ts';
 import { recorded, watchRequests } from './requests.ts';
 import { adjustRunner } from './runners.ts';
@@ -41,14 +42,15 @@ function effectsOf({ httpCalls, outside, isRepetition, crash }: Work): Effects {
 }
 
 function pause(isPaused: boolean): void {
-  if (!isPaused) takeBackJobs();
+  if (!isPaused) rollBackMemory();
   setPaused(isPaused);
 }
 
-const methods: AgentMethods = {
+const methodsFor = ({ parser }: Settings): AgentMethods => ({
   hold: setHeld,
   pause,
-  repeat,
+  repeat: (repetition) => repeat(repetition, parser),
+  fireTimers,
   async settle(id) {
     const work = works.get(id)!;
     await turn();
@@ -63,7 +65,7 @@ const methods: AgentMethods = {
     works.delete(id);
     recorded.delete(id);
   },
-};
+});
 
 function start(settings: Settings): void {
   const socket = net.connect(settings.control).unref();
@@ -72,7 +74,7 @@ function start(settings: Settings): void {
     pause(false);
     void endRace();
   });
-  const ask = connectMethods<CommandMethods>(socket, methods);
+  const ask = connectMethods<CommandMethods>(socket, methodsFor(settings));
   watchBlindSpots((spot) => current.run(undefined, () => ask('blindSpot', spot).catch(() => {})));
   followChildren(settings);
   watchOutsideCalls();

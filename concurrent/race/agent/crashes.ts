@@ -55,8 +55,8 @@ function interceptUncaughtErrors(): void {
           // This tells Node that a listener has handled the error.
           return true;
         }
-        // The agent has caused this error, by refusing a call after the race.
-        if (String(args[0]?.message).includes(refusalText)) return true;
+        // The agent has caused this error, by a rollback or by refusing a call after the race.
+        if (thrower?.isRepetition || String(args[0]?.message).includes(refusalText)) return true;
         for (const original of undelivered.keys()) original.originalHadUncaughtError = true;
         return emit.call(this, event, ...args);
       },

@@ -18,6 +18,7 @@ import net from 'node:net';
 import { performance } from 'node:perf_hooks';
 import timers from 'node:timers';
 import promises from 'node:timers/promises';
+import { isPending, noteSleep, noteTimer, protectTimersIn, restart } from './memory/timers.ts';
 import { type Waker, wakerFor } from './sleepers.ts';
 import { isCalledByApplication } from './source-lines.ts';
 import { current, type Method, patch, type Work } from './work.ts';
@@ -75,8 +76,6 @@ export function afterPause(action: () => void): void {
   else action();
 }
 
-const isPending = (timer: NodeJS.Timeout): boolean => !Reflect.get(timer, '_destroyed');
-
 /** Resolves when the awaited timeouts of the work have fired, or after `awaitedUpToMillis`. */
 export async function awaitTimersOf({ awaitedTimers }: Work): Promise<void> {
   const deadline = now() + awaitedUpToMillis;
@@ -90,12 +89,6 @@ export const pollMillis = (): number =>
 function addPoller(timer: NodeJS.Timeout, millis: number): void {
   for (const poller of pollers.keys()) if (!isPending(poller)) pollers.delete(poller);
   pollers.set(timer, millis);
-}
-
-/** Restarts the timer with another length. Node's `refresh` reads that from `_idleTimeout`. */
-function restart(timer: NodeJS.Timeout, millis: number): void {
-  Reflect.set(timer, '_idleTimeout', Math.ceil(millis));
-  Object.getPrototypeOf(timer).refresh.call(timer);
 }
 
 /** A clock that stands still while an answer is held back. */
@@ -173,6 +166,7 @@ function patchedTimeout(setTimeout: Method): Method {
     if (kind === 'limit') return setStoppableTimeout(setTimeout, fire, millis);
     const onTimeout = isPausableTimeout(millis, work) ? fireOrStartAnew : fire;
     const timer = setTimeout(onTimeout, delayArgument);
+    noteTimer(timer, 'timeout');
     if (kind === 'awaited') work!.awaitedTimers.push(timer);
     if (kind === 'poller') addPoller(timer, millis);
     return timer;
@@ -193,6 +187,7 @@ function patchedInterval(setInterval: Method): Method {
       else wake(() => callback.apply(this, args));
     }
     const timer = setInterval(fireOrSkip, millis, ...args);
+    noteTimer(timer, 'interval');
     if (isPoller) addPoller(timer, Number(millis));
     return timer;
   };
@@ -208,7 +203,7 @@ function patchPromiseTimers(): void {
   }
   patch(promises, 'setTimeout', (setTimeout) => (millis, ...rest) => {
     const wake = wakerFor(millis, () => isCalledByApplication(3));
-    return setTimeout(millis, ...rest).finally(() => wake(() => {}));
+    return noteSleep(setTimeout, [millis, ...rest]).finally(() => wake(() => {}));
   });
   patch(promises, 'setInterval', (setInterval) => (millis, ...rest) => {
     const wake = wakerFor(millis, () => isCalledByApplication(3));
@@ -264,6 +259,7 @@ export function patchTimers(): void {
   for (const object of [globalThis, timers]) {
     patch(object, 'setTimeout', patchedTimeout);
     patch(object, 'setInterval', patchedInterval);
+    protectTimersIn(object);
   }
   patchPromiseTimers();
   patchSocketTimeouts();

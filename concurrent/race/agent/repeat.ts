@@ -5,8 +5,8 @@ import type { Repetition, Reply } from '../protocol.ts';
 import { isSecretName } from '../secrets.ts';
 import { copiesFor } from './files.ts';
 import { messageOf } from './http-calls.ts';
+import { watchMemory } from './memory/rollback.ts';
 import { memorySocket } from './memory-socket.ts';
-import { watchQueues } from './queues.ts';
 import { afterEnd, type Recorded, recorded, repetitions } from './requests.ts';
 import { hideCallsFromVitest } from './runners.ts';
 import { trace } from './source-lines.ts';
@@ -53,7 +53,7 @@ function addressesOf(original: Recorded, trigger: Recorded, run: number): object
   return { ...trigger.connection, remoteAddress, remoteFamily: 'IPv4' };
 }
 
-export function repeat(repetition: Repetition): Promise<Reply> {
+export function repeat(repetition: Repetition, parser: string): Promise<Reply> {
   const { id, originalId, triggerId, path, isTraced, run } = repetition;
   const original = recorded.get(originalId)!;
   const trigger = recorded.get(triggerId)!;
@@ -66,7 +66,7 @@ export function repeat(repetition: Repetition): Promise<Reply> {
   });
   dropOutputOfRepetitions();
   hideCallsFromVitest();
-  watchQueues(trigger.server);
+  watchMemory(trigger.server, parser);
   beginRace(trigger.server);
   const endTracing = isTraced ? trace(work) : undefined;
   return new Promise<Reply>((resolve) => {

@@ -42,10 +42,17 @@ const applicationFramesOf = (error: Error): readonly string[] =>
     (frame, at, frames) => isInApplicationFile(frame) && !isOfHelper(frames, at),
   );
 
-function placeOf(frame: string): Place {
-  reportInstrumentation();
+const frameAt = (url: string, line: number, column: number): string =>
+  `at ${url}:${line}:${column}`;
+
+function sourceOfFrame(frame: string): Place {
   const { line } = locationOf(frame)!;
   return sourceOf({ file: fileOf(frame), line }, Number(/(\d+)\)?$/.exec(frame)![1]));
+}
+
+function placeOf(frame: string): Place {
+  reportInstrumentation();
+  return sourceOfFrame(frame);
 }
 
 /**
@@ -67,10 +74,34 @@ export function isCalledByApplication(agentFrames: number): boolean {
   return applicationFramesOf(capture(agentFrames + 3)).length > 0;
 }
 
+/** The application's files in which a bundler has put a database driver, among other packages. */
+const bundles = new Set<string>();
+
+/** Must be called when a connection to the database is opened. */
+export function noteDriver(): void {
+  const frame = allFramesOf(capture(framesMax)).find((one) => {
+    const { path = '' } = locationOf(one) ?? {};
+    return isAbsolute(path) && !path.endsWith('/race-agent.cjs');
+  });
+  if (frame !== undefined && isInApplicationFile(frame)) bundles.add(fileOf(frame));
+}
+
+/** `url` is the name that V8 has for a script. */
+export const isApplicationFile = (url: string): boolean => isInApplicationFile(frameAt(url, 1, 1));
+
+/** A bundle's source map tells the application from its packages. Without one, nothing does. */
+function isInApplicationCode(frame: string): boolean {
+  const { file } = sourceOfFrame(frame);
+  return !foreignFile.test(file) && !bundles.has(file);
+}
+
+export const isApplicationCode = (url: string, line: number, column: number): boolean =>
+  isInApplicationCode(frameAt(url, line, column));
+
 /** Whose code has called a patched function. `other` is Node or the agent. */
 export function callerKind(agentFrames: number): 'application' | 'package' | 'other' {
   const frame = allFramesOf(capture(agentFrames + 3)).at(-1) ?? '';
-  if (isInApplicationFile(frame)) return 'application';
+  if (isInApplicationFile(frame)) return isInApplicationCode(frame) ? 'application' : 'package';
   return /\/node_modules\/(?!.*\/race-agent\.cjs$)/.test(locationOf(frame)?.path ?? '')
     ? 'package'
     : 'other';

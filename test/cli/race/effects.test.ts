@@ -68,6 +68,14 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
     expect(outcomesOf(resultOf(ran))).toEqual({ 'POST /order': 'ok' });
   });
 
+  test("the service's memory is as the suite leaves it alone, however it keeps its jobs", async () => {
+    const ran = await race(folder, await newDatabase(), fixture('memory'), '--json');
+    const sizes = Object.entries(JSON.parse(ran.stderr));
+    expect(sizes.length).toBeGreaterThan(15);
+    expect(sizes.filter(([, size]) => size !== 1)).toEqual([]);
+    expect(resultOf(ran)).toMatchObject({ verdict: 'ok', command: { exitCode: 0 } });
+  });
+
   test('the files are those that the suite leaves alone', async () => {
     const alone = await node(folder, await newDatabase(), [fixture('files')]);
     const ran = await race(folder, await newDatabase(), fixture('files'), '--json');

@@ -1,0 +1,111 @@
+/** Finds the statements of a script that may assign to something which outlives their function. */
+import type { AnyNode, MemberExpression } from 'acorn';
+import { childrenOf, declaredBy, targetsOf } from '../../../services/modules/syntax.ts';
+
+/** What a statement assigns to. `object` and `key` are the texts of expressions. */
+export type Target =
+  | { readonly kind: 'variable'; readonly name: string }
+  | { readonly kind: 'private'; readonly object: string; readonly name: string }
+  /** The key is undefined if evaluating it twice may give another value. */
+  | { readonly kind: 'property'; readonly object: string; readonly key: string | undefined }
+  /** A property of an object whose expression may have a side effect, such as `getQueue()`. */
+  | { readonly kind: 'result'; readonly object: string };
+
+interface Scope {
+  /** The parameters and variables of the function. */
+  readonly names: ReadonlySet<string>;
+  /** The expressions, such as a constant's name, whose object the function itself has made. */
+  readonly newObjects: ReadonlySet<string>;
+}
+
+/** The counters of Istanbul, which it adds to every statement. */
+const coverageCounter = /^(cov_\w+|__cov\w*)\b/;
+
+const isFunction = (node: AnyNode): boolean => node.type.includes('Function');
+
+function scopeOf(code: AnyNode, isConstructor: boolean): Scope {
+  const names = new Set<string>(Object(code).params.flatMap(declaredBy));
+  const newObjects = new Set(isConstructor ? ['this'] : []);
+  function visit(node: AnyNode): void {
+    if (node.type === 'VariableDeclaration')
+      for (const { id, init } of node.declarations) {
+        for (const name of declaredBy(id)) names.add(name);
+        const isNew = /^(Object|Array|New)Expression$/.test(init?.type ?? '');
+        if (isNew && node.kind === 'const' && id.type === 'Identifier') newObjects.add(id.name);
+      }
+    if (!isFunction(node)) childrenOf(node).forEach(visit);
+  }
+  childrenOf(code).forEach(visit);
+  return { names, newObjects };
+}
+
+/** Whether an expression only reads, if its getters do. */
+function isPure(node: AnyNode): boolean {
+  const kinds = /^(Identifier|PrivateIdentifier|Literal|Template|(This|Member|Chain|Binary)Expr)/;
+  return kinds.test(node.type) && childrenOf(node).every(isPure);
+}
+
+/** The variables and properties that the node itself assigns to, or deletes. */
+function assignedBy(node: AnyNode): readonly AnyNode[] {
+  if (node.type === 'AssignmentExpression') return targetsOf(node.left);
+  const isDelete = node.type === 'UnaryExpression' && node.operator === 'delete';
+  return isDelete || node.type === 'UpdateExpression' ? targetsOf(node.argument) : [];
+}
+
+/** Whether the debugger can stop each time before this child runs. */
+function isBreakable(child: AnyNode, parent: AnyNode): boolean {
+  if (/Statement$|^VariableDeclaration$/.test(child.type)) return true;
+  const { body, test, update } = Object(parent);
+  if (parent.type === 'ArrowFunctionExpression') return child === body;
+  return /^(For|While|DoWhile)Statement$/.test(parent.type) && (child === test || child === update);
+}
+
+/** The targets of each such statement, by the statement's offset in the source. */
+export function sitesOf(program: AnyNode, source: string): ReadonlyMap<number, readonly Target[]> {
+  const sites = new Map<number, Target[]>();
+  const textOf = ({ start, end }: AnyNode): string => source.slice(start, end);
+
+  function inObject(node: AnyNode, scope: Scope, member?: MemberExpression): readonly Target[] {
+    const object = textOf(node);
+    if (scope.newObjects.has(object) || coverageCounter.test(object)) return [];
+    if (!isPure(node)) return [{ kind: 'result', object }];
+    if (member === undefined) return [{ kind: 'property', object, key: undefined }];
+    const { property, computed } = member;
+    const name = textOf(property);
+    if (property.type === 'PrivateIdentifier') return [{ kind: 'private', object, name }];
+    const key = computed ? name : JSON.stringify(name);
+    return [{ kind: 'property', object, key: isPure(property) ? key : undefined }];
+  }
+
+  function targetsIn(node: AnyNode, scope: Scope): readonly Target[] {
+    if (node.type === 'CallExpression' && node.callee.type === 'MemberExpression') {
+      const { object, property } = node.callee;
+      const isAssign = object.type === 'Identifier' && textOf(node.callee) === 'Object.assign';
+      const [first] = node.arguments;
+      if (isAssign && first && first.type !== 'ObjectExpression') return inObject(first, scope);
+      const isReordering = /^(sort|reverse)$/.test(textOf(property));
+      if (isReordering && isPure(object)) return inObject(object, scope);
+    }
+    return assignedBy(node).flatMap((target) => {
+      if (target.type === 'MemberExpression') return inObject(target.object, scope, target);
+      const name = textOf(target);
+      return scope.names.has(name) ? [] : [{ kind: 'variable', name }];
+    });
+  }
+
+  /** `scope` is undefined outside functions, where code runs only once. */
+  function visit(node: AnyNode, offset: number, scope: Scope | undefined): void {
+    for (const target of scope ? targetsIn(node, scope) : []) {
+      if (!sites.has(offset)) sites.set(offset, []);
+      sites.get(offset)!.push(target);
+    }
+    const isConstructor = node.type === 'MethodDefinition' && node.kind === 'constructor';
+    for (const child of childrenOf(node)) {
+      const childScope = isFunction(child) ? scopeOf(child, isConstructor) : scope;
+      visit(child, isBreakable(child, node) ? child.start : offset, childScope);
+    }
+  }
+
+  visit(program, 0, undefined);
+  return sites;
+}

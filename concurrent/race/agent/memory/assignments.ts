@@ -1,0 +1,74 @@
+/** Logs an assignment that the application's code is about to make. */
+import { types } from 'node:util';
+import { current } from '../work.ts';
+import { type Change, logOf, noteChange, noteOthersAssignment, setOwner } from './undo-log.ts';
+
+/** A variable or a private field, which only the application's own code can reach. */
+export interface Accessor {
+  get(): unknown;
+  set(value: unknown): void;
+}
+
+/**
+ * A property, or any property if the key is undefined. With an accessor, the key is the name of a
+ * private field of the object, or of a variable. A variable's object stands for its script.
+ */
+export type Assignment = readonly [object: unknown, key: unknown, accessor?: Accessor];
+
+type Undo = Change['undo'];
+
+const isPatchable = (value: unknown): value is object =>
+  Object(value) === value && !types.isProxy(value) && !ArrayBuffer.isView(value);
+
+/** An object that was stored before an assignment replaced it has outlived its request. */
+function noteReplaced(value: unknown): void {
+  if (isPatchable(value)) logOf(value).isShared = true;
+}
+
+function savedVariable({ get, set }: Accessor): Undo {
+  const value = get();
+  noteReplaced(value);
+  return () => set(value);
+}
+
+/** A setter is not called. If it is the application's, its own assignments are logged. */
+function savedProperty(object: object, key: PropertyKey): Undo {
+  const before = Object.getOwnPropertyDescriptor(object, key);
+  noteReplaced(before?.value);
+  return (isShared) => {
+    if (before !== undefined) Reflect.defineProperty(object, key, before);
+    else if (isShared) Reflect.deleteProperty(object, key);
+  };
+}
+
+function savedProperties(object: object): Undo {
+  const before: Record<PropertyKey, PropertyDescriptor> = Object.getOwnPropertyDescriptors(object);
+  return (isShared) => {
+    if (!isShared) return;
+    for (const key of Reflect.ownKeys(object))
+      if (!Object.hasOwn(before, key)) Reflect.deleteProperty(object, key);
+    for (const key of Reflect.ownKeys(before)) Reflect.defineProperty(object, key, before[key]!);
+  };
+}
+
+/** An assignment to an array's index or length may change the other too. */
+function keyIn(object: object, key: unknown): PropertyKey | undefined {
+  if (Array.isArray(object) || key === undefined || Object(key) === key) return undefined;
+  return typeof key === 'symbol' ? key : String(key);
+}
+
+export function noteAssignment([object, rawKey, accessor]: Assignment): void {
+  if (!isPatchable(object)) return;
+  const key = keyIn(object, rawKey);
+  const work = current.getStore();
+  if (!work?.isRepetition) return noteOthersAssignment(object, key);
+  const log = logOf(object);
+  setOwner(log, 'application');
+  const isSaved = log.changes.some((change) => change.kind === 'assign' && !change.key);
+  const save = (): Undo => {
+    if (accessor !== undefined) return savedVariable(accessor);
+    return key === undefined ? savedProperties(object) : savedProperty(object, key);
+  };
+  const isNeeded = key !== undefined || !isSaved;
+  noteChange(log, work, isNeeded ? { kind: 'assign', key, undo: save() } : undefined);
+}

@@ -1,0 +1,154 @@
+/** Logs what repetitions add to arrays, maps, sets and event emitters, and what they take out. */
+import { EventEmitter } from 'node:events';
+import { types } from 'node:util';
+import { callerKind } from '../source-lines.ts';
+import { current, type Method, type Work } from '../work.ts';
+import { type Change, logOf, noteChange, noteOthersCall, noting, setOwner } from './undo-log.ts';
+
+/** What a call is about to do. `items` are the values that it adds or takes. */
+interface Effect extends Change {
+  readonly items: readonly unknown[];
+}
+
+type Describer = (collection: never, args: unknown[]) => Effect | undefined;
+
+/** The patched prototypes, each with a function that puts its methods back. */
+const patched = new Map<object, () => void>();
+const plainDepthMax = 8;
+
+const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
+
+/** Whether a value is data, as in JSON. A package's other values may be its own resources. */
+function isPlain(value: unknown, depth = 0): boolean {
+  if (typeof value === 'function' || depth > plainDepthMax) return false;
+  if (!isObject(value) || types.isDate(value) || ArrayBuffer.isView(value)) return true;
+  // The prototype is not compared, because a test may run in a context with its own `Object`.
+  const prototype = Object.getPrototypeOf(value);
+  const isInstance = prototype !== null && Object.getPrototypeOf(prototype) !== null;
+  if (isInstance && !Array.isArray(value)) return false;
+  const fields = Object.values(Object.getOwnPropertyDescriptors(value));
+  return fields.every((field) => 'value' in field && isPlain(field.value, depth + 1));
+}
+
+/** Sockets, clients of databases and threads are all event emitters. A pool may wrap them. */
+function isResource(value: unknown): boolean {
+  if (!isObject(value) || types.isProxy(value) || ArrayBuffer.isView(value)) return false;
+  const fields = Object.values(Object.getOwnPropertyDescriptors(value));
+  return [value, ...fields.map((field) => field.value)].some((one) => one instanceof EventEmitter);
+}
+
+function removeFrom(array: unknown[], items: readonly unknown[], isAtEnd: boolean): void {
+  for (const item of items) {
+    const at = isAtEnd ? array.lastIndexOf(item) : array.indexOf(item);
+    if (at >= 0) array.splice(at, 1);
+  }
+}
+
+const addingToArray =
+  (isAtEnd: boolean): Describer =>
+  (array: unknown[], items) => ({
+    kind: 'add',
+    items,
+    undo: () => removeFrom(array, items, isAtEnd),
+  });
+
+const splicing: Describer = (array: unknown[], [start = 0, count = array.length, ...added]) => {
+  const at = Number(start) < 0 ? Math.max(0, array.length + Number(start)) : Number(start);
+  const taken = array.slice(at, at + Math.max(0, Number(count)));
+  function undo(): void {
+    removeFrom(array, added, true);
+    for (const item of [...taken, ...array.splice(at)]) array.push(item);
+  }
+  return { kind: taken.length > 0 ? 'take' : 'add', items: [...taken, ...added], undo };
+};
+
+const settingInMap: Describer = (map: Map<unknown, unknown>, [key, value]) => {
+  const hadKey = map.has(key);
+  const before = map.get(key);
+  function undo(): void {
+    if (!map.has(key) || map.get(key) !== value) return;
+    if (hadKey) map.set(key, before);
+    else map.delete(key);
+  }
+  return { kind: 'add', items: [value], undo };
+};
+
+function takingFromMap(map: Map<unknown, unknown>, keys: readonly unknown[]): Effect {
+  const entries = keys.filter((key) => map.has(key)).map((key) => [key, map.get(key)] as const);
+  function undo(): void {
+    for (const [key, value] of entries) map.set(key, value);
+  }
+  return { kind: 'take', items: entries.map(([, value]) => value), undo };
+}
+
+const addingToSet: Describer = (set: Set<unknown>, [value]) =>
+  set.has(value) ? undefined : { kind: 'add', items: [value], undo: () => set.delete(value) };
+
+function takingFromSet(set: Set<unknown>, values: readonly unknown[]): Effect {
+  const items = values.filter((value) => set.has(value));
+  return { kind: 'take', items, undo: () => items.map((value) => set.add(value)) };
+}
+
+const listening: Describer = (emitter: EventEmitter, [event, listener]) => ({
+  kind: 'add',
+  items: [listener],
+  undo: () => emitter.removeListener(event as string, listener as Method),
+});
+
+function note(target: object, work: Work, effect: Effect | undefined): void {
+  const log = logOf(target);
+  if (effect === undefined || log.owner === 'other') return;
+  noteChange(log, work, effect);
+  if (log.owner !== 'package' && effect.items.some(isResource)) log.hasResources = true;
+  if (!log.isShared || log.owner !== undefined || effect.kind === 'take') return;
+  // This function, `noting`, its action and the patched method are on the stack.
+  const caller = callerKind(4);
+  // The maps of packages are mostly indexes of caches, which must agree with other structures.
+  const isLeftAlone = caller === 'package' && !(Array.isArray(target) && isPlain(effect.items));
+  setOwner(log, isLeftAlone ? 'other' : caller);
+}
+
+function watch(prototype: object, describers: Record<string, Describer>): void {
+  if (patched.has(prototype)) return;
+  const originals: [string, Method][] = [];
+  patched.set(prototype, () => Object.assign(prototype, Object.fromEntries(originals)));
+  for (const [name, describe] of Object.entries(describers)) {
+    const original: Method = Reflect.get(prototype, name);
+    originals.push([name, original]);
+    Reflect.set(prototype, name, function (this: object, ...args: unknown[]) {
+      noting(() => {
+        const work = current.getStore();
+        if (work?.isRepetition) note(this, work, describe(this as never, args));
+        else noteOthersCall(this);
+      });
+      return original.apply(this, args);
+    });
+  }
+}
+
+/** `globals` has the `Array`, `Map` and `Set` that the application uses. */
+export function watchCollections(globals: typeof globalThis): void {
+  watch(globals.Array.prototype, {
+    push: addingToArray(true),
+    unshift: addingToArray(false),
+    pop: (array) => splicing(array, [-1]),
+    shift: (array) => splicing(array, [0, 1]),
+    splice: splicing,
+  });
+  watch(globals.Map.prototype, {
+    set: settingInMap,
+    delete: takingFromMap,
+    clear: (map: Map<unknown, unknown>) => takingFromMap(map, [...map.keys()]),
+  });
+  watch(globals.Set.prototype, {
+    add: addingToSet,
+    delete: takingFromSet,
+    clear: (set: Set<unknown>) => takingFromSet(set, [...set]),
+  });
+  watch(EventEmitter.prototype, { on: listening, addListener: listening, once: listening });
+}
+
+export function unwatchCollections(): void {
+  for (const unpatch of patched.values()) unpatch();
+  patched.clear();
+}

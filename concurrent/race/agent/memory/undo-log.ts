@@ -1,0 +1,92 @@
+/**
+ * The changes that repetitions have made to each object, and the rules for which of them are
+ * undone. An object that a repetition has built must stay whole, because a package may keep it in a
+ * cache. So additions and removals are undone only in a *shared* object: one that is known to
+ * outlive a request, as it does if two repetitions change it.
+ */
+import type { Work } from '../work.ts';
+
+export interface Change {
+  /** An assignment, or a method that adds to a collection or takes from it. */
+  readonly kind: 'assign' | 'add' | 'take';
+  /** What is assigned. It is undefined if any property may be. */
+  readonly key?: PropertyKey | undefined;
+  readonly undo: (isShared: boolean) => void;
+}
+
+export interface Log {
+  readonly target: object;
+  changes: Change[];
+  /** The first repetition that has changed the object. */
+  firstWork?: Work;
+  isShared?: true;
+  /** Whose code changes the object. Only a collection's methods can be called by other code. */
+  owner?: 'application' | 'package' | 'other';
+  /** Whether a repetition has put a resource, such as a connection, into it or taken one out. */
+  hasResources?: true;
+}
+
+let logs = new WeakMap<object, Log>();
+/** The collections that other code than a repetition has changed. */
+let changedByOthers = new WeakSet<object>();
+/** The logs that have an owner whose changes can be undone. */
+const due = new Set<Log>();
+let isNoting = false;
+
+/** Runs the action, unless it is called by another one, which uses the watched methods too. */
+export function noting(action: () => void): void {
+  if (isNoting) return;
+  isNoting = true;
+  try {
+    action();
+  } finally {
+    isNoting = false;
+  }
+}
+
+export function logOf(target: object): Log {
+  if (!logs.has(target)) logs.set(target, { target, changes: [] });
+  return logs.get(target)!;
+}
+
+export function noteChange(log: Log, work: Work, change: Change | undefined): void {
+  log.firstWork ??= work;
+  if (work !== log.firstWork) log.isShared = true;
+  if (change !== undefined) log.changes.push(change);
+}
+
+export function setOwner(log: Log, owner: NonNullable<Log['owner']>): void {
+  log.owner = owner;
+  if (owner !== 'other') due.add(log);
+}
+
+/** Keeps a later undo from overwriting what other code is about to assign. */
+export function noteOthersAssignment(target: object, key: PropertyKey | undefined): void {
+  const log = logs.get(target);
+  const mayOverwrite = (change: Change): boolean =>
+    change.kind === 'assign' && (key === undefined || (change.key ?? key) === key);
+  if (log !== undefined) log.changes = log.changes.filter((change) => !mayOverwrite(change));
+}
+
+export function noteOthersCall(collection: object): void {
+  changedByOthers.add(collection);
+  noteOthersAssignment(collection, 'length');
+}
+
+function changesToUndo({ target, changes, isShared, owner, hasResources }: Log): readonly Change[] {
+  const isTakenFrom = changes.some(({ kind }) => kind === 'take');
+  // A pool would lose its new connections, and a package may count what it takes.
+  const isPool = isTakenFrom && (hasResources || owner === 'package');
+  if (!isShared || isPool) return changes.filter(({ kind }) => kind === 'assign');
+  // What was taken may have been added during the race, and be done, as a waiter for a lock is.
+  return changedByOthers.has(target) ? changes.filter(({ kind }) => kind !== 'take') : changes;
+}
+
+/** Undoes the changes of each object, the newest first, and empties the logs. */
+export function undoChanges(): void {
+  for (const log of due)
+    for (const { undo } of changesToUndo(log).toReversed()) undo(log.isShared === true);
+  due.clear();
+  logs = new WeakMap();
+  changedByOthers = new WeakSet();
+}

@@ -1,0 +1,45 @@
+/**
+ * Ends the work that repetitions have put off with a timer, before the last restore of their race.
+ * Its statements and its changes in memory are then undone with all others.
+ */
+import type { Held, Link } from './link.ts';
+import { isRepetition } from './protocol.ts';
+import type { RaceContext } from './run.ts';
+import { obstacleOf } from './run-claims.ts';
+
+/** The limit on how many timers in a row fire early. A loop without an end stops there. */
+const roundsMax = 20;
+/** The time that the code of a timer gets to make a statement, or to set its next timer. */
+const quietMillis = 25;
+const lateMillisMax = 2000;
+
+const isOfRepetition = ({ last }: Link): boolean => isRepetition(last?.owner ?? '');
+
+export async function finishLateWork(context: RaceContext): Promise<void> {
+  const { ask, proxy, traffic } = context;
+  let count = 0;
+  function claim(held: Held): boolean {
+    if (!isRepetition(held.owner)) return false;
+    count++;
+    if (obstacleOf(held, [], context) === undefined) held.link.release(held);
+    else held.link.destroy();
+    return true;
+  }
+  const links = (): readonly Link[] => [...proxy.links].filter(isOfRepetition);
+  const isIdle = (): boolean => links().every(({ wire }) => !wire.isBusy);
+  const deadline = performance.now() + lateMillisMax;
+  traffic.claim = claim;
+  try {
+    traffic.deferred = traffic.deferred!.filter((held) => !claim(held));
+    for (let round = 0; round < roundsMax && performance.now() < deadline; round++) {
+      if (!(await ask('fireTimers')) && count === 0) break;
+      count = 0;
+      await proxy.until(isIdle, deadline - performance.now());
+      await proxy.until(() => false, quietMillis);
+    }
+  } finally {
+    traffic.claim = () => false;
+    // These would keep the restore waiting for their locks.
+    for (const link of links()) if (link.wire.isBusy || link.wire.isInTransaction) link.destroy();
+  }
+}

@@ -43,7 +43,7 @@ export function connectMethods<Other>(socket: Socket, methods: object): Remote<O
     try {
       send({ id, value: await Reflect.get(methods, name)(...args) });
     } catch (thrown) {
-      send({ id, error: String(thrown) });
+      send({ id, error: thrown instanceof Error ? thrown.message : String(thrown) });
     }
   }
 

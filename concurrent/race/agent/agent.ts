@@ -19,10 +19,11 @@ import { catchCrashes } from './crashes.ts';
 import { redirectDatabase } from './database-sockets.ts';
 import { watchFiles } from './files.ts';
 import { recordHttpCalls } from './http-calls.ts';
-import { watchOutsideCalls } from './outside-calls.ts';
-import { awaitTimersOf, patchTimers, setHeld, setPaused } from './pause.ts';
+import { setBreakpoints } from './memory/breakpoints.ts';
 import { rollBackMemory } from './memory/rollback.ts';
 import { fireTimers } from './memory/timers.ts';
+import { watchOutsideCalls } from './outside-calls.ts';
+import { awaitTimersOf, patchTimers, setHeld, setPaused } from './pause.ts';
 import { repeat } from './repeat.ts';
 import { recorded, watchRequests } from './requests.ts';
 import { adjustRunner } from './runners.ts';
@@ -49,7 +50,8 @@ function pause(isPaused: boolean): void {
 const methodsFor = ({ parser }: Settings): AgentMethods => ({
   hold: setHeld,
   pause,
-  repeat: (repetition) => repeat(repetition, parser),
+  setBreakpoints: () => setBreakpoints(parser),
+  repeat,
   fireTimers,
   async settle(id) {
     const work = works.get(id)!;

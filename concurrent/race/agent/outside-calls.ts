@@ -18,6 +18,8 @@ export const databaseSockets = new WeakSet<object>();
 export const recordedRequests = new WeakSet<object>();
 /** The target of each other socket: `host:port`, or the path of a Unix socket. */
 const socketTargets = new WeakMap<object, string>();
+/** The loader tsx tells its parent process of each module that is loaded, as a request may do. */
+const pipeOfTsx = /[\\/]tsx-[^\\/]+[\\/]\d+\.pipe$/;
 
 export interface ConnectOptions {
   readonly host?: string;
@@ -56,8 +58,8 @@ function watchConnects(): void {
     'connect',
     (connect) =>
       function (this: net.Socket, ...args) {
-        if (databaseSockets.has(this)) return connect.apply(this, args);
         const target = targetOf(connectArguments(args).options);
+        if (databaseSockets.has(this) || pipeOfTsx.test(target)) return connect.apply(this, args);
         socketTargets.set(this, target);
         const refusal = noteOutsideCall(target, attributeCall(target));
         if (refusal === undefined) return connect.apply(this, args);

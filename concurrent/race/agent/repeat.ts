@@ -53,7 +53,7 @@ function addressesOf(original: Recorded, trigger: Recorded, run: number): object
   return { ...trigger.connection, remoteAddress, remoteFamily: 'IPv4' };
 }
 
-export function repeat(repetition: Repetition, parser: string): Promise<Reply> {
+export function repeat(repetition: Repetition): Promise<Reply> {
   const { id, originalId, triggerId, path, isTraced, run } = repetition;
   const original = recorded.get(originalId)!;
   const trigger = recorded.get(triggerId)!;
@@ -66,7 +66,7 @@ export function repeat(repetition: Repetition, parser: string): Promise<Reply> {
   });
   dropOutputOfRepetitions();
   hideCallsFromVitest();
-  watchMemory(trigger.server, parser);
+  watchMemory(trigger.server);
   beginRace(trigger.server);
   const endTracing = isTraced ? trace(work) : undefined;
   return new Promise<Reply>((resolve) => {

@@ -74,8 +74,8 @@ export function isCalledByApplication(agentFrames: number): boolean {
   return applicationFramesOf(capture(agentFrames + 3)).length > 0;
 }
 
-/** The application's files in which a bundler has put a database driver, among other packages. */
-const bundles = new Set<string>();
+/** A file without a source map in which a bundler has put the database driver. */
+let bundle: string | undefined;
 
 /** Must be called when a connection to the database is opened. */
 export function noteDriver(): void {
@@ -83,17 +83,24 @@ export function noteDriver(): void {
     const { path = '' } = locationOf(one) ?? {};
     return isAbsolute(path) && !path.endsWith('/race-agent.cjs');
   });
-  if (frame !== undefined && isInApplicationFile(frame)) bundles.add(fileOf(frame));
+  if (frame !== undefined && isInApplicationFile(frame) && isInApplicationCode(frame))
+    bundle = fileOf(frame);
+}
+
+/** A rollback of a driver's memory would put it out of step with its server. */
+export function requireNoBundle(): void {
+  if (bundle === undefined) return;
+  throw new Error(
+    `${bundle} contains the database driver, so Lockstep cannot tell which memory is the service's. Build it with a source map`,
+  );
 }
 
 /** `url` is the name that V8 has for a script. */
 export const isApplicationFile = (url: string): boolean => isInApplicationFile(frameAt(url, 1, 1));
 
-/** A bundle's source map tells the application from its packages. Without one, nothing does. */
-function isInApplicationCode(frame: string): boolean {
-  const { file } = sourceOfFrame(frame);
-  return !foreignFile.test(file) && !bundles.has(file);
-}
+/** A bundle's source map tells the application from its packages. */
+const isInApplicationCode = (frame: string): boolean =>
+  !foreignFile.test(sourceOfFrame(frame).file);
 
 export const isApplicationCode = (url: string, line: number, column: number): boolean =>
   isInApplicationCode(frameAt(url, line, column));

@@ -1,5 +1,7 @@
 /** No effect of a repetition outlives its race. Each group is skipped without its server. */
 import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
+import { build } from 'esbuild';
 import mysql from 'mysql2/promise';
 import { describe, expect, test } from 'vitest';
 import {
@@ -64,7 +66,9 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
 
   test('the jobs of repetitions are taken out of queues in memory, and a pool is left alone', async () => {
     const ran = await race(folder, await newDatabase(), fixture('outboxes'), '--json');
-    expect(ran.stderr).toContain('{"flushed":1,"jobs":1,"atShutdown":[1,1,1,1],"kept":3}');
+    expect(ran.stderr).toContain(
+      '{"flushed":1,"jobs":1,"atShutdown":[1,1,1,1],"kept":3,"sockets":[2,2]}',
+    );
     expect(outcomesOf(resultOf(ran))).toEqual({ 'POST /order': 'ok' });
   });
 
@@ -74,6 +78,16 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
     expect(sizes.length).toBeGreaterThan(15);
     expect(sizes.filter(([, size]) => size !== 1)).toEqual([]);
     expect(resultOf(ran)).toMatchObject({ verdict: 'ok', command: { exitCode: 0 } });
+  });
+
+  test('a bundle with its driver and without a source map is not raced', async () => {
+    const outfile = join(folder, 'bundle.mjs');
+    const js = `import { createRequire as from } from 'node:module'; const require = from(import.meta.url);`;
+    const settings = { bundle: true, platform: 'node', format: 'esm', banner: { js } } as const;
+    await build({ ...settings, entryPoints: [fixture('memory')], outfile });
+    const ran = await race(folder, await newDatabase(), outfile, '--json');
+    expect(new Set(Object.values(JSON.parse(ran.stderr)))).toEqual(new Set([1]));
+    expect(resultOf(ran).pairs).toMatchObject([{ reason: expect.stringContaining('source map') }]);
   });
 
   test('the files are those that the suite leaves alone', async () => {

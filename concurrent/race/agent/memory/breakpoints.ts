@@ -6,7 +6,7 @@
 import type { Debugger, Runtime, Session } from 'node:inspector';
 import { createRequire } from 'node:module';
 import { askInspector } from '../../../control/ask-inspector.ts';
-import { isApplicationCode, isApplicationFile } from '../source-lines.ts';
+import { isApplicationCode, isApplicationFile, requireNoBundle } from '../source-lines.ts';
 import { pathOf } from '../source-maps.ts';
 import { sitesOf, type Target } from './assignment-sites.ts';
 import { type Assignment, noteAssignment } from './assignments.ts';
@@ -164,16 +164,13 @@ function connect(): void {
   session.on('Debugger.scriptParsed', ({ params }) => onScript(params));
   session.on('Debugger.paused', ({ params }) => onPause(params));
   ask('Debugger.enable');
+  unwatchAssignments();
 }
 
-/**
- * Must be called before each repetition. `parser` is the path of acorn. Throws if a script of the
- * application cannot be watched.
- */
-export function watchAssignments(globals: typeof globalThis, parser: string): void {
+/** Must be called before each race. `parser` is the path of acorn. */
+export function setBreakpoints(parser: string): void {
+  requireNoBundle();
   if (session === undefined) connect();
-  for (const object of [globalThis, globals])
-    Object.defineProperty(object, hookName, { value: hook, configurable: true });
   for (const [url, scripts] of newScripts) {
     try {
       for (const script of scripts) watchScript(script, parser);
@@ -182,6 +179,12 @@ export function watchAssignments(globals: typeof globalThis, parser: string): vo
     }
     newScripts.delete(url);
   }
+}
+
+/** Must be called before each repetition. */
+export function watchAssignments(globals: typeof globalThis): void {
+  for (const object of [globalThis, globals])
+    Object.defineProperty(object, hookName, { value: hook, configurable: true });
   for (const site of hitSites) {
     if (site.hits >= hitsMax) setBreakpoint(site, sites.indexOf(site));
     site.hits = 0;

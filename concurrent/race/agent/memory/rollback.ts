@@ -10,15 +10,16 @@ import { undoChanges } from './undo-log.ts';
 
 /** Jest runs the service in a context that has its own `Array`, `Map` and `Set`. */
 function globalsOf(server: http.Server): typeof globalThis {
-  const [listener] = server.listeners('request');
-  const makeFunction = listener?.constructor.constructor ?? Function;
+  const [listener = Function] = server.listeners('request');
+  // An application of Express has a `constructor` of its own, which is from Node's context.
+  const makeFunction = Object.getPrototypeOf(listener).constructor.constructor;
   return makeFunction === Function ? globalThis : makeFunction('return globalThis')();
 }
 
-/** Must be called before each repetition. `parser` is the path of acorn. */
-export function watchMemory(server: http.Server, parser: string): void {
+/** Must be called before each repetition. */
+export function watchMemory(server: http.Server): void {
   const globals = globalsOf(server);
-  watchAssignments(globals, parser);
+  watchAssignments(globals);
   watchCollections(globals);
 }
 

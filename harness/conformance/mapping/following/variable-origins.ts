@@ -10,6 +10,7 @@ import { show } from '../../../tla/values/print.ts';
 import type { Value } from '../../../tla/values/value.ts';
 import type { ByName, Origin } from '../../model/mapping.ts';
 import { meantBy } from '../../model/validation/rule.ts';
+import type { UnmatchedVariable } from '../down-nodes.ts';
 import { ownersOfFields, unmatched } from '../named-variables.ts';
 import { fieldsOf } from '../network-shape.ts';
 import { entriesOf, nameOfValue } from './alignment.ts';
@@ -18,6 +19,8 @@ import { entriesOf, nameOfValue } from './alignment.ts';
 export interface Problem {
   readonly text: string;
   readonly hides?: string;
+  /** Set if the problem is a variable that no node has as a field. */
+  readonly withoutField?: UnmatchedVariable;
   /**
    * A field of the specification's message that a translation should add, with the source text of
    * its value, such as `m.term`. With `hides`, it is the alternative to hiding.
@@ -215,14 +218,14 @@ class OriginFinder {
     const unused = [...this.#fieldOwners.keys()].filter(
       (name) => !this.#spec.variables.includes(name),
     );
-    const text = unmatched({
+    const withoutField = {
       spec: this.#spec,
       byName: this.#byName,
       variable,
       nodes: this.#nodeNames,
       unused,
-    });
-    this.#problems.push({ text, hides: variable });
+    };
+    this.#problems.push({ text: unmatched(withoutField), hides: variable, withoutField });
     return withoutNodes('hidden');
   }
 

@@ -8,10 +8,10 @@ import type { Spec } from '../../../tla/spec.ts';
 import type { ByName, Mapping } from '../../model/mapping.ts';
 import type { Scope } from '../../model/model.ts';
 import { meantBy } from '../../model/validation/rule.ts';
-import { MappingError } from '../dictionary.ts';
 import { describeVariables, keyText, linkText, networkText } from '../following/proposal.ts';
 import { sampleStates } from '../following/samples.ts';
 import type { Origins, Problem } from '../following/variable-origins.ts';
+import { UnmatchedError } from '../named-variables.ts';
 import { translationText } from './translation.ts';
 import { doubtAbout, type Survey, surveyVariables } from './variable-kinds.ts';
 
@@ -23,14 +23,15 @@ interface Refused {
   readonly messages: ReadonlyMap<string, readonly Envelope[]>;
 }
 
-export function refusal(refused: Refused, origins: Origins): MappingError {
+export function refusal(refused: Refused, origins: Origins): UnmatchedError {
   const texts = [...new Set(origins.problems.map(({ text }) => text))];
-  return new MappingError(
+  return new UnmatchedError(
     [
       `the variables of ${refused.mapping.module} cannot be mapped by name:`,
       ...texts.map((text) => `- ${text}`),
       ...adviceLines(refused, origins),
     ].join('\n'),
+    origins.problems.flatMap(({ withoutField }) => withoutField ?? []),
   );
 }
 

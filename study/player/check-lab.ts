@@ -2,7 +2,6 @@
  * The checks of a lab's stage. Their effort is counted in events, so a seed gives the same verdict
  * on every machine.
  */
-import { fuzz } from '../../harness/conformance/checks/fuzz.ts';
 import { replay, replayEvents } from '../../harness/conformance/checks/replay.ts';
 import { searchScenarios } from '../../harness/conformance/checks/replay-scenarios.ts';
 import type { Model } from '../../harness/conformance/model/model.ts';
@@ -19,7 +18,7 @@ import type { World } from '../../harness/simulation/world.ts';
 import { type Check, type Outcome, type Report, runInOrder, shownFailure } from './check-edits.ts';
 import { checkInvariant, checkModule } from './check-module.ts';
 import { withOutput } from './code-output.ts';
-import { describeShortfall, withShortfalls } from './code-searches.ts';
+import { describeShortfall, fuzzSample, withShortfalls } from './code-searches.ts';
 import { type Script, shownStepsMax } from './data.ts';
 import { adviceOn, firstStateProblem } from './module-mismatch.ts';
 import { similarEvent } from './observe.ts';
@@ -232,19 +231,9 @@ async function shortest(find: typeof search, player: Player, plan: LabPlan): Pro
 }
 
 async function search(player: Player, plan: LabPlan): Promise<Outcome> {
-  const model = await player.model();
-  const options = {
-    ...brief,
-    events: searchEvents,
-    ...plan,
-    isSample: true,
-  };
-  const { failure, counts } = await fuzz(model, player.spec(model.replay.config), options);
-  if (failure) return refutation(player, failure);
-  if (counts.unjudged > 0)
-    return { verdict: 'unknown', words: `${plural(counts.unjudged, 'run')} could not be checked.` };
-  const words = `No violation in ${plural(counts.events, 'event')}. This is a sample, and no proof.`;
-  return { verdict: 'ok', words };
+  const options = { ...brief, events: searchEvents, ...plan };
+  const searched = await fuzzSample(player, await player.model(), options);
+  return 'failure' in searched ? refutation(player, searched.failure) : searched;
 }
 
 /** Random runs in which each step must be one of the learner's module. */

@@ -2,9 +2,10 @@
  * The searches of the Code tab. They are those of `lockstep replay`, `refine` and `fuzz`, with the
  * same seeds and effort, so they find the same failures.
  */
-import { fuzz, seedOfProcess } from '../../harness/conformance/checks/fuzz.ts';
+import { type FuzzOptions, fuzz, seedOfProcess } from '../../harness/conformance/checks/fuzz.ts';
 import { refine, together } from '../../harness/conformance/checks/refine.ts';
 import type { ReportOptions } from '../../harness/conformance/explain/failure.ts';
+import { FuzzTally } from '../../harness/conformance/fuzz/tally.ts';
 import { historyCount } from '../../harness/conformance/lib/text.ts';
 import { defineModel } from '../../harness/conformance/model/define-model.ts';
 import type { Model } from '../../harness/conformance/model/model.ts';
@@ -129,23 +130,35 @@ export function searchExhaustively(subject: Subject, onProgress: OnProgress): Se
   return { verdict, words };
 }
 
-export async function searchGuided(subject: Subject, onProgress: OnProgress): Promise<Searched> {
+export function searchGuided(subject: Subject, onProgress: OnProgress): Promise<Searched> {
   const { player, model, events } = subject;
   const show = throttled(onProgress);
-  const passed = ({ runs, events }: { readonly runs: number; readonly events: number }): string =>
-    `No violation in ${plural(runs, 'run')} with ${plural(events, 'event')}`;
-  const { failure, counts } = await fuzz(model, player.spec(model.replay.config), {
+  return fuzzSample(player, model, {
     ...reportOptions(subject, onProgress),
     seed: seedOfProcess(defaultSeed, 0),
     events,
-    isSample: true,
     mayContinue(progress) {
-      show(`${passed(progress.counts)} so far`);
+      show(`${fuzzed(progress.counts)} so far`);
       return true;
     },
   });
+}
+
+/** One round of the fuzzer, with the verdict that `lockstep fuzz` gives it. */
+export async function fuzzSample(
+  player: Player,
+  model: Model,
+  options: FuzzOptions,
+): Promise<Searched> {
+  const tally = new FuzzTally();
+  tally.add(await fuzz(model, player.spec(model.replay.config), { ...options, isSample: true }), 0);
+  const result = tally.result(model, options.seed);
+  const { verdict, failure, shortfalls } = result;
   if (failure !== undefined) return { failure };
-  if (counts.unjudged > 0)
-    return { verdict: 'unknown', words: `${plural(counts.unjudged, 'run')} could not be checked.` };
-  return { verdict: 'ok', words: `${passed(counts)}. This is a sample, and no proof.` };
+  if (verdict !== 'ok') return { verdict, words: withShortfalls(fuzzed(result), shortfalls) };
+  return { verdict, words: `${fuzzed(result)}. This is a sample, and no proof.` };
+}
+
+function fuzzed({ runs, events }: { readonly runs: number; readonly events: number }): string {
+  return `No violation in ${plural(runs, 'run')} with ${plural(events, 'event')}`;
 }

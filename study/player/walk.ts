@@ -121,11 +121,12 @@ function positionAfter(data: ProtocolData, spec: LoadedSpec, path: readonly stri
     next = stepsFrom(spec, step.state);
   }
   const state = run.at(-1)?.state;
+  const isStuck = next.steps.length === 0 && next.error === undefined;
   const choiceOf = (step: Step, before: State | undefined): Choice =>
     before ? stepChoice(spec, step, before) : initialChoice(spec, step, initial);
   return {
     ...nowhere,
-    ...(state && describeState(data, spec, run)),
+    ...(state && describeState(data, spec, run, isStuck)),
     taken: run.map((step, index) => choiceOf(step, run[index - 1]?.state)),
     ...(state && { chart: messageChartOf(spec.specification, { steps: run, skipped: 0 }) }),
     canUndo: run.length > (initial.length === 1 ? 1 : 0),
@@ -173,7 +174,7 @@ function remarksOn(spec: LoadedSpec, state: State | undefined, { steps, isPartia
     isPartial === true && `Only the first ${steps.length} choices are shown.`,
     steps.length === 0 &&
       error === undefined &&
-      (state ? 'No action is enabled: a deadlock, or the end.' : 'There is no initial state.'),
+      (state ? 'No action is enabled.' : 'There is no initial state.'),
   ];
 }
 
@@ -269,11 +270,12 @@ function initialChoice({ variables }: LoadedSpec, step: Step, all: readonly Step
   return { key: step.key, title, changes };
 }
 
-/** `run` is not empty. */
+/** `run` is not empty. `isStuck`: its last state has no successor. */
 function describeState(
   data: ProtocolData,
   spec: LoadedSpec,
   run: readonly Step[],
+  isStuck: boolean,
 ): Pick<Position, 'tables' | 'lamps' | 'verdicts'> {
   const states = run.slice(-2).map(({ state }) => state);
   const after = states.at(-1) as State;
@@ -284,6 +286,12 @@ function describeState(
     return { state, ...(alias !== undefined && { alias }) };
   });
   const change = shownChange(spec.specification, shown.at(-2), shown.at(-1) ?? { state: after });
+  // The model checker looks for the successors of a state only within the constraints.
+  const isDeadlock =
+    isStuck &&
+    spec.specification.checkDeadlock &&
+    orError(() => spec.withinConstraints(after)) === true;
+  const deadlocks = isDeadlock ? [{ kind: 'deadlock' } as const] : [];
   return {
     tables: stateTables(change, []),
     lamps: spec.invariants.map((name) => ({
@@ -291,7 +299,7 @@ function describeState(
       words: wordsOfProperty(name, data.properties),
       isBroken: broken.includes(name),
     })),
-    verdicts: violationsAt(spec, states, broken).map((found) =>
+    verdicts: [...violationsAt(spec, states, broken), ...deadlocks].map((found) =>
       verdictOf(data, spec, explained(spec, found, states)),
     ),
   };

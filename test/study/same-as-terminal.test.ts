@@ -69,7 +69,7 @@ Spec == x = 0 /\ [][Next]_x /\ WF_x(Next)
 Returns == []<>(x = 0)`),
     'SPECIFICATION Spec PROPERTY Returns',
     'violation',
-    'Steps 3 to 5 can repeat',
+    'Back to state 2, for ever',
   ],
   'a deadlock': [() => counter("x < 2 /\\ x' = x + 1"), plain, 'violation', 'false: x < 2'],
   'a false assumption': [
@@ -147,7 +147,7 @@ async function inTerminal(module: string, config: string) {
     /^(.*?)(^ {2}1 {2}Initial.*?\n\n|$(?!\n))(.*)/ms.exec(
       lines.filter((line) => !isOwn(line)).join('\n'),
     ) ?? [];
-  const [, closing, loop] = /^ +(?:(.*): )?back to state (\d+)/m.exec(trace) ?? [];
+  const [, closing, lasso = '', loop] = /^ +(?:(.*): )?(back to state (\d+).*)/m.exec(trace) ?? [];
   const steps = [...trace.matchAll(/^ +\d+ {2}(.*)/gm)].map(([, name]) => name).slice(1);
   return {
     verdict: /^\[(\w+)\]/.exec(head)?.[1],
@@ -156,19 +156,17 @@ async function inTerminal(module: string, config: string) {
     /** The state to which a lasso returns, counted from 1. */
     loop: loop === undefined ? undefined : Number(loop),
     // The remedies for a translation are commands.
-    lines: `${before}\n${after}`
+    lines: `${before}\n${lasso}\n${after}`
       .split('\n')
       .map((line) => line.replace(/(; write one|\. Keep the).*/, '')),
   };
 }
 
-/** The page's words for the terminal's first line, for a lasso, and in place of a command. */
+/** The page's words for the terminal's first line, and in place of a command. */
 const ownWords = [
   /no violation was found\./,
   /no violation was found, but the check, or a part of it, had nothing to test\./,
   /searched \d+ distinct states? \(\d+ generated, depth \d+\) in [\d.]+ s\./,
-  /the system can stay in this state for ever\./,
-  /steps \d+ to \d+ can repeat for ever\./,
   /delete the translation, from begin translation to end translation: it is not needed here\./,
 ];
 
@@ -229,6 +227,26 @@ describe('Step through', () => {
     expect(words).toContain(verdicts[0]!.title);
     expect(detail).toContain(verdicts[0]!.lines!.join('\n'));
     expect(tables[0]?.rows.map(({ name }) => name)).toEqual(['euros']);
+  });
+
+  const stops = (more: string): string => counter("x < 2 /\\ x' = x + 1", more);
+  test.each([
+    ['a deadlock', '', ''],
+    ['a deadlock that is allowed', '', 'CHECK_DEADLOCK FALSE'],
+    ['a deadlock beyond the constraint', 'Low == x < 2', 'CONSTRAINT Low'],
+    ['a step that an action constraint excludes', "Low == x' < 2", 'ACTION_CONSTRAINT Low'],
+    ['an invariant beyond the constraint', 'Low == x < 2', 'CONSTRAINT Low INVARIANT Low'],
+    ['an invariant without a value', 'Odd == <<1, 1>>[x + 1] = 1', 'INVARIANT Odd'],
+    ['an action property', "Low == [][x' < 2]_x", 'PROPERTY Low'],
+  ])('ends as `lockstep check` does for %s', async (_, definition, statement) => {
+    const [module, config] = [stops(definition), `${plain} ${statement}`];
+    const terminal = await inTerminal(module, config);
+    const steps = statement.startsWith('ACTION') ? ['Next() 0'] : ['Next() 0', 'Next() 0'];
+    const [verdict] = positionAfter(module, config, ...steps).verdicts;
+    expect(verdict === undefined).toBe(terminal.verdict === 'ok');
+    const report = terminal.lines.join('\n').toLowerCase();
+    for (const line of verdict ? [verdict.title.slice(0, -1), ...verdict.lines!] : [])
+      expect(report).toContain(line.trim().toLowerCase());
   });
 
   test('follows a link whose steps have the names of an earlier version', () => {

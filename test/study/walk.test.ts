@@ -70,14 +70,14 @@ test('shows a part of very many choices, and says so', () => {
   expect(position.remarks.join()).toMatch(/Only the first/);
 });
 
-test('names a violated step property, a constraint and a deadlock', () => {
+test('names a violated step property, a constraint and a state without steps', () => {
   const body = `Init == x = 0 /\\ y = 0
 Next == x = 0 /\\ x' = 1 /\\ y' = y
 Falls == [][x' < x]_x
 Small == x < 1`;
   const { verdicts, remarks } = inModule(body, ['Next'], 'PROPERTY Falls CONSTRAINT Small');
   expect(verdicts[0]?.title).toBe('Property Falls is violated by a step.');
-  expect(remarks.join()).toMatch(/CONSTRAINT.*deadlock/);
+  expect(remarks.join()).toMatch(/CONSTRAINT.*No action is enabled/);
 });
 
 test('gives the position of an error', () => {

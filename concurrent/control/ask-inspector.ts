@@ -1,6 +1,6 @@
+/** Requests to V8's inspector. On its own thread, a session answers at once. */
 import type { Session } from 'node:inspector';
 
-/** Sends a request to V8's inspector. On its own thread, a session answers at once. */
 export function askInspector<T>(session: Session, method: string, parameters: object = {}): T {
   let answer: unknown;
   session.post(method, parameters, (error, result) => {

@@ -43,7 +43,8 @@ const ask = <T>(method: string, parameters?: object): T =>
 
 /** An expression for the `Assignment`. Its own variables must hide none of the application's. */
 function expressionOf(target: Exclude<Target, { kind: 'result' }>): string {
-  const [object, value] = [`${hookName}Object`, `${hookName}Value`];
+  const object = `${hookName}Object`;
+  const value = `${hookName}Value`;
   const accessorOf = (place: string): string =>
     `{ get: () => ${place}, set: (${value}) => { ${place} = ${value}; } }`;
   if (target.kind === 'property') return `() => [${target.object}, ${target.key}]`;

@@ -16,7 +16,7 @@ import { readAddress, writeAddress } from './address.ts';
 import { type Basis, isCurrent } from './basis.ts';
 import { showChecks } from './checks.ts';
 import { all, copyFrom, fill, onClick, one } from './dom.ts';
-import { DraftEditor, type Drafts, storageStatus } from './draft-editor.ts';
+import { DraftEditor, type Drafts } from './draft-editor.ts';
 import { Progress } from './lab-progress.ts';
 import { LinkDraft } from './link-draft.ts';
 import { forAddress, fromAddress } from './packed.ts';
@@ -62,8 +62,8 @@ export class Playground implements Drafts {
     one('#walk').onclick = () => this.#run('walk');
     one('#share').onclick = async () =>
       copyFrom(one('#share'), new URL(await this.#fragment(), location.href).href);
-    one('#reset').onclick = () => this.#replaceDraft(emptySpecification);
-    onClick(one('#notice'), 'keep', () => this.#replaceDraft(this.#shown));
+    one('#reset').onclick = () => void this.#replaceDraft(emptySpecification);
+    onClick(one('#notice'), 'keep', () => void this.#replaceDraft(this.#shown));
     onClick(one('#notice'), 'run', () => this.#showLinkedRun());
     addEventListener('keydown', ({ key, ctrlKey, metaKey }) => {
       if (key === 'Enter' && (ctrlKey || metaKey)) this.#run('check');
@@ -149,20 +149,17 @@ export class Playground implements Drafts {
     document.body.dataset.shows = location.hash;
   }
 
-  #replaceDraft(wanted: SharedSpecification): void {
+  async #replaceDraft(wanted: SharedSpecification): Promise<void> {
     const empty = filesOf(emptySpecification);
     const files = [...filesOf(wanted)];
     const losesText = files.some(
       ([file, text]) => ![undefined, text, empty.get(file)].includes(this.#stored.draft(file)),
     );
     if (losesText && !confirm('Discard your draft?')) return;
-    // On screen, this is an edit that the reader can undo.
-    for (const [file, text] of files)
-      if (this.#linked) this.#stored.setDraft(file, text);
-      else this.#editorOf(file)?.editor.replace(text);
-    one('#stored').textContent = storageStatus();
-    if (this.#linked) location.hash = '';
-    else void this.follow();
+    if (this.#linked) history.pushState(null, '', '#');
+    await this.follow();
+    // In the editors of the draft, this is an edit that the reader can undo.
+    for (const [file, text] of files) this.#editorOf(file)?.editor.replace(text);
   }
 
   #run(what: 'check' | 'walk'): void {

@@ -1,6 +1,6 @@
 /**
- * The browser's storage, which all tabs share. What the browser refuses to store, as some private
- * windows do, is kept until the page closes.
+ * The browser's storage, which all tabs share. A full storage refuses a write, and so do some private
+ * windows. The page then keeps the text, tries again at each later write, and asks before it closes.
  */
 
 const unstored = new Map<string, string | null>();
@@ -20,12 +20,20 @@ export function readStored(key: string): string | undefined {
 
 /** `null` removes the key. */
 export function store(key: string, text: string | null): void {
+  unstored.set(key, text);
+  // This write comes first, because it may make room for the earlier ones.
+  for (const each of new Set([key, ...unstored.keys()])) write(each);
+  globalThis.onbeforeunload = isAllStored() ? null : (event) => event.preventDefault();
+}
+
+function write(key: string): void {
+  const text = unstored.get(key) ?? null;
   try {
     if (text === null) localStorage.removeItem(key);
     else localStorage.setItem(key, text);
     unstored.delete(key);
   } catch {
-    unstored.set(key, text);
+    // The text stays in `unstored`.
   }
 }
 

@@ -2,7 +2,7 @@
  * No result outlives its text, and no edit is lost. site.test.ts runs this. The tests that load
  * many pages or grade many stages are in the nightly suite.
  */
-import type { Page } from 'puppeteer-core';
+import type { Dialog, Page } from 'puppeteer-core';
 import { afterEach, describe, expect, test } from 'vitest';
 import { labFolder } from '../../scripts/new/lab-files.ts';
 import { isNightly } from '../effort.ts';
@@ -37,6 +37,7 @@ export function testEdits(site: Site): void {
     expect(site.takeErrors()).toEqual([]);
   });
   describe('just before a reload', () => testReload(open));
+  describe('with a full storage', () => testFullStorage(open));
   describe('in the playground', () => testPlayground(open));
   describe('in the Code tab', () => testCode(open));
   describe('in Explore', () => testExplore(open));
@@ -94,6 +95,39 @@ function testReload(open: Open): void {
   });
 }
 
+function testFullStorage(open: Open): void {
+  const fillStorage = (page: Page) =>
+    page.evaluate(() => {
+      for (let size = 2 ** 22; size >= 1; size /= 2)
+        try {
+          localStorage.filler = (localStorage.filler ?? '') + 'x'.repeat(size);
+        } catch {}
+    });
+
+  test('is reported, and the page asks before it closes', async () => {
+    const page = await open('playground.html');
+    await fillStorage(page);
+    await typeAtStart(page, 'mine');
+    expect(await textOf(page, '#stored')).toMatch(/cannot save/);
+    const asked = new Promise<Dialog>((resolve) => page.once('dialog', resolve));
+    await page.evaluate(() => void setTimeout(() => location.reload()));
+    await (await asked).dismiss();
+    expect(await textOf(page, '.cm-line')).toMatch(/^mine/);
+  });
+
+  test('can be restored after "Undo all edits" and a reload', async () => {
+    const page = await open('two-phase-commit.html#view=code');
+    await typeAtStart(page, 'mine');
+    await fillStorage(page);
+    await page.click('#reset');
+    expect(await textOf(page, '#stored')).toBe('Saved');
+    await page.evaluate(() => localStorage.removeItem('filler'));
+    await reload(page);
+    await page.click('#restore');
+    expect(await textOf(page, '#edited')).toMatch(/\.tla/);
+  });
+}
+
 function testPlayground(open: Open): void {
   const openWith = async (next: string): Promise<Page> => {
     const page = await open('playground.html');
@@ -121,6 +155,18 @@ function testPlayground(open: Open): void {
     const outdated = await copiedLink(page, '#share');
     await follow(page, new URL(outdated).hash);
     expect(await page.$('[data-run]')).toBeNull();
+  });
+
+  test('comes back with undo after a link has replaced the draft', async () => {
+    const page = await openWith("x' = x");
+    await follow(page, releasedLinks[0]?.fragment ?? '');
+    page.once('dialog', (dialog) => dialog.accept());
+    await clickFor(page, '[data-keep]');
+    expect(await textOf(page, '#module')).not.toContain('MODULE M -');
+    await page.focus('#module .cm-content');
+    await pressWithControl(page, 'z');
+    await reload(page);
+    expect(await textOf(page, '#module')).toContain('MODULE M -');
   });
 
   test.runIf(isNightly)('links an error to its line', async () => {

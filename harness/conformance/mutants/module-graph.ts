@@ -39,10 +39,26 @@ export interface LoadOptions {
   readonly step?: (mark?: number) => void;
 }
 
+/** A text of a file, as CommonJS. */
+interface Compiled {
+  readonly text: string;
+  readonly code: string;
+  /** Calling the same function again keeps the code that V8 has optimized. */
+  body?: ReturnType<FunctionConstructor>;
+}
+
+/**
+ * For each compiler, the last unpatched version of each file. All graphs share these, so that
+ * `verify --watch` compiles only the files that an edit has changed.
+ */
+const originalsByCompiler = new WeakMap<Transpile, Map<string, Compiled>>();
+
 /** Compiled texts and the host's modules are cached between loads. Evaluated modules never are. */
 export function createModuleGraph(host: ModuleHost, compiles: Transpile = transpile): ModuleGraph {
-  const compiled = new Map<string, string>();
-  const bodies: Bodies = new Map();
+  const originals = originalsByCompiler.get(compiles) ?? new Map<string, Compiled>();
+  originalsByCompiler.set(compiles, originals);
+  const patchedCodes = new Map<string, string>();
+  const lastPatched = new Map<string, Compiled>();
   const shared = new Map<string, object>();
   const targets = new Map<string, string>();
   const targetOf: TargetOf = (from, specifier) => {
@@ -53,22 +69,26 @@ export function createModuleGraph(host: ModuleHost, compiles: Transpile = transp
     targets.set(key, target);
     return target;
   };
-  const compile = async (file: string, text: string): Promise<string> => {
+  const compile = async (file: string, text: string, isPatched: boolean): Promise<Compiled> => {
+    const last = isPatched ? lastPatched : originals;
+    const known = last.get(file);
+    if (known?.text === text) return known;
     const key = `${file}\n${text}`;
-    const code = compiled.get(key) ?? (await compiles(file, text));
-    compiled.set(key, code);
-    return code;
+    const compiled = { text, code: patchedCodes.get(key) ?? (await compiles(file, text)) };
+    if (isPatched) patchedCodes.set(key, compiled.code);
+    last.set(file, compiled);
+    return compiled;
   };
   return {
     async load(file, patched = new Map(), options = {}) {
-      const sources = new Map<string, string>();
+      const sources = new Map<string, Compiled>();
       const collect = async (path: string): Promise<void> => {
         if (sources.has(path)) return;
         const text = patched.get(path) ?? host.read(path);
         if (text === undefined) throw new Error(`there is no module ${path}`);
-        const code = await compile(path, text);
-        sources.set(path, code);
-        for (const specifier of importsOf(code)) {
+        const compiled = await compile(path, text, patched.has(path));
+        sources.set(path, compiled);
+        for (const specifier of importsOf(compiled.code)) {
           const target = targetOf(path, specifier);
           if (specifier.startsWith('.') && !target.startsWith('harness/')) await collect(target);
           else if (!shared.has(target)) {
@@ -82,23 +102,16 @@ export function createModuleGraph(host: ModuleHost, compiles: Transpile = transp
       // A patch of a file that the model never loads would be a mutant that changes nothing.
       const unused = [...patched.keys()].find((path) => !sources.has(path));
       if (unused !== undefined) throw new PatchError(`${file} does not import ${unused}`);
-      return evaluator({ sources, bodies }, shared, targetOf, options)(file);
+      return evaluator(sources, shared, targetOf, options)(file);
     },
   };
 }
 
 type Exports = Record<string, unknown>;
-/**
- * The last function of each file. Calling the same one again keeps the code that V8 has optimised.
- */
-type Bodies = Map<
-  string,
-  { readonly code: string; readonly body: ReturnType<FunctionConstructor> }
->;
 type TargetOf = (from: string, specifier: string) => string;
 
 function evaluator(
-  { sources, bodies }: { readonly sources: ReadonlyMap<string, string>; readonly bodies: Bodies },
+  sources: ReadonlyMap<string, Compiled>,
   shared: ReadonlyMap<string, object>,
   targetOf: TargetOf,
   { step = () => {} }: LoadOptions,
@@ -114,12 +127,10 @@ function evaluator(
       const target = targetOf(file, specifier);
       return shared.get(target) ?? evaluate(target);
     };
-    const code = sources.get(file) as string;
-    const last = bodies.get(file);
+    const compiled = sources.get(file) as Compiled;
     // The texts are the repository's own code, as trusted as the import statement that it replaces.
-    const body = last?.code === code ? last.body : functionOf(file, code);
-    bodies.set(file, { code, body });
-    body(module.exports, module, require, step);
+    compiled.body ??= functionOf(file, compiled.code);
+    compiled.body(module.exports, module, require, step);
     module.done = true;
     return module.exports;
   };

@@ -1,5 +1,6 @@
 /**
- * Lets the variants of a specification share their JavaScript functions. Replay loads a variant for
+ * Lets the loads of a specification share their JavaScript functions, so that V8 optimizes them
+ * once. Each part of a verification loads the specification again. Replay also loads a variant for
  * nearly every drawn setting, and uses it for one history: too short for V8 to repay the
  * compilation. The search of `check` does not share, because V8 treats the captured values of a
  * function as constants only while it has a single closure.

@@ -1,6 +1,6 @@
 /** Modules of a user's own are loaded as they write them, in whatever kind of project they are. */
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import Module from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -137,4 +137,18 @@ console.log(String((await loadOwnModule(process.argv[1], { mayAwait: true })).al
   const hook = new URL('../../read-typescript.js', import.meta.url).href;
   const args = ['--import', hook, '--input-type=module', '-e', program, file];
   expect(String(execFileSync(process.execPath, args))).toBe('2,1\n');
+});
+
+test('an unchanged module loses its state, and sees its edited import, when it is loaded again', () => {
+  const file = write({
+    'tickets.ts':
+      "import { step } from './step.ts';\nlet last = 0;\nexport const next = () => (last += step);",
+    'step.ts': 'export const step = 1;',
+  });
+  const next = () => (requireTypeScript(file, file) as { next(): number }).next();
+  expect([next(), next()]).toEqual([1, 2]);
+  const step = join(dirname(file), 'step.ts');
+  writeFileSync(step, 'export const step = 5;');
+  for (const each of [file, step]) delete Module.createRequire(file).cache[realpathSync(each)];
+  expect(next()).toBe(5);
 });

@@ -55,6 +55,17 @@ describe('a module graph', () => {
     expect(await load()).not.toBe(await load());
   });
 
+  it('sees an edit of a file that another graph has loaded', async () => {
+    await load();
+    const edited: typeof files = {
+      ...files,
+      'impl/lamp/bulb.ts': 'export const bulb = { watts: 5 };',
+    };
+    const other = createModuleGraph({ ...host, read: (file) => edited[file] });
+    expect((await other.load('models/lamp/model.ts')).model).toMatchObject({ watts: 10 });
+    expect(await load()).toMatchObject({ watts: 40 });
+  });
+
   it('does not load what is imported for its types only', async () => {
     await load();
     expect(imported).not.toContain('impl/nowhere.ts');

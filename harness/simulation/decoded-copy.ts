@@ -5,9 +5,16 @@
  */
 import { fromBytes, toBytes } from '../../impl/runtime/cbor.ts';
 
-/** The decoded order of each list of field names. Names can be data, so the cache is bounded. */
-const orders = new Map<string, readonly string[]>();
-const ordersMax = 10_000;
+/** A trie of the lists of field names, with the decoded order of each list that has occurred. */
+interface Orders {
+  order: readonly string[] | undefined;
+  readonly longer: Map<string, Orders>;
+}
+
+const orders: Orders = { order: undefined, longer: new Map() };
+/** Names can be data, so the trie is cleared when it has this many nodes. */
+const nodesMax = 50_000;
+let nodes = 0;
 
 /**
  * For JSON, the same as `fromBytes(toBytes(value))` with every object frozen, but several times
@@ -28,12 +35,20 @@ export function decodedCopy<T>(value: T): T {
 }
 
 function inDecodedOrder(names: readonly string[]): readonly string[] {
-  const key = JSON.stringify(names);
-  let order = orders.get(key);
-  if (order === undefined) {
-    if (orders.size === ordersMax) orders.clear();
-    order = [...(fromBytes(toBytes(new Set(names))) as Set<string>)];
-    orders.set(key, order);
+  if (nodes > nodesMax) {
+    orders.longer.clear();
+    nodes = 0;
   }
-  return order;
+  let at = orders;
+  for (const name of names) {
+    let next = at.longer.get(name);
+    if (next === undefined) {
+      next = { order: undefined, longer: new Map() };
+      at.longer.set(name, next);
+      nodes += 1;
+    }
+    at = next;
+  }
+  at.order ??= [...(fromBytes(toBytes(new Set(names))) as Set<string>)];
+  return at.order;
 }

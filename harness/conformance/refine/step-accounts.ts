@@ -1,5 +1,6 @@
 /** The accounts of an exhaustive search, which sees single steps and no whole runs. */
 import type { Applied } from '../../simulation/apply.ts';
+import type { Event } from '../../simulation/event.ts';
 import { type Fault, faultKinds } from '../../simulation/fault.ts';
 import type { Explained } from '../mapping/explained.ts';
 import type { Session } from '../mapping/session.ts';
@@ -24,12 +25,18 @@ export function stepCounter(ledger: Ledger, { scope, mapping }: Session): OnStep
     return [...new Set([...own, ...(step.event.type === 'deliver' ? ofDeliveries : [])])];
   };
   return (step, answer) => {
-    const { event } = step;
-    const shape = `${event.type} ${Object.keys(event)} ${'kept' in event && event.kept?.writes === 'cache'}`;
-    if (!byShape.has(shape)) byShape.set(shape, faultsOf(step));
-    for (const fault of byShape.get(shape) ?? []) ledger.add('faults', fault);
+    const shape = shapeOf(step.event);
+    const faults = byShape.get(shape) ?? faultsOf(step);
+    byShape.set(shape, faults);
+    for (const fault of faults) ledger.add('faults', fault);
     if (answer.kind === 'actions') ledger.add('specification', mapping.module);
     ledger.addActions(answer);
     ledger.addInferred(step, answer);
   };
+}
+
+/** Most events have no optional field that makes a fault, and building a key would be slow. */
+function shapeOf(event: Event): string {
+  if (!('crashAfter' in event || 'kept' in event || 'outcome' in event)) return event.type;
+  return `${event.type} ${Object.keys(event)} ${'kept' in event && event.kept?.writes === 'cache'}`;
 }

@@ -47,7 +47,9 @@ export interface Auditor {
 const probedRunsMax = 3;
 
 export class Ledger {
-  readonly #entries = new Map<string, Entry>();
+  /** In the order in which they were opened. */
+  readonly #entries = new Set<Entry>();
+  readonly #entriesByName: { [Kind in AccountKind]?: Map<string, Entry> } = {};
   /** The variations of the model whose items have been declared. */
   readonly #models = new WeakSet<Declaring>();
   /** The inferred actions that have explained a crash, and those of ordinary steps. */
@@ -298,12 +300,14 @@ export class Ledger {
   #open(kind: AccountKind, name: string, isRequired: boolean): Entry {
     const entry = this.#entry(kind, name) ?? { kind, name, count: 0, required: false };
     entry.required ||= this.#isSearch && isRequired;
-    this.#entries.set(`${kind} ${name}`, entry);
+    this.#entries.add(entry);
+    this.#entriesByName[kind] ??= new Map();
+    this.#entriesByName[kind].set(name, entry);
     return entry;
   }
 
   #entry(kind: AccountKind, name: string): Entry | undefined {
-    return this.#entries.get(`${kind} ${name}`);
+    return this.#entriesByName[kind]?.get(name);
   }
 }
 

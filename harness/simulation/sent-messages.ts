@@ -32,12 +32,29 @@ export function indexedCopyOf(sent: readonly Envelope[], message: Envelope): Env
 export function withSent(sent: readonly Envelope[], message: Envelope): readonly Envelope[] {
   if (sent.length < indexedLengthMin) return [...sent, message];
   const longer = sent.concat([message]);
+  firsts.set(longer, withFirst(firstOfEachKind(sent), message));
   const index = indexOf(sent);
   add(index, message, sent.length);
   // Otherwise the index would keep the keys of all lists that a search has given up.
   if (index.size <= 4 * longer.length) indexes.set(longer, index);
   else indexes.delete(sent);
   return longer;
+}
+
+const firsts = new WeakMap<readonly Envelope[], readonly Envelope[]>();
+
+/** The list, without the later messages of each type on each link if it is long. */
+export function firstOfEachKind(sent: readonly Envelope[]): readonly Envelope[] {
+  if (sent.length < indexedLengthMin) return sent;
+  const known = firsts.get(sent) ?? sent.reduce(withFirst, []);
+  firsts.set(sent, known);
+  return known;
+}
+
+function withFirst(known: readonly Envelope[], message: Envelope): readonly Envelope[] {
+  const isAlike = ({ type, source, dest }: Envelope): boolean =>
+    type === message.type && source === message.source && dest === message.dest;
+  return known.some(isAlike) ? known : [...known, message];
 }
 
 function indexOf(sent: readonly Envelope[]): Index {

@@ -4,6 +4,7 @@ import { type Applied, applyDetailed } from '../../../harness/simulation/apply.t
 import type { Event } from '../../../harness/simulation/event.ts';
 import { send } from '../../../harness/simulation/network.ts';
 import { PastWorlds } from '../../../harness/simulation/past-worlds.ts';
+import { firstOfEachKind } from '../../../harness/simulation/sent-messages.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { World } from '../../../harness/simulation/world.ts';
 import type { Envelope, Protocol } from '../../../impl/protocol.ts';
@@ -80,4 +81,18 @@ test('a long list of sent messages has each message once, on every branch of a s
     expect(next.everSent.length - from.everSent.length).toBe(isKnown ? 0 : 1);
     networks.push(next);
   }
+});
+
+test('the first message of each type on each link is known on every branch of a search', () => {
+  const world = createWorld(noting, { network: 'set' });
+  const everSent: readonly Envelope[] = Array.from({ length: 600 }, (_, id) => note(id));
+  const sending = (...messages: readonly Envelope[]) =>
+    messages.reduce((network, message) => send(world, network, message)!, {
+      ...world.network,
+      everSent,
+    }).everSent;
+  const back = { ...note(1), source: 'b', dest: 'a' };
+  const other = { ...note(1), type: 'Other' };
+  expect(firstOfEachKind(sending(back, note(600), other))).toEqual([note(0), back, other]);
+  expect(firstOfEachKind(sending(other, note(600)))).toEqual([note(0), other]);
 });

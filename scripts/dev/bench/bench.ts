@@ -28,6 +28,7 @@ import { measurePorcupine, type PorcupineRow } from './porcupine.ts';
 import { measureQuickCheck } from './quick-mutants.ts';
 import { benchReading } from './reading.ts';
 import { measureReports } from './reports/reports.ts';
+import { benchScale } from './scale/scale.ts';
 import { benchServiceFlaws } from './service-flaws.ts';
 import { measureSoaks } from './soak.ts';
 import { measureSteps } from './steps.ts';
@@ -350,6 +351,7 @@ const suites: Readonly<Record<string, (selected: (name: string) => boolean) => P
     if (selected('steps')) await measureSteps(namedProtocols());
   },
   edits: (selected) => benchEdits(selected, options.runs),
+  scale: benchScale,
   study: async (selected) => {
     if (selected('study')) await benchStudy(options.runs);
   },

@@ -4,9 +4,7 @@
  * time, so other load slows them alike.
  */
 
-import { type ChildProcess, execFileSync, fork } from 'node:child_process';
-import { symlinkSync } from 'node:fs';
-import { join } from 'node:path';
+import { type ChildProcess, fork } from 'node:child_process';
 import fc from 'fast-check';
 import { workerFlags } from '../../../bin/v8-flags.js';
 import { dataDifferences } from '../../../harness/conformance/lib/data-difference.ts';
@@ -14,31 +12,27 @@ import { chosenSteps } from '../../../harness/conformance/replay/choices.ts';
 import { plans } from '../../../harness/conformance/replay/plan.ts';
 import { applyAll } from '../../../harness/simulation/apply.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
-import { temporary, temporaryFolder } from '../../command/evidence.ts';
 import { count, print } from '../../command/output.ts';
-import { removeOwned } from '../../command/owned-path.ts';
 import { locateModel } from '../../models/located-model.ts';
 import { root } from '../../repository.ts';
+import { withEarlierVersion } from './earlier-version.ts';
 import type { Measured } from './steps-process.ts';
 import { median } from './timed.ts';
 
 const baseline = '67767b6';
 
-export async function measureSteps(protocols: readonly string[]): Promise<void> {
-  const folder = temporaryFolder('baseline');
-  const sides: ChildProcess[] = [];
-  try {
-    execFileSync('git', ['archive', '--output', join(folder, 'all.tar'), baseline], { cwd: root });
-    execFileSync('tar', ['-xf', 'all.tar'], { cwd: folder });
-    symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'), 'junction');
+export function measureSteps(protocols: readonly string[]): Promise<void> {
+  return withEarlierVersion(baseline, async (folder) => {
     const execArgv = [...workerFlags, '--import', './test/read-typescript.js'];
-    for (const cwd of [folder, root])
-      sides.push(fork(new URL('steps-process.ts', import.meta.url), { cwd, execArgv }));
-    await compare(protocols, sides);
-  } finally {
-    for (const side of sides) side.kill();
-    removeOwned(folder, temporary);
-  }
+    const sides = [folder, root].map((cwd) =>
+      fork(new URL('steps-process.ts', import.meta.url), { cwd, execArgv }),
+    );
+    try {
+      await compare(protocols, sides);
+    } finally {
+      for (const side of sides) side.kill();
+    }
+  });
 }
 
 async function compare(protocols: readonly string[], sides: readonly ChildProcess[]) {

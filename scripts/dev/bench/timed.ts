@@ -47,6 +47,17 @@ function peakOf(pid: number | undefined): number | undefined {
   }
 }
 
+/** The processor time of a process, and of its children that have ended. Needs /proc. */
+export function processorSeconds(pid: number | string): Record<'own' | 'ofEndedChildren', number> {
+  const stat = readFileSync(`/proc/${pid}/stat`, 'utf8').replace(/^.*\) /s, '');
+  // The times in user and kernel mode, in hundredths of a second.
+  const [user = 0, kernel = 0, childUser = 0, childKernel = 0] = stat
+    .split(' ')
+    .slice(11)
+    .map(Number);
+  return { own: (user + kernel) / 100, ofEndedChildren: (childUser + childKernel) / 100 };
+}
+
 export function median(numbers: readonly number[]): number {
   const sorted = numbers.toSorted((a, b) => a - b);
   const middle = sorted.length >> 1;

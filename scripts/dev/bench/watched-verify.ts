@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { VerifyResult } from '../../../harness/conformance/api.ts';
 import { root } from '../../repository.ts';
+import { processorSeconds } from './timed.ts';
 
 /** A verification that ends with an error has no protocols. */
 export type Verification = Partial<VerifyResult> & { readonly error?: string };
@@ -42,17 +43,13 @@ export class WatchedVerify {
     const { pid } = this.#child;
     const read = (id: unknown, file: string): string => readFileSync(`/proc/${id}/${file}`, 'utf8');
     const workers = read(pid, `task/${pid}/children`).split(' ').filter(Boolean);
-    let ticks = 0;
+    let seconds = 0;
     let pages = 0;
-    for (const id of [pid, ...workers]) {
-      const fields = read(id, 'stat')
-        .replace(/^.*\) /s, '')
-        .split(' ')
-        .map(Number);
-      // The times in user and kernel mode, of the process and of its children that have ended.
-      for (const time of fields.slice(11, 15)) ticks += time;
-      pages += fields[21] ?? 0;
+    for (const id of [String(pid), ...workers]) {
+      const { own, ofEndedChildren } = processorSeconds(id);
+      seconds += own + ofEndedChildren;
+      pages += Number(read(id, 'statm').split(' ')[1]);
     }
-    return { seconds: ticks / 100, megabytes: pages / 256 };
+    return { seconds, megabytes: pages / 256 };
   }
 }

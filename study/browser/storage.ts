@@ -1,6 +1,7 @@
 /**
- * The browser's storage, which all tabs share. A full storage refuses a write, and so do some private
- * windows. The page then keeps the text, tries again at each later write, and asks before it closes.
+ * The browser's storage, which all tabs share. A full storage refuses a write, and so do some
+ * private windows. The page then keeps the text, tries again at each later write, and asks before
+ * it closes.
  */
 
 const unstored = new Map<string, string | null>();

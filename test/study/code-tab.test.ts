@@ -14,12 +14,15 @@ import { locateModel } from '../../scripts/models/located-model.ts';
 import { textbookOf } from '../../scripts/repository.ts';
 import { collectProtocol } from '../../study/collect/protocol-data.ts';
 import { type CheckResult, runChecks } from '../../study/player/check-edits.ts';
-import type { CodePlan } from '../../study/player/code-searches.ts';
+import { type CodePlan, searchAtRandom } from '../../study/player/code-searches.ts';
 import type { ProtocolData } from '../../study/player/data.ts';
 import { patchBetween } from '../../study/player/patches.ts';
 import { createPlayer } from '../../study/player/player.ts';
 import { isNightly } from '../effort.ts';
 import { selectedProtocols } from '../selected-protocols.ts';
+import { modelAdvice } from './lab-grade.ts';
+
+type Project = Parameters<typeof replayModel>[1];
 
 const commit = 'two-phase-commit/textbook';
 const commitFile = 'impl/two-phase-commit/textbook.ts';
@@ -34,6 +37,13 @@ async function pageOf(name: string) {
 async function editedTexts({ texts }: ProtocolData, edits: readonly CodePatch[]) {
   const originals = new Map(texts);
   return applyPatches(edits, (file) => originals.get(file), await loadCompiler());
+}
+
+/** The model that the terminal loads after these edits. */
+async function editedModel(project: Project, data: ProtocolData, edits: readonly CodePatch[]) {
+  const graph = createModuleGraph(moduleHost(project.root ?? '.', project.load));
+  const loaded = await graph.load(data.model, await editedTexts(data, edits));
+  return defineModel(loaded.model as Model);
 }
 
 /** Everything that Check reports after these edits, in order. */
@@ -83,15 +93,36 @@ test('a failure has the summary, the cause and the events of `lockstep replay`',
   const { model, data } = await pageOf(commit);
   const { code = [] } = model.mutants.find(({ name }) => /before it has logged/.test(name))!;
   const { project } = model;
-  const graph = createModuleGraph(moduleHost(project.root ?? '.', project.load));
-  const loaded = await graph.load(data.model, await editedTexts(data, code));
-  const { failure } = await replayModel(defineModel(loaded.model as Model), project);
+  const { failure } = await replayModel(await editedModel(project, data, code), project);
   const shown = (await check(data, code, { shrinkSeconds: Number.POSITIVE_INFINITY })).at(-1)!;
   expect(shown.words.toLowerCase()).toContain(failure!.summary.toLowerCase());
   expect(shown.words).toContain(blameSentence(failure!.guilty!));
   expect(shown.detail).toBe(causeOf(failure!).join('\n'));
   expect(shown.script?.events).toEqual(failure!.events);
   expect(shown.recording).toBeDefined();
+});
+
+test("an omitted action has the terminal's reasons, without the advice on the model", async () => {
+  const { model, data } = await pageOf(commit);
+  const { project } = model;
+  const edits = [
+    {
+      file: commitFile,
+      function: 'decideCommit',
+      find: "state.decision !== 'none'",
+      replace: 'true',
+    },
+  ];
+  const whole = await editedModel(project, data, edits);
+  // A scenario would fail first.
+  const edited = { ...whole, replay: { ...whole.replay, histories: 10 }, scenarios: [] };
+  const player = createPlayer(data, () => import('../../harness/model-api.ts'));
+  const { verdict, shortfalls } = await replayModel(edited, project);
+  const shown = await searchAtRandom({ player, model: edited }, () => {});
+  expect(shortfalls.join()).toMatch(modelAdvice);
+  expect(JSON.stringify(shown)).not.toMatch(modelAdvice);
+  for (const [reason] of shortfalls.map((each) => each.split('. ')))
+    expect(shown).toEqual({ verdict, words: expect.stringContaining(reason!) });
 });
 
 test('an exception has its line in the edited file', async () => {

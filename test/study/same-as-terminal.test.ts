@@ -239,7 +239,8 @@ describe('Step through', () => {
     ['an invariant without a value', 'Odd == <<1, 1>>[x + 1] = 1', 'INVARIANT Odd'],
     ['an action property', "Low == [][x' < 2]_x", 'PROPERTY Low'],
   ])('ends as `lockstep check` does for %s', async (_, definition, statement) => {
-    const [module, config] = [stops(definition), `${plain} ${statement}`];
+    const module = stops(definition);
+    const config = `${plain} ${statement}`;
     const terminal = await inTerminal(module, config);
     const steps = statement.startsWith('ACTION') ? ['Next() 0'] : ['Next() 0', 'Next() 0'];
     const [verdict] = positionAfter(module, config, ...steps).verdicts;

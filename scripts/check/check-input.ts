@@ -200,7 +200,8 @@ function behaviourOf(spec: string, options: CheckOptions): Found {
       constants: resolved.constants
         .map(({ name }) => name)
         .filter((name) => name !== defaultValue || translated.length === 0),
-      remarks: [`${none}: ${what}`],
+      // With --inv, the command line is meant as the configuration.
+      remarks: text !== '' && invariantsOf(options).length > 0 ? [] : [`${none}: ${what}`],
       isEmpty: text === '' && resolved.assumptions.every(({ isAxiom }) => isAxiom),
       unconfigured: text === '' ? undefined : whatToCheck(spec, resolved),
     };

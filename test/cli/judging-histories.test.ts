@@ -23,5 +23,6 @@ describe('the object of one’s own in docs/judging-histories.md', () => {
     writeFileSync(join(folder, name), block(language));
     const judged = await lockstep(['judge', history, '--object', join(folder, name), '--json']);
     expect(JSON.parse(judged.stdout)).toMatchObject({ verdict: 'ok', operations: 2 });
+    expect([JSON.parse(judged.stdout).remarks, judged.stderr]).toEqual([undefined, '']);
   });
 });

@@ -279,7 +279,11 @@ test('the PlusCal example has the counterexample that the manual shows', async (
     writeFileSync(join(own.path, 'Withdraw.tla'), module);
     expect((await check()).stdout).toContain(shown);
     own.change('Withdraw.tla', 'Take:', '');
-    expect((await check()).status).toBe(0);
+    // A remark would be a second line.
+    expect(await check()).toMatchObject({
+      status: 0,
+      stdout: expect.stringMatching(/^\[ok].*\n$/),
+    });
   } finally {
     own.remove();
   }

@@ -55,7 +55,10 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
       .replaceAll('pool.query', 'db.query')
       .replace('const { row', "const db = await pool.connect(); await db.query('begin'); $&")
       .replace('response.end', "await db.query('commit'); db.release(); $&");
-    expect(runTest(text.replace('clients: 2', '$&, runs: 15'), fixed).stdout).toContain('# pass 1');
+    const passed = runTest(text.replace('clients: 2', '$&, runs: 15'), fixed).stdout;
+    expect(passed).toContain('# pass 1');
+    // A check that passes prints its verdict only before a remark.
+    expect(passed).not.toContain('[ok]');
   });
 
   test.each(['SIGINT', 'SIGKILL'])(

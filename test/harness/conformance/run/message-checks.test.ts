@@ -6,11 +6,13 @@ import { expect, test } from 'vitest';
 import { replay } from '../../../../harness/conformance/checks/replay.ts';
 import { noConfig } from '../../../../harness/conformance/model/no-specification.ts';
 import {
+  call,
   defineModel,
   type Effect,
   type Fault,
   type Model,
   type Program,
+  type World,
 } from '../../../../harness/model-api.ts';
 import { loadFor } from '../../../../harness/project-paths.ts';
 
@@ -111,6 +113,21 @@ test.each([
 ])('a node that asks all peers and acts %s', (_, isDue, verdict) => {
   expect(replayedWith(counter(isDue), {}).verdict).toBe(verdict);
   expect(replayedWith(counter(isDue), { messageChecks: {} }).verdict).toBe('violation');
+});
+
+test('a count that starts again is no batch if it completes a call each time', () => {
+  const done: Effect = { kind: 'complete', outcome: { type: 'ok', output: null } };
+  const client: Program<number> = {
+    start: () => ({ state: 0, effects: [] }),
+    call: () => ({ state: 0, effects: peers.map((dest) => send('Ask', 'asker', dest)) }),
+    receive: (count) => ({ state: (count + 1) % 2, effects: count === 1 ? [done] : [] }),
+  };
+  const program = (node: string) => (node === 'asker' ? client : peer);
+  const protocol = { name: 'poll', nodes: ['asker', ...peers], clients: ['asker'], program };
+  const workload = ({ time }: World) => (time === 0 ? [call('asker', 'poll')] : []);
+  const scope = { protocol, workload, faults: ['duplication' as const], histories: 1 };
+  const { failure } = replay(defineModel({ name: 'poll', replay: scope }), spec);
+  expect(failure?.summary).toContain('2 copies of one Answer would make asker complete');
 });
 
 test.each([

@@ -9,6 +9,11 @@ export class StoppedError extends Error {
   override readonly name = 'StoppedError';
 }
 
+/** Whether a stopped call has caused this error, which may wrap the StoppedError. */
+export function isStop(error: unknown): boolean {
+  return error instanceof StoppedError || (error instanceof Error && isStop(error.cause));
+}
+
 export const supervision: {
   /** The number of calls so far. */
   calls: number;

@@ -4,6 +4,7 @@
  */
 
 import type { Effect, Envelope, NodeId } from '../../impl/protocol.ts';
+import { supervised } from '../lib/supervised.ts';
 import { trial } from './apply.ts';
 import { dueTime, isPaused, timeLimit, timeOf } from './clock.ts';
 import { emptyDisk, type Kept, type Pending, pendingSyncs, unsynced } from './disk.ts';
@@ -321,12 +322,14 @@ function crashableNodes(world: World, scope: FaultScope): NodeId[] {
  */
 export function isCrashTolerated(world: World, scope: FaultScope, node: NodeId): boolean {
   const { downMax, isRecovering, mayCrash } = scope;
-  if (mayCrash !== undefined && mayCrash(world, node) !== true) return false;
+  if (mayCrash !== undefined && supervised(() => mayCrash(world, node)) !== true) return false;
   const { clients } = world.protocol;
   if (downMax === undefined || clients.includes(node)) return true;
   let failed = 1;
-  for (const [name, { up, state }] of world.nodes)
-    if (name !== node && !clients.includes(name) && (!up || isRecovering?.(state, name))) failed++;
+  for (const [name, { up, state }] of world.nodes) {
+    if (name === node || clients.includes(name)) continue;
+    if (!up || (isRecovering && supervised(() => isRecovering(state, name)))) failed++;
+  }
   return failed <= downMax;
 }
 

@@ -6,7 +6,7 @@
 import type { Effect, NodeId } from '../../impl/protocol.ts';
 import { encodedBytesMax, fromBytes, toBytes } from '../../impl/runtime/cbor.ts';
 import type { Event } from './event.ts';
-import { ProgramError } from './program-error.ts';
+import { callProgram, ProgramError } from './program-error.ts';
 import { sameData } from './same.ts';
 import type { World, WorldOptions } from './world.ts';
 
@@ -42,10 +42,11 @@ export function checkCompacted(world: World, node: NodeId, records: readonly unk
 /** The runtime passes on no operation or input that the protocol calls invalid. */
 export function checkValid({ options, protocol }: World, event: Event): void {
   if (options.runtimeLimits !== true || (event.type !== 'call' && event.type !== 'input')) return;
-  const [validator, problem] =
+  const [validator, problem] = callProgram(event.node, () =>
     event.type === 'call'
       ? ['validateOperation', protocol.validateOperation?.(event.operation, event.node)]
-      : ['validateInput', protocol.validateInput?.(event.input, event.node)];
+      : ['validateInput', protocol.validateInput?.(event.input, event.node)],
+  );
   if (problem !== undefined)
     throw new ProgramError(event.node, `${validator} refuses what the model generates: ${problem}`);
 }

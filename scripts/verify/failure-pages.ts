@@ -23,7 +23,7 @@ export async function writeFailurePages(
   const stages = new Map<string, string>();
   // A page runs the code in this process, where nothing would stop a call that never returns.
   const failed = protocols.filter(
-    ({ replay: { failure } }) => failure?.events.length && !failure.story.includes('StoppedError:'),
+    ({ replay: { failure } }) => failure?.events.length && !failure.stopped,
   );
   if (failed.length === 0) return stages;
   const { writeRun } = await import('../study.ts');

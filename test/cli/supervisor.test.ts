@@ -62,6 +62,7 @@ test.each([
   ['a workload', 'world, 3', `(() => { ${allocating} })(), 3`],
   ['`settled`', 'replay: {', `replay: { settled() { ${allocating} },`],
   ['a condition', 'replay: {', `condition: { name: 'c', judge() { ${allocating} } }, replay: {`],
+  ['`mayCrash`', 'replay: {', `replay: { mayCrash() { ${allocating} },`],
 ])('%s that does not return is a mistake in the model, with its line', (_, text, endless) => {
   own.change('counter/model.ts', text, endless);
   const { status, stderr } = lockstep('replay', 'counter');

@@ -129,6 +129,8 @@ type AnyFinding =
       readonly message: string;
       /** A move or the assertion threw, because of a bug in it or in code that it calls. */
       readonly hasThrown?: true;
+      /** What the code or the model has thrown, if anything. */
+      readonly error?: Error;
     }
   /** `thrower` is the side whose code threw. */
   | {

@@ -5,6 +5,7 @@
  */
 import type { History, SequentialObject } from '../../consistency/history.ts';
 import { InvalidModelError } from '../../invalid-model.ts';
+import { supervised } from '../../lib/supervised.ts';
 import type { Condition, ConditionVerdict, FinishedRun } from './condition.ts';
 
 /** The description of a failure for which the check gives none. */
@@ -53,8 +54,11 @@ export function conditionVerdict(
   throw refusal(result, name, "true, false, a text or { verdict: 'ok' | 'violation' | 'unknown' }");
 }
 
-/** The object, after a trial of `apply` on the first completed operation. */
-export function triedObject(object: SequentialObject, history: History): SequentialObject {
+/** The object with a supervised `apply`, after a trial on the first completed operation. */
+export function triedObject(given: SequentialObject, history: History): SequentialObject {
+  const apply: SequentialObject['apply'] = (state, input, observed) =>
+    supervised(() => given.apply(state, input, observed));
+  const object: SequentialObject = Object.setPrototypeOf({ ...given, apply }, given);
   const first = history.find(({ outcome }) => outcome === 'ok');
   if (first === undefined) return object;
   const answers: unknown = object.apply(object.initial, first.input, first);

@@ -12,7 +12,9 @@ import type {
   Step,
   Time,
 } from '../../../impl/protocol.ts';
+import { isStop } from '../../lib/supervised.ts';
 import { keyOf } from '../../simulation/key.ts';
+import { callProgram, type ProgramError } from '../../simulation/program-error.ts';
 import { dataDifferences } from '../lib/data-difference.ts';
 import { synchronous } from './check-results.ts';
 
@@ -55,11 +57,11 @@ export function compactionProblem(
   const total = records.length;
   if (program.compacted === undefined || total === 0) return undefined;
   const compact = (some: readonly unknown[]) => program.compacted?.(node, some) ?? some;
-  const expected = attempt(() => program.start(node, records, files, now));
+  const expected = attempt(node, () => program.start(node, records, files, now));
   // A start that fails without compaction is reported when the node restarts.
   if (typeof expected === 'string') return undefined;
   const compare = (what: string, stored: () => readonly unknown[]) => {
-    const actual = attempt(() => program.start(node, stored(), files, now));
+    const actual = attempt(node, () => program.start(node, stored(), files, now));
     if (typeof actual === 'string') return [`node ${node} throws after ${what}`, actual];
     const comparable = ({ state, effects }: Step<unknown>) => ({
       state: rule === undefined ? state : synchronous(rule.normalise(state, node), 'compaction'),
@@ -84,11 +86,13 @@ export function compactionProblem(
   return [`compacting the ${once.length} compacted records of ${node} again adds records`];
 }
 
-function attempt<T extends object>(compute: () => T): T | string {
+/** The text of an exception is returned. A call that had to be stopped throws ProgramError. */
+function attempt<T extends object>(node: NodeId, compute: () => T): T | string {
   try {
-    return compute();
+    return callProgram(node, compute);
   } catch (error) {
-    return String(error);
+    if (isStop(error)) throw error;
+    return String((error as ProgramError).cause);
   }
 }
 

@@ -167,6 +167,8 @@ export interface Failure extends Variation, Provenance, Outlined {
    * Set if the action allows the step, but a bound or guard of the next-state relation excludes it.
    */
   readonly beyondBound?: true;
+  /** Set if a call of the code or the model did not return, and was stopped. */
+  readonly stopped?: true;
   /** The module of the further mapping that found the failure, if it was not the main mapping. */
   readonly module?: string;
   /** The location of the false conjunct, or else of the action. */

@@ -71,7 +71,7 @@ function checkStepOfNode(
   for (const property of model.stepProperties ?? []) {
     const { name, appliesTo, holds } = property;
     try {
-      if (!appliesTo(step)) continue;
+      if (!supervised(() => appliesTo(step))) continue;
       onApplied?.(property);
       forgetComparison();
       const result = supervised(() => holds(step));
@@ -117,7 +117,8 @@ function checkState(
   for (const property of invariants) {
     const { name, appliesTo, violation, ofCluster = false } = property;
     try {
-      if (ofCluster !== isCluster || appliesTo?.(state, subject) === false) continue;
+      if (ofCluster !== isCluster) continue;
+      if (appliesTo && supervised(() => appliesTo(state, subject)) === false) continue;
       onApplied?.(property);
       forgetComparison();
       const problem = problemOf(

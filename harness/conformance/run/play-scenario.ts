@@ -71,8 +71,9 @@ function problemIn({ name }: Scenario, part: () => string | undefined): Finding 
     return message === undefined ? undefined : { ...found, message };
   } catch (error) {
     if (error instanceof NondeterminismError) return thrown(error, 'implementation');
-    if (error instanceof ProgramError) return { ...found, message: error.message };
-    if (error instanceof ModelError) return { ...found, message: error.message, hasThrown: true };
+    if (error instanceof ProgramError) return { ...found, message: error.message, error };
+    if (error instanceof ModelError)
+      return { ...found, message: error.message, hasThrown: true, error };
     throw error;
   }
 }

@@ -19,7 +19,7 @@ import { crashDisk, emptyDisk, endSync, filesOf, type Kept } from '../../simulat
 import type { Event } from '../../simulation/event.ts';
 import { clientCrashed } from '../../simulation/history.ts';
 import { keyOf } from '../../simulation/key.ts';
-import { ProgramError } from '../../simulation/program-error.ts';
+import { callProgram, ProgramError } from '../../simulation/program-error.ts';
 import type { RecordedOperation, World, WorldOptions } from '../../simulation/world.ts';
 import type { TimedStep } from '../model/timed/timed-property.ts';
 import { Agenda } from './agenda.ts';
@@ -215,7 +215,10 @@ export class Driver {
     const { node, operation } = event;
     if (!this.isRunning(node) || this.hasOpenCall(node)) return false;
     if (!this.protocol.clients.includes(node)) throw new SoakError(`soak: ${node} is not a client`);
-    this.#refuseInvalid(event, this.protocol.validateOperation?.(operation, node));
+    this.#refuseInvalid(
+      event,
+      callProgram(node, () => this.protocol.validateOperation?.(operation, node)),
+    );
     const machine = this.machine(node);
     const answer = machine.ask((program) =>
       program.call?.(machine.state, operation, this.#timeOf(machine)),
@@ -231,7 +234,10 @@ export class Driver {
   #input(event: Extract<Event, { type: 'input' }>): boolean {
     const { node, input } = event;
     if (!this.isRunning(node)) return false;
-    this.#refuseInvalid(event, this.protocol.validateInput?.(input, node));
+    this.#refuseInvalid(
+      event,
+      callProgram(node, () => this.protocol.validateInput?.(input, node)),
+    );
     const machine = this.machine(node);
     const answer = machine.ask((program) =>
       program.input?.(machine.state, input, this.#timeOf(machine)),

@@ -141,7 +141,7 @@ export class StepChecks {
     let violated: readonly [name: string, problem: string] | undefined;
     for (const { name, appliesTo, violation } of invariants) {
       try {
-        if (!this.#applied.has(name) && appliesTo?.(state, node ?? '') !== false)
+        if (!this.#applied.has(name) && supervised(() => appliesTo?.(state, node ?? '')) !== false)
           this.#applied.add(name);
         if (violated !== undefined) continue;
         forgetComparison();
@@ -169,7 +169,7 @@ export class StepChecks {
 
   #problemIn(step: NodeStep, { name, appliesTo, holds }: StepProperty): string | undefined {
     try {
-      if (!appliesTo(step)) return undefined;
+      if (!supervised(() => appliesTo(step))) return undefined;
       this.#applied.add(name);
       forgetComparison();
       return failureOf(

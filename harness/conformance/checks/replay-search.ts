@@ -109,7 +109,7 @@ export function searchFailure(
   const attempt = (plan: Plan): boolean => {
     // Neither nondeterminism nor an exception in the model can be shrunk.
     if (hidden !== undefined || thrown.length > 0) return true;
-    if (failing === undefined && session.correspondence && unjudged === undecidedMax) return true;
+    if (failing === undefined && session.infers && unjudged === undecidedMax) return true;
     try {
       if (failing === undefined) return holds(plan);
       return ++tries > triesMax || isOver() || !failsAlike(plan, failing);

@@ -129,7 +129,7 @@ export class Fuzzer {
     this.#spec = spec;
     this.#options = options;
     this.ledger = new Ledger(model, options.isSample ? 'sample' : 'search');
-    this.ledger.declareFormulas(spec.undecided);
+    this.ledger.declareSpecification(spec, model);
     this.#random = createRandom(options.seed);
     this.#fixed = {
       model,

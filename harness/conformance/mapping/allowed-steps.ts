@@ -27,15 +27,33 @@ export function isAllowed(spec: Spec, { name, args }: ActionCall, from: State, t
   throw holds;
 }
 
-/** Every state that an allowed step of this action leads to. */
-export function allowedSuccessors(spec: Spec, action: ActionCall, from: State): readonly State[] {
-  const own = orError(() => spec.successorsOf(action.name, action.args, from));
+/** A state has more successors than a search can examine. The message names the action. */
+export class SuccessorLimitError extends EvaluationError {}
+
+/** Returns the steps of an action. Throws SuccessorLimitError if `limit` has cut their list. */
+export function uncut<Step>(
+  steps: readonly Step[],
+  action: string,
+  limit?: number,
+): readonly Step[] {
+  if (limit === undefined || steps.length < limit) return steps;
+  throw new SuccessorLimitError(`${action} gives one state ${limit} successors or more`);
+}
+
+/** Every state that an allowed step of this action leads to. Throws SuccessorLimitError. */
+export function allowedSuccessors(
+  spec: Spec,
+  action: ActionCall,
+  from: State,
+  limit?: number,
+): readonly State[] {
+  const own = orError(() => spec.successorsOf(action.name, action.args, from, limit));
   // An action may leave some variables to the conjuncts beside it in Next. Then only Next can
   // generate its steps.
   const candidates =
     own instanceof EvaluationError
-      ? [from, ...spec.successors(from).map(({ state }) => state)]
-      : own;
+      ? [from, ...uncut(spec.successors(from, limit), 'Next', limit).map(({ state }) => state)]
+      : uncut(own, action.name, limit);
   return candidates.filter((to) => isAllowed(spec, action, from, to));
 }
 

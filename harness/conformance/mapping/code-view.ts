@@ -67,8 +67,11 @@ export class CodeView {
   hasSameVariables(one: State, other: State): boolean {
     const { correspondence } = this.#session;
     if (correspondence) return correspondence.hasSameCompared(one, other);
-    const isNetwork = (at: number): boolean => this.network.variables[0]?.index === at;
-    return one.every((value, at) => value === other[at] || isNetwork(at));
+    const { spec, mapping } = this.#session;
+    const isLeftOut = (at: number): boolean =>
+      this.network.variables[0]?.index === at ||
+      mapping.hidden?.includes(spec.variables[at] as string) === true;
+    return one.every((value, at) => value === other[at] || isLeftOut(at));
   }
 
   /** The entries of which `to` has more copies than `from`. */

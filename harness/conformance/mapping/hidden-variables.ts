@@ -14,15 +14,18 @@
 
 import type { Applied } from '../../simulation/apply.ts';
 import type { World } from '../../simulation/world.ts';
+import { successorsMax } from '../../tla/fair-steps.ts';
 import type { State } from '../../tla/spec.ts';
 import { intern } from '../../tla/values/intern.ts';
 import { show } from '../../tla/values/print.ts';
 import type { Value } from '../../tla/values/value.ts';
+import { SuccessorLimitError } from './allowed-steps.ts';
 import { abstractionOf, MappingError, type NamedAction, showAction } from './dictionary.ts';
 import { differences } from './difference.ts';
 import type { Explained, Forbidden, Reading } from './explained.ts';
 import { type Finding, forbiddenStep, violatedInitially, violatedInvariant } from './finding.ts';
 import { brokenProperty, stepsOf } from './named-steps.ts';
+import type { RunEnd } from './run-end.ts';
 import type { Session } from './session.ts';
 import { areEnabled, claimedIn, isRequired, stutterOf } from './stuttering.ts';
 
@@ -51,8 +54,12 @@ interface Attempt {
 
 /** With more candidates than this, the run is no longer checked against the specification. */
 const candidatesMax = 2_000;
+/** The most steps of one action from all candidates together. */
+const stepsMax = 200_000;
 /** The most attempts that a report lists. */
 const listedAttemptsMax = 8;
+
+const limitAdvice = 'hide fewer variables, or use smaller constants';
 
 export class CandidateStates {
   /** The reason why the run can no longer be checked, if any. */
@@ -67,8 +74,13 @@ export class CandidateStates {
   /** The first candidates are the initial states that agree with the initial world. */
   begin(): Finding | undefined {
     const { spec, initial, states } = this.#session;
-    const visible = this.#visibleValues(initial);
-    const initialStates = spec.initialStates().map((state) => states.canonical(state));
+    const visible = visibleValues(this.#session, initial);
+    const listed = spec.initialStates(undefined, stepsMax);
+    if (listed.length === stepsMax) {
+      this.lost = `Init has ${stepsMax} states or more; ${limitAdvice}`;
+      return undefined;
+    }
+    const initialStates = listed.map((state) => states.canonical(state));
     const agreeing = initialStates.filter((state) => agrees(state, visible));
     if (agreeing.length === 0) {
       const state = withHiddenValues(visible, initialStates[0] ?? []);
@@ -81,12 +93,39 @@ export class CandidateStates {
 
   /** Advances the candidates by one step, and appends one explanation of it to `explained`. */
   take(step: Applied, explained: Explained[]): Finding | undefined {
-    if (this.lost !== undefined) {
-      explained.push({ kind: 'stutter' });
-      return undefined;
+    const count = explained.length;
+    try {
+      if (this.lost === undefined) return this.#advance(step, explained);
+    } catch (error) {
+      if (!(error instanceof SuccessorLimitError)) throw error;
+      this.lost = `at event ${step.before.time}, ${error.message}; ${limitAdvice}`;
     }
-    const before = this.#visibleValues(step.before);
-    const after = this.#visibleValues(step.after);
+    explained[count] ??= { kind: 'stutter' };
+    return undefined;
+  }
+
+  /** Undefined if the comparison has ended before the run. */
+  end(explained: readonly Explained[]): RunEnd | undefined {
+    const candidates = this.#candidates;
+    const [state] = candidates;
+    if (state === undefined || this.lost !== undefined) return undefined;
+    return {
+      state,
+      candidates: () => candidates,
+      verdictAt: (index) => explained[index] as Explained,
+      verdictOn: (step) => {
+        const copy = new CandidateStates(this.#session);
+        const verdicts: Explained[] = [];
+        copy.#candidates = candidates;
+        copy.take(step, verdicts);
+        return verdicts[0] as Explained;
+      },
+    };
+  }
+
+  #advance(step: Applied, explained: Explained[]): Finding | undefined {
+    const before = visibleValues(this.#session, step.before);
+    const after = visibleValues(this.#session, step.after);
     const readings = this.#session.readingsOf(step);
     const pathsByEnd = new Map<State, Path>();
     const [violation] = readings.flatMap((actions) => this.#addPaths(pathsByEnd, actions, after));
@@ -161,13 +200,18 @@ export class CandidateStates {
 
   /**
    * Extends the paths by one action, in every possible way. One path is kept for each resulting
-   * state, preferably a path that violates no action property.
+   * state, preferably a path that violates no action property. Throws SuccessorLimitError.
    */
   #extendAll(paths: readonly Path[], action: NamedAction): readonly Path[] {
     const { spec, states } = this.#session;
     const pathsByEnd = new Map<State, Path>();
+    let count = 0;
     for (const earlier of paths) {
-      for (const step of stepsOf(spec, action, endOf(earlier))) {
+      for (const step of stepsOf(spec, action, endOf(earlier), successorsMax)) {
+        if (++count === stepsMax)
+          throw new SuccessorLimitError(
+            `${action.name} has ${stepsMax} steps or more from the states that are consistent with the run`,
+          );
         const end = states.canonical(step.state);
         const rival = pathsByEnd.get(end);
         if (rival !== undefined && brokenProperty(spec, rival) === undefined) continue;
@@ -194,27 +238,14 @@ export class CandidateStates {
     return undefined;
   }
 
-  #visibleValues(world: World): VisibleValues {
-    const { spec, mapping } = this.#session;
-    const plain = abstractionOf(mapping, world);
-    return spec.variables.map((name) => {
-      if (mapping.hidden?.includes(name)) return undefined;
-      try {
-        return intern(spec.toValue(plain[name]));
-      } catch (error) {
-        if (!(error instanceof TypeError)) throw error;
-        throw new MappingError(
-          `the abstraction returns an invalid value for ${name}: ${error.message}`,
-        );
-      }
-    });
-  }
-
   // The report of a refused step.
 
   /** Reports the step from the candidate that comes closest, and lists the other attempts. */
   #refuse(actions: Reading, after: VisibleValues, explained: Explained[]): Finding {
-    const attempts = this.#candidates.flatMap((state) => this.#attemptsFrom(state, actions, after));
+    let attempts: Attempt[] = [];
+    for (const state of this.#candidates)
+      if (attempts.length < successorsMax)
+        attempts = attempts.concat(this.#attemptsFrom(state, actions, after));
     attempts.sort((a, b) => a.distance - b.distance);
     const [closest] = attempts;
     const before = closest?.candidate ?? (this.#candidates[0] as State);
@@ -274,6 +305,21 @@ export class CandidateStates {
     );
     return values.length === 0 ? '' : `with ${values.join(', ')}: `;
   }
+}
+
+export function visibleValues({ spec, mapping }: Session, world: World): VisibleValues {
+  const plain = abstractionOf(mapping, world);
+  return spec.variables.map((name) => {
+    if (mapping.hidden?.includes(name)) return undefined;
+    try {
+      return intern(spec.toValue(plain[name]));
+    } catch (error) {
+      if (!(error instanceof TypeError)) throw error;
+      throw new MappingError(
+        `the abstraction returns an invalid value for ${name}: ${error.message}`,
+      );
+    }
+  });
 }
 
 /** The named actions count as checked if some candidate could take them, and the node has acted. */

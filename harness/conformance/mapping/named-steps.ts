@@ -5,7 +5,13 @@
 
 import { EvaluationError, orError } from '../../tla/diagnostic.ts';
 import type { Falsehood, Spec, State } from '../../tla/spec.ts';
-import { allowedSuccessors, isAllowed, whyDisabled, whyNotAllowed } from './allowed-steps.ts';
+import {
+  allowedSuccessors,
+  isAllowed,
+  uncut,
+  whyDisabled,
+  whyNotAllowed,
+} from './allowed-steps.ts';
 import type { NamedAction } from './dictionary.ts';
 import type { Allowed, Forbidden } from './explained.ts';
 
@@ -15,11 +21,17 @@ export interface Step {
   readonly state: State;
 }
 
-export function stepsOf(spec: Spec, action: NamedAction, from: State): readonly Step[] {
+/** Throws SuccessorLimitError if there are `limit` steps or more. */
+export function stepsOf(
+  spec: Spec,
+  action: NamedAction,
+  from: State,
+  limit?: number,
+): readonly Step[] {
   const { name, open } = action;
   return open === undefined
-    ? allowedSuccessors(spec, action, from).map((state) => ({ action, state }))
-    : spec.inferredSuccessors(name, open, from).map((found) => ({
+    ? allowedSuccessors(spec, action, from, limit).map((state) => ({ action, state }))
+    : uncut(spec.inferredSuccessors(name, open, from, limit), name, limit).map((found) => ({
         action: { name, args: found.args, key: action.key },
         state: found.state,
       }));

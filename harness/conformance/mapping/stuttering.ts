@@ -14,6 +14,7 @@
 import type { Applied } from '../../simulation/apply.ts';
 import { actsOn } from '../../simulation/event.ts';
 import { EvaluationError, orError } from '../../tla/diagnostic.ts';
+import { successorsMax } from '../../tla/fair-steps.ts';
 import type { Spec, State } from '../../tla/spec.ts';
 import type { Mapping } from '../model/mapping.ts';
 import { type Dictionary, isInterrupted, MappingError, type NamedAction } from './dictionary.ts';
@@ -50,7 +51,7 @@ export function areEnabled(spec: Spec, actions: Reading, from: State): boolean |
   if (actions.length === 0 || actions.some(({ open }) => open !== undefined)) return undefined;
   const areEnabledFrom = (index: number, state: State): boolean =>
     index === actions.length ||
-    stepsOf(spec, actions[index] as NamedAction, state).some((step) =>
+    stepsOf(spec, actions[index] as NamedAction, state, successorsMax).some((step) =>
       areEnabledFrom(index + 1, step.state),
     );
   const result = orError(() => areEnabledFrom(0, from));

@@ -51,7 +51,7 @@ export class DepthMeter {
     const explained = [run.explained, ...(run.further ?? []).map((checker) => checker.explained)];
     for (const [index, name] of [...this.#modules.keys()].entries())
       addTo(this.#modules, name, explained[index]?.filter(({ kind }) => kind === 'actions').length);
-    if (run.wasAtRest === true) this.#historiesAtRest += 1;
+    if (run.isFairnessChecked === true) this.#historiesAtRest += 1;
     this.#addWarnings(run, model);
     this.#addVariation(run, model);
   }
@@ -157,8 +157,7 @@ export function depthLines(depth: Depth = {}, details = false): readonly string[
       ...detail([restarts.options.join(', ')]),
     );
   if (survived !== undefined) lines.push(`histories that settled with nodes down: ${survived}`);
-  if (details && atRest !== undefined)
-    lines.push(`histories checked for fairness at rest: ${atRest}`);
+  if (details && atRest !== undefined) lines.push(`histories checked for fairness: ${atRest}`);
   if (depth.messageWarnings !== undefined)
     lines.push(
       ...depth.messageWarnings.map((warning) => `warning: ${warning}`),

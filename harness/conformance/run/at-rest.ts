@@ -7,13 +7,16 @@
  * its mapping and has `fairness` tells the environment's actions itself, by waiving them. Any other
  * enabled action is then reported, unless an event of the workload or a copy of a message takes it.
  *
- * Worlds with a node down, and states or successors outside the CONSTRAINTs, are left out.
+ * Code that never rests is checked on the last part of its settling, in which an owed action must
+ * stay enabled throughout. A CONSTRAINT does not limit the code, so the check also applies beyond
+ * it. But the code may share one of its limits, so a step that would exceed a limit is not owed.
  */
 
 import { type Applied, applyDetailed } from '../../simulation/apply.ts';
 import type { Event } from '../../simulation/event.ts';
 import type { Settled } from '../../simulation/settle.ts';
 import type { World } from '../../simulation/world.ts';
+import { exceedsConstraint } from '../../tla/constraint-conjuncts.ts';
 import { DiagnosticError, EvaluationError } from '../../tla/diagnostic.ts';
 import { fairSuccessors, hasFairness } from '../../tla/fair-steps.ts';
 import { openRelation } from '../../tla/open-relation.ts';
@@ -21,6 +24,7 @@ import type { Expr } from '../../tla/semantics/ir.ts';
 import type { Spec, State, Successor } from '../../tla/spec.ts';
 import { ModelError, showAction } from '../mapping/dictionary.ts';
 import type { Finding } from '../mapping/finding.ts';
+import { visibleValues } from '../mapping/hidden-variables.ts';
 import type { Session } from '../mapping/session.ts';
 import { callWorkload } from '../model/call-workload.ts';
 import type { FairnessRule, Model } from '../model/model.ts';
@@ -46,56 +50,79 @@ export function checkWaivers({ fairness }: Model, spec: Spec): void {
 
 export interface FairnessOutcome {
   readonly found?: Finding | undefined;
-  /** Whether the run came to rest and was checked. Undefined if there is no fairness to check. */
-  readonly wasAtRest?: boolean;
-  /** Whether an action seemed to be owed, and only a missed message has prevented the check. */
-  readonly skipsFairness?: boolean;
+  /** Undefined if the specification has no fairness, or the run was not settled. */
+  readonly isFairnessChecked?: boolean;
+  /** What has prevented the check, if the model could change that. */
+  readonly fairnessGap?: string | undefined;
   /** The reason why the check gave no result, although an action seems to be owed. */
   readonly unjudged?: string | undefined;
 }
 
+const gaps = {
+  uncompared: 'a history went beyond a bound, so its end was not compared',
+  unlisted: 'the fair steps at the end of a history were too many, or could not be evaluated',
+  skipped: 'an action seemed to be owed, but may have needed a lost message that is not compared',
+};
+
 /** `steps` are all steps of the run that `checker` has checked, and `rest` is its last settling. */
 export function checkFairness(
+  checker: StepChecker,
+  model: Model,
+  run: Pick<RunAtRest, 'steps' | 'rest'>,
+): FairnessOutcome {
+  if (!hasFairness(checker.session.spec)) return {};
+  let outcome: FairnessOutcome = { isFairnessChecked: false };
+  if ([...run.rest.world.nodes.values()].some(({ up }) => !up)) return outcome;
+  const exception = orThrown(() => {
+    outcome = checkEnd(checker, model, run);
+    return undefined;
+  });
+  return exception === undefined ? outcome : { ...outcome, found: exception };
+}
+
+function checkEnd(
   checker: StepChecker,
   { fairness }: Model,
   { steps, rest }: Pick<RunAtRest, 'steps' | 'rest'>,
 ): FairnessOutcome {
   const { session } = checker;
-  if (!hasFairness(session.spec)) return {};
-  let owing = { kind: 'unchecked' } as Owing;
-  const exception = orThrown(() => {
-    const end = checker.end(rest.world);
-    if (end === undefined || !isAtRest(session, rest)) return undefined;
-    owing =
-      fairness !== undefined && session.mapping.byName === undefined
-        ? enabledAction(session, fairness, rest.world)
-        : (ifEvaluable(() =>
-            new OwedActions(session, { steps, rest, end }, fairness ?? {}).find(),
-          ) ?? owing);
-    return undefined;
-  });
-  if (!('step' in owing))
-    return {
-      found: exception,
-      wasAtRest: owing.kind === 'nothing',
-      skipsFairness: owing.kind === 'skipped',
-    };
+  const end = checker.end(rest.world);
+  if (end === undefined) return { isFairnessChecked: false, fairnessGap: gaps.uncompared };
+  const isStill = isAtRest(session, rest);
+  const isWhole = session.mapping.byName === undefined && !session.infers;
+  const run = { steps, rest, end, isStill };
+  const owing: Owing =
+    fairness !== undefined && isWhole && isStill
+      ? enabledAction(session, fairness, rest.world)
+      : (ifEvaluable(() => new OwedActions(session, run, fairness ?? {}).find()) ?? {
+          kind: 'unlisted',
+        });
+  if (owing.kind === 'nothing') return { isFairnessChecked: true };
+  if (!('step' in owing)) return { isFairnessChecked: false, fairnessGap: gaps[owing.kind] };
   const { action: name, args } = owing.step;
-  const message = `the code is at rest, but the fair action ${showAction({ name, args })} of ${session.mapping.module} is enabled`;
+  const action = `the fair action ${showAction({ name, args })} of ${session.mapping.module}`;
+  const message = isStill
+    ? `the code is at rest, but ${action} is enabled`
+    : `the code ${rest.end === 'livelock' ? 'repeats a cycle' : 'does not come to rest'}, and ${action} stays enabled without being taken`;
   const advice = `If the code need not take it, add \`fairness: { waived: { ${name}: 'the reason' } }\` to the model.`;
-  if (owing.kind === 'undecided')
+  if (owing.kind === 'owed') {
+    const about = { name: `fair ${name}`, class: `settled|fair ${name}` };
     return {
-      wasAtRest: false,
-      unjudged: `${message}, unless one of too many hidden states disables it. ${advice}`,
+      found: { kind: 'settled', ...about, message, advice: [advice] },
+      isFairnessChecked: true,
     };
-  const about = { name: `fair ${name}`, class: `settled|fair ${name}` };
-  return { found: { kind: 'settled', ...about, message, advice: [advice] }, wasAtRest: true };
+  }
+  const doubt =
+    rest.end === 'unfinished'
+      ? '. If the code takes it later, raise settleEventsMax'
+      : ', unless one of too many states disables it';
+  return { isFairnessChecked: false, unjudged: `${message}${doubt}. ${advice}` };
 }
 
 /** The check for a model that writes out its mapping, and has `fairness`. */
 function enabledAction(session: Session, fairness: FairnessRule, world: World): Owing {
   const enabled = enabledFairSteps(session.spec, session.stateOf(world), fairness.waived ?? {});
-  if (enabled === undefined) return { kind: 'unchecked' };
+  if (enabled === undefined) return { kind: 'unlisted' };
   if (enabled.length === 0) return { kind: 'nothing' };
   const external = externalActions(session, world, fairness.retransmits === true);
   const step = enabled.find(({ action }) => !external.has(action));
@@ -104,8 +131,10 @@ function enabledAction(session: Session, fairness: FairnessRule, world: World): 
 
 /** Whether nothing happens any more, or only a cycle that changes no compared variable. */
 function isAtRest(session: Session, { end, cycle, steps, world }: Settled): boolean {
-  if (end === 'unfinished' || [...world.nodes.values()].some(({ up }) => !up)) return false;
-  const valuesIn = (each: World) => session.correspondence?.observe(each) ?? session.stateOf(each);
+  if (end === 'unfinished') return false;
+  const valuesIn = (each: World) =>
+    session.correspondence?.observe(each) ??
+    (session.infers ? visibleValues(session, each) : session.stateOf(each));
   const values = valuesIn(world);
   const isSame = ({ after }: Applied) => valuesIn(after).every((value, at) => value === values[at]);
   return end === 'quiet' || steps.slice(cycle).every(isSame);
@@ -121,10 +150,7 @@ function ifEvaluable<T>(compute: () => T): T | undefined {
   }
 }
 
-/**
- * Undefined outside the constraints, or if the engine cannot enumerate the successors or expand the
- * fairness.
- */
+/** Undefined if the engine cannot enumerate the successors, or cannot expand the fairness. */
 export function enabledFairSteps(
   spec: Spec,
   state: State,
@@ -132,10 +158,9 @@ export function enabledFairSteps(
   conjuncts?: readonly Expr[],
 ): readonly Successor[] | undefined {
   return ifEvaluable(() => {
-    if (!spec.withinConstraints(state)) return undefined;
     const isSelected = (action: string): boolean => !Object.hasOwn(waived, action);
-    return fairSuccessors(spec, state, isSelected, conjuncts)?.filter((step) =>
-      spec.withinConstraints(step.state),
+    return fairSuccessors(spec, state, isSelected, conjuncts)?.filter(
+      (step) => !exceedsConstraint(spec, state, step.state),
     );
   });
 }

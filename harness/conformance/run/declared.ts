@@ -138,9 +138,7 @@ export function isRequiredOfRuns(model: Declaring, kind: AccountKind, name: stri
       // Duplicates are checked only in a network that can duplicate.
       return name === 'retries' || faults.includes('duplication');
     case 'fairness':
-      // Correct code need not come to rest within the constraints, unless a written mapping asks
-      // for the stricter check. The ledger also requires the account once a run has skipped it.
-      return model.mapping?.byName === undefined;
+      return model.evidence?.fairness !== false;
     case 'compaction':
       // A program that can compact gets an account too, but the model has not asked for it.
       return model.compaction !== undefined;

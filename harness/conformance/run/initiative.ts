@@ -22,6 +22,18 @@ export interface RunAtRest {
   readonly steps: readonly Applied[];
   readonly rest: Settled;
   readonly end: RunEnd;
+  /** Whether the compared variables no longer change. Otherwise the code keeps moving. */
+  readonly isStill: boolean;
+}
+
+/**
+ * The index of the step from which on the run does what it would go on doing: its cycle, or the
+ * second half of a settling that did not finish.
+ */
+export function lastPartOf({ steps, rest }: RunAtRest): number {
+  const { length } = rest.steps;
+  const start = rest.end === 'unfinished' ? Math.floor(length / 2) : (rest.cycle ?? length);
+  return steps.length - length + start;
 }
 
 /** The most events that an imagined call or input is followed for. */
@@ -30,7 +42,7 @@ const eventsMax = 200;
 export class Initiative {
   readonly #session: Session;
   readonly #run: RunAtRest;
-  /** The actions that the code takes when it is asked or reminded, or in its final cycle. */
+  /** The actions that the code takes when it is asked or reminded, or in the run's last part. */
   readonly #excused = new Set<string>();
   /** The actions that the nodes have taken for a timer, or for a message that is compared. */
   readonly #unprompted = new Set<string>();
@@ -42,12 +54,12 @@ export class Initiative {
   /** `repetitions` are the steps that the code would take for further copies of messages. */
   constructor(session: Session, run: RunAtRest, repetitions: readonly Applied[]) {
     const { scope, initial } = session;
-    const { steps, rest, end } = run;
+    const { steps, end } = run;
     this.#session = session;
     this.#run = run;
-    const cycleStart = steps.length - rest.steps.length + (rest.cycle ?? rest.steps.length);
+    const lastPart = lastPartOf(run);
     for (const [index, { event }] of steps.entries()) {
-      const names = index >= cycleStart ? this.#excused : this.#setFor(event);
+      const names = index >= lastPart ? this.#excused : this.#setFor(event);
       for (const name of this.#namesOf(end.verdictAt(index))) names.add(name);
     }
     const worlds = [initial, ...steps.map(({ after }) => after)];

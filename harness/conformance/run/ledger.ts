@@ -9,6 +9,7 @@ import { enabledEvents } from '../../simulation/enabled.ts';
 import { actsOn } from '../../simulation/event.ts';
 import type { Fault } from '../../simulation/fault.ts';
 import { hasFairness } from '../../tla/fair-steps.ts';
+import type { Spec } from '../../tla/spec.ts';
 import { checkedActions, type Explained } from '../mapping/explained.ts';
 import { isFailureName } from '../mapping/following/failure-actions.ts';
 import { isOrdinary } from '../mapping/inferred-steps.ts';
@@ -83,6 +84,12 @@ export class Ledger {
    */
   declareFormulas(names: readonly string[]): void {
     for (const name of names) this.#open('formulas', name, false);
+  }
+
+  /** Adds what the main specification requires besides its steps and invariants. */
+  declareSpecification(spec: Spec, model: Declaring): void {
+    this.declareFormulas(spec.undecided);
+    if (hasFairness(spec)) this.#open('fairness', '', isRequiredOfRuns(model, 'fairness', ''));
   }
 
   /** Does nothing for an item that the model does not declare. */
@@ -222,8 +229,7 @@ export class Ledger {
     for (const [name, counts] of timedCountsOf(steps, model))
       this.add('timed', name, counts?.decided);
     this.#addTimers(run, model);
-    if (run.wasAtRest !== undefined)
-      this.#open('fairness', '', run.skipsFairness === true).count += Number(run.wasAtRest);
+    this.#addFairness(run);
     this.add('messageChecks', 'retries', run.rest !== undefined);
     if (model.replay.faults.includes('duplication')) {
       const hasDelivery = steps.some(({ event }) => event.type === 'deliver');
@@ -231,6 +237,15 @@ export class Ledger {
     }
     for (const [node, { records }] of world.nodes)
       if (records.length > 0 && world.protocol.program(node).compacted) this.add('compaction');
+  }
+
+  #addFairness({ isFairnessChecked = false, fairnessGap }: Run): void {
+    const entry = this.#entry('fairness', '');
+    if (entry === undefined) return;
+    entry.count += Number(isFairnessChecked);
+    if (entry.count > 0) delete entry.why;
+    else if (fairnessGap !== undefined)
+      entry.why ??= `${fairnessGap}. To go without that check, add \`evidence: { fairness: false }\` to the model`;
   }
 
   /** Adds what the main mapping and each further mapping have compared, and have left out. */
@@ -253,7 +268,7 @@ export class Ledger {
     }
     for (const { session } of further) {
       this.declareFormulas(session.spec.undecided);
-      if (model.fairness && hasFairness(session.spec))
+      if (hasFairness(session.spec))
         this.declareFormulas([`the fairness of ${session.mapping.module}`]);
     }
   }

@@ -5,12 +5,16 @@
  *
  * - it needs a message that its node has missed (missed-messages.ts);
  * - the code would take it for an event of the workload, or for another copy of a message;
+ * - it is another answer to a message that the code has answered;
  * - it needs no message, and may belong to the environment. The run must show that it does not
  *   (initiative.ts), and `WF_vars(Next)` alone does not oblige any node to start something.
  *
  * With hidden variables, the action must be owed in every state that explains the run, and also
- * after any actions that the code cannot show.
+ * after any actions that the code cannot show. If the code keeps moving, the action must be owed
+ * throughout the last part of the run. Only a cycle proves that it will never be taken.
  */
+import { keyOf } from '../../simulation/key.ts';
+import { exceedsConstraint } from '../../tla/constraint-conjuncts.ts';
 import { EvaluationError, orError } from '../../tla/diagnostic.ts';
 import { type FairStep, fairStepsOf, successorsMax } from '../../tla/fair-steps.ts';
 import { type OpenRelation, openRelation } from '../../tla/open-relation.ts';
@@ -22,21 +26,24 @@ import { integersIn } from '../mapping/following/step-goal.ts';
 import { isSameState } from '../mapping/inferred-goal.ts';
 import type { Session } from '../mapping/session.ts';
 import type { FairnessRule } from '../model/model.ts';
-import { Initiative, type RunAtRest } from './initiative.ts';
+import { Initiative, lastPartOf, type RunAtRest } from './initiative.ts';
 import { type Receipts, receiptsOf } from './missed-messages.ts';
 
 export type Owing =
+  | { readonly kind: 'nothing' }
   /** `skipped`: a step seems to be owed, but may need a missed message that is not compared. */
-  | { readonly kind: 'nothing' | 'unchecked' | 'skipped' }
-  /** `undecided`: the step is owed in one state that explains the run, but there are too many. */
+  | { readonly kind: 'unlisted' | 'skipped' }
+  /** `undecided`: the step is owed as far as was checked, but the run or the states go on. */
   | { readonly kind: 'owed' | 'undecided'; readonly step: Successor };
 
 /** The most states that actions which the code cannot show are followed to. */
 const statesMax = 2000;
+/** The most states of a run's last part in which an action is looked for. */
+const passedStatesMax = 200;
 
 /** The part of a state's future that the code cannot show. */
 interface Outlook {
-  readonly owed: Successor | undefined;
+  readonly owed: readonly Successor[];
   /** The states after the fair actions that the code cannot show. */
   readonly next: readonly State[];
 }
@@ -67,35 +74,63 @@ export class OwedActions {
 
   /** Throws EvaluationError, and DiagnosticError for fairness that the engine cannot expand. */
   find(): Owing {
-    const { state, candidates } = this.#run.end;
-    const step = this.#inevitableStep(state);
-    if (step === undefined) return { kind: this.#isIncomplete ? 'unchecked' : 'nothing' };
-    // Nothing tells which actions depend on a message that is not compared.
-    if (this.#receipts.missed.some((message) => !this.#view.network.isCompared(message)))
-      return { kind: 'skipped' };
-    const starts = candidates();
-    const states = new Map((starts ?? [state]).map((each) => [this.#keyOf(each), each]));
+    const { end, rest, isStill } = this.#run;
+    let steps = this.#inevitableSteps(end.state);
+    const passed = isStill || steps.length === 0 ? [] : this.#passedStates();
+    for (const state of passed.slice(-passedStatesMax)) {
+      if (steps.length === 0) break;
+      const owed = this.#inevitableSteps(state);
+      steps = steps.filter((step) => owed.some((other) => isSameAction(other, step)));
+    }
+    const [step] = steps;
+    if (step === undefined) return { kind: this.#isIncomplete ? 'unlisted' : 'nothing' };
+    if (this.#hasMissedUncompared()) return { kind: 'skipped' };
+    // The last part of the run is known in only one of the ways that explain it.
+    const isUnproved = !isStill && (this.#session.infers || passed.length > passedStatesMax);
+    const starts = end.candidates();
+    const states = new Map((starts ?? [end.state]).map((each) => [this.#keyOf(each), each]));
     for (const each of states.values()) {
-      if (this.#inevitableStep(each) === undefined) return { kind: 'nothing' };
+      if (this.#inevitableSteps(each).length === 0)
+        return { kind: this.#isIncomplete ? 'unlisted' : 'nothing' };
       if (states.size > statesMax) return { kind: 'undecided', step };
       for (const next of this.#silentSuccessors(each)) states.set(this.#keyOf(next), next);
     }
-    return { kind: starts === undefined ? 'undecided' : 'owed', step };
+    const isOpen = starts === undefined || isUnproved || rest.end === 'unfinished';
+    return { kind: isOpen ? 'undecided' : 'owed', step };
   }
 
-  /** A step that is owed in this state, or after any fair actions that the code cannot show. */
-  #inevitableStep(state: State, path: readonly string[] = []): Successor | undefined {
+  /** The distinct states of the last part of the run. */
+  #passedStates(): readonly State[] {
+    const { steps, end } = this.#run;
+    const verdicts = [...steps.keys()].slice(lastPartOf(this.#run)).map(end.verdictAt);
+    const states = verdicts.flatMap((verdict) => (verdict.kind === 'actions' ? verdict.path : []));
+    return [...new Map(states.map((state) => [this.#keyOf(state), state])).values()];
+  }
+
+  /**
+   * Nothing tells which actions depend on a message that is not compared. A message that is still
+   * in flight does not count, because code that keeps moving may always have one.
+   */
+  #hasMissedUncompared(): boolean {
+    const inFlight = new Set(this.#run.rest.world.network.inFlight.map(keyOf));
+    return this.#receipts.missed.some(
+      (message) => !this.#view.network.isCompared(message) && !inFlight.has(keyOf(message)),
+    );
+  }
+
+  /** The steps that are owed in this state, or after any fair actions that the code cannot show. */
+  #inevitableSteps(state: State, path: readonly string[] = []): readonly Successor[] {
     const key = this.#keyOf(state);
-    if (path.includes(key)) return undefined;
+    if (path.includes(key)) return [];
     if (this.#outlooks.size > statesMax) this.#isIncomplete = true;
-    if (this.#isIncomplete) return undefined;
+    if (this.#isIncomplete) return [];
     const outlook = this.#outlooks.get(key) ?? this.#outlookOf(state);
     this.#outlooks.set(key, outlook);
     let { owed } = outlook;
-    if (owed !== undefined) return owed;
+    if (owed.length > 0) return owed;
     for (const next of outlook.next) {
-      owed = this.#inevitableStep(next, [...path, key]);
-      if (owed === undefined) return undefined;
+      owed = this.#inevitableSteps(next, [...path, key]);
+      if (owed.length === 0) return owed;
     }
     this.#outlooks.set(key, { ...outlook, owed });
     return owed;
@@ -104,7 +139,7 @@ export class OwedActions {
   #outlookOf(state: State): Outlook {
     const { spec } = this.#session;
     const list = (limit: number) => this.#relation.stepper()(state, this.#integers, limit);
-    const fair = spec.withinConstraints(state) ? fairStepsOf(spec, state, list) : undefined;
+    const fair = fairStepsOf(spec, state, list);
     this.#isIncomplete ||= fair === undefined;
     // A hidden node is not compared, so nothing obliges it to act.
     const hiddenNodes = [...this.#view.network.hiddenNodes.values()];
@@ -115,7 +150,7 @@ export class OwedActions {
     // An action that can also be taken without a visible effect satisfies its fairness in that way.
     const isOwed = (step: FairStep): boolean =>
       !silent.some((other) => isSameAction(other, step)) && this.#isUpToNodes(state, step);
-    return { owed: steps.find(isOwed), next: silent.map((step) => step.state) };
+    return { owed: steps.filter(isOwed), next: silent.map((step) => step.state) };
   }
 
   /** The states after actions that the code cannot show. A message that has arrived is not lost. */
@@ -157,7 +192,7 @@ export class OwedActions {
       const result = network.without(to, missed);
       const isSame = (other: Successor): boolean =>
         other.action === action && isSameState(network.without(other.state, missed), result);
-      return this.#session.spec.withinConstraints(to) && others.some(isSame);
+      return !exceedsConstraint(this.#session.spec, state, to) && others.some(isSame);
     });
   }
 
@@ -174,7 +209,7 @@ export class OwedActions {
   #isUpToNodes(state: State, step: FairStep): boolean {
     this.#initiative ??= new Initiative(this.#session, this.#run, this.#receipts.repetitions);
     if (this.#initiative.isExcused(step)) return false;
-    if (this.#needsMessage(state, step)) return true;
+    if (this.#needsMessage(state, step)) return !this.#isSecondAnswer(state, step);
     // A hidden variable, such as an inbox, may have taken over a message that the node has missed.
     const { hidden = [], byName } = this.#session.mapping;
     const hidesVariable = hidden.length > 0 || byName?.hidden?.some((name) => name.includes('.'));
@@ -184,6 +219,21 @@ export class OwedActions {
     const isAboutAll = (names: ReadonlySet<string>): boolean =>
       all.length > 1 && all.every((name) => names.has(name));
     return !step.conditions.every(isAboutAll) && this.#initiative.isOwn(step);
+  }
+
+  /**
+   * Whether the step only answers a message that another action has answered already, where one
+   * fairness condition covers both actions. The specification then leaves the choice to the code.
+   */
+  #isSecondAnswer(state: State, { args, state: to, conditions }: FairStep): boolean {
+    const view = this.#view;
+    const request = view.entriesInSets(state).find(({ message }) => args.includes(message));
+    if (request === undefined || !view.hasSameVariables(state, to)) return false;
+    const isFirstAnswer = (other: Successor): boolean =>
+      other.args.includes(request.message) &&
+      isSameState(other.state, state) &&
+      conditions.every((names) => names.has(other.action));
+    return this.#relation.stepper()(state, this.#integers, successorsMax).some(isFirstAnswer);
   }
 
   #needsMessage(state: State, step: Successor): boolean {

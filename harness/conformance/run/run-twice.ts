@@ -56,7 +56,7 @@ export function runAgain({ session, checks }: Stage, run: Run): Failure | undefi
   if (divergence !== undefined) return divergence;
   for (const mappingSession of sessions) {
     // Only the main mapping is checked for fair actions at rest.
-    const rest = mappingSession === session && run.wasAtRest ? run.rest : undefined;
+    const rest = mappingSession === session && run.isFairnessChecked ? run.rest : undefined;
     const failure =
       changedAtStart(mappingSession) ??
       withUncachedCopy(mappingSession.spec, (spec) =>

@@ -14,7 +14,7 @@ interface Waiting {
   /** The periods of settling so far. The run adds to them. */
   readonly settlings: readonly Settled[];
   readonly down: readonly NodeId[] | undefined;
-  /** Whether the model's condition `settled` is still false in the current world. */
+  /** Whether the model's `settled` is still false, or a fair action is still owed. */
   readonly isLate: () => boolean;
 }
 

@@ -27,9 +27,9 @@ UndefinedInv == shown = {} \/ <<>>[secret]
 ====
 `;
 
-export function dealerSpec(config = '') {
+export function dealerSpec(config = '', edit = (module: string) => module) {
   return loadSpec({
-    resolver: memoryResolver({ 'specs/dealer/Dealer.tla': text }),
+    resolver: memoryResolver({ 'specs/dealer/Dealer.tla': edit(text) }),
     specPath: 'specs/dealer/Dealer.tla',
     config: {
       text: `CONSTANT Card = {1, 2, 3, 4}\nINIT Init\nNEXT Next\n${config}`,

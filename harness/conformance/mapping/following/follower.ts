@@ -17,6 +17,7 @@ import type { State } from '../../../tla/spec.ts';
 import { codeOf } from '../../../tla/values/intern.ts';
 import type { Value } from '../../../tla/values/value.ts';
 import { pathTo, type Reached } from '../action-search.ts';
+import { SuccessorLimitError } from '../allowed-steps.ts';
 import type { Allowed, Explained } from '../explained.ts';
 import {
   type Finding,
@@ -39,7 +40,6 @@ import {
   type SearchOptions,
   type Step,
   StepSearch,
-  SuccessorLimitError,
   stepsTo,
 } from './step-search.ts';
 

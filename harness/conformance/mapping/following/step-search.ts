@@ -20,6 +20,7 @@ import type { ModelBound, Stepper } from '../../../tla/open-relation.ts';
 import type { State, Successor } from '../../../tla/spec.ts';
 import { argumentAt, type FunctionValue, imagesOf, type Value } from '../../../tla/values/value.ts';
 import { ActionSearch, pathTo, type Reached, type SearchProblem } from '../action-search.ts';
+import { uncut } from '../allowed-steps.ts';
 import { addOvershoot, distanceBetween, haveSameDomain, type Overshoot } from '../distance.ts';
 import type { Reading } from '../explained.ts';
 import { stepsOf } from '../named-steps.ts';
@@ -62,9 +63,6 @@ export interface Outcome {
 
 /** The most states whose successors are listed for one step. */
 const expansionsMax = 2_000;
-
-/** A state has more successors than a search can examine. The message names the action. */
-export class SuccessorLimitError extends EvaluationError {}
 
 export class StepSearch {
   readonly change: NetworkChange;
@@ -232,9 +230,7 @@ export class StepSearch {
   /** Throws SuccessorLimitError. */
   #stepsFrom(stepper: Stepper, from: State): readonly Successor[] {
     const steps = stepper(from, this.#integers(), successorsMax);
-    if (steps.length < successorsMax) return steps;
-    const action = steps.at(-1)?.action;
-    throw new SuccessorLimitError(`${action} gives one state ${successorsMax} successors or more`);
+    return uncut(steps, steps.at(-1)?.action ?? '', successorsMax);
   }
 
   #isPermitted(from: State, { action, state }: Successor, isFailure: boolean): boolean {
@@ -249,14 +245,15 @@ export class StepSearch {
   /** The steps of the actions that the step's rule names next. */
   #namedSuccessors({ state: from, by }: Reached<Step>, remaining: readonly Reading[]): Step[] {
     return remaining.flatMap(([next, ...rest]) =>
-      (next === undefined ? [] : stepsOf(this.#correspondence.spec, next, from)).flatMap(
-        ({ action: { name, args }, state }) => {
-          const purges = this.#purges(from, state);
-          if ((purges && this.goal.failures !== 'any') || this.#addsUnsent(from, state)) return [];
-          const hasPurged = purges || by?.hasPurged === true;
-          return { action: name, args, state, hasPurged, remaining: [rest] };
-        },
-      ),
+      (next === undefined
+        ? []
+        : stepsOf(this.#correspondence.spec, next, from, successorsMax)
+      ).flatMap(({ action: { name, args }, state }) => {
+        const purges = this.#purges(from, state);
+        if ((purges && this.goal.failures !== 'any') || this.#addsUnsent(from, state)) return [];
+        const hasPurged = purges || by?.hasPurged === true;
+        return { action: name, args, state, hasPurged, remaining: [rest] };
+      }),
     );
   }
 

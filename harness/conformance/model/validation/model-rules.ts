@@ -129,6 +129,7 @@ export const modelFields: Table<Model> = {
       effectiveFaults: required(recordOf(number, oneOf(faultKinds))),
       untaken: textsByName,
       readOnly: flag,
+      fairness: flag,
       branches: number,
     }),
   ),

@@ -3,6 +3,7 @@ import { refine } from '../../../../harness/conformance/checks/refine.ts';
 import { replay } from '../../../../harness/conformance/checks/replay.ts';
 import { bind } from '../../../../harness/conformance/mapping/session.ts';
 import { inferred } from '../../../../harness/conformance/model/mapping.ts';
+import { input } from '../../../../harness/conformance/model/moves.ts';
 import { grammarFiles } from '../../../../harness/files.ts';
 import { applyDetailed } from '../../../../harness/simulation/apply.ts';
 import { loadGrammar } from '../../../../harness/tla/syntax/grammar.ts';
@@ -64,6 +65,17 @@ describe('a mapping that hides a variable', () => {
     };
     const model = dealerModel(() => 1, { mapping: { ...mapping, actions } });
     expect(replay(model, dealerSpec()).failure).toMatchObject({ kind: 'step', name });
+  });
+
+  it.each([
+    ['one state', "secret' = c", "secret' \\in 1..1000000000", 'Draw gives one state 50000'],
+    ['all candidates', "secret' = c", "secret' \\in 1..1000", 'Draw has 200000 steps'],
+    ['Init', 'secret \\in Card', 'secret \\in 1..1000000000', 'Init has 200000 states'],
+  ])('is unknown if the variable has too many values in %s', (_, find, many, reason) => {
+    const spec = dealerSpec('', (module) => module.replace(find, many));
+    const draws = { ...honest.replay, workload: () => [input('dealer', 'draw')], eventsMax: 4 };
+    const { verdict, shortfalls } = replay({ ...honest, replay: draws }, spec, { histories: 2 });
+    expect([verdict, shortfalls[0]]).toEqual(['unknown', expect.stringContaining(reason)]);
   });
 
   it('is rejected if it hides all the others too', () => {

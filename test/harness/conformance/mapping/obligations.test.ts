@@ -233,7 +233,7 @@ Spec == Init /\ [][Add]_total /\ WF_total(Add)`,
     expect([verdict, ...shortfalls]).toEqual(['vacuous', expect.stringContaining('fairness')]);
   });
 
-  test('does not require code to rest within the constraints', () => {
-    expect(countingOnce('CONSTRAINT IsSmall').verdict).toBe('ok');
+  test('is also vacuous beyond a constraint', () => {
+    expect(countingOnce('CONSTRAINT IsSmall').verdict).toBe('vacuous');
   });
 });

@@ -20,6 +20,9 @@ interface SmallProgram {
   readonly receive?: (state: Data, message: Data) => readonly Data[] | undefined;
   /** The messages that the node sends at its start. */
   readonly sends?: readonly Data[];
+  /** The timers that the node sets at its start, with their ticks. They are periodic. */
+  readonly timers?: Readonly<Record<string, number>>;
+  readonly timeout?: (state: Data, timer: string) => readonly Data[] | undefined;
   /** With this handler, the node saves each state, and gets the last of them when it restarts. */
   readonly restart?: (saved: Data) => readonly Data[];
 }
@@ -41,11 +44,17 @@ export interface SmallSystem {
   readonly workload?: (world: World) => readonly Data[];
   readonly crashesMax?: number;
   readonly histories?: number;
+  readonly settleEventsMax?: number;
   /** Further fields of the model. */
   readonly model?: Data;
 }
 
-function programOf(source: string, { state, sends = [], input, receive, restart }: SmallProgram) {
+function programOf(source: string, program: SmallProgram) {
+  const { state, sends = [], timers = {}, input, receive, restart, timeout } = program;
+  const withTimers = (step: Data, names: readonly string[]) => {
+    const effects = names.map((timer) => ({ kind: 'setTimer', timer, ticks: timers[timer] }));
+    return step && { ...step, effects: [...step.effects, ...effects] };
+  };
   const save = (record: Data) => (restart ? [{ kind: 'persist', record }] : []);
   const handler = (handle: SmallProgram['input']) => (old: Data, given: Data) => {
     const result = handle?.(old, given);
@@ -56,9 +65,10 @@ function programOf(source: string, { state, sends = [], input, receive, restart 
     start: (_: string, records: readonly Data[]) =>
       records.length > 0
         ? handler(restart)(records.at(-1), undefined)
-        : handler(() => [state, ...sends])(state, undefined),
+        : withTimers(handler(() => [state, ...sends])(state, undefined), Object.keys(timers)),
     input: handler(input),
     receive: handler(receive),
+    timeout: (old: Data, timer: string) => withTimers(handler(timeout)(old, timer), [timer]),
   };
 }
 

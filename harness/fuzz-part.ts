@@ -9,7 +9,8 @@ import type { Model } from './conformance/model/model.ts';
 import type { FuzzResult } from './conformance/result/fuzz-result.ts';
 import { defaultSeed } from './conformance/run/rounds.ts';
 import type { RandomOptions } from './parts.ts';
-import { loadFor, type ProjectPaths, reportOptionsOf } from './project-paths.ts';
+import { loadFor, type ProjectPaths } from './project-paths.ts';
+import { reportOptionsOf } from './report-options.ts';
 import { withStatedConfigs } from './stated-configs.ts';
 
 export const fuzzEvents = 10_000;

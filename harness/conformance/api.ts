@@ -54,8 +54,6 @@ export { redirectWarnings, InvalidModelError } from '../invalid-model.ts';
 export type { MutantCheckpoint } from './mutants/automatic/automatic.ts';
 export { scoreOf } from './mutants/automatic/score.ts';
 export { combineAutomatic } from './mutants/automatic/verdict.ts';
-export { mayHaveExportList, withSingleExports } from './mutants/export-lists.ts';
-export { compileStringNames, mayHaveStringName } from './mutants/string-names.ts';
 export { withImports } from './mutants/imported-file.ts';
 export { combineMutants } from './mutants/mutate.ts';
 export { strictly, outdatedPatches, survives } from './mutants/outdated.ts';

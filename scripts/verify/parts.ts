@@ -7,7 +7,8 @@ import {
   type ReportOptions,
   requireSpecification,
 } from '../../harness/conformance/api.ts';
-import { loadFor, reportOptionsOf } from '../../harness/project-paths.ts';
+import { loadFor } from '../../harness/project-paths.ts';
+import { reportOptionsOf } from '../../harness/report-options.ts';
 import type { Event } from '../../harness/simulation/api.ts';
 import { recordEvents, recordHistory } from '../../harness/validation/api.ts';
 import { CommandError } from '../command/command-error.ts';

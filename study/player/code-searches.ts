@@ -56,6 +56,7 @@ function reportOptions(
   const files = player.data.texts.filter(([path]) => path.endsWith('.ts'));
   return {
     sources: () => files.map(([path, text]) => ({ path, text })),
+    callsIn: player.callsIn,
     investigation: new Investigation({
       seconds: shrinkSeconds,
       onFailure: () => onProgress('A run has failed, and is being shortened'),

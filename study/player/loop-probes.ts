@@ -3,8 +3,7 @@
  * line keeps its number.
  */
 import { type AnyNode, parse } from 'acorn';
-
-type Insertion = readonly [position: number, text: string];
+import { childrenOf, type Insertion, withInsertions } from '../../harness/lib/syntax-trees.ts';
 
 /** Code with a syntax error stays as it is, and fails when it is evaluated. */
 export function withProbes(file: string, code: string): string {
@@ -14,11 +13,7 @@ export function withProbes(file: string, code: string): string {
   } catch {
     return code;
   }
-  const insertions = insertionsIn(program, { file, name: 'The file' });
-  // The sort is stable, so insertions at one position stay nested.
-  insertions.sort(([a], [b]) => a - b);
-  const pieces = insertions.map(([at, text], i) => code.slice(insertions[i - 1]?.[0], at) + text);
-  return pieces.join('') + code.slice(insertions.at(-1)?.[0]);
+  return withInsertions(code, insertionsIn(program, { file, name: 'The file' }));
 }
 
 interface Context {
@@ -72,10 +67,4 @@ function nameIn(node: AnyNode): string | undefined {
 function pauses(node: AnyNode): boolean {
   if (/^(Yield|Await)Expression$/.test(node.type)) return true;
   return !isFunction(node) && childrenOf(node).some(pauses);
-}
-
-function childrenOf(node: AnyNode): readonly AnyNode[] {
-  return Object.values(node)
-    .flat()
-    .filter((child) => typeof child?.type === 'string');
 }

@@ -5,6 +5,7 @@
  */
 
 import { withExplainedRefusal } from '../../harness/conformance/explain/refusal.ts';
+import type { CallsIn } from '../../harness/conformance/explain/running-actions.ts';
 import type { Explained } from '../../harness/conformance/mapping/explained.ts';
 import { type Finding, violatedInvariant } from '../../harness/conformance/mapping/finding.ts';
 import { furtherSessions } from '../../harness/conformance/mapping/further-mappings.ts';
@@ -32,6 +33,7 @@ import { wrongAnswer } from './wrong-answer.ts';
 export interface Bound {
   readonly model: Model;
   readonly session: Session;
+  readonly callsIn?: CallsIn;
 }
 
 /** A finding, with the index of its step. */
@@ -57,14 +59,14 @@ export function clientChecks(model: Model): Checks {
 }
 
 export function observe(bound: Bound, script: Script): Observed {
-  const { model, session } = bound;
+  const { model, session, callsIn } = bound;
   const { settles = false } = script;
   const events = withLocalNumbers(session.initial, script.events);
   const play = (checks: Checks): Run => {
     const run = runOnce(session, checks, events, settles, 'scripted');
     const { found } = run;
     const isRefused = found?.kind === 'step' && found.further === undefined;
-    return isRefused ? withExplainedRefusal(session, { ...run, found }, () => undefined) : run;
+    return isRefused ? withExplainedRefusal(session, { ...run, found }, callsIn) : run;
   };
   const strict = play(checksOf(model));
   const first = findingOf(strict);

@@ -4,6 +4,7 @@
  * that ran.
  */
 
+import type { CallsIn } from '../../harness/conformance/explain/running-actions.ts';
 import { bind, sharedCache } from '../../harness/conformance/mapping/session.ts';
 import { defineModel } from '../../harness/conformance/model/define-model.ts';
 import type { Model } from '../../harness/conformance/model/model.ts';
@@ -40,6 +41,8 @@ export interface Play extends Bound, Observed {
 export interface Player {
   readonly data: ProtocolData;
   model(change?: CodeChange): Promise<Model>;
+  /** For the explanation of a refused step. It has only the calls that return a step. */
+  readonly callsIn: CallsIn;
   /** The player of another model among the same modules. */
   withModel(file: string): Player;
   /** Throws DiagnosticError. */
@@ -98,18 +101,25 @@ export function createPlayer(data: ProtocolData, shared: SharedModules): Player 
     marks = undefined;
     return recorded.flatMap((mark) => data.functions[mark] ?? []);
   };
+  const callsIn: CallsIn = (step) =>
+    functionsOf(step).map(({ name, file }) => ({
+      name,
+      tags: data.functions.filter((f) => f.name === name && f.file === file).map(({ tag }) => tag),
+      returned: 'step',
+    }));
   return {
     data,
     model,
+    callsIn,
     withModel: (file) => createPlayer({ ...data, model: file }, shared),
     spec,
     checkedSpec,
     async play(script, change) {
-      const correct = boundFor(await model(), script, spec);
+      const correct = { ...boundFor(await model(), script, spec), callsIn };
       const common = { data, script, functionsOf };
       if (change === undefined)
         return withRestartSteps({ ...common, ...correct, ...observe(correct, script) });
-      const faulty = boundFor(await model(change), script, spec);
+      const faulty = { ...boundFor(await model(change), script, spec), callsIn };
       const { counterpart, ...observed } = observeBeside(faulty, correct, script);
       return withRestartSteps({
         ...common,

@@ -12,7 +12,7 @@ import type { Comparison } from '../mapping/comparison.ts';
 import { distanceBetween } from '../mapping/distance.ts';
 import { isFailureName } from '../mapping/following/failure-actions.ts';
 import { isSameState } from '../mapping/inferred-goal.ts';
-import type { RunningActions } from '../mapping/running-action.ts';
+import type { RunningActions } from './running-actions.ts';
 
 const actionsMax = 8;
 /** Of each length, this many sequences with a mistake are extended, and as many without. */
@@ -49,9 +49,9 @@ const costs = {
   eachAction: 0.03,
   /** Of two orders, the one is preferred in which the code has done more before its mistake. */
   afterMistake: 0.002,
-  /** For each action whose function has returned a step, and that the sequence lacks. */
+  /** For each function that has returned a step, and whose action the sequence lacks. */
   missingAction: 0.75,
-  /** For an action whose function was not seen, although others were. */
+  /** For an action whose function has not acted, although others have. */
   unseenAction: 0.1,
   unseenMistake: 0.3,
   failureAction: 0.5,
@@ -107,7 +107,7 @@ export function intendedActions(
       open.filter(({ steps }) => steps.some(hasMistake) === isMistaken).slice(0, beamWidth),
     );
   }
-  const isConfirmed = best?.steps.some((step) => isAmong(step, evidence.running.stepping));
+  const isConfirmed = best?.steps.some((step) => isAmong(step, evidence.running.stepping.flat()));
   return bound <= costMax || isConfirmed ? best : undefined;
 }
 
@@ -131,7 +131,7 @@ function extensions(sequence: Sequence, evidence: Evidence, bound: number): read
   const isIdle = (step: IntendedStep): boolean => {
     if (!isSameState(step.state, from)) return false;
     // A function may return a step that changes nothing. The sequence still needs its action.
-    const isNeeded = isAmong(step, evidence.running.stepping) && !hasMistake(step);
+    const isNeeded = isAmong(step, evidence.running.stepping.flat()) && !hasMistake(step);
     return !isNeeded || steps.some(({ action }) => action === step.action);
   };
   return evidence
@@ -210,7 +210,7 @@ function costOfStep(
 
 function priced(sequence: Omit<Sequence, 'cost'>, evidence: Evidence): Sequence {
   const missing = evidence.running.stepping.filter(
-    (action) => !sequence.steps.some((step) => isAmong(step, [action])),
+    (actions) => !sequence.steps.some((step) => isAmong(step, actions)),
   );
   const cost = sequence.spent + missing.length * costs.missingAction;
   return { ...sequence, cost: cost + costOfResult(sequence, evidence) };

@@ -15,7 +15,7 @@ import type { Comparison } from '../mapping/comparison.ts';
 import { describeThrow, isInterrupted } from '../mapping/dictionary.ts';
 import { differences, withoutCommon } from '../mapping/difference.ts';
 import { haveSameDomain } from '../mapping/distance.ts';
-import type { Explained, Forbidden } from '../mapping/explained.ts';
+import { type Explained, type Forbidden, namesAt } from '../mapping/explained.ts';
 import {
   disagreementLine,
   type Finding,
@@ -26,10 +26,9 @@ import {
 import { isInteger, partsOf } from '../mapping/following/step-goal.ts';
 import { actionOf, isSameState } from '../mapping/inferred-goal.ts';
 import { isOrdinary } from '../mapping/inferred-steps.ts';
-import { runningActions } from '../mapping/running-action.ts';
 import type { Session } from '../mapping/session.ts';
+import type { Variation } from '../model/settings.ts';
 import type { Run } from '../run/run.ts';
-import type { FunctionOf } from './function-of-action.ts';
 import {
   type Evidence,
   hasMistake,
@@ -41,6 +40,7 @@ import {
   writesOf,
 } from './intended-actions.ts';
 import { lostState } from './lost-state.ts';
+import { type CallsIn, type RunningActions, runningActions } from './running-actions.ts';
 import { ifDefined } from './search-violation.ts';
 import {
   networkVariables,
@@ -58,26 +58,35 @@ type Failing = Run & { readonly found: Finding; readonly remark?: string | undef
 export function withExplainedRefusal<R extends Failing>(
   session: Session,
   run: R,
-  functionOf: FunctionOf,
+  callsIn: CallsIn = () => [],
 ): R {
   activate(session.spec);
+  const { variation } = session.scope as { readonly variation?: Variation };
+  const runningIn: RunningIn = (step, actions) =>
+    runningActions(callsIn(step, variation), actions, session.mapping.module);
   try {
-    return explained(session, run, functionOf);
+    return explained(session, run, runningIn);
   } catch (error) {
     const remark = describeThrow('The explanation of the step', error);
     return { ...run, remark: [run.remark ?? [], remark].flat().join('\n') };
   }
 }
 
-function explained<R extends Failing>(session: Session, given: R, functionOf: FunctionOf): R {
-  const run = { ...given, explained: given.explained.map((each) => withLabels(session, each)) };
+/** Those of these actions whose functions have run in the step. */
+type RunningIn = (step: Applied, actions: readonly string[]) => RunningActions;
+
+function explained<R extends Failing>(session: Session, given: R, runningIn: RunningIn): R {
+  const labelled = given.explained.map((each, at) =>
+    withLabels(session, namedAfterFunctions(each, given.steps[at] as Applied, runningIn)),
+  );
+  const run = { ...given, explained: labelled };
   const { found } = run;
   const step = run.steps.at(-1);
   if (found.kind !== 'step' || found.nearest?.isUnknowable || step === undefined) return run;
   const better =
     lostState(session, run, found) ??
     (found.forbidden.isInferred
-      ? byIntendedActions(session, step, found, (action) => functionOf(action, step.node)?.name)
+      ? byIntendedActions(session, step, found, runningIn)
       : byNamedAction(session, step, found));
   if (better === undefined) return run;
   return {
@@ -85,6 +94,18 @@ function explained<R extends Failing>(session: Session, given: R, functionOf: Fu
     found: { ...better, class: found.class, ...(found.further && { further: found.further }) },
     explained: run.explained.with(-1, better.forbidden),
   };
+}
+
+/** If several actions make the same change, the step is named after the one whose function ran. */
+function namedAfterFunctions(answer: Explained, step: Applied, runningIn: RunningIn): Explained {
+  if (answer.kind !== 'actions') return answer;
+  const actions = answer.actions.map((action, at) => {
+    const equivalents = answer.equivalents?.[at] ?? [];
+    if (equivalents.length < 2) return action;
+    const { seen } = runningIn(step, namesAt(answer, at));
+    return equivalents.find(({ name }) => name === seen[0]) ?? action;
+  });
+  return { ...answer, actions };
 }
 
 /** Renames an inferred action such as `Next` after the disjunct that it has taken. */
@@ -135,7 +156,7 @@ function byIntendedActions(
   session: Session,
   step: Applied,
   found: StepFinding,
-  functionOf: (action: string) => string | undefined,
+  runningIn: RunningIn,
 ): StepFinding | undefined {
   const { spec, correspondence } = session;
   const comparisons =
@@ -157,7 +178,7 @@ function byIntendedActions(
       ...candidatesOf(step, comparison, after),
       isWanted: (names) => !names.some((name) => unwanted.includes(name)),
     }),
-    running: runningActions(step, actions, functionOf),
+    running: runningIn(step, actions),
     mentioned: new Set(mentioned.map((each) => valueIfAny(comparison.toValue, each))),
   };
   let sequence = intendedActions(comparisons, evidence);
@@ -243,7 +264,7 @@ function faultyIndex({ comparison, steps, state }: Sequence, { spec, running }: 
     wrongMessages(state) > 0 ? steps.findIndex((step) => wrongMessages(step.state) > 0) : -1;
   const suspects = [steps.findIndex(hasMistake), sender, ...lastWriters].filter((at) => at >= 0);
   if (suspects.length > 0) return Math.min(...suspects);
-  const stepping = steps.findLastIndex((step) => isAmong(step, running.stepping));
+  const stepping = steps.findLastIndex((step) => isAmong(step, running.stepping.flat()));
   return stepping < 0 ? steps.length - 1 : stepping;
 }
 

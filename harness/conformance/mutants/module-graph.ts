@@ -138,10 +138,12 @@ function evaluator(
 }
 
 /**
+ * A compiled module as a function of `exports`, `module`, `require` and the probe.
+ *
  * `new Function` would put two lines before the code, and so shift every line in a stack trace. In
  * a scope of its own, the code may declare the name `module`.
  */
-function functionOf(file: string, code: string): ReturnType<FunctionConstructor> {
+export function functionOf(file: string, code: string): ReturnType<FunctionConstructor> {
   const parameters = `exports, module, require, ${stepName}`;
   const text = `(function (${parameters}) {(() => {${code}\n})();})\n//# sourceURL=${file}`;
   // biome-ignore lint/security/noGlobalEval: evaluating the module is the job of this file.

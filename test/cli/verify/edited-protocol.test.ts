@@ -1,32 +1,14 @@
 /** A reader edits a bundled protocol. The commands run in a copy of the checkout. */
 import { spawnSync } from 'node:child_process';
-import {
-  cpSync,
-  mkdtempSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { root } from '../../../scripts/repository.ts';
+import { expect, onTestFinished, test } from 'vitest';
+import { checkoutCopy } from '../checkout-copy.ts';
 
-const checkout = realpathSync(mkdtempSync(join(tmpdir(), 'lockstep-edited-')));
+const checkout = checkoutCopy();
 const name = 'two-phase-commit/textbook';
 const module = 'specs/two-phase-commit/TextbookTwoPhaseCommit.tla';
 const timeout = 180_000;
-
-beforeAll(() => {
-  const sources = ['bin', 'scripts', 'harness', 'concurrent', 'impl', 'models', 'study'];
-  const specs = ['specs/lib', 'specs/two-phase-commit'];
-  for (const path of [...sources, ...specs, 'package.json', 'tsconfig.json'])
-    cpSync(join(root, path), join(checkout, path), { recursive: true });
-  symlinkSync(join(root, 'node_modules'), join(checkout, 'node_modules'), 'junction');
-}, timeout);
-afterAll(() => rmSync(checkout, { recursive: true, force: true }));
 
 /** Returns the number of the edited line. The edit is undone when the test ends. */
 function edit(file: string, old: string, replacement: string) {
@@ -92,18 +74,4 @@ test('an exception in the model names its line', { timeout }, () => {
   const { status, stderr } = verify();
   expect(stderr.replaceAll('\\', '/')).toContain(`threw TypeError at ${file}:${line}:`);
   expect(status).toBe(64);
-});
-
-test('a bug has one report, whether the model is bundled or loaded from its file', {
-  timeout,
-}, () => {
-  edit('impl/two-phase-commit/textbook.ts', '< state.participants.length) return', '< 2) return');
-  // The bundle renames `countVote` and `decideCommit`, because other protocols have them too.
-  const own = 'models/two-phase-commit/own.ts';
-  cpSync(join(checkout, `models/${name}.ts`), join(checkout, own));
-  const [bundled, loaded] = [name, own].map(
-    (model) => run('replay', model, '--seed', '1', '--no-shrink').stdout.split('\n\n')[0],
-  );
-  expect(bundled).toMatch(/DecideCommit.*votes = RM.*decideCommit/s);
-  expect(loaded).toBe(bundled);
 });

@@ -20,7 +20,6 @@ import type { Comparison, Disagreement } from '../comparison.ts';
 import { differences, withoutCommon } from '../difference.ts';
 import { disagreementLine } from '../finding.ts';
 import { envelopeOf } from '../network-shape.ts';
-import { runningAction } from '../running-action.ts';
 import type { Correspondence } from './correspondence.ts';
 import type { Entry, Mismatch, Network } from './network.ts';
 import { type Step, type StepSearch, stepsTo } from './step-search.ts';
@@ -54,12 +53,8 @@ export function nearestPath(
     .flatMap((search) =>
       suspectsOf(search).flatMap((reached) => pathsFrom(correspondence, search, reached)),
     );
-  const step = searches[0]?.goal.step;
-  const handlerAction = step && runningAction(step, correspondence.relation.branches);
   const cheapest = (among: readonly NearestPath[]): NearestPath =>
-    among.reduce((best, path) =>
-      costOf(path, handlerAction) < costOf(best, handlerAction) ? path : best,
-    );
+    among.reduce((best, path) => (costOf(path) < costOf(best) ? path : best));
   const informative = paths.filter(showsCause);
   const nearest = cheapest(informative.length > 0 ? informative : paths);
   if (!nearest.isDisabled) return nearest;
@@ -119,11 +114,10 @@ const costs = {
   noAction: 0.25,
   unpairedMessage: 0.1,
   eachAction: 0.02,
-  matchesHandler: -0.75,
+  takesDelivered: -0.75,
 };
 
-/** `handlerAction` is the action whose function has run in the step, if that is known. */
-function costOf(path: NearestPath, handlerAction: string | undefined): number {
+function costOf(path: NearestPath): number {
   const { steps, isDisabled, disagreements } = path;
   // A broadcast with a wrong field is one mistake, however many messages it has.
   const mistakes = new Set(disagreements.map(({ brief }) => brief)).size;
@@ -131,9 +125,7 @@ function costOf(path: NearestPath, handlerAction: string | undefined): number {
   if (isDisabled) cost += costs.falseGuard;
   if (steps.length === 0) cost += costs.noAction;
   if (disagreements.some(({ kind }) => kind === 'unexplained')) cost += costs.unpairedMessage;
-  const endsWithHandlerAction =
-    handlerAction !== undefined && steps.at(-1)?.action === handlerAction;
-  if (endsWithHandlerAction || takesDelivered(path)) cost += costs.matchesHandler;
+  if (takesDelivered(path)) cost += costs.takesDelivered;
   return cost;
 }
 

@@ -10,7 +10,8 @@ import { applyPatches, loadCompiler } from '../../../../harness/conformance/muta
 import type { BlamedParty } from '../../../../harness/conformance/result/blame.ts';
 import type { Failure } from '../../../../harness/conformance/result/result.ts';
 import { moduleHost } from '../../../../harness/files.ts';
-import { loadFor, reportOptionsOf } from '../../../../harness/project-paths.ts';
+import { loadFor } from '../../../../harness/project-paths.ts';
+import { reportOptionsOf } from '../../../../harness/report-options.ts';
 import { DiagnosticError } from '../../../../harness/tla/diagnostic.ts';
 import { temporary, temporaryFolder } from '../../../command/evidence.ts';
 import { removeOwned } from '../../../command/owned-path.ts';
@@ -86,7 +87,7 @@ export async function blamedForCodeBug(
   const patched = applyPatches(code, (file) => host.read(file), await loadCompiler());
   const planted = await createModuleGraph(host).load(project.model as string, patched);
   const broken = planted.model as Model;
-  const report = reportOptionsOf(project);
+  const report = reportOptionsOf(project, patched);
   const spec = await loadFor(project, model.replay.config);
   // Keep all scenarios, because they also serve as evidence for the blame.
   const scenarios = [...(broken.scenarios ?? [])].sort(

@@ -12,7 +12,8 @@ import { applyPatches, loadCompiler } from '../../../../harness/conformance/muta
 import type { Failure } from '../../../../harness/conformance/result/result.ts';
 import { Investigation } from '../../../../harness/conformance/shrink/investigation.ts';
 import { moduleHost } from '../../../../harness/files.ts';
-import { loadFor, sourcesOf } from '../../../../harness/project-paths.ts';
+import { loadFor } from '../../../../harness/project-paths.ts';
+import { reportOptionsOf } from '../../../../harness/report-options.ts';
 import { fraction, print } from '../../../command/output.ts';
 import { locateModel } from '../../../models/located-model.ts';
 import { readText, root, textbookOf } from '../../../repository.ts';
@@ -57,7 +58,7 @@ async function* refusalsIn(name: string): AsyncGenerator<readonly [string, Failu
     const { model: mutated } = await graph.load(project.model as string, patched);
     // Shrinking and the search for the side at fault take long, and do not choose the conjunct.
     const options = {
-      sources: () => sourcesOf(project),
+      ...reportOptionsOf(project, patched),
       investigation: new Investigation({ seconds: 0 }),
     };
     const { failure } = replay(mutated as Model, spec, options);

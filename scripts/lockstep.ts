@@ -44,8 +44,9 @@ export async function main(argv: readonly string[]): Promise<void> {
     if (error.code === 'EPIPE') process.exit(exitCodes.system);
     throw error;
   });
-  // These forms of `replay` need no worker process, and call the user's code in this one.
-  if (argv[2] === 'replay' && argv.some((word) => /^--(file|token|record)(=|$)/.test(word)))
+  // `study` and these forms of `replay` call the user's code in this process, and not in a worker.
+  const isSingleRun = argv.some((word) => /^--(file|token|record)(=|$)/.test(word));
+  if (argv[2] === 'study' || (argv[2] === 'replay' && isSingleRun))
     (await import('./command/supervisor.ts')).superviseCommand();
   await run(argv);
 }

@@ -58,6 +58,12 @@ test.runIf(isNightly).each(['fuzz', 'verify'])('%s stops such a handler too', (c
   expect([status, stdout]).toEqual([12, expect.stringMatching(pattern)]);
 });
 
+test.runIf(isNightly)('study stops such a handler, and writes its page', () => {
+  inAdd(allocating);
+  const { status, stdout } = lockstep('study', 'counter');
+  expect([status, stdout]).toEqual([0, expect.stringContaining('counter.html')]);
+});
+
 test.each([
   ['a workload', 'world, 3', `(() => { ${allocating} })(), 3`],
   ['`settled`', 'replay: {', `replay: { settled() { ${allocating} },`],

@@ -77,6 +77,9 @@ export class FormatError extends TypeError {
  */
 export class OperatorError extends EvaluationError {}
 
+/** A set is infinite, or has too many elements to list. */
+export class EnumerationError extends EvaluationError {}
+
 /** A variable was read before it was assigned. */
 export class UnassignedError extends EvaluationError {}
 

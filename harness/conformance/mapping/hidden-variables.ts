@@ -14,6 +14,7 @@
 
 import type { Applied } from '../../simulation/apply.ts';
 import type { World } from '../../simulation/world.ts';
+import { EnumerationError, EvaluationError, orError } from '../../tla/diagnostic.ts';
 import { successorsMax } from '../../tla/fair-steps.ts';
 import type { State } from '../../tla/spec.ts';
 import { intern } from '../../tla/values/intern.ts';
@@ -59,8 +60,6 @@ const stepsMax = 200_000;
 /** The most attempts that a report lists. */
 const listedAttemptsMax = 8;
 
-const limitAdvice = 'hide fewer variables, or use smaller constants';
-
 export class CandidateStates {
   /** The reason why the run can no longer be checked, if any. */
   lost: string | undefined;
@@ -75,11 +74,13 @@ export class CandidateStates {
   begin(): Finding | undefined {
     const { spec, initial, states } = this.#session;
     const visible = visibleValues(this.#session, initial);
-    const listed = spec.initialStates(undefined, stepsMax);
-    if (listed.length === stepsMax) {
-      this.lost = `Init has ${stepsMax} states or more; ${limitAdvice}`;
-      return undefined;
-    }
+    const listed = orError(() => spec.initialStates(undefined, stepsMax));
+    if (listed instanceof EvaluationError) return this.#giveUp('at the start', listed);
+    if (listed.length === stepsMax)
+      return this.#giveUp(
+        'at the start',
+        new SuccessorLimitError(`Init has ${stepsMax} states or more`),
+      );
     const initialStates = listed.map((state) => states.canonical(state));
     const agreeing = initialStates.filter((state) => agrees(state, visible));
     if (agreeing.length === 0) {
@@ -97,8 +98,7 @@ export class CandidateStates {
     try {
       if (this.lost === undefined) return this.#advance(step, explained);
     } catch (error) {
-      if (!(error instanceof SuccessorLimitError)) throw error;
-      this.lost = `at event ${step.before.time}, ${error.message}; ${limitAdvice}`;
+      this.#giveUp(`at event ${step.before.time}`, error);
     }
     explained[count] ??= { kind: 'stutter' };
     return undefined;
@@ -121,6 +121,13 @@ export class CandidateStates {
         return verdicts[0] as Explained;
       },
     };
+  }
+
+  /** Too many values of a hidden variable say nothing against the code. Other errors are thrown. */
+  #giveUp(where: string, error: unknown): undefined {
+    if (!(error instanceof SuccessorLimitError || error instanceof EnumerationError)) throw error;
+    const reason = error.message.replace(/\s+/g, ' ');
+    this.lost = `the states that explain the run cannot be listed ${where}: ${reason}; hide fewer variables, or use smaller sets`;
   }
 
   #advance(step: Applied, explained: Explained[]): Finding | undefined {

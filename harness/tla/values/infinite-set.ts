@@ -3,7 +3,7 @@
  * Membership is decided from the value's kind; there is nothing to enumerate. Each is one object,
  * so that `Nat = Nat` is a pointer comparison.
  */
-import { EvaluationError, OperatorError } from '../diagnostic.ts';
+import { EnumerationError, OperatorError } from '../diagnostic.ts';
 import { intern, universal, vocabularyInUse } from './intern.ts';
 import { DescribedSet } from './lazy-base.ts';
 import { isUntypedModelValue } from './lazy-set.ts';
@@ -16,7 +16,7 @@ abstract class Infinite extends DescribedSet {
   override readonly family: string = 'atoms';
   // biome-ignore lint/correctness/useYield: there is no element to yield, only an error.
   *elements(): Iterable<Value> {
-    throw new EvaluationError(`Attempted to enumerate the infinite set\n${this.describe()}`);
+    throw new EnumerationError(`Attempted to enumerate the infinite set\n${this.describe()}`);
   }
   size(): number {
     return Number.POSITIVE_INFINITY;

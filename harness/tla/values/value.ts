@@ -11,7 +11,7 @@
  * only a guess for the next search. `uses` counts the first operations on it, to decide whether
  * their results are worth caching.
  */
-import { EvaluationError } from '../diagnostic.ts';
+import { EnumerationError } from '../diagnostic.ts';
 import { countValue, smallItemsMax } from './value-budget.ts';
 
 export type Value = number | boolean | Composite;
@@ -189,7 +189,7 @@ export abstract class LazySet {
   /** Throws if the set is too large to enumerate in memory. */
   refuseLarge(size: number): void {
     if (size <= enumerationMax) return;
-    throw new EvaluationError(
+    throw new EnumerationError(
       size === Infinity
         ? `Attempted to enumerate the infinite set\n${this.describe()}`
         : `Attempted to enumerate ${this.describe()}, which has ${size} elements: more than the limit of ${enumerationMax}. ${insteadOfList}`,

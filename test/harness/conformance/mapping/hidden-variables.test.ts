@@ -69,6 +69,7 @@ describe('a mapping that hides a variable', () => {
 
   it.each([
     ['one state', "secret' = c", "secret' \\in 1..1000000000", 'Draw gives one state 50000'],
+    ['an infinite set', "secret' = c", "secret' \\in Nat", 'infinite set Nat'],
     ['all candidates', "secret' = c", "secret' \\in 1..1000", 'Draw has 200000 steps'],
     ['Init', 'secret \\in Card', 'secret \\in 1..1000000000', 'Init has 200000 states'],
   ])('is unknown if the variable has too many values in %s', (_, find, many, reason) => {

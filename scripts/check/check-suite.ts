@@ -134,18 +134,21 @@ function withoutResult({ spec, name = '', expected }: Target, error: unknown): C
   return { result: withExpectation(result, expected), remarks: [] };
 }
 
-/** Prints nothing for an expected violation, or for a pass without remarks. */
+/** Of an expected result, only the remarks are printed. */
 function printDetails({ result, remarks }: CheckedTarget): void {
   const isExpected = isAsExpected(result);
-  if (isExpected && (result.verdict !== 'ok' || remarks.length === 0)) return;
+  if (isExpected && remarks.length === 0) return;
+  const finding =
+    isExpected && result.violated ? `${result.violated}, as expected` : result.violated;
   print(
     result.verdict === 'ok' && !isExpected
       ? `${colors.red('FAILED')} ${plain(result.config)}`
-      : searchLine(result.config, result.violated, reported(result)),
+      : searchLine(result.config, finding, reported(result)),
   );
   for (const difference of result.differences ?? []) print(`  ${colors.red(plain(difference))}`);
   for (const remark of remarks) print(`  ${plain(remark)}`);
-  for (const text of [result.error, result.story]) if (text !== undefined) print(plain(text));
+  for (const text of isExpected ? [] : [result.error, result.story])
+    if (text !== undefined) print(plain(text));
   print();
 }
 

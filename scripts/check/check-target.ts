@@ -14,6 +14,7 @@ import { filesWith } from '../engine/spec-files.ts';
 import type { Target } from '../engine/target.ts';
 import { engineOptions } from './check-input.ts';
 import type { CheckOptions } from './check-options.ts';
+import { pluscalOf } from './pluscal-remarks.ts';
 import { translateCommand } from './translate-command.ts';
 
 /** Plain data, so that a worker process can take it. */
@@ -32,17 +33,16 @@ export async function checkTarget(
   more: EngineOptions = {},
 ): Promise<CheckedTarget> {
   const { spec, config, expected, name = basename(config) } = target;
-  const input = inputOfFiles(spec, config, options.deadlock);
-  const run = await runFile(
-    { ...input, keepsTranslation: options.keepTranslation },
-    {
-      ...engineOptions(options),
-      host: filesWith(options),
-      ...more,
-    },
-  );
+  const { deadlock, keepTranslation: keepsTranslation } = options;
+  const input = { ...inputOfFiles(spec, config, deadlock), keepsTranslation };
+  const run = await runFile(input, {
+    ...engineOptions(options),
+    host: filesWith(options),
+    ...more,
+  });
   const found = checkResult(run, name, basename(spec, '.tla'));
-  if (!('outcome' in run)) return { result: withExpectation(found, expected), remarks: [] };
+  if (!('outcome' in run))
+    return { result: withExpectation(found, expected), remarks: pluscalOf(run, input, options) };
   const { verdict, exitCode, remarks } = conclusionOf(run.specification, run.outcome, {
     isKept: options.keepTranslation,
     translateCommand,

@@ -133,3 +133,14 @@ test('a configuration does not pass if its PlusCal algorithm was not checked', a
   expect([alone.status, inSuite.status]).toEqual([3, 3]);
   expect(inSuite.stdout).toContain('PlusCal');
 });
+
+test('a stale translation is named, even if the violation is the expected one', async () => {
+  const algorithm = '(* --algorithm a { variable x = 0; { l: assert x = 1; } } *)';
+  const stale = '\\* BEGIN TRANSLATION\nVARIABLE x\n\\* END TRANSLATION';
+  write({
+    'a/A.tla': `---- MODULE A ----\nEXTENDS TLC\n${algorithm}\n${stale}\n====`,
+    'a/A.cfg': '\\* EXPECT violation of Assert',
+  });
+  const { status, stdout } = await own.run('check', 'a');
+  expect([status, stdout]).toEqual([0, expect.stringContaining('differs from its PlusCal')]);
+});

@@ -45,7 +45,7 @@ export { type Violation, sceneOf } from './explore/violation.ts';
 export { checkInductive, type Induction } from './induction.ts';
 export { doubtAboutJava, refuseJava } from './java-overrides.ts';
 export { communityLibrary } from './modules/community-library.ts';
-export { FileError } from './modules/file-access.ts';
+export { AccessError, FileError } from './modules/file-access.ts';
 export { setHost, silentHost, type Host, type WriteMode } from './modules/host.ts';
 export { proofLibrary } from './modules/proof-library.ts';
 export { nativeModules } from './modules/standard.ts';
@@ -68,6 +68,7 @@ export { hasPart } from './compile/purity.ts';
 export type { Definition } from './semantics/ir.ts';
 export { definitionLevel, levelOf } from './semantics/levels.ts';
 export { loadModules, references } from './semantics/load.ts';
+export { sourceText } from './source-text.ts';
 export type { Spec, State, Successor } from './spec.ts';
 export { loadSpecification, type Specification, type SpecificationFiles } from './specification.ts';
 export type { Span } from './syntax/ast.ts';
@@ -84,7 +85,7 @@ export { type OutcomeJson, outcomeJson } from './trace/outcome-json.ts';
 export type { NamedState } from './trace/simulated-behaviour.ts';
 export { signatureOf, type TlcAction, tlcLocation } from './trace/tlc-actions.ts';
 export { tlcSteps } from './trace/tlc-counterexample.ts';
-export { type CoverageRow, coverageRows } from './trace/tlc-coverage.ts';
+export type { CoverageRow } from './trace/tlc-coverage.ts';
 export {
   behaviourModule,
   counterexampleGraph,

@@ -124,10 +124,10 @@ function recordedAnswers(
     onState: (row) => {
       current = row;
     },
-    get(register) {
+    get(register, isNext) {
       if (!changesDuringSearch(register)) return get(register);
       if (recording !== undefined && current !== undefined)
-        return recording.getAt(current, register);
+        return recording.getAt(current, register, isNext);
       throw new UnknownAnswer(
         `temporal properties cannot be checked: the value of TLCGet(${JSON.stringify(register)}) in each state is known only in an exhaustive search that merges no states`,
       );

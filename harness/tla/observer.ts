@@ -1,6 +1,5 @@
 /** Callbacks for a caller that reports the phases of a check while it runs. */
 import type { SearchProgress, SearchResult } from './explore/search-result.ts';
-import type { Definition } from './semantics/ir.ts';
 import type { Specification } from './specification.ts';
 
 export interface CheckObserver {
@@ -8,11 +7,8 @@ export interface CheckObserver {
   readonly onStart: (spec: Specification) => void;
   /** A breadth-first search makes the first call when it has computed the initial states. */
   readonly onProgress: (progress: SearchProgress) => void;
-  /**
-   * Called when the search has ended, before temporal properties are checked. `found.taken` and
-   * `found.fresh` are indexed like `labels`.
-   */
-  readonly onSearched: (found: SearchResult, labels: readonly Definition[]) => void;
+  /** Called when the search has ended, before temporal properties are checked. */
+  readonly onSearched: (found: SearchResult) => void;
 }
 
 interface Observable {

@@ -108,13 +108,15 @@ export function refuseEmpty(spec: Specification, next: Expr): Untimed | undefine
 
 export function checkAssumptions(spec: Specification): Untimed | undefined {
   const violation = brokenAssumption(spec);
-  return violation && { ...nothing(spec), verdict: 'violation', exitCode: 10, depth: 0, violation };
+  const exitCode = violation?.kind === 'evaluation' ? 75 : 10;
+  return violation && { ...nothing(spec), verdict: 'violation', exitCode, depth: 0, violation };
 }
 
 /** Without a behaviour, an invariant is a constant formula. */
 export function withoutBehaviour(spec: Specification): Untimed | undefined {
   const violation = firstBroken(spec, spec.invariants, 'invariant');
-  return violation && { ...nothing(spec), verdict: 'violation', exitCode: 12, violation };
+  const exitCode = violation?.kind === 'evaluation' ? 75 : 12;
+  return violation && { ...nothing(spec), verdict: 'violation', exitCode, violation };
 }
 
 /** A POSTCONDITION, `_POSSIBLE` or `_PERIODIC` that failed. */
@@ -142,7 +144,7 @@ export function describe(
     readonly keepGoing?: boolean;
   },
 ): Untimed {
-  options.observer?.onSearched(found, plan.program.labels);
+  options.observer?.onSearched(found);
   const { distinct, generated, depth } = found;
   const taken = new Map(plan.program.labels.map((label, i) => [label.name, found.taken[i] ?? 0]));
   const common = { distinct, generated, depth, properties: spec.properties, taken };

@@ -5,6 +5,7 @@ import { explainFalse } from './explore/explain.ts';
 import { locateError } from './explore/locate.ts';
 import type { Scene } from './explore/place.ts';
 import { because, sceneOf, type Violation } from './explore/violation.ts';
+import { AccessError } from './modules/file-access.ts';
 import { atLevel, host, withHost, withoutWrites } from './modules/host.ts';
 import { levelOf } from './semantics/levels.ts';
 import type { NamedFormula, Specification } from './specification.ts';
@@ -100,7 +101,8 @@ export function firstBroken(
       const error = evaluationFailure(thrown);
       const located = quietly(() => locateError(expr, scene, 'value', error));
       const message = `${name} has no value: ${error.message}`;
-      return { kind, name, message, ...located, ...because(undefined, located.error.span) };
+      const found = { name, message, ...located, ...because(undefined, located.error.span) };
+      return { kind: error instanceof AccessError ? 'evaluation' : kind, ...found };
     }
   }
   return undefined;

@@ -12,11 +12,9 @@ import {
   conclusionOf,
   describeOutcome,
   loadGrammar,
-  loadModules,
   type OutcomeJson,
   outcomeJson,
   place,
-  pluscalRemarks,
 } from '../../harness/tla/api.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import {
@@ -31,13 +29,7 @@ import {
 import { progressUnless } from '../command/progress.ts';
 import { searchLine } from '../command/search-line.ts';
 import type { AdjustedConfig } from '../engine/adjusted-config.ts';
-import {
-  type EngineInput,
-  type EngineRun,
-  filesOfInput,
-  runFile,
-  runLong,
-} from '../engine/engine.ts';
+import { type EngineInput, type EngineRun, runFile, runLong } from '../engine/engine.ts';
 import { holdingInterrupts } from '../engine/held-interrupts.ts';
 import { filesWith } from '../engine/spec-files.ts';
 import { readSpecText, shortPath } from '../repository.ts';
@@ -54,6 +46,7 @@ import { behaviourWriter, lineWriter, refuseOutputs, writeFiles } from './check-
 import { replacePage, writePage } from './check-page.ts';
 import { judgeTraceFile } from './check-trace.ts';
 import { remarksOnExpected } from './expect-remark.ts';
+import { pluscalOf } from './pluscal-remarks.ts';
 import { TlcCoverage } from './tlc-coverage.ts';
 import type { ToolReport } from './tool-report.ts';
 import { translateCommand } from './translate-command.ts';
@@ -105,7 +98,8 @@ async function searchAndReport(
     ...settings,
     ...behavioursOf(options),
     host: { ...filesWith(options), print: printerOf(options, tool) },
-    observer: tool ?? coverage,
+    observer: tool,
+    onCoverage: coverage?.onCoverage,
     onProgress: line.update,
     interruptible: true,
   };
@@ -119,6 +113,7 @@ async function searchAndReport(
   const all = [...remarks, ...late, ...ofErrors, ...unmetComment(run, input, options)];
   if ('outcome' in run && run.outcome.violation?.kind === 'deadlock')
     all.push(...search.onDeadlock);
+  all.push(...(coverage?.remarks ?? []));
   const folder = 'outcome' in run ? run.checkpoint : undefined;
   const checkpoint = folder && {
     folder: shortPath(resolve(folder)),
@@ -141,10 +136,11 @@ async function searchAndReport(
     ? `Continue from the checkpoint with:\n${checkpoint.command}`
     : undefined;
   if (tool !== undefined)
-    return tool.finish(run, {
-      ...result,
-      remarks: [...(result.remarks ?? []), resume ?? []].flat(),
-    });
+    return tool.finish(
+      run,
+      { ...result, remarks: [...(result.remarks ?? []), resume ?? []].flat() },
+      coverage,
+    );
   const overBudget = 'outcome' in run && run.outcome.overBudget;
   const reasonCode = reasonOfSearch({ ...result, overBudget });
   if (options.json === true) {
@@ -182,21 +178,6 @@ function tlcAdvice({ spec, input, adjusted }: Search, options: CheckOptions): st
   if (!isForTlc) return undefined;
   const firstStep = adjusted === undefined ? '' : '. Save the configuration below, and run';
   return `  TLC keeps all of its states on disk, and can check larger models${firstStep}:\n  ${largerModels(spec, options)}`;
-}
-
-/** Remarks on PlusCal in every module, also if they have errors. */
-function pluscalOf(
-  run: EngineRun,
-  input: EngineInput,
-  { library = [], keepTranslation = false }: CheckOptions,
-): readonly string[] {
-  const options = { isKept: keepTranslation, translateCommand };
-  if ('outcome' in run) return pluscalRemarks(run.specification, options);
-  // A module that is nested too deeply cannot be read again.
-  if (run.diagnostics[0]?.code === 'TLA106') return [];
-  const { specPath, resolver } = filesOfInput(input, library);
-  const loaded = loadModules(specPath, resolver, keepTranslation);
-  return pluscalRemarks({ ...loaded, translated: [...loaded.translations.keys()] }, options);
 }
 
 /** Where PrintT writes to. */

@@ -1,20 +1,20 @@
 /** TLC's `-coverage`: collects its rows during a check, and writes them as TLC does. */
 
-import {
-  type CheckObserver,
-  type CoverageRow,
-  coverageRows,
-  type Definition,
-  type SearchResult,
-  type Specification,
-  tlcLocation,
-} from '../../harness/tla/api.ts';
-import { print } from '../command/output.ts';
+import { type CoverageRow, tlcLocation } from '../../harness/tla/api.ts';
+import { plain, print } from '../command/output.ts';
 import type { CheckOptions } from './check-options.ts';
-import { identifier, type MessageName, timestamp } from './tool-format.ts';
+import { identifier, type MessageName, printMessage, timestamp } from './tool-format.ts';
 
-export class TlcCoverage implements CheckObserver {
-  private spec: Specification | undefined;
+const messages = {
+  variable: 'variableCoverage',
+  initial: 'initialCoverage',
+  action: 'actionCoverage',
+  property: 'propertyCoverage',
+  constraint: 'constraintCoverage',
+} as const;
+
+export class TlcCoverage {
+  readonly remarks: string[] = [];
   private rows: readonly CoverageRow[] = [];
 
   /** Undefined without `-coverage`, and for a simulation, which does not count new states. */
@@ -22,37 +22,24 @@ export class TlcCoverage implements CheckObserver {
     return tlc?.coverage === true && simulate !== true ? new TlcCoverage() : undefined;
   }
 
-  onStart(spec: Specification): void {
-    this.spec = spec;
-  }
+  readonly onCoverage = (rows: readonly CoverageRow[] | undefined): void => {
+    if (rows !== undefined) this.rows = rows;
+    else this.remarks.push('-coverage prints nothing, because the checkpoint lacks its counts');
+  };
 
-  onProgress(): void {
-    // The rows are written only at the end.
+  /** `isForTool`: in the `-tool` format. */
+  print(isForTool = false): void {
+    if (this.rows.length === 0) return;
+    const write = (message: MessageName, text: string): void =>
+      isForTool ? printMessage(message, text) : print(plain(text));
+    write('coverageStart', `The coverage statistics at ${timestamp()}`);
+    for (const { kind, name, span, part, counts, expressions } of this.rows) {
+      const inner = part ? ` (${part.line} ${part.column} ${part.endLine} ${part.endColumn})` : '';
+      const heading = `<${isForTool ? identifier(name) : name} ${tlcLocation(span)}${inner}>`;
+      write(messages[kind], counts.length === 0 ? heading : `${heading}: ${counts.join(':')}`);
+      for (const { span, count, depth } of expressions)
+        write('expressionCoverage', `  ${'|'.repeat(depth)}${tlcLocation(span)}: ${count}`);
+    }
+    write('coverageEnd', 'End of statistics.');
   }
-
-  onSearched(found: SearchResult, labels: readonly Definition[]): void {
-    const isStarted = found.initialStates > 0 || (found.violation ?? found.limit) === undefined;
-    if (isStarted) this.rows = coverageRows(this.spec as Specification, found, labels);
-  }
-
-  print(): void {
-    for (const [, text] of this.lines()) print(text);
-  }
-
-  /** Each line, with its message in the `-tool` format. */
-  lines(): readonly (readonly [MessageName, string])[] {
-    if (this.rows.length === 0) return [];
-    return [
-      ['coverageStart', `The coverage statistics at ${timestamp()}`],
-      ...this.rows.map(
-        (row, i) => [i === 0 ? 'initialCoverage' : 'actionCoverage', rowText(row)] as const,
-      ),
-      ['coverageEnd', 'End of statistics.'],
-    ];
-  }
-}
-
-function rowText({ name, span, part, distinct, generated }: CoverageRow): string {
-  const inner = part ? ` (${part.line} ${part.column} ${part.endLine} ${part.endColumn})` : '';
-  return `<${identifier(name)} ${tlcLocation(span)}${inner}>: ${distinct}:${generated}`;
 }

@@ -24,10 +24,14 @@ export const toolCodes = {
   coverageStart: 2201,
   coverageEnd: 2202,
   simulationProgress: 2209,
+  expressionCoverage: 2221,
   postconditionFalse: 2404,
   postconditionEvaluationFailed: 2405,
   actionCoverage: 2772,
   initialCoverage: 2773,
+  propertyCoverage: 2774,
+  constraintCoverage: 2778,
+  variableCoverage: 2779,
 } as const;
 
 export type MessageName = keyof typeof toolCodes;

@@ -8,7 +8,6 @@ import { existsSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import {
   type CheckObserver,
-  type Definition,
   type Diagnostic,
   type OutcomeJson,
   type SearchProgress,
@@ -21,7 +20,7 @@ import { exitCodes } from '../command/exit-codes.ts';
 import type { EngineRun } from '../engine/engine.ts';
 import { version } from '../repository.ts';
 import type { CheckOptions } from './check-options.ts';
-import { TlcCoverage } from './tlc-coverage.ts';
+import type { TlcCoverage } from './tlc-coverage.ts';
 import { printMessage, printText, timestamp } from './tool-format.ts';
 import {
   type Counts,
@@ -47,13 +46,11 @@ export class ToolReport implements CheckObserver {
   private hasInitialStates = false;
   private dueSeconds = 1;
   private counts: Counts | undefined;
-  private readonly coverage: TlcCoverage | undefined;
 
   /** Writes the first messages. `file`: the root module. */
   constructor(file: string, options: CheckOptions) {
     this.file = file;
     this.options = options;
-    this.coverage = TlcCoverage.of(options);
     this.isExhaustive = options.simulate !== true;
     const search = `${options.dfs === true ? 'depth' : 'breadth'}-first search Model-Checking`;
     const mode = options.simulate === true ? 'Random Simulation' : search;
@@ -67,7 +64,6 @@ export class ToolReport implements CheckObserver {
 
   onStart(spec: Specification): void {
     this.spec = spec;
-    this.coverage?.onStart(spec);
     // The library modules that are built in as text have no file.
     this.endParsing([...spec.texts.keys()].filter((file) => existsSync(file)));
     if (spec.init !== undefined) printMessage('computingInitial', 'Computing initial states...');
@@ -82,17 +78,14 @@ export class ToolReport implements CheckObserver {
     else printProgress(progress);
   }
 
-  onSearched(found: SearchResult, labels: readonly Definition[]): void {
+  onSearched(found: SearchResult): void {
     const spec = this.spec as Specification;
     const { distinct, generated, depth, initialStates, violation, limit } = found;
     const isComplete = violation === undefined && limit === undefined;
-    // The state that was being expanded has left the queue.
-    const isExpanding = violation !== undefined && initialStates > 0 && this.options.dfs !== true;
-    const queue = Math.max(0, found.queue - (isExpanding ? 1 : 0));
-    this.counts = { distinct, generated, depth, queue };
+    if (this.isExhaustive && initialStates === 0 && violation !== undefined) return;
+    this.counts = { distinct, generated, depth, queue: found.tlcQueue ?? found.queue };
     if (initialStates === 0 && !isComplete) return;
     this.endInitialStates(initialStates);
-    this.coverage?.onSearched(found, labels);
     if (!isComplete || spec.liveness.length === 0) return;
     printProgress(this.counts);
     const space = `the complete state space with ${distinct} total distinct states`;
@@ -103,7 +96,7 @@ export class ToolReport implements CheckObserver {
   }
 
   /** Writes the result and the last messages. Returns the exit code. */
-  finish(run: EngineRun, result: OutcomeJson): number {
+  finish(run: EngineRun, result: OutcomeJson, coverage?: TlcCoverage): number {
     const { exitCode, remarks = [] } = result;
     if ('diagnostics' in run) this.printDiagnostics(run);
     for (const remark of remarks) printMessage('general', remark, 'warning');
@@ -111,7 +104,7 @@ export class ToolReport implements CheckObserver {
       const { specification: spec, outcome } = run;
       if (outcome.violation === undefined) printVerdict(result);
       else printViolations({ spec, outcome });
-      for (const [name, text] of this.coverage?.lines() ?? []) printMessage(name, text);
+      coverage?.print(true);
       if (this.counts !== undefined && this.options.simulate === true)
         printSimulated(this.counts.generated, outcome.simulation?.traces ?? 0);
       else if (this.counts !== undefined) printTotals(this.counts, outcome.verdict !== 'unknown');

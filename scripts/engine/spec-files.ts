@@ -7,7 +7,7 @@ import { constants, existsSync, mkdirSync, realpathSync, writeFileSync } from 'n
 import { basename, dirname, join, resolve, sep } from 'node:path';
 import { readBytes, readData } from '../../harness/files.ts';
 import { InputError } from '../../harness/project-file-error.ts';
-import { EvaluationError, FileError, type Host, type WriteMode } from '../../harness/tla/api.ts';
+import { AccessError, FileError, type Host, type WriteMode } from '../../harness/tla/api.ts';
 
 export interface FilePermissions {
   /** Files and folders that may be read besides the working folder. */
@@ -59,7 +59,7 @@ function writeFile(
 }
 
 /**
- * The real path. Throws EvaluationError unless it is beneath the working folder or one of `others`.
+ * The real path. Throws AccessError unless it is beneath the working folder or one of `others`.
  */
 function permitted(path: string, others: readonly string[], hint: string): string {
   const place = realPath(resolve(process.cwd(), path));
@@ -67,7 +67,7 @@ function permitted(path: string, others: readonly string[], hint: string): strin
     (place + sep).startsWith(join(realPath(resolve(root)), sep)),
   );
   if (isAllowed) return place;
-  throw new EvaluationError(`${path} is not beneath the working folder: ${hint}`);
+  throw new AccessError(`${path} is not beneath the working folder: ${hint}`);
 }
 
 /** Follows links in the part of the path that exists. */

@@ -3,9 +3,9 @@ import { type CheckResult, checkResult } from '../../harness/conformance/api.ts'
 import { exitCodes } from '../command/exit-codes.ts';
 import { progressUnless } from '../command/progress.ts';
 import { reported } from '../command/verdict-codes.ts';
-import { type EngineInput, runFile } from '../engine/engine.ts';
+import { type EngineInput, type EngineRun, runFile } from '../engine/engine.ts';
 import { type Caveat, javaObstacle } from './caveats.ts';
-import { disagreements, errorDifferences, isComparable } from './compare.ts';
+import { disagreements, errorDifferences, hasOtherLevels, isComparable } from './compare.ts';
 import type { Comparison } from './comparison-report.ts';
 import { type ForwardedFlags, missingModule } from './forwarded-flags.ts';
 import type { TlcResult } from './outcome.ts';
@@ -15,13 +15,17 @@ interface Setting {
   readonly modules: { readonly libraries: readonly string[]; readonly jars?: readonly string[] };
 }
 
+interface Compared extends Pick<Comparison, 'engine' | 'differences'> {
+  readonly caveats: readonly Caveat[];
+}
+
 /** Runs the engine on TLC's input, unless there is a reason not to. */
 export async function compareWithEngine(
   result: TlcResult,
   input: EngineInput,
   { modules, typed }: Setting,
   options: { readonly compare: boolean; readonly json?: boolean | undefined },
-): Promise<Pick<Comparison, 'engine' | 'differences'> & { readonly caveats: readonly Caveat[] }> {
+): Promise<Compared> {
   const missing = missingModule(result.verdict === 'unknown' ? result.error : undefined);
   const other =
     result.exitCode === exitCodes.system
@@ -50,6 +54,10 @@ export async function compareWithEngine(
     { onProgress: line.update, libraries: modules.libraries },
   );
   line.clear();
+  return compared(result, run, typed.workers ?? 1);
+}
+
+function compared(result: TlcResult, run: EngineRun, workers: number): Compared {
   const engine = checkResult(run, result.config, result.module);
   const { overBudget, remarks = [], violation } = 'outcome' in run ? run.outcome : {};
   if (engine.exitCode === exitCodes.unknown) {
@@ -68,10 +76,14 @@ export async function compareWithEngine(
   const caveats = isVacuous
     ? remarks.map((remark): Caveat => ({ remark, verdict: 'vacuous' }))
     : [];
-  const { workers = 1 } = typed;
+  const texts = 'outcome' in run ? run.specification.texts : new Map<string, string>();
   const differences = [
     ...disagreements(result, asTlc, workers),
-    ...(workers === 1 ? errorDifferences(result, engine, violation) : []),
+    ...(workers === 1 ? errorDifferences(result, engine, violation, texts) : []),
   ];
+  if (differences.length > 0 && hasOtherLevels(result.version, texts)) {
+    const remark = `not compared with the engine: this release of TLC gives a successor the TLCGet("level") of its predecessor. The engine follows later releases, and differs in ${differences.join('; ')}`;
+    return { differences: [], caveats: [{ remark }] };
+  }
   return { engine, differences, caveats };
 }

@@ -16,16 +16,23 @@ import { assignEqual, assignMember, test, unchanged } from './assignment.ts';
 import { branches, caseAction, conditional, conjunction } from './branches.ts';
 import { compose } from './composition.ts';
 import type { Context, Continuation, Path } from './context.ts';
+import { counted, profileOf } from './counting.ts';
 import { forAll } from './for-all.ts';
 import { compileLet } from './let.ts';
 import { emitLoops } from './loops.ts';
 import { splits } from './splits.ts';
 import { angled, boxed } from './steps.ts';
 
-// biome-ignore lint/complexity/noExcessiveLinesPerFunction: a flat switch, one case per construct.
 export function compileAction(expr: Expr, context: Context, path: Path, then: Continuation): void {
+  if (context.probe !== undefined && profileOf(context) !== undefined)
+    counted(compileParts)(expr, context, path, then);
+  else if (splits(expr, context.initial)) compileParts(expr, context, path, then);
+  else test(expr, { ...context, assigned: path.assigned }, path, then);
+}
+
+// biome-ignore lint/complexity/noExcessiveLinesPerFunction: a flat switch, one case per construct.
+function compileParts(expr: Expr, context: Context, path: Path, then: Continuation): void {
   const here: Context = { ...context, assigned: path.assigned };
-  if (!splits(expr, context.initial)) return test(expr, here, path, then);
   if (path.open && !context.initial && isLeaf(expr) && path.leaf?.(expr, here, path) === true)
     return;
   switch (expr.kind) {

@@ -58,6 +58,14 @@ function targetOf(expr: Expr, context: Context): number | undefined {
   return variableOf(prime.args[0] as Expr, { ...defining, owner: context.owner });
 }
 
+/** Whether the formula has the form of an assignment, even if its variable has a value already. */
+export function isAssignment(expr: Expr, context: Context): boolean {
+  if (expr.kind !== 'builtin') return false;
+  if (expr.name === 'UNCHANGED') return true;
+  if (!['=', '\\in', '\\subseteq'].includes(expr.name)) return false;
+  return targetOf(expr.args[0] as Expr, { ...context, out: [] }) !== undefined;
+}
+
 function variableOf(expr: Expr, context: Context): number | undefined {
   const [found] = seeThrough(expr, context);
   return context.builder.ownVariable(found, context) ?? indexOf(found);

@@ -3,8 +3,9 @@
  * variables, the rest is compiled once per combination.
  */
 import type { Expr } from '../semantics/ir.ts';
-import { isComplete, test } from './assignment.ts';
+import { isComplete } from './assignment.ts';
 import { type Context, type Continuation, fail, type Path } from './context.ts';
+import { lastTest } from './counting.ts';
 
 export function conjunction(
   items: readonly Expr[],
@@ -38,7 +39,7 @@ function remaining(items: readonly Expr[], context: Context, path: Path, then: C
   if (!isComplete(path)) return conjunction(items, context, path, then);
   const [first, ...rest] = items;
   if (first === undefined) return then.emit(context, path);
-  test(first, { ...context, assigned: path.assigned }, path, {
+  lastTest(first, { ...context, assigned: path.assigned }, path, {
     small: false,
     emit: (inner, next) => remaining(rest, inner, next, then),
   });

@@ -14,6 +14,7 @@ import type {
   Variable,
 } from '../semantics/ir.ts';
 import type { Value } from '../values/value.ts';
+import type { Probe, Profile } from './profile.ts';
 
 /** `current` reads the registers s0, s1, …; `next` reads p0, p1, … */
 export type Reading = 'current' | 'next';
@@ -112,6 +113,8 @@ export interface Context {
   readonly owner?: Owner | undefined;
   /** Inside a recursive action: the state of the recursive actions that it reaches. */
   readonly recursions?: Recursions | undefined;
+  /** With a profile: the enclosing part of the action, if its parts are counted. */
+  readonly probe?: Probe | undefined;
 }
 
 /** A recursive function whose body is an action. */
@@ -182,6 +185,7 @@ export interface Builder {
   readonly variables: readonly Variable[];
   /** False with coverage, which counts every evaluation. */
   readonly memoizes: boolean;
+  readonly profile: Profile | undefined;
   /** A JavaScript expression for the value; statements it needs go to `context.out`. */
   expr(expr: Expr, context: Context): string;
   /** Like `expr`, but checked to be a boolean. `what` names the operand in the error message. */

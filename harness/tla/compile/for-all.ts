@@ -3,8 +3,9 @@
  * may assign and branch.
  */
 import type { Binding, Expr } from '../semantics/ir.ts';
-import { isComplete, test } from './assignment.ts';
+import { isComplete } from './assignment.ts';
 import type { Context, Continuation, Path } from './context.ts';
+import { lastTest } from './counting.ts';
 import { bindElement } from './loops.ts';
 
 /**
@@ -49,7 +50,7 @@ export function forAll(
       // All variables are assigned, so the remaining instances are tests in one loop.
       inner.out.push(`for (; ${index} < ${elements}.length; ${index}++) {`);
       const next: Continuation = { small: true, emit: ({ out }) => out.push('continue;') };
-      test(instance, element(), at, next);
+      lastTest(instance, element(), at, next);
       inner.out.push('return;', '}');
       end();
     } else {

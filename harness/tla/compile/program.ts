@@ -26,6 +26,7 @@ import {
   type Path,
   type Reading,
 } from './context.ts';
+import { countGenerated } from './counting.ts';
 import { Definitions } from './definitions.ts';
 import { Emission } from './emission.ts';
 import { enabledIn, ownVariable } from './enabled.ts';
@@ -35,6 +36,7 @@ import { leafOf } from './leaf.ts';
 import { compileLet } from './let.ts';
 import { bindArguments } from './parameters.ts';
 import { compilePredicate } from './predicate.ts';
+import type { Profile } from './profile.ts';
 import { callsTlcGet } from './purity.ts';
 import { runtime } from './runtime.ts';
 import { functionOf, sharesCode } from './shared-code.ts';
@@ -71,12 +73,19 @@ export interface GuardCount {
   readonly held: number;
 }
 
+/** Each of these slows the program down. */
+export interface CompileOptions {
+  readonly withArguments?: boolean;
+  readonly coverage?: boolean;
+  readonly profile?: Profile | undefined;
+}
+
 export function compileProgram(
   entries: readonly Entry[],
   variables: readonly Variable[],
-  options: { readonly withArguments?: boolean; readonly coverage?: boolean } = {},
+  options: CompileOptions = {},
 ): Program {
-  return new ProgramBuilder(new Assembly(variables, options)).build(entries);
+  return new ProgramBuilder(new Assembly(variables, options), options.profile).build(entries);
 }
 
 /**
@@ -103,6 +112,7 @@ const runtimeValues = Object.values(runtime);
 class ProgramBuilder implements Builder {
   readonly assembly: Assembly;
   readonly emission: Emission;
+  readonly profile: Profile | undefined;
   private readonly definitions: Definitions;
   private readonly compiled = new Map<string, string>();
   private readonly hoisted = new Map<Expr, string>();
@@ -110,7 +120,8 @@ class ProgramBuilder implements Builder {
   private readonly guards: Expr[] = [];
   private readonly counts: number[] = [];
 
-  constructor(assembly: Assembly) {
+  constructor(assembly: Assembly, profile: Profile | undefined) {
+    this.profile = profile;
     this.assembly = assembly;
     this.emission = new Emission(assembly);
     this.definitions = new Definitions(assembly);
@@ -251,17 +262,20 @@ class ProgramBuilder implements Builder {
         label: entry.name === undefined ? undefined : { definition: entry.name, args: parameters },
         open: entry.name === undefined || entry.parameters.length === 0,
         mergesCopies: true,
-        leaf: this.isPlain(entry) && entry.partial !== true ? this.leaf : undefined,
+        leaf: this.isPlain(entry) && !entry.partial && !this.profile ? this.leaf : undefined,
       };
       const then: Continuation = {
         small: true,
-        emit: (inner, end) =>
-          entry.partial === true ? undefined : this.emission.emit(inner, end, entry.initial),
+        emit: (inner, end) => {
+          countGenerated(inner);
+          if (entry.partial !== true) this.emission.emit(inner, end, entry.initial);
+        },
       };
       let home: Context = {
         ...context,
         initial: entry.initial,
         reading: entry.initial ? 'next' : 'current',
+        probe: this.profile?.newProbe(entry.expr),
       };
       for (const surrounding of entry.around ?? []) home = this.enter(surrounding, home);
       compileAction(entry.expr, home, path, then);

@@ -48,6 +48,8 @@ export interface Position {
   readonly fresh: readonly number[];
   /** The counters of coverage. */
   readonly guards: readonly number[];
+  /** The counters of TLC's `-coverage`, if it is on. */
+  readonly profile?: readonly number[];
 }
 
 /** Plain data, which JSON can hold. */

@@ -218,8 +218,8 @@ export function stepDefinitions(next: Expr): readonly Definition[] {
   return [...new Set(stepBranches(next).map(({ label }) => label))];
 }
 
-/** The branches of the relation that have a label. `within`: the definition that contains it. */
-export function stepBranches(next: Expr, within?: Definition): readonly Branch[] {
+/** The branches of the relation that have a label. */
+export function stepBranches(next: Expr): readonly Branch[] {
   const found: Branch[] = [];
   const visit = (expr: Expr, name: Definition | undefined): void => {
     switch (expr.kind) {
@@ -256,7 +256,7 @@ export function stepBranches(next: Expr, within?: Definition): readonly Branch[]
   const note = (label: Definition | undefined, expr: Expr): void => {
     if (label !== undefined) found.push({ label, expr });
   };
-  visit(next, within);
+  visit(next, undefined);
   return found;
 }
 

@@ -4,6 +4,7 @@
  * constraints; action properties are checked on every step. The first violation ends the search, so
  * its trace is a shortest one.
  */
+import type { Profile } from '../compile/profile.ts';
 import type { Program } from '../compile/program.ts';
 import { evaluationFailure, IncompleteError } from '../diagnostic.ts';
 import type { Position } from '../disk/storage.ts';
@@ -35,6 +36,7 @@ export interface SearchPlan {
   /** Predicates over two states that every step must satisfy: `[A]_v`. */
   readonly actionProperties: readonly NamedEntry[];
   readonly checkDeadlock: boolean;
+  readonly profile?: Profile | undefined;
 }
 
 /** The single-use resources and callbacks of one search. */
@@ -147,14 +149,15 @@ export class BreadthFirstSearch {
   /** The row before which the search pauses next, or -1. */
   pause: number;
   protected readonly options: SearchOptions;
-  protected failing: ReturnType<typeof predicatesOf>['failing'];
-  protected phase: Phase = 'initial';
   protected dequeued = 0;
   private readonly plan: SearchPlan;
   private readonly resources: Resources;
   private readonly fresh: number[];
   private readonly checkLimits: ReturnType<typeof limitsOf>;
   private readonly milliseconds: () => number;
+  private readonly failing: ReturnType<typeof predicatesOf>['failing'];
+  private phase: Phase = 'initial';
+  private isInStateConstraint = false;
   private initialStates = 0;
   /** How many initial states were generated, with repetitions. */
   private initialGenerated = 0;
@@ -206,6 +209,7 @@ export class BreadthFirstSearch {
     Object.assign(this.taken, position.taken);
     Object.assign(this.fresh, position.fresh);
     Object.assign(this.plan.program.counters, position.guards);
+    this.plan.profile?.resume(position.profile);
     this.pause = this.resources.pauses?.from(position.expanded) ?? -1;
     this.skipTo(position.expanded);
   }
@@ -274,6 +278,7 @@ export class BreadthFirstSearch {
   discover(parent: number, slot: number): void {
     this.parents.push(parent);
     this.newestAt = this.generated;
+    this.plan.profile?.add(this.plan.profile.current?.distinct);
     if (slot >= 0) this.fresh[slot] = (this.fresh[slot] as number) + 1;
   }
 
@@ -307,6 +312,7 @@ export class BreadthFirstSearch {
       taken: this.taken.slice(),
       fresh: this.fresh.slice(),
       guards: this.plan.program.counters.slice(),
+      ...(this.plan.profile?.isWhole && { profile: this.plan.profile.counts.slice() }),
     });
   }
 
@@ -330,7 +336,7 @@ export class BreadthFirstSearch {
     const outerPhase = this.phase;
     this.phase = 'constraint';
     const inModel =
-      (constraints.length === 0 || failing(constraints) === undefined) &&
+      (constraints.length === 0 || this.meetsConstraints()) &&
       (!isStep || actionConstraints.length === 0 || failing(actionConstraints) === undefined);
     const isNew = !inModel || table.add(plan.program.next);
     if (isStep && inModel) this.resources.steps?.add(table.row);
@@ -350,6 +356,13 @@ export class BreadthFirstSearch {
       if (broken !== undefined) this.report({ kind: 'actionProperty', name: broken.name }, true);
     }
     this.phase = outerPhase;
+  }
+
+  private meetsConstraints(): boolean {
+    this.isInStateConstraint = true;
+    const broken = this.failing(this.plan.constraints);
+    this.isInStateConstraint = false;
+    return broken === undefined;
   }
 
   private report(violation: SearchViolation, withTarget: boolean): void {
@@ -388,10 +401,13 @@ export class BreadthFirstSearch {
     // The state being expanded has left the queue. A successor joins it once it has been checked.
     const isChecked = phase === 'invariant' || phase === 'property';
     const waiting = isChecked && this.parent >= 0 && this.newestAt === generated ? 1 : 0;
+    // A state formula is about the successor, even where it has no prime, as inside ENABLED.
+    const isOwn = this.isInStateConstraint || phase === 'invariant' || phase === 'outside';
     return {
       distinct: table.size,
       generated,
-      depth,
+      depth: isOwn ? depth + 1 : depth,
+      nextDepth: phase === 'initial' ? 0 : depth + 1,
       diameter: Math.max(table.size > this.levelEnd ? depth + 1 : depth, 1),
       initial: this.initialGenerated,
       queue: table.size - this.dequeued - waiting,
@@ -413,6 +429,7 @@ export class BreadthFirstSearch {
       trace: violations[0]?.trace ?? [],
       violations,
       queue: Math.max(0, table.size - Math.max(this.parent, 0)),
+      tlcQueue: this.progress().queue,
       table,
       parents: this.parents,
       initialStates: this.initialStates,

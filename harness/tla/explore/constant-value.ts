@@ -1,5 +1,6 @@
 /** Evaluates constant expressions before the search. An undefined expression gives `undefined`. */
 import { compileProgram } from '../compile/program.ts';
+import { callsTlcGet } from '../compile/purity.ts';
 import { evaluationFailure } from '../diagnostic.ts';
 import type { Expr, Variable } from '../semantics/ir.ts';
 import type { Value } from '../values/value.ts';
@@ -18,6 +19,8 @@ export function isLiteral(expr: Expr): boolean {
 }
 
 export function constantValue(expr: Expr, variables: readonly Variable[]): Value | undefined {
+  // The statistics and registers of the search do not exist yet.
+  if (callsTlcGet(expr)) return undefined;
   try {
     const entry = { kind: 'value', expr, reading: 'current', parameters: [] } as const;
     const program = compileProgram([entry], variables);

@@ -123,7 +123,7 @@ function isValue(step: Surrounding): step is Extract<Surrounding, { kind: 'value
 }
 
 /** Whether the same names are bound in the same order, whatever their values. */
-function isSameWay(one: readonly Surrounding[], other: readonly Surrounding[]): boolean {
+export function isSameWay(one: readonly Surrounding[], other: readonly Surrounding[]): boolean {
   return (
     one.length === other.length &&
     one.every((step, i) => {

@@ -3,7 +3,7 @@
  * during the search.
  */
 import type { Entry } from '../compile/entry.ts';
-import { compileProgram } from '../compile/program.ts';
+import { type CompileOptions, compileProgram } from '../compile/program.ts';
 import type { Expr } from '../semantics/ir.ts';
 import { levelOf } from '../semantics/levels.ts';
 import type { NamedFormula, Specification } from '../specification.ts';
@@ -14,15 +14,12 @@ export interface PlannedSearch extends SearchPlan {
   readonly unwitnessed: Set<NamedFormula>;
 }
 
-/**
- * The program of a specification, with the indices of its entries. Label arguments (for traces) and
- * coverage counters slow it down.
- */
+/** The program of a specification, with the indices of its entries. */
 export function planSearch(
   spec: Specification,
   init: Expr,
   next: Expr,
-  options: { readonly withArguments?: boolean; readonly coverage?: boolean } = {},
+  options: CompileOptions = {},
 ): PlannedSearch {
   const entries: Entry[] = [];
   const add = (entry: Entry): number => entries.push(entry) - 1;
@@ -74,5 +71,6 @@ export function planSearch(
     places[levelOf(formula.expr) <= 1 ? 'constraints' : 'actionConstraints'].push(observer);
   }
   const { checkDeadlock } = spec;
-  return { program, initial, next: nextEntry, ...places, checkDeadlock, unwitnessed };
+  const { profile } = options;
+  return { program, initial, next: nextEntry, ...places, checkDeadlock, unwitnessed, profile };
 }

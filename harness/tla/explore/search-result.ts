@@ -10,9 +10,9 @@ export type Phase = 'initial' | 'step' | 'constraint' | 'invariant' | 'outside' 
 export interface SearchProgress {
   readonly distinct: number;
   readonly generated: number;
-  /** The level of the state that is being expanded. */
+  /** The level of the state that is being expanded, or that a state formula is about. */
   readonly depth: number;
-  /** The level under a prime, where that is not `depth`. */
+  /** The level under a prime, where that is not `depth + 1`. */
   readonly nextDepth?: number;
   /** The level of the deepest state found, where that is not `depth`. */
   readonly diameter?: number;
@@ -53,6 +53,8 @@ export interface SearchResult {
   /** All violations, in order of discovery. */
   readonly violations: readonly FoundViolation[];
   readonly queue: number;
+  /** TLC's queue lacks the state that was being expanded, and a successor that failed a check. */
+  readonly tlcQueue?: number;
   /**
    * How many of the first rows contain all expanded states, where that is not `distinct - queue`.
    */

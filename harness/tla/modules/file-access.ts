@@ -10,6 +10,9 @@ import { host, type WriteMode } from './host.ts';
  */
 export class FileError extends EvaluationError {}
 
+/** The user has not allowed the access. TLC has no such error. */
+export class AccessError extends EvaluationError {}
+
 /** Creates the file, or replaces its contents. */
 export const replacing: WriteMode = { create: 'ifMissing', existing: 'truncate' };
 
@@ -30,7 +33,7 @@ export function readText(path: string, operator: string): string {
 export function writeText(path: string, text: string, operator: string, mode: WriteMode): true {
   const { writeFile } = host();
   if (writeFile === undefined) {
-    throw new EvaluationError(
+    throw new AccessError(
       `${operator} would write ${path}: a specification writes files only with lockstep check --allow-write`,
     );
   }

@@ -27,13 +27,14 @@ import { growingMemory } from './value-store.ts';
 interface Request {
   readonly mode?: string;
   readonly coverage?: boolean;
+  readonly onCoverage?: unknown;
   readonly onBehaviour?: unknown;
 }
 
 /** Why the search cannot use further workers, if that is known before it starts. */
 export function whySequential(spec: Specification, request: Request): string | undefined {
   if (request.mode === 'depthFirst') return 'a depth-first search is sequential';
-  if (request.coverage === true) return 'coverage counts every evaluation';
+  if (request.coverage === true || request.onCoverage) return 'coverage counts every evaluation';
   if (spec.possible.length > 0) return '_POSSIBLE observes every state';
   if (request.mode === 'simulate' && spec.liveness.length > 0)
     return 'temporal properties are checked on the simulated behaviours';

@@ -51,6 +51,10 @@ export function levelAt(expr: Expr, around: readonly Surrounding[]): Level {
   return levelOf(expr, ranksAt(around));
 }
 
+export function isConstantOperator(operator: Argument, around: readonly Surrounding[]): boolean {
+  return argumentRank(operator, ranksAt(around)).level === 0;
+}
+
 /** Caches ranks by the binding step, so that each is computed once however often it is used. */
 const measured = new WeakMap<Surrounding, Map<Local, Rank>>();
 

@@ -3,7 +3,7 @@
  */
 import { compileProgram, type Program } from '../compile/program.ts';
 import { evaluationFailure } from '../diagnostic.ts';
-import { atLevel, host, setHost, withHost, withoutWrites } from '../modules/host.ts';
+import { atLevel, host, withHost, withoutWrites } from '../modules/host.ts';
 import type { Expr } from '../semantics/ir.ts';
 import type { Specification } from '../specification.ts';
 import { codeOf, intern, valueOfCode } from '../values/intern.ts';
@@ -111,17 +111,16 @@ export function aliases(
     program.load(row, 0);
     program.loadNext(next, 0);
     // In an ALIAS, the level is the position in the trace, not the depth of the search.
-    setHost({ ...outer, get: (name) => (name === 'level' ? level : outer.get(name)) });
     try {
-      const value = intern((program.entries[0] as () => Value)());
+      const value = intern(
+        withHost(outer, () => atLevel(level, program.entries[0] as () => Value)),
+      );
       if (typeof value !== 'object' || value.tag !== Tag.record) fail('unless it is a record');
       return value;
     } catch (error) {
       // TLC shows the state itself where the alias has no value.
       fail(`where it has no value: ${evaluationFailure(error).message.replace(/\s*\n/g, ' ')}`);
       return undefined;
-    } finally {
-      setHost(outer);
     }
   };
 }

@@ -14,6 +14,7 @@ import {
   enterLet,
   evaluate,
   fits,
+  isSameWay,
   type Located,
   type Place,
   placeOf,
@@ -26,11 +27,11 @@ import {
   type Definition,
   type Expr,
   isOperatorArgument,
-  type Local,
+  type OperatorArgument,
 } from '../semantics/ir.ts';
 import type { Specification } from '../specification.ts';
 import type { Span } from '../syntax/ast.ts';
-import { bindingOf, levelAt } from '../temporal/level-at.ts';
+import { bindingOf, isConstantOperator, levelAt } from '../temporal/level-at.ts';
 import { makeTuple, recordOf, str } from '../values/make.ts';
 import { show } from '../values/print.ts';
 import { elementsOf } from '../values/sets.ts';
@@ -40,28 +41,47 @@ export interface TlcAction {
   readonly name: string;
   /** The part of the definition that is left after the splitting. */
   readonly span: Span;
-  readonly parameters: readonly { readonly name: string; readonly value: Value }[];
+  readonly parameters: readonly Parameter[];
 }
 
-type Name = Pick<TlcAction, 'name' | 'parameters'>;
+interface Parameter {
+  readonly name: string;
+  /** An operator is the string `<Operator Inc>`. */
+  readonly value: Value;
+  /** How a label shows an operator. */
+  readonly text?: string;
+}
+
+/** A definition of a module or of a LET. */
+export interface Declared extends Pick<Definition, 'name' | 'span' | 'parameters' | 'leading'> {
+  readonly body: Expr;
+}
+
+/** What the splitting has passed on its way to an expression. */
+interface Way extends Pick<TlcAction, 'name' | 'parameters'> {
+  /** The definition that gives the name. */
+  readonly declared?: Declared;
+  /** The expressions that were split. */
+  readonly above: readonly Expr[];
+}
 
 /** One action of TLC, as a part of the next-state relation. */
-export interface TlcPart extends Located {
+export interface TlcPart extends Located, Pick<Way, 'declared' | 'above'> {
   readonly action: TlcAction;
-  /** The last definition of a module on the way to the part. */
-  readonly within: Definition | undefined;
+  /** The expression itself, or the call if it is the body of a recursive operator. */
+  readonly start: Expr;
 }
 
 /** The specification must have a behaviour. */
 export function tlcParts(spec: Specification): readonly TlcPart[] {
   const scene = sceneOf(spec, undefined, new Int32Array(spec.variables.length), 'current');
   const root = { expr: spec.next as Expr, place: placeOf(scene) };
-  return repeating(() => [...split(root, { name: 'Action', parameters: [] }, scene)]);
+  return repeating(() => [...split(root, { name: 'Action', parameters: [], above: [] }, scene)]);
 }
 
 /** `Put("jar",1)`. */
 export function signatureOf({ name, parameters }: TlcAction): string {
-  const values = parameters.map(({ value }) => show(value));
+  const values = parameters.map(({ value, text }) => text ?? show(value));
   return values.length === 0 ? name : `${name}(${values.join(',')})`;
 }
 
@@ -101,14 +121,17 @@ export class TlcActions {
   constructor(spec: Specification) {
     const next = spec.next as Expr;
     const parts = tlcParts(spec);
-    // The parts of one expression differ only in the values of the same names.
-    const entries = new Map<Expr, Entry>(parts.map((part) => [part.expr, entryOf(part)]));
-    const numbers = new Map([...entries.keys()].map((expr, i) => [expr, i]));
-    this.program = compileProgram([...entries.values()], spec.variables);
-    this.calls = parts.map(({ action, expr, place }) => {
-      const entry = this.program.entries[numbers.get(expr) as number] as (
-        ...values: Value[]
-      ) => void;
+    // Parts that differ only in the values of the same names share their code.
+    const shared: TlcPart[] = [];
+    const numbers = parts.map((part) => {
+      const known = shared.findIndex(
+        ({ expr, place }) => expr === part.expr && isSameWay(place.around, part.place.around),
+      );
+      return known >= 0 ? known : shared.push(part) - 1;
+    });
+    this.program = compileProgram(shared.map(entryOf), spec.variables);
+    this.calls = parts.map(({ action, place }, i) => {
+      const entry = this.program.entries[numbers[i] as number] as (...values: Value[]) => void;
       const values = place.around.flatMap((step) => (step.kind === 'value' ? [step.value] : []));
       return { action, run: () => entry(...values) };
     });
@@ -173,29 +196,51 @@ function entryOf({ expr, place }: Located): Entry {
   return { kind: 'action', expr, parameters, around, initial: false, name: undefined };
 }
 
-function* split(at: Located, name: Name, scene: Scene, outer?: Definition): Generator<TlcPart> {
+function* split(at: Located, way: Way, scene: Scene): Generator<TlcPart> {
   const { expr, place } = at;
+  const above = [...way.above, expr];
   const inner = alternatives(at, scene);
-  const called = calledAt(at);
-  const within = definitionOf(expr) ?? outer;
-  const values = called?.args.map((argument) => constantAt(argument, place, scene)) ?? [];
   if (inner !== undefined && inner.length > 0) {
-    for (const each of inner) yield* split(each, name, scene, within);
-  } else if (called === undefined || values.includes(undefined)) {
-    const own = called === undefined ? name : { name: called.name, parameters: [] };
-    yield { ...at, within, action: { ...own, span: expr.span } };
-  } else {
-    const steps = called.parameters.map(
-      (local, i) => ({ kind: 'value', local, value: values[i] as Value }) as const,
-    );
-    const parameters = steps
-      .slice(called.leading)
-      .map(({ local, value }) => ({ name: local.name, value }));
-    const body = { expr: called.body, place: { ...place, around: [...called.around, ...steps] } };
-    const own = { name: called.name, parameters };
-    if (called.isSplit) yield* split(body, own, scene, within);
-    else yield { ...body, within, action: { ...own, span: called.body.span } };
+    for (const each of inner) yield* split(each, { ...way, above }, scene);
+    return;
   }
+  const called = calledAt(at);
+  if (called === undefined) return yield partOf(at, way);
+  const { name, declared, args } = called;
+  const given = declared.parameters.flatMap((local, i) => {
+    const shown = parameterAt(args[i] as Argument, place, scene);
+    return shown === undefined ? [] : [{ local, name: local.name, ...shown }];
+  });
+  if (given.length < args.length)
+    return yield partOf(at, { ...way, name, declared, parameters: [] });
+  const values = given.flatMap(({ local, value, text }) =>
+    text === undefined ? [{ kind: 'value', local, value } as const] : [],
+  );
+  // An operator may read the names that are bound where it is passed.
+  const outside: readonly Surrounding[] =
+    values.length < args.length ? [...place.around, operatorsOf(declared, args)] : called.around;
+  const body = { expr: declared.body, place: { ...place, around: [...outside, ...values] } };
+  const own = { name, declared, parameters: given.slice(declared.leading) };
+  if (called.isRecursive) yield { ...partOf(body, { ...way, ...own }), start: expr };
+  else if (called.isSubstituted) yield partOf(body, { ...own, above });
+  else yield* split(body, { ...own, above }, scene);
+}
+
+function partOf(at: Located, { name, parameters, ...way }: Way): TlcPart {
+  return { ...at, ...way, start: at.expr, action: { name, parameters, span: at.expr.span } };
+}
+
+/** The same object for each call, so that its parts can share their code. */
+const passed = new WeakMap<readonly Argument[], Surrounding>();
+
+function operatorsOf({ parameters }: Declared, args: readonly Argument[]): Surrounding {
+  const step = passed.get(args) ?? {
+    kind: 'arguments',
+    parameters: parameters.filter(({ arity }) => arity > 0),
+    args: args.filter(isOperatorArgument),
+  };
+  passed.set(args, step);
+  return step;
 }
 
 function alternatives({ expr, place }: Located, scene: Scene): readonly Located[] | undefined {
@@ -219,35 +264,66 @@ function alternatives({ expr, place }: Located, scene: Scene): readonly Located[
   return places.map((each) => ({ expr: expr.body, place: each }));
 }
 
-function constantAt(argument: Argument, place: Place, scene: Scene): Value | undefined {
-  if (isOperatorArgument(argument) || levelAt(argument, place.around) > 0) return undefined;
-  return callsTlcGet(argument) ? undefined : evaluate(argument, place, scene).value;
+function constantAt(expr: Expr, place: Place, scene: Scene): Value | undefined {
+  if (levelAt(expr, place.around) > 0 || callsTlcGet(expr)) return undefined;
+  return evaluate(expr, place, scene).value;
+}
+
+/** Undefined unless the argument is constant. */
+function parameterAt(
+  argument: Argument,
+  place: Place,
+  scene: Scene,
+): Omit<Parameter, 'name'> | undefined {
+  if (!isOperatorArgument(argument)) {
+    const value = constantAt(argument, place, scene);
+    return value === undefined ? undefined : { value };
+  }
+  if (!isConstantOperator(argument, place.around)) return undefined;
+  const text = `<Operator ${operatorName(argument, place.around)}>`;
+  return { value: str(text), text };
+}
+
+function operatorName(operator: OperatorArgument, around: readonly Surrounding[]): string {
+  switch (operator.kind) {
+    case 'lambda':
+      return 'LAMBDA';
+    case 'operatorBuiltin':
+      return operator.name;
+    case 'operatorDefinition':
+      return operator.definition.qualifiedName;
+    case 'operatorConstant':
+      return (operator.constant.definition ?? operator.constant).name;
+    default: {
+      const { argument, outside = [] } = bindingOf(operator.local, around) ?? {};
+      if (argument === undefined || argument.kind === 'letDefinition') return operator.local.name;
+      return operatorName(argument as OperatorArgument, outside);
+    }
+  }
 }
 
 interface Called {
   readonly name: string;
-  readonly parameters: readonly Local[];
-  /** The number of parameters that belong to the instance. */
-  readonly leading: number;
+  readonly declared: Declared;
   readonly args: readonly Argument[];
-  readonly body: Expr;
   /** The bindings around the definition. */
   readonly around: readonly Surrounding[];
+  readonly isRecursive?: boolean;
   /** TLC does not look into an instance that has substitutions. */
-  readonly isSplit: boolean;
+  readonly isSubstituted?: boolean;
 }
 
 function calledAt({ expr, place }: Located): Called | undefined {
   const args = 'args' in expr ? expr.args : [];
   const definition = definitionOf(expr);
   if (definition !== undefined) {
-    const { qualifiedName: name, parameters, leading, substituted, recursive } = definition;
-    const isSplit = substituted !== true && !recursive;
-    return { name, parameters, leading, args, body: definition.body(), around: [], isSplit };
+    const { qualifiedName: name, recursive: isRecursive, substituted = false } = definition;
+    const declared = { ...definition, body: definition.body() };
+    return { name, declared, args, around: [], isRecursive, isSubstituted: substituted };
   }
   if (expr.kind !== 'local' && expr.kind !== 'callLocal') return undefined;
   const { argument, outside: around = [] } = bindingOf(expr.local, place.around) ?? {};
   if (argument?.kind !== 'letDefinition' || argument.recursive) return undefined;
-  const { parameters, body } = argument;
-  return { name: expr.local.name, parameters, leading: 0, args, body, around, isSplit: true };
+  const { name, span } = expr.local;
+  return { name, declared: { ...argument, name, span, leading: 0 }, args, around };
 }

@@ -1,94 +1,191 @@
 /**
- * The rows of TLC's `-coverage`, from the counts that every search keeps. The search counts steps
- * by our own labels, so each label's count goes to the action of TLC that contains it.
+ * The statistics of TLC's `-coverage`: which rows a specification has, and their counts after a
+ * search. Every count is TLC's. Where the profile cannot tell what TLC counts, there is no line.
  */
-import { IncompleteError } from '../diagnostic.ts';
-import { stepBranches } from '../explore/action-restriction.ts';
+import { type Probe, Profile, type Row } from '../compile/profile.ts';
+import type { Program } from '../compile/program.ts';
+import type { NamedEntry, SearchPlan } from '../explore/breadth-first.ts';
+import { conjuncts, definitionOf } from '../explore/formula-parts.ts';
 import type { SearchResult } from '../explore/search-result.ts';
-import type { Definition } from '../semantics/ir.ts';
-import { definitionLevel } from '../semantics/levels.ts';
-import { resolveOverride } from '../semantics/override.ts';
-import type { Specification } from '../specification.ts';
+import { StateTable } from '../explore/state-table.ts';
+import type { Expr } from '../semantics/ir.ts';
+import type { NamedFormula, Specification } from '../specification.ts';
 import type { Span } from '../syntax/ast.ts';
-import { type TlcPart, tlcLocation, tlcParts } from './tlc-actions.ts';
+import { type ExpressionCount, expressionCounts } from './expression-counts.ts';
+import { type Declared, type TlcPart, tlcLocation, tlcParts } from './tlc-actions.ts';
 
-/** The distinct states and all states that a formula generated. */
 export interface CoverageRow {
+  readonly kind: 'variable' | 'initial' | 'action' | 'property' | 'constraint';
   readonly name: string;
-  /** The name and the parameters of the definition. */
+  /** The name and the parameters of the definition, or the formula if it has no name. */
   readonly span: Span;
   /** The disjunct that the row is about, if that is not the whole definition. */
   readonly part?: Span;
-  readonly distinct: number;
-  readonly generated: number;
+  /**
+   * For a variable, its distinct values. For an action, the distinct states and all states. For a
+   * constraint, how often it held and how often it was evaluated. None for a property.
+   */
+  readonly counts: readonly number[];
+  readonly expressions: readonly ExpressionCount[];
 }
 
 type Heading = Pick<CoverageRow, 'name' | 'span' | 'part'>;
 
-/** The row of the initial predicate, followed by those of the actions. */
-export function coverageRows(
-  spec: Specification,
-  { generated, initialStates, taken, fresh, violations }: SearchResult,
-  labels: readonly Definition[],
-): readonly CoverageRow[] {
-  const { init, next } = spec;
-  if (init === undefined || next === undefined) return [];
-  const [initial, ...further] = labels.filter((label) => definitionLevel(label) < 2);
-  const owners = ownersOfLabels(spec);
-  const rows = new Map<TlcPart | Definition, CoverageRow>();
-  for (const [i, label] of labels.entries()) {
-    if (definitionLevel(label) < 2) continue;
-    // The counts of a label cannot be divided among several of TLC's actions.
-    const [owner, ...others] = owners.get(resolveOverride(label)) ?? [];
-    const key = owner === undefined || others.length > 0 ? label : owner;
-    const row = rows.get(key);
-    rows.set(key, {
-      ...('action' in key ? headingOfPart(key, label) : headingOf(key)),
-      distinct: (row?.distinct ?? 0) + (fresh[i] ?? 0),
-      generated: (row?.generated ?? 0) + (taken[i] ?? 0),
-    });
+/** Collects the statistics of one exhaustive search. The specification must have a behaviour. */
+export class TlcStatistics {
+  /** For the compiler of the search. */
+  readonly profile = new Profile();
+  private readonly spec: Specification;
+  private readonly initial: readonly (readonly [Heading, Row])[];
+  private readonly actions: readonly (readonly [Heading, Row])[];
+  private formulas: readonly (() => CoverageRow)[] = [];
+
+  constructor(spec: Specification) {
+    this.spec = spec;
+    this.initial = allConjuncts(spec.init as Expr).map((expr) => [
+      headingOfFormula(expr),
+      this.profile.addRow([expr]),
+    ]);
+    const parts = tlcParts(spec);
+    // An \E can have an empty set for one argument, and be split for another.
+    const split = new Set(parts.flatMap(({ above }) => above));
+    // The parts of one expression differ only in their arguments, and share a row.
+    const same = new Map<Expr, TlcPart[]>(parts.map(({ expr }) => [expr, []]));
+    for (const part of parts) same.get(part.expr)?.push(part);
+    this.actions = [...same.values()]
+      .map((each) => [each[0] as TlcPart, each.map(({ start }) => start)] as const)
+      .sort(([a], [b]) => byPlace(a.action.span, b.action.span))
+      .map(([part, starts]) => [
+        headingOfPart(part),
+        this.profile.addRow(starts.filter((start) => !split.has(start))),
+      ]);
   }
-  // A successor with an unassigned variable counts as generated, but for no action.
-  const last = violations.at(-1)?.violation;
-  const incomplete = last?.kind === 'evaluation' && last.error instanceof IncompleteError ? 1 : 0;
-  const unnamed = { distinct: fresh[labels.length] ?? 0, generated: taken[labels.length] ?? 0 };
-  return [
-    {
-      ...(initial && further.length === 0 ? headingOf(initial) : { name: 'Init', span: init.span }),
-      distinct: initialStates,
-      generated: taken.reduce((rest, each) => rest - each, generated - incomplete),
-    },
-    ...[...rows.values()].sort(byPlace),
-    ...(unnamed.generated === 0 ? [] : [{ name: 'Next', span: next.span, ...unnamed }]),
-  ];
+
+  /** Makes the predicates of the plan count their evaluations. */
+  watch(plan: SearchPlan): void {
+    const { spec } = this;
+    const rows = (
+      kind: 'property' | 'constraint',
+      key: keyof SearchPlan & keyof Specification & `${string}s`,
+    ) =>
+      spec[key].flatMap((formula, i) =>
+        this.watched(kind, formula, plan[key][i] as NamedEntry, plan.program),
+      );
+    this.formulas = [
+      ...rows('property', 'invariants'),
+      ...rows('constraint', 'actionConstraints'),
+      ...rows('constraint', 'constraints'),
+      ...rows('property', 'initialProperties'),
+      ...rows('property', 'actionProperties'),
+    ];
+  }
+
+  /** In TLC's order. Undefined if the counts cover only a part of the search. */
+  rows(found: SearchResult): readonly CoverageRow[] | undefined {
+    const { profile, spec } = this;
+    if (!profile.isWhole) return undefined;
+    if (found.initialStates === 0 && (found.violation ?? found.limit) !== undefined) return [];
+    const values = distinctValues(found);
+    return [
+      ...spec.variables.map(({ name, span, index }): CoverageRow => {
+        return { kind: 'variable', name, span, counts: [values[index] ?? 0], expressions: [] };
+      }),
+      ...this.initial.map(([heading, row]): CoverageRow => {
+        const generated = profile.count(row.generated);
+        const counts = [generated, generated + profile.count(row.rejected)];
+        return { kind: 'initial', ...heading, counts, expressions: [] };
+      }),
+      ...this.actions.map(([heading, row]): CoverageRow => {
+        const counts = [profile.count(row.distinct), profile.count(row.generated)];
+        const probes: Probe[] = [...row.probes.values()];
+        const expressions = probes.flatMap((probe) => expressionCounts(probe, profile));
+        return { kind: 'action', ...heading, counts, expressions };
+      }),
+      ...this.formulas.map((row) => row()),
+    ];
+  }
+
+  private watched(
+    kind: 'property' | 'constraint',
+    { name, expr }: NamedFormula,
+    { entry }: NamedEntry,
+    program: Program,
+  ): readonly (() => CoverageRow)[] {
+    const { profile } = this;
+    // A formula that the configuration does not name itself is a part of a temporal property.
+    const isNamed = definitionOf(expr)?.qualifiedName === name;
+    // TLC checks a part that is inside a LET as a temporal formula, which has no row.
+    if (!isNamed && (expr.kind === 'let' || (expr.kind === 'builtin' && expr.name === "'")))
+      return [];
+    const asked = profile.counter();
+    const held = profile.counter();
+    const holds = program.entries[entry] as () => boolean;
+    program.entries[entry] = (): boolean => {
+      profile.add(asked);
+      const result = holds();
+      if (result) profile.add(held);
+      return result;
+    };
+    const isBody = isNamed || this.spec.initialProperties.some((each) => each.expr === expr);
+    let body = (isBody && definitionOf(expr)?.body()) || expr;
+    const isDefinition = isNamed && this.spec.initialProperties.every((each) => each.expr !== expr);
+    const heading = isDefinition ? headingOfFormula(expr) : { name: 'Action', span: body.span };
+    while (body.kind === 'let') body = body.body;
+    const { span } = body;
+    return [
+      () => {
+        const count = profile.count(asked);
+        const counts = kind === 'constraint' ? [profile.count(held), count] : [];
+        const expressions = count === 0 ? [] : [{ span, count, depth: 0 }];
+        return { kind, ...heading, counts, expressions };
+      },
+    ];
+  }
 }
 
-function byPlace(one: Heading, other: Heading): number {
-  const a = one.part ?? one.span;
-  const b = other.part ?? other.span;
+/** TLC leaves out the initial states, and estimates what is counted exactly here. */
+function distinctValues({ table, initialStates }: SearchResult): readonly number[] {
+  const columns = Array.from({ length: table.width }, () => new StateTable(1));
+  const code = new Int32Array(1);
+  for (let row = initialStates; row < table.size; row++) {
+    const chunk = table.chunkOf(row);
+    const offset = table.offsetOf(row);
+    for (const [i, column] of columns.entries()) {
+      code[0] = chunk[offset + i] as number;
+      column.add(code);
+    }
+  }
+  return columns.map(({ size }) => size);
+}
+
+function allConjuncts(expr: Expr): readonly Expr[] {
+  return conjuncts(expr)?.flatMap(allConjuncts) ?? [expr];
+}
+
+function byPlace(a: Span, b: Span): number {
   if (a.file !== b.file) return a.file < b.file ? -1 : 1;
   return a.line - b.line || a.column - b.column;
 }
 
-/** For each label, the actions of TLC in which a step can have it. */
-function ownersOfLabels(spec: Specification): ReadonlyMap<unknown, readonly TlcPart[]> {
-  const owners = new Map<Definition, TlcPart[]>();
-  // The parts of one expression differ only in their arguments, and share a row.
-  for (const part of new Map(tlcParts(spec).map((each) => [each.expr, each])).values())
-    for (const label of new Set(stepBranches(part.expr, part.within).map(({ label }) => label)))
-      owners.set(label, [...(owners.get(label) ?? []), part]);
-  return owners;
+function headingOfFormula(expr: Expr): Heading {
+  const definition = definitionOf(expr);
+  if (definition === undefined || definition.parameters.length > 0)
+    return { name: 'Action', span: expr.span };
+  return { name: definition.qualifiedName, span: headOf(definition) };
 }
 
-function headingOfPart({ action, within }: TlcPart, label: Definition): Heading {
-  // An action of a LET is counted under the definition that contains it.
-  if (within?.qualifiedName !== action.name) return headingOf(label);
-  const isWhole = tlcLocation(within.body().span) === tlcLocation(action.span);
-  return { ...headingOf(within), ...(isWhole ? {} : { part: action.span }) };
+function headingOfPart({ action: { name, span }, declared }: TlcPart): Heading {
+  if (declared === undefined) return { name, span };
+  const isWhole = tlcLocation(declared.body.span) === tlcLocation(span);
+  return { name, span: headOf(declared), ...(isWhole ? {} : { part: span }) };
 }
 
-function headingOf({ name, span, parameters, leading }: Definition): Heading {
+/** The left side of a definition. */
+function headOf({ name, span, parameters, leading }: Omit<Declared, 'body'>): Span {
   const last = parameters.slice(leading).at(-1)?.span;
-  const endColumn = last === undefined ? span.column + name.length - 1 : last.endColumn + 1;
-  return { name, span: { ...span, endLine: last?.endLine ?? span.line, endColumn } };
+  const isCall = /^\w/.test(name);
+  const endColumn = last ? last.endColumn + (isCall ? 1 : 0) : span.column + name.length - 1;
+  const first = isCall ? span : (parameters[leading]?.span ?? span);
+  const column = Math.min(span.column, first.column);
+  return { ...span, column, endLine: last?.endLine ?? span.line, endColumn };
 }

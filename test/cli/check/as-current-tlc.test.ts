@@ -1,39 +1,116 @@
 /**
- * The outputs that other programs read. The expected values were recorded from TLC's main branch of
- * April 2026, with numbers in place of its fingerprints.
+ * The outputs that other programs read, against those of TLC's main branch of December 2026. The
+ * folder current-tlc/ has what TLC printed with `-tool` for each configuration, without the
+ * messages about the machine. Ok.cfg also had `-coverage 1` and `-dump dot,actionlabels`.
  */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
+import { root } from '../../../scripts/repository.ts';
 import { OwnFolder } from '../own-folder.ts';
+import { readStream } from '../tlc/recordings.ts';
 
 const folder = new OwnFolder();
 afterAll(() => folder.remove());
 const write = (name, text) => writeFileSync(join(folder.path, name), text);
 const read = (name) => readFileSync(join(folder.path, name), 'utf8');
+cpSync(join(root, 'test/cli/check/current-tlc'), folder.path, { recursive: true });
 
-write(
-  'Post.tla',
-  String.raw`---- MODULE Post ----
-EXTENDS Naturals
-VARIABLES inbox, read, open
-Init == inbox = {} /\ read = 0 /\ open = TRUE
-Send(m) == open /\ inbox' = inbox \cup {m} /\ UNCHANGED <<read, open>>
-Read(m) == inbox' = inbox \ {m} /\ read' = m /\ UNCHANGED open
-Drop(m) == inbox' = inbox \ {m} /\ UNCHANGED <<read, open>>
-Forget(n) == n > 0 /\ read' = 0 /\ UNCHANGED <<inbox, open>>
-Close == open /\ open' = FALSE
-Open == ~open /\ open' = TRUE
-Door == (Close \/ Open) /\ UNCHANGED <<inbox, read>>
-Jam == read > 2 /\ UNCHANGED <<inbox, read, open>>
-Next == \/ \E m \in {1, 2} : Send(m)
-        \/ \E m \in inbox : Read(m) \/ Drop(m)
-        \/ Forget(read)
-        \/ Door
-        \/ Jam
-====
-`,
+const check = async (config, ...words) =>
+  (await folder.run('check', 'Till.tla', '-config', `${config}.cfg`, ...words)).stdout;
+
+const messagesOf = (output, codes) =>
+  readStream(output).messages.filter(({ code }) => codes.includes(code));
+
+test.each(['Ok', 'Invariant', 'Deadlock', 'Step', 'Initial'])(
+  '-tool has the messages of TLC for %s.cfg',
+  async (config) => {
+    // The version, the mode, the time, the progress, the out-degree, and what only -coverage adds.
+    const others = [2262, 2187, 2186, 2269, 2268, 2201, 2202, 2221];
+    const comparable = (output) =>
+      readStream(output)
+        .messages.filter(({ code }) => !others.includes(code) && code < 2772)
+        .map(({ code, severity, text }) => ({
+          code,
+          severity,
+          // The indented lines are an explanation, or TLC's estimate of collisions.
+          text: text.replace(/\n {2}.*|\d{4}-\d\d-\d\d [\d:]+| \([\d,]+ d?s\/min\)/g, ''),
+        }));
+    const theirs = comparable(read(`${config}.out`));
+    // A slow machine reports its progress more often.
+    const ours = comparable(await check(config, '-tool')).filter(
+      ({ code }, i, all) => code !== 2200 || all[i + 1]?.code === 2199,
+    );
+    expect(ours).toEqual(theirs);
+  },
 );
+
+test('-dump dot is the graph of TLC, with numbers for its fingerprints', async () => {
+  await check('Ok', '-dump', 'dot,actionlabels', 'ours.dot');
+  const numbers = new Map();
+  const numbered = read('Till.dot').replace(/-?\d{10,}/g, (fingerprint) => {
+    if (!numbers.has(fingerprint)) numbers.set(fingerprint, numbers.size + 1);
+    return numbers.get(fingerprint);
+  });
+  const sorted = (dot) =>
+    dot.replace(/(?<=rank = same; )[\d;]+/g, (rank) => rank.split(';').sort().join());
+  expect(sorted(read('ours.dot'))).toBe(sorted(numbered));
+});
+
+describe('-coverage', async () => {
+  const headings = [2772, 2773, 2774, 2778, 2779];
+  /** Each heading with its code, and the lines below it without their costs. */
+  const rowsOf = (output) => {
+    const rows = [];
+    for (const { code, text } of messagesOf(output, [...headings, 2221, 2775])) {
+      if (headings.includes(code)) rows.push({ code, text, lines: [] });
+      else rows.at(-1).lines.push(text.replace(/(: \d+):\d+$/, '$1'));
+    }
+    // TLC lists the variables in the order of a hash table.
+    return rows.sort((a, b) =>
+      a.code === 2779 && b.code === 2779 ? a.text.localeCompare(b.text) : 0,
+    );
+  };
+  const theirs = rowsOf(read('Ok.out'));
+  const output = await check('Ok', '-tool', '-coverage', '1');
+  const ours = rowsOf(output);
+
+  test('has the rows of TLC, with their counts', () => {
+    const heading = ({ code, text }) => `${code} ${text}`;
+    expect(ours.map(heading)).toEqual(theirs.map(heading));
+  });
+
+  test('has no line that TLC lacks', () => {
+    for (const [i, { lines }] of ours.entries())
+      expect(theirs[i].lines).toEqual(expect.arrayContaining(lines));
+  });
+
+  test('has every line of TLC with the count 0, and every outer line of Pay and Count', () => {
+    for (const [i, { text, lines }] of theirs.entries()) {
+      const pattern = /^<(Pay|Count) /.test(text) ? /^ +line/ : /: 0$/;
+      const wanted = lines.filter((line) => pattern.test(line));
+      expect(ours[i].lines).toEqual(expect.arrayContaining(wanted));
+    }
+  });
+
+  test('has the same lines without -tool', async () => {
+    const lines = messagesOf(output, [...headings, 2221, 2202]).map(({ text }) => text);
+    expect(await check('Ok', '-coverage', '1')).toContain(lines.join('\n'));
+  });
+
+  test('keeps its counts in a checkpoint, and prints none that cover only a part', async () => {
+    const rows = (text) => text.match(/^(<| +\|*line ).*/gm);
+    const resumed = async (name, ...words) => {
+      await check('Ok', '-metadir', name, '--states', '9', ...words);
+      return check('Ok', '-recover', name, '-coverage', '1');
+    };
+    const whole = rows(await check('Ok', '-coverage', '1'));
+    expect(rows(await resumed('counted', '-coverage', '1'))).toEqual(whole);
+    const late = await resumed('uncounted');
+    expect([rows(late), late]).toEqual([null, expect.stringContaining('lacks its counts')]);
+  });
+});
+
 write(
   'Jar.tla',
   String.raw`---- MODULE Jar ----
@@ -46,49 +123,11 @@ Open == lid = "off"
 ====
 `,
 );
-write('Post.cfg', 'INIT Init NEXT Next');
-write('Jar.cfg', 'INIT Init NEXT Next');
 write('Shut.cfg', 'INIT Init NEXT Next INVARIANT Open');
 
-test.each([[[]], [['-tool']]])('-coverage has the rows of the actions, with %j', async (words) => {
-  const { status, stdout } = await folder.run('check', 'Post.tla', '-coverage', '1', ...words);
-  expect(status).toBe(0);
-  expect(stdout.match(/^(<.*|The coverage statistics at|End of statistics\.)/gm)).toEqual([
-    'The coverage statistics at',
-    '<Init line 4, col 1 to line 4, col 4 of module Post>: 1:1',
-    '<Send line 5, col 1 to line 5, col 7 of module Post>: 7:24',
-    '<Door line 11, col 1 to line 11, col 4 of module Post>: 12:24',
-    '<Jam line 12, col 1 to line 12, col 3 of module Post>: 0:0',
-    '<Next line 13, col 1 to line 13, col 4 of module Post (14 12 14 46)>: 4:48',
-    '<Forget line 8, col 1 to line 8, col 9 of module Post (15 12 15 23)>: 0:16',
-    'End of statistics.',
-  ]);
-});
-
-test('-dump dot labels each step with its action and the constant arguments', async () => {
-  await folder.run('check', 'Jar.tla', '-dump', 'dot,actionlabels', 'jar');
-  expect(read('jar.dot')).toBe(String.raw`strict digraph DiskGraph {
-node [shape=box,style=rounded]
-nodesep=0.35;
-subgraph cluster_graph {
-color="white";
-1 [label="/\\ inside = {}\n/\\ lid = \"off\"",style = filled]
-1 -> 2 [label="Put(\"jam\",1)",color="black",fontcolor="black"];
-2 [label="/\\ inside = {<<\"jam\", 1>>}\n/\\ lid = \"on\"",tooltip="/\\ inside = {<<\"jam\", 1>>}\n/\\ lid = \"on\""];
-2 -> 1 [label="Next",color="black",fontcolor="black"];
-{rank = same; 1;}
-{rank = same; 2;}
-}
-}`);
-});
-
-test('-tool and -dumpTrace json name the steps of a counterexample', async () => {
-  const words = ['-config', 'Shut.cfg', '-tool', '-dumpTrace', 'json', 'shut.json'];
-  const { stdout } = await folder.run('check', 'Jar.tla', ...words);
-  expect(stdout.match(/^\d: <.*/gm)).toEqual([
-    '1: <Initial predicate>',
-    '2: <Put("jam",1) line 4, col 18 to line 4, col 71 of module Jar>',
-  ]);
+test('-dumpTrace json names the steps of a counterexample', async () => {
+  const words = ['-config', 'Shut.cfg', '-dumpTrace', 'json', 'shut.json'];
+  await folder.run('check', 'Jar.tla', ...words);
   expect(JSON.parse(read('shut.json'))).toEqual({
     counterexample: {
       action: [

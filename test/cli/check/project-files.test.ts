@@ -52,6 +52,11 @@ ASSUME \A i \in DOMAIN Log : atoi(Log[i].seq) = i`;
     expect(await check('Ops.tla')).toMatchObject({ verdict: 'error', exitCode: 10, violation });
   });
 
+  it('a refused read has the exit code of an error, and not that of a false assumption', async () => {
+    write('Far.tla', moduleText('Far', 'EXTENDS Json\nASSUME JsonDeserialize("../in.json") = 1'));
+    expect(await check('Far.tla')).toMatchObject({ verdict: 'error', exitCode: 75 });
+  });
+
   it('--allow-read and --allow-write widen what a specification may do', async () => {
     const body = 'EXTENDS Json\nASSUME JsonSerialize("copy.json", JsonDeserialize("../in.json"))';
     write('spec/Copy.tla', moduleText('Copy', body));

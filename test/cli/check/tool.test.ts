@@ -72,9 +72,9 @@ test('a successful check has the phases, coverage and counts', async () => {
     '1',
   );
   expect(status).toBe(0);
-  expect(messages.map(({ code }) => code)).toEqual([
-    2262, 2187, 2220, 2219, 2185, 2189, 2190, 2193, 2201, 2773, 2772, 2772, 2202, 2200, 2199, 2194,
-    2186,
+  expect(messages.map(({ code }) => code).filter((code) => code !== 2221)).toEqual([
+    2262, 2187, 2220, 2219, 2185, 2189, 2190, 2193, 2201, 2779, 2779, 2773, 2772, 2772, 2774, 2202,
+    2200, 2199, 2194, 2186,
   ]);
   expect(lines).toContain(`Parsing file ${join(folder.path, 'Floors.tla')}`);
   expect(texts(2773, 2772)).toEqual([

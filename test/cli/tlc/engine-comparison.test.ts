@@ -54,6 +54,8 @@ test.each([
     'LampOutside',
     'error: TLC Head of an empty sequence, engine an argument outside the domain',
   ],
+  ['evaluation', 'LampNextTwin', 'place of the error: TLC Lamp.tla:25:33, engine Lamp.tla:48:23'],
+  ['evaluation', 'LampNextLater', 'states generated before the error: TLC 1, engine 2'],
 ])('the error of %s differs from that of %s at the same depth', async (recording, name, line) => {
   const tlc = recordedOutcome(recording);
   expect((await compared(tlc, name)).differences).toEqual([line]);
@@ -67,6 +69,24 @@ test.each([
   ['head-evaluation', 'LampAlwaysHead'],
 ])('the invariant of %s agrees with the property of %s', async (recording, name) => {
   expect((await compared(recordedOutcome(recording), name)).differences).toEqual([]);
+});
+
+test('a difference that the TLCGet("level") of TLC 1.7.4 explains is no disagreement', async () => {
+  // TLC 1.7.4 finds four states in both specifications.
+  const tlc = recordedOutcome('ok');
+  const input = inputOfFiles(join(specs, 'Level.tla'), join(specs, 'Level.cfg'));
+  const against = (version: string) =>
+    compareWithEngine(
+      { ...tlc, version },
+      input,
+      { typed: {}, modules: { libraries: [] } },
+      { compare: true },
+    );
+  expect(await against(tlc.version)).toEqual({
+    differences: [],
+    caveats: [{ remark: expect.stringMatching(/^not compared.*TLC 4, engine 3/) }],
+  });
+  expect((await against('2026.12.31')).differences).toContain('distinct states: TLC 4, engine 3');
 });
 
 test('a TLC without a verdict is no disagreement', async () => {

@@ -45,4 +45,6 @@ NextOutside == Switch /\ count' # <<1>>[count]
 NextPartial == count' = 1
 AlwaysFew == []FewInv
 AlwaysHead == []HeadInv
+NextTwin == Switch /\ count' # 1 + Head(<<>>)
+NextLater == Switch \/ NextWrong
 ==============================================================================

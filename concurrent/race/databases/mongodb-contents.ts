@@ -6,6 +6,7 @@ import {
   type Reader,
   read,
 } from '../../services/databases/mongodb-documents.ts';
+import { savedRowsMax, tooManyRows } from '../../services/databases/server.ts';
 import { isSmallEnough, requireSmallEnough } from '../../services/databases/size-limit.ts';
 
 /** `dbHash` waits for the open transactions of other programs. */
@@ -48,14 +49,21 @@ export class MongoContents {
     };
   }
 
-  /** Throws a Refusal if the documents are too large to be saved. */
+  /** Throws a Refusal if the documents are too many or too large to be saved. It reads none. */
   async requireSmallEnough(): Promise<void> {
     const db = await this.#admin.db();
     const stats = await db.command({ dbStats: 1 }).catch(() => undefined);
-    if (isSmallEnough(Number(stats?.dataSize ?? 0))) return;
+    const { dataSize = 0, objects = 0 } = stats ?? {};
+    if (isSmallEnough(Number(dataSize)) && Number(objects) <= savedRowsMax) return;
+    // Those totals include the collections that are not saved.
     const sizes = new Map<string, number>();
-    for (const { name } of await collectionsOf(this.#admin))
-      sizes.set(name, Number((await db.command({ collStats: name })).size));
+    let documents = 0;
+    for (const { name } of await collectionsOf(this.#admin)) {
+      const { size, count = 0 } = await db.command({ collStats: name });
+      sizes.set(name, Number(size));
+      documents += Number(count);
+    }
+    if (documents > savedRowsMax) throw tooManyRows();
     requireSmallEnough(sizes);
   }
 

@@ -13,7 +13,7 @@ import {
 } from '../../services/databases/checksums.ts';
 import { postgresErrorText } from '../../services/databases/error-text.ts';
 import { joinPartitions, parseRow } from '../../services/databases/postgres-tables.ts';
-import { Refusal, savedRowsMax } from '../../services/databases/server.ts';
+import { Refusal, savedRowsMax, tooManyRows } from '../../services/databases/server.ts';
 import { requireSmallEnough } from '../../services/databases/size-limit.ts';
 import type { Saved } from './adapter.ts';
 import { type Digest, queryAll, readDigests } from './postgres-digests.ts';
@@ -115,7 +115,7 @@ export class PostgresRows {
         (sum, digest) => sum + Number.parseInt(digest, 10),
         0,
       );
-      if (rowCount > savedRowsMax) throw new Refusal('the database has more than 100,000 rows');
+      if (rowCount > savedRowsMax) throw tooManyRows();
       requireSmallEnough(
         new Map([...this.#memory.digests].map(([name, { size }]) => [name, size])),
       );

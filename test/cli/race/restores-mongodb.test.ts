@@ -89,6 +89,14 @@ describe.runIf(findServer('mongod'))('MongoDB', () => {
     await expect(open(database).save()).rejects.toThrow(/more than 1 MB.* uploads/);
   });
 
+  test('refuses too many documents before it reads them', async () => {
+    const { database, db } = await create();
+    await db.collection('cities').insertMany(Array.from({ length: 100_001 }, () => ({})));
+    await db.setProfilingLevel('all');
+    await expect(open(database).save()).rejects.toThrow('more than 100,000 rows');
+    expect(await db.collection('system.profile').findOne({ 'command.find': 'cities' })).toBeNull();
+  });
+
   test('refuses a document that an insert would change, and leaves it', async () => {
     const { database, users } = await create();
     const empty = new Timestamp({ t: 0, i: 0 });

@@ -2,6 +2,7 @@
  * Users' modules are loaded with `require`, which refuses a package that has a top-level `await`.
  * Such a package is imported instead, and the user's module is then loaded again.
  */
+import Module from 'node:module';
 import { pathToFileURL } from 'node:url';
 
 const refusedFiles = new WeakMap<object, string>();
@@ -27,10 +28,18 @@ export function loadPackage(module: { exports?: unknown }, file: string, load: (
 export async function importRefused(error: unknown): Promise<void> {
   const file = refusedFiles.get(error as object);
   if (file === undefined) throw error;
-  const namespace = await import(pathToFileURL(file).href);
+  const namespace = await importNatively(file);
   // Getters keep the bindings live, and `__esModule` makes `default` the default export.
   const exports = Object.defineProperty({}, '__esModule', { value: true, configurable: true });
   for (const name of Object.keys(namespace))
     Object.defineProperty(exports, name, { enumerable: true, get: () => namespace[name] });
   imported.set(file, exports);
+}
+
+/** The bundle turns each `import()` into `require`, so Node must compile this one itself. */
+function importNatively(file: string): Promise<Readonly<Record<string, unknown>>> {
+  const module = new Module(file) as Module & { _compile(code: string, file: string): void };
+  const url = JSON.stringify(pathToFileURL(file));
+  module._compile(`module.exports = import(${url});`, file);
+  return module.exports;
 }

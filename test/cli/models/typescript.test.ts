@@ -1,11 +1,13 @@
 /** Modules of a user's own are loaded as they write them, in whatever kind of project they are. */
-import { execFileSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import Module from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { loadOwnModule } from '../../../scripts/models/own-module.ts';
 import { requireTypeScript } from '../../../scripts/models/typescript.ts';
+import { root } from '../../../scripts/repository.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-typescript-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -117,12 +119,13 @@ export * as "all of" from './three.js';`,
   expect(load(files)).toMatchObject({ seen: [2, 3, 2, 'text'], "it's": 3 });
 });
 
-test.each(['', 'await null;'])('packages may use top-level await, in a file with "%s"', (more) => {
-  const slow = (name: string) => ({
-    [`node_modules/${name}/package.json`]: '{"type":"module","exports":"./main.js"}',
-    [`node_modules/${name}/main.js`]: `export let count = await Promise.resolve(1);
+const slow = (name: string) => ({
+  [`node_modules/${name}/package.json`]: '{"type":"module","exports":"./main.js"}',
+  [`node_modules/${name}/main.js`]: `export let count = await Promise.resolve(1);
 export default () => count++;`,
-  });
+});
+
+test.each(['', 'await null;'])('packages may use top-level await, beside "%s"', async (more) => {
   const file = write({
     'one.ts': `import add, { count } from 'a';\nimport { other } from './two.ts';
 ${more} add();\nexport const all = [count, other];`,
@@ -130,13 +133,20 @@ ${more} add();\nexport const all = [count, other];`,
     ...slow('a'),
     ...slow('b'),
   });
-  // The test runner has its own `import`, so the loader runs in a plain process.
-  const loader = new URL('../../../scripts/models/own-module.ts', import.meta.url);
-  const program = `const { loadOwnModule } = await import(${JSON.stringify(loader)});
-console.log(String((await loadOwnModule(process.argv[1], { mayAwait: true })).all));`;
-  const hook = new URL('../../read-typescript.js', import.meta.url).href;
-  const args = ['--import', hook, '--input-type=module', '-e', program, file];
-  expect(String(execFileSync(process.execPath, args))).toBe('2,1\n');
+  expect(await loadOwnModule(file, { mayAwait: true })).toMatchObject({ all: [2, 1] });
+});
+
+test('the bundled command loads such a package too', () => {
+  const file = write({
+    'one.ts': `import { count } from 'a';
+export const object = { name: 'one', initial: 0, key: String, describe: String,
+  apply: (state) => [{ state, output: count }] };`,
+    'run.ndjson': '{"process":"a","input":{},"invoke":0,"return":1,"outcome":"ok","output":2}',
+    ...slow('a'),
+  });
+  const args = [join(root, 'bin/lockstep.js'), 'judge', 'run.ndjson', '--object', file];
+  const { stderr, status } = spawnSync(process.execPath, args, { cwd: dirname(file) });
+  expect([String(stderr), status]).toEqual(['', 12]);
 });
 
 test('an unchanged module loses its state, and sees its edited import, when it is loaded again', () => {

@@ -12,7 +12,9 @@ import { checkSerial } from './oracles/refusals.ts';
 import { Serial } from './oracles/serial.ts';
 import { defaultChooser, type Program } from './run/events.ts';
 import type { Recording } from './run/recording.ts';
+import { confirmLasting } from './run/recovery.ts';
 import { type RunSetting, runOnce } from './run/run.ts';
+import { planChooser } from './search/choosers.ts';
 import type { Inference } from './search/inference.ts';
 import { withoutKnown } from './search/known-failures.ts';
 import { toToken } from './search/token.ts';
@@ -65,6 +67,11 @@ export class TrialRunner {
     this.#isFirstRun = false;
     this.hasServices ||= recording.hasServices;
     this.hasDatabase ||= recording.hasDatabase;
+    const { atEnd, ...test } = this.#search.test;
+    if (atEnd !== undefined)
+      await confirmLasting(recording, () =>
+        runOnce({ ...this.#runSetting, test }, program, planChooser(recording.steps)),
+      );
     const finding = oracles.check(recording, program);
     this.#inference.add(recording);
     return { program, recording, finding };

@@ -38,6 +38,27 @@ describe('after the faults have ended', () => {
     expect(summary(await check(options))).toBe('[ok]');
   });
 
+  test.each([
+    [Infinity, /^\[violation].*No recovery/s],
+    [1000, /^\[ok]/],
+  ])('what atEnd closes is not blamed on a failure of %d ms', async (millis, report) => {
+    function create(env: Env) {
+      const { read } = settings(millis)(env);
+      let last: Promise<unknown> | undefined;
+      const subject = {
+        isClosed: false,
+        read() {
+          if (!subject.isClosed) last = read();
+          return last;
+        },
+      };
+      return subject;
+    }
+    const atEnd = (subject: object) => void Object.assign(subject, { isClosed: true });
+    const options = { create, calls, atEnd };
+    expect(summary(await check(options))).toMatch(report);
+  });
+
   test('the line that the report prints allows it', async () => {
     const options = { create: settings(Infinity), calls };
     const [, pattern = ''] = /^indeterminate: \/(.+)\/$/m.exec(summary(await check(options))) ?? [];

@@ -115,10 +115,13 @@ describe('ALIAS and POSTCONDITION', () => {
     expect(counts(run(body, `${free}CONSTRAINT C`))).toBe('2 3 2');
   });
 
-  it.each(['INVARIANT', 'CONSTRAINT'])('an %s with only TLCGet is not a constant', (section) => {
-    const body = `${frame}VARIABLE x\nInit == x = 0\nNext == x' = 1 - x\nP == TLCGet("level") > 0`;
-    expect(run(body, `${free}${section} P`)).toMatchObject({ exitCode: 0, distinct: 2 });
-  });
+  it.each(['INVARIANT', 'CONSTRAINT'])(
+    'a formula with only TLCGet is no constant (%s)',
+    (section) => {
+      const body = `${frame}VARIABLE x\nInit == x = 0\nNext == x' = 1 - x\nP == TLCGet("level") > 0`;
+      expect(run(body, `${free}${section} P`)).toMatchObject({ exitCode: 0, distinct: 2 });
+    },
+  );
 
   // As in TLC's main branch.
   it.each(['breadthFirst', 'depthFirst'] as const)(

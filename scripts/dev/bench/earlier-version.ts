@@ -1,4 +1,4 @@
-/** Unpacks an earlier commit of Lockstep, for a benchmark to compare with. Needs the git history. */
+/** Unpacks an earlier commit, for a benchmark to compare with. Needs the git history. */
 import { execFileSync } from 'node:child_process';
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { createConnection } from 'mysql2/promise';
 import { temporary, temporaryFolder } from '../../../command/evidence.ts';
-import { count, print } from '../../../command/output.ts';
+import { count, plural, print } from '../../../command/output.ts';
 import { removeOwned } from '../../../command/owned-path.ts';
 import { root } from '../../../repository.ts';
 import { LspClient } from '../../lsp-client.ts';
@@ -65,7 +65,7 @@ async function raceOn(server: string, database: Database): Promise<void> {
   const url = await testDatabaseIn(database);
   const race = async (folder: string, rows: number, bytes: number, routes: number) => {
     await timedNode([service, url, 'fill', String(rows), String(bytes)], folder);
-    const title = `race on ${server}, ${routes} routes, ${count(rows)} rows of ${count(bytes)} bytes`;
+    const title = `race on ${server}, ${plural(routes, 'route')}, ${count(rows)} rows of ${count(bytes)} bytes`;
     const test = [process.execPath, service, url, 'test', String(routes)];
     await measure(title, ['race', '--', ...test], folder);
   };

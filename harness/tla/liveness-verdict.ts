@@ -124,10 +124,10 @@ function recordedAnswers(
     onState: (row) => {
       current = row;
     },
-    get(register, isNext) {
+    get(register) {
       if (!changesDuringSearch(register)) return get(register);
       if (recording !== undefined && current !== undefined)
-        return recording.getAt(current, register, isNext);
+        return recording.getAt(current, register);
       throw new UnknownAnswer(
         `temporal properties cannot be checked: the value of TLCGet(${JSON.stringify(register)}) in each state is known only in an exhaustive search that merges no states`,
       );

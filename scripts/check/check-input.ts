@@ -89,12 +89,21 @@ export function inputOf(spec: string, options: CheckOptions): CheckInput {
 }
 
 /** The invariants of the command line, the inductive one first. */
-function invariantsOf({ inductive, inv = [], tlc }: CheckOptions): readonly string[] {
+function invariantsOf({
+  inductive,
+  inv = [],
+  simulate,
+  dfs,
+  tlc,
+}: CheckOptions): readonly string[] {
   const given = [inductive ?? [], inv].flat();
   if (tlc?.levelMax === undefined) return given;
+  // As in TLC 1.7.4, an invariant in a breadth-first search sees the level of the state's
+  // predecessor.
+  const bound = tlc.levelMax <= 1 ? 0 : tlc.levelMax - (simulate === true || dfs === true ? 0 : 1);
   return [
     ...given,
-    `LET TLC_ == INSTANCE TLC  Nat_ == INSTANCE Naturals IN Nat_!<(TLC_!TLCGet("level"), ${tlc.levelMax})`,
+    `LET TLC_ == INSTANCE TLC  Nat_ == INSTANCE Naturals IN Nat_!<(TLC_!TLCGet("level"), ${bound})`,
   ];
 }
 

@@ -5,7 +5,7 @@ import { progressUnless } from '../command/progress.ts';
 import { reported } from '../command/verdict-codes.ts';
 import { type EngineInput, type EngineRun, runFile } from '../engine/engine.ts';
 import { type Caveat, javaObstacle } from './caveats.ts';
-import { disagreements, errorDifferences, hasOtherLevels, isComparable } from './compare.ts';
+import { disagreements, errorDifferences, isComparable } from './compare.ts';
 import type { Comparison } from './comparison-report.ts';
 import { type ForwardedFlags, missingModule } from './forwarded-flags.ts';
 import type { TlcResult } from './outcome.ts';
@@ -81,9 +81,5 @@ function compared(result: TlcResult, run: EngineRun, workers: number): Compared 
     ...disagreements(result, asTlc, workers),
     ...(workers === 1 ? errorDifferences(result, engine, violation, texts) : []),
   ];
-  if (differences.length > 0 && hasOtherLevels(result.version, texts)) {
-    const remark = `not compared with the engine: this release of TLC gives a successor the TLCGet("level") of its predecessor. The engine follows later releases, and differs in ${differences.join('; ')}`;
-    return { differences: [], caveats: [{ remark }] };
-  }
   return { engine, differences, caveats };
 }

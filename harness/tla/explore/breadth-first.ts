@@ -149,15 +149,14 @@ export class BreadthFirstSearch {
   /** The row before which the search pauses next, or -1. */
   pause: number;
   protected readonly options: SearchOptions;
+  protected failing: ReturnType<typeof predicatesOf>['failing'];
+  protected phase: Phase = 'initial';
   protected dequeued = 0;
   private readonly plan: SearchPlan;
   private readonly resources: Resources;
   private readonly fresh: number[];
   private readonly checkLimits: ReturnType<typeof limitsOf>;
   private readonly milliseconds: () => number;
-  private readonly failing: ReturnType<typeof predicatesOf>['failing'];
-  private phase: Phase = 'initial';
-  private isInStateConstraint = false;
   private initialStates = 0;
   /** How many initial states were generated, with repetitions. */
   private initialGenerated = 0;
@@ -336,7 +335,7 @@ export class BreadthFirstSearch {
     const outerPhase = this.phase;
     this.phase = 'constraint';
     const inModel =
-      (constraints.length === 0 || this.meetsConstraints()) &&
+      (constraints.length === 0 || failing(constraints) === undefined) &&
       (!isStep || actionConstraints.length === 0 || failing(actionConstraints) === undefined);
     const isNew = !inModel || table.add(plan.program.next);
     if (isStep && inModel) this.resources.steps?.add(table.row);
@@ -356,13 +355,6 @@ export class BreadthFirstSearch {
       if (broken !== undefined) this.report({ kind: 'actionProperty', name: broken.name }, true);
     }
     this.phase = outerPhase;
-  }
-
-  private meetsConstraints(): boolean {
-    this.isInStateConstraint = true;
-    const broken = this.failing(this.plan.constraints);
-    this.isInStateConstraint = false;
-    return broken === undefined;
   }
 
   private report(violation: SearchViolation, withTarget: boolean): void {
@@ -401,13 +393,10 @@ export class BreadthFirstSearch {
     // The state being expanded has left the queue. A successor joins it once it has been checked.
     const isChecked = phase === 'invariant' || phase === 'property';
     const waiting = isChecked && this.parent >= 0 && this.newestAt === generated ? 1 : 0;
-    // A state formula is about the successor, even where it has no prime, as inside ENABLED.
-    const isOwn = this.isInStateConstraint || phase === 'invariant' || phase === 'outside';
     return {
       distinct: table.size,
       generated,
-      depth: isOwn ? depth + 1 : depth,
-      nextDepth: phase === 'initial' ? 0 : depth + 1,
+      depth,
       diameter: Math.max(table.size > this.levelEnd ? depth + 1 : depth, 1),
       initial: this.initialGenerated,
       queue: table.size - this.dequeued - waiting,

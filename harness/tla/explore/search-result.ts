@@ -10,9 +10,9 @@ export type Phase = 'initial' | 'step' | 'constraint' | 'invariant' | 'outside' 
 export interface SearchProgress {
   readonly distinct: number;
   readonly generated: number;
-  /** The level of the state that is being expanded, or that a state formula is about. */
+  /** The level of the state that is being expanded. */
   readonly depth: number;
-  /** The level under a prime, where that is not `depth + 1`. */
+  /** The level under a prime, where that is not `depth`. */
   readonly nextDepth?: number;
   /** The level of the deepest state found, where that is not `depth`. */
   readonly diameter?: number;

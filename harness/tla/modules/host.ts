@@ -100,14 +100,11 @@ export function repeating<Result>(action: () => Result): Result {
   return withoutWrites(() => withHost({ print: () => undefined, set: () => undefined }, action));
 }
 
-/** Runs `action` as if the search were in a state on this level. Level 0 is no state. */
+/** Runs `action` as if the search were in a state on this level. */
 export function atLevel<Result>(level: number, action: () => Result): Result {
   const { get } = current;
   return withHost(
-    {
-      get: (name, isNext) =>
-        name === 'level' ? level + (isNext && level > 0 ? 1 : 0) : get(name, isNext),
-    },
+    { get: (name, isNext) => (name === 'level' ? level : get(name, isNext)) },
     action,
   );
 }

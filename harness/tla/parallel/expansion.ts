@@ -56,8 +56,6 @@ export class Expansion implements Evaluator {
   private visible = 0;
   private parent = 0;
   private generated = 0;
-  /** The formulas that are being evaluated. */
-  private checked: readonly NamedEntry[] | undefined;
 
   /**
    * `withSteps`: report every step, for the state graph. `visibleRows`: how many rows this thread
@@ -78,10 +76,8 @@ export class Expansion implements Evaluator {
     this.keyCode = rowCodeOf(states.keys.width);
   }
 
-  level(batch: Batch, isNext: boolean): number {
-    const { constraints, invariants } = this.plan;
-    const isOwn = isNext || this.checked === constraints || this.checked === invariants;
-    return batch.level + (isOwn ? 1 : 0);
+  level(batch: Batch): number {
+    return batch.level;
   }
 
   evaluate({ from, to, result, input }: Batch): number {
@@ -93,7 +89,6 @@ export class Expansion implements Evaluator {
     this.length = program.labels.length + 1;
     this.generated = 0;
     this.waiting = 0;
-    this.checked = undefined;
     result.fill(0, 0, this.length);
     program.sink = this.onStep;
     for (this.parent = from; this.parent < to; this.parent++) {
@@ -122,11 +117,7 @@ export class Expansion implements Evaluator {
   };
 
   private hold(formulas: readonly NamedEntry[]): boolean {
-    if (formulas.length === 0) return true;
-    this.checked = formulas;
-    const broken = this.failing(formulas);
-    this.checked = undefined;
-    return broken === undefined;
+    return formulas.length === 0 || this.failing(formulas) === undefined;
   }
 
   /**

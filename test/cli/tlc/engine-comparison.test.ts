@@ -71,24 +71,6 @@ test.each([
   expect((await compared(recordedOutcome(recording), name)).differences).toEqual([]);
 });
 
-test('a difference that the TLCGet("level") of TLC 1.7.4 explains is no disagreement', async () => {
-  // TLC 1.7.4 finds four states in both specifications.
-  const tlc = recordedOutcome('ok');
-  const input = inputOfFiles(join(specs, 'Level.tla'), join(specs, 'Level.cfg'));
-  const against = (version: string) =>
-    compareWithEngine(
-      { ...tlc, version },
-      input,
-      { typed: {}, modules: { libraries: [] } },
-      { compare: true },
-    );
-  expect(await against(tlc.version)).toEqual({
-    differences: [],
-    caveats: [{ remark: expect.stringMatching(/^not compared.*TLC 4, engine 3/) }],
-  });
-  expect((await against('2026.12.31')).differences).toContain('distinct states: TLC 4, engine 3');
-});
-
 test('a TLC without a verdict is no disagreement', async () => {
   const ended = (exitCode: number): TlcResult =>
     outcomeOf({ config: '', module: '', messages: [], lines: ['Bye'], exitCode, seconds: 0 });

@@ -80,16 +80,6 @@ describe('the workers share the search, and find what one worker finds', () => {
     ['the limit on depth', grid(keep), { depthMax: 14 }, 2],
     ['a liveness property that holds', grid(keep, 'P == []<>(x = 11)', 'PROPERTY P'), {}, 0],
     ['a lasso', grid(keep, 'P == y = 9 ~> y = 10', 'PROPERTY P'), {}, 13],
-    [
-      'the level of a successor',
-      grid(
-        keep,
-        `C == ENABLED (TLCGet("level") < 17 + 0 * x)\nA == (TLCGet("level") + 0 * x)' > TLCGet("level")`,
-        'CONSTRAINT C ACTION_CONSTRAINT A',
-      ),
-      {},
-      0,
-    ],
     ['a bound on the level', grid(keep, 'C == TLCGet("level") < 15', 'CONSTRAINT C'), {}, 0],
     ['a VIEW', grid("z' = z + x", `V == <<x, y>> ${far}`, 'VIEW V INVARIANT Near'), {}, 12],
     [

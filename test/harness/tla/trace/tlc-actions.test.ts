@@ -23,7 +23,7 @@ Next == \/ \E item \in {"jar"}, k \in {1} : Put(item, k)
         \/ x = 6 /\ x' = 0
 Small == x < 1
 Forward == x' > x
-Shallow == TLCGet("level") < 4
+Shallow == TLCGet("level") < 3
 Shown == [y |-> x + 100]
 Save == PrintT(ToTrace(CounterExample)) /\ FALSE
 Counted == TLCGet("stats").traces < TLCGet("config").traces

@@ -12,5 +12,5 @@ Next ==
   \/ a > b /\ a' = b /\ b' = a
 
 Enough == a + b = 6 => TLCSet("exit", TRUE)
-Told == (a + b) % 4 = 3 => PrintT(<<TLCGet("queue"), TLCGet("distinct")>>)
+Told == (a + b) % 4 = 3 => PrintT(<<TLCGet("level"), TLCGet("queue"), TLCGet("distinct")>>)
 =============================================================================

@@ -1,9 +1,9 @@
 /**
- * Ends the work that repetitions have put off with a timer, before the last restore of their race.
- * Its statements and its changes in memory are then undone with all others.
+ * Ends the work that repetitions have put off with a timer, or handed to a background task, before
+ * the last restore of their race. Its statements are then undone with all others.
  */
 import type { Held, Link } from './link.ts';
-import { isRepetition } from './protocol.ts';
+import { isRepetition, isTaker } from './protocol.ts';
 import type { RaceContext } from './run.ts';
 import { obstacleOf } from './run-claims.ts';
 
@@ -13,19 +13,20 @@ const roundsMax = 20;
 const quietMillis = 25;
 const lateMillisMax = 2000;
 
-const isOfRepetition = ({ last }: Link): boolean => isRepetition(last?.owner ?? '');
+const isRepeated = (owner = ''): boolean => isRepetition(owner) || isTaker(owner);
 
 export async function finishLateWork(context: RaceContext): Promise<void> {
   const { ask, proxy, traffic } = context;
   let count = 0;
   function claim(held: Held): boolean {
-    if (!isRepetition(held.owner)) return false;
+    if (!isRepeated(held.owner)) return false;
     count++;
     if (obstacleOf(held, [], context) === undefined) held.link.release(held);
     else held.link.destroy();
     return true;
   }
-  const links = (): readonly Link[] => [...proxy.links].filter(isOfRepetition);
+  const links = (): readonly Link[] =>
+    [...proxy.links].filter(({ last }) => isRepeated(last?.owner));
   const isIdle = (): boolean => links().every(({ wire }) => !wire.isBusy);
   const deadline = performance.now() + lateMillisMax;
   traffic.claim = claim;

@@ -5,6 +5,7 @@
  */
 import childProcess from 'node:child_process';
 import dgram from 'node:dgram';
+import http from 'node:http';
 import http2 from 'node:http2';
 import { syncBuiltinESMExports } from 'node:module';
 import net from 'node:net';
@@ -162,6 +163,26 @@ function dropRepeatedDatagrams(): void {
   );
 }
 
+/** Drops what repetitions push to the service's other clients, as events or over a WebSocket. */
+function dropRepeatedPushes(): void {
+  const dropIf = (object: object, isOfClient: (stream: never) => boolean): void =>
+    patch(
+      object,
+      'write',
+      (write) =>
+        function (...args) {
+          const isDropped = current.getStore()?.isRepetition && isOfClient(this as never);
+          if (!isDropped) return write.apply(this, args);
+          if (typeof args.at(-1) === 'function') process.nextTick(args.at(-1));
+          return true;
+        },
+    );
+  // A repetition's own socket is in memory, and has no `_server`, which Node sets when it accepts.
+  const isAccepted = (socket: object | null): boolean => !!Object(socket)._server;
+  dropIf(http.ServerResponse.prototype, ({ socket }: http.ServerResponse) => isAccepted(socket));
+  dropIf(net.Socket.prototype, (socket) => isAccepted(socket) && !Object(socket)._httpMessage);
+}
+
 export function watchOutsideCalls(): void {
   watchConnects();
   watchWrites();
@@ -169,6 +190,7 @@ export function watchOutsideCalls(): void {
   watchThreads();
   watchHttp2();
   dropRepeatedDatagrams();
+  dropRepeatedPushes();
   // Named imports, as in `import { execSync }`, see the patches only after this call.
   syncBuiltinESMExports();
 }

@@ -6,6 +6,7 @@
  */
 import { promiseHooks } from 'node:v8';
 import { randomWord, withoutRandomText } from '../secrets.ts';
+import { callerKind } from './memory/watched-code.ts';
 import { isApplicationOnStack } from './source-lines.ts';
 import { agentId, current, registerWork, type Work } from './work.ts';
 
@@ -70,6 +71,8 @@ const runAsUsual: Waker = (action) => action();
 export function wakerFor(millis: number, isSetByApplication: () => boolean): Waker {
   const work = current.getStore();
   if (!(millis > queueMillis) || work?.isRepetition) return runAsUsual;
+  // A request's own timer finds no job of a repetition in memory that is rolled back.
+  if (work !== undefined && !isSleeper(work) && callerKind(2) === 'watched') return runAsUsual;
   const countAtStart = endedRaceCount;
   const sleeper = isSetByApplication() ? ofApplication : ofPackage;
   return (action) => {

@@ -27,9 +27,11 @@ function capture(limit: number): Error {
   return error;
 }
 
-const fileOf = (frame: string): string => pathOf(locationOf(frame)!.file.replace(/\?.*/, ''));
+/** Empty if the line names no file. */
+export const fileOf = (frame: string): string =>
+  pathOf(locationOf(frame)?.file.replace(/\?.*/, '') ?? '');
 
-function isInApplicationFile(frame: string): boolean {
+export function isInApplicationFile(frame: string): boolean {
   const { path = '' } = locationOf(frame) ?? {};
   return isAbsolute(path) && !foreignFile.test(path) && exists(fileOf(frame));
 }
@@ -42,10 +44,7 @@ const applicationFramesOf = (error: Error): readonly string[] =>
     (frame, at, frames) => isInApplicationFile(frame) && !isOfHelper(frames, at),
   );
 
-const frameAt = (url: string, line: number, column: number): string =>
-  `at ${url}:${line}:${column}`;
-
-function sourceOfFrame(frame: string): Place {
+export function sourceOfFrame(frame: string): Place {
   const { line } = locationOf(frame)!;
   return sourceOf({ file: fileOf(frame), line }, Number(/(\d+)\)?$/.exec(frame)![1]));
 }
@@ -83,8 +82,8 @@ export function noteDriver(): void {
     const { path = '' } = locationOf(one) ?? {};
     return isAbsolute(path) && !path.endsWith('/race-agent.cjs');
   });
-  if (frame !== undefined && isInApplicationFile(frame) && isInApplicationCode(frame))
-    bundle = fileOf(frame);
+  if (frame === undefined || !isInApplicationFile(frame)) return;
+  if (!foreignFile.test(sourceOfFrame(frame).file)) bundle = fileOf(frame);
 }
 
 /** A rollback of a driver's memory would put it out of step with its server. */
@@ -95,24 +94,9 @@ export function requireNoBundle(): void {
   );
 }
 
-/** `url` is the name that V8 has for a script. */
-export const isApplicationFile = (url: string): boolean => isInApplicationFile(frameAt(url, 1, 1));
-
-/** A bundle's source map tells the application from its packages. */
-const isInApplicationCode = (frame: string): boolean =>
-  !foreignFile.test(sourceOfFrame(frame).file);
-
-export const isApplicationCode = (url: string, line: number, column: number): boolean =>
-  isInApplicationCode(frameAt(url, line, column));
-
-/** Whose code has called a patched function. `other` is Node or the agent. */
-export function callerKind(agentFrames: number): 'application' | 'package' | 'other' {
-  const frame = allFramesOf(capture(agentFrames + 3)).at(-1) ?? '';
-  if (isInApplicationFile(frame)) return isInApplicationCode(frame) ? 'application' : 'package';
-  return /\/node_modules\/(?!.*\/race-agent\.cjs$)/.test(locationOf(frame)?.path ?? '')
-    ? 'package'
-    : 'other';
-}
+/** The stack's line for the caller of a patched function. See `isCalledByApplication`. */
+export const callerFrame = (agentFrames: number): string =>
+  allFramesOf(capture(agentFrames + 3)).at(-1) ?? '';
 
 /** Whether the application's code is among the callers of the running function. */
 export const isApplicationOnStack = (): boolean =>

@@ -80,6 +80,18 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
     expect(resultOf(ran)).toMatchObject({ verdict: 'ok', command: { exitCode: 0 } });
   });
 
+  test('fast workers, a queue of a package and a subscriber get each job once', async () => {
+    const ran = await race(folder, await newDatabase(), fixture('takers'), '--json');
+    const wanted = {
+      jobs: ['polled', 'swapped'],
+      queue: { job: 'job' },
+      mails: 1,
+      events: 'order;',
+    };
+    expect(JSON.parse(ran.stderr)).toEqual(wanted);
+    expect(resultOf(ran).verdict).toBe('ok');
+  });
+
   test('a bundle with its driver and without a source map is not raced', async () => {
     const outfile = join(folder, 'bundle.mjs');
     const js = `import { createRequire as from } from 'node:module'; const require = from(import.meta.url);`;

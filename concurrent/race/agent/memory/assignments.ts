@@ -1,7 +1,15 @@
 /** Logs an assignment that the application's code is about to make. */
 import { types } from 'node:util';
 import { current } from '../work.ts';
-import { type Change, logOf, noteChange, noteOthersAssignment, setOwner } from './undo-log.ts';
+import { noteHandOver } from './hand-over.ts';
+import {
+  type Change,
+  changesOf,
+  logOf,
+  noteChange,
+  noteOthersAssignment,
+  setOwner,
+} from './undo-log.ts';
 
 /** A variable or a private field, which only the application's own code can reach. */
 export interface Accessor {
@@ -18,7 +26,7 @@ export type Assignment = readonly [object: unknown, key: unknown, accessor?: Acc
 type Undo = Change['undo'];
 
 const isPatchable = (value: unknown): value is object =>
-  Object(value) === value && !types.isProxy(value) && !ArrayBuffer.isView(value);
+  Object(value) === value && !types.isProxy(value);
 
 /** An object that was stored before an assignment replaced it has outlived its request. */
 function noteReplaced(value: unknown): void {
@@ -31,9 +39,17 @@ function savedVariable({ get, set }: Accessor): Undo {
   return () => set(value);
 }
 
-/** A setter is not called. If it is the application's, its own assignments are logged. */
+/**
+ * A setter, such as that of a Mongoose document, may have side effects, and a typed array is mostly
+ * a request's own buffer. So these get their value back only if the object is shared.
+ */
 function savedProperty(object: object, key: PropertyKey): Undo {
   const before = Object.getOwnPropertyDescriptor(object, key);
+  if (ArrayBuffer.isView(object) || (key in object && !(before && 'value' in before))) {
+    const value = Reflect.get(object, key);
+    const hasChanged = (): boolean => !Object.is(Reflect.get(object, key), value);
+    return (isShared) => isShared && hasChanged() && Reflect.set(object, key, value);
+  }
   noteReplaced(before?.value);
   return (isShared) => {
     if (before !== undefined) Reflect.defineProperty(object, key, before);
@@ -57,13 +73,27 @@ function keyIn(object: object, key: unknown): PropertyKey | undefined {
   return typeof key === 'symbol' ? key : String(key);
 }
 
+/** Whether the assignment empties an array of repetitions' jobs, or replaces one that holds any. */
+function takesJobs(object: object, key: PropertyKey | undefined, accessor?: Accessor): boolean {
+  const changes = changesOf(object);
+  if (key === undefined) return changes.length > 0;
+  const value = accessor ? accessor.get() : Object.getOwnPropertyDescriptor(object, key)?.value;
+  if (typeof value !== 'object' || value === null) return false;
+  return changesOf(value).length > 0 || changes.some((change) => change.key === key);
+}
+
 export function noteAssignment([object, rawKey, accessor]: Assignment): void {
   if (!isPatchable(object)) return;
   const key = keyIn(object, rawKey);
+  // Saving all elements of a buffer would cost too much.
+  if (key === undefined && ArrayBuffer.isView(object)) return;
   const work = current.getStore();
-  if (!work?.isRepetition) return noteOthersAssignment(object, key);
+  if (!work?.isRepetition) {
+    if (takesJobs(object, key, accessor)) noteHandOver();
+    return noteOthersAssignment(object, key);
+  }
   const log = logOf(object);
-  setOwner(log, 'application');
+  setOwner(log, 'watched');
   const isSaved = log.changes.some((change) => change.kind === 'assign' && !change.key);
   const save = (): Undo => {
     if (accessor !== undefined) return savedVariable(accessor);

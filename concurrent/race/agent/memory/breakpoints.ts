@@ -6,11 +6,12 @@
 import type { Debugger, Runtime, Session } from 'node:inspector';
 import { createRequire } from 'node:module';
 import { askInspector } from '../../../control/ask-inspector.ts';
-import { isApplicationCode, isApplicationFile, requireNoBundle } from '../source-lines.ts';
+import { requireNoBundle } from '../source-lines.ts';
 import { pathOf } from '../source-maps.ts';
 import { sitesOf, type Target } from './assignment-sites.ts';
 import { type Assignment, noteAssignment } from './assignments.ts';
 import { noting } from './undo-log.ts';
+import { frameAt, isWatchedScript, ownerOf } from './watched-code.ts';
 
 type Script = Debugger.ScriptParsedEventDataType;
 
@@ -111,7 +112,7 @@ const hook = Object.assign(onHit, {
 
 function onScript(script: Script): void {
   const { url, executionContextId } = script;
-  if (!isApplicationFile(url)) return;
+  if (!isWatchedScript(url)) return;
   const others = newScripts
     .get(url)
     ?.filter((one) => one.executionContextId === executionContextId);
@@ -150,8 +151,8 @@ function watchScript(script: Script, parser: string): void {
   const variables = {};
   for (const [offset, targets] of [...found].sort(([a], [b]) => a - b)) {
     const location = locationOf(offset);
-    if (!isApplicationCode(script.url, location.lineNumber + 1, location.columnNumber! + 1))
-      continue;
+    const frame = frameAt(script.url, location.lineNumber + 1, location.columnNumber! + 1);
+    if (ownerOf(frame) !== 'watched') continue;
     sites.push({ location, targets, variables, hits: 0 });
     setBreakpoint(sites.at(-1)!, sites.length - 1);
   }

@@ -1,11 +1,20 @@
 /** Logs what repetitions add to arrays, maps, sets and event emitters, and what they take out. */
 import { EventEmitter } from 'node:events';
 import { types } from 'node:util';
-import { callerKind } from '../source-lines.ts';
 import { current, type Method, type Work } from '../work.ts';
-import { type Change, logOf, noteChange, noteOthersCall, noting, setOwner } from './undo-log.ts';
+import { noteHandOver } from './hand-over.ts';
+import {
+  type Change,
+  changesOf,
+  logOf,
+  noteChange,
+  noteOthersCall,
+  noting,
+  setOwner,
+} from './undo-log.ts';
+import { callerKind } from './watched-code.ts';
 
-/** What a call is about to do. `items` are the values that it adds or takes. */
+/** What a call is about to do. */
 interface Effect extends Change {
   readonly items: readonly unknown[];
 }
@@ -108,6 +117,17 @@ function note(target: object, work: Work, effect: Effect | undefined): void {
   setOwner(log, isLeftAlone ? 'other' : caller);
 }
 
+function noteOthers(target: object, describe: () => Effect | undefined): void {
+  const changes = changesOf(target);
+  const effect = changes.length > 0 ? describe() : undefined;
+  if (effect?.kind === 'take') {
+    const added = new Set(changes.flatMap(({ kind, items }) => (kind === 'add' ? items : [])));
+    // The frames are as many as in `note`.
+    if (effect.items.some((item) => added.has(item)) && callerKind(4) === 'watched') noteHandOver();
+  }
+  noteOthersCall(target);
+}
+
 function watch(prototype: object, describers: Record<string, Describer>): void {
   if (patched.has(prototype)) return;
   const originals: [string, Method][] = [];
@@ -119,7 +139,7 @@ function watch(prototype: object, describers: Record<string, Describer>): void {
       noting(() => {
         const work = current.getStore();
         if (work?.isRepetition) note(this, work, describe(this as never, args));
-        else noteOthersCall(this);
+        else noteOthers(this, () => describe(this as never, args));
       });
       return original.apply(this, args);
     });

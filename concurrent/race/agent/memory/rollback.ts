@@ -5,6 +5,7 @@
 import type http from 'node:http';
 import { unwatchAssignments, watchAssignments } from './breakpoints.ts';
 import { unwatchCollections, watchCollections } from './collections.ts';
+import { endHandOvers } from './hand-over.ts';
 import { clearTimers } from './timers.ts';
 import { undoChanges } from './undo-log.ts';
 
@@ -29,4 +30,5 @@ export function rollBackMemory(): void {
   unwatchAssignments();
   unwatchCollections();
   undoChanges();
+  endHandOvers();
 }

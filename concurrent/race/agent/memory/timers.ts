@@ -4,8 +4,8 @@
  * not do, because the code that waits for one may hold a lock or a place in a package's queue.
  */
 import timers from 'node:timers';
-import { isCalledByApplication } from '../source-lines.ts';
 import { current, type Method, patch } from '../work.ts';
+import { callerKind } from './watched-code.ts';
 
 /** The real functions, which are saved at the start because they are patched later. */
 const { clearTimeout, setTimeout: realTimeout } = timers;
@@ -23,7 +23,7 @@ export function restart(timer: NodeJS.Timeout, millis: number): void {
 
 /** `agentFrames` is the number of the agent's functions on the stack, without this one. */
 const isOfRepeatedApplication = (agentFrames: number): boolean =>
-  current.getStore()?.isRepetition === true && isCalledByApplication(agentFrames + 1);
+  current.getStore()?.isRepetition === true && callerKind(agentFrames + 1) === 'watched';
 
 /** Must be called by the patched `setTimeout` or `setInterval` itself. */
 export function noteTimer(timer: NodeJS.Timeout, kind: 'timeout' | 'interval'): void {

@@ -5,12 +5,15 @@
  * outlive a request, as it does if two repetitions change it.
  */
 import type { Work } from '../work.ts';
+import type { Owner } from './watched-code.ts';
 
 export interface Change {
   /** An assignment, or a method that adds to a collection or takes from it. */
   readonly kind: 'assign' | 'add' | 'take';
   /** What is assigned. It is undefined if any property may be. */
   readonly key?: PropertyKey | undefined;
+  /** The values that a method adds or takes. */
+  readonly items?: readonly unknown[];
   readonly undo: (isShared: boolean) => void;
 }
 
@@ -21,7 +24,7 @@ export interface Log {
   firstWork?: Work;
   isShared?: true;
   /** Whose code changes the object. Only a collection's methods can be called by other code. */
-  owner?: 'application' | 'package' | 'other';
+  owner?: Owner;
   /** Whether a repetition has put a resource, such as a connection, into it or taken one out. */
   hasResources?: true;
 }
@@ -44,6 +47,10 @@ export function noting(action: () => void): void {
   }
 }
 
+/** What repetitions have done to a value. */
+export const changesOf = (value: unknown): readonly Change[] =>
+  logs.get(value as object)?.changes ?? [];
+
 export function logOf(target: object): Log {
   if (!logs.has(target)) logs.set(target, { target, changes: [] });
   return logs.get(target)!;
@@ -55,7 +62,7 @@ export function noteChange(log: Log, work: Work, change: Change | undefined): vo
   if (change !== undefined) log.changes.push(change);
 }
 
-export function setOwner(log: Log, owner: NonNullable<Log['owner']>): void {
+export function setOwner(log: Log, owner: Owner): void {
   log.owner = owner;
   if (owner !== 'other') due.add(log);
 }
@@ -85,7 +92,12 @@ function changesToUndo({ target, changes, isShared, owner, hasResources }: Log):
 /** Undoes the changes of each object, the newest first, and empties the logs. */
 export function undoChanges(): void {
   for (const log of due)
-    for (const { undo } of changesToUndo(log).toReversed()) undo(log.isShared === true);
+    for (const { undo } of changesToUndo(log).toReversed())
+      try {
+        undo(log.isShared === true);
+      } catch {
+        // A setter has refused its old value, or the application has frozen a collection.
+      }
   due.clear();
   logs = new WeakMap();
   changedByOthers = new WeakSet();

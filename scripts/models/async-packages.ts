@@ -24,10 +24,12 @@ export function loadPackage(module: { exports?: unknown }, file: string, load: (
   }
 }
 
-/** Imports the package that has caused this error. Throws any other error again. */
-export async function importRefused(error: unknown): Promise<void> {
-  const file = refusedFiles.get(error as object);
-  if (file === undefined) throw error;
+/** The file of the package whose top-level `await` has caused this error, if any. */
+export function refusedFile(error: unknown): string | undefined {
+  return refusedFiles.get(error as object);
+}
+
+export async function importPackage(file: string): Promise<void> {
   const namespace = await importNatively(file);
   // Getters keep the bindings live, and `__esModule` makes `default` the default export.
   const exports = Object.defineProperty({}, '__esModule', { value: true, configurable: true });

@@ -10,7 +10,7 @@ import { InvalidModelError, placesIn } from '../../harness/conformance/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { readText, shortPath } from '../repository.ts';
-import { importRefused } from './async-packages.ts';
+import { importPackage, refusedFile } from './async-packages.ts';
 
 type Exports = Readonly<Record<string, unknown>>;
 
@@ -47,7 +47,9 @@ export async function requireFrom(
     try {
       return await requireOnce(from, specifier, mayAwait);
     } catch (error) {
-      await unlessStuck(importRefused(error));
+      const file = refusedFile(error);
+      if (file === undefined) throw error;
+      await unlessStuck(importPackage(file), file);
     }
 }
 

@@ -77,10 +77,14 @@ export async function verifyAll(
       for (const part of partsOf(options, await locateModel(name)))
         if (runs.hasFailed(name, part)) runs.run(name, part);
     const order = [...new Set([...longestFirst, ...parts])].filter((part) => part !== 'mutants');
-    for (const name of names)
-      for (const part of order) if (parts.includes(part)) runs.run(name, part);
-    // Load the models while the workers are already running.
-    return Promise.all((await Promise.all(names.map(locateModel))).map(verifyOne));
+    const begun = names.flatMap((name) =>
+      order.filter((part) => parts.includes(part)).map((part) => runs.run(name, part)),
+    );
+    // Load the models while the workers are already running. They keep this process alive, so
+    // only they can notice an endless top-level await.
+    const loaded = Promise.all(names.map(locateModel));
+    await Promise.race([loaded, Promise.all(begun)]);
+    return Promise.all((await loaded).map(verifyOne));
   };
   // Closing the pool rejects its jobs.
   const close = (): void => runs.pool.close();

@@ -149,6 +149,19 @@ export const object = { name: 'one', initial: 0, key: String, describe: String,
   expect([String(stderr), status]).toEqual(['', 12]);
 });
 
+test.each(['replay', 'verify'])('%s refuses a package whose await never ends', (command) => {
+  const file = write({
+    'model.ts': "export { model } from 'a';",
+    ...slow('a'),
+    'node_modules/a/main.js': 'export const model = await new Promise(() => {});',
+  });
+  const args = [join(root, 'bin/lockstep.js'), command, file];
+  const options = { cwd: dirname(file), timeout: 60_000 };
+  const { stderr, status } = spawnSync(process.execPath, args, options);
+  expect(String(stderr)).toMatch(/top-level await of \S+main\.js never ends/);
+  expect(status).toBe(64);
+});
+
 test('an unchanged module loses its state, and sees its edited import, when it is loaded again', () => {
   const file = write({
     'tickets.ts':

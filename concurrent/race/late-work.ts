@@ -13,10 +13,24 @@ const roundsMax = 20;
 const quietMillis = 25;
 const lateMillisMax = 2000;
 
-const isRepeated = (owner = ''): boolean => isRepetition(owner) || isTaker(owner);
+export const finishLateWork = (context: RaceContext): Promise<void> =>
+  finish(
+    context,
+    (owner) => isRepetition(owner) || isTaker(owner),
+    () => context.ask('fireTimers'),
+  );
 
-export async function finishLateWork(context: RaceContext): Promise<void> {
-  const { ask, proxy, traffic } = context;
+/** Must be called between runs, or waiting workers would use up the service's connections. */
+export const finishTakers = (context: RaceContext): Promise<void> =>
+  finish(context, isTaker, async () => false);
+
+/** Lets the statements of these owners run. `startMore` returns whether it has started any work. */
+async function finish(
+  context: RaceContext,
+  isRepeated: (owner: string) => boolean,
+  startMore: () => Promise<boolean>,
+): Promise<void> {
+  const { proxy, traffic } = context;
   let count = 0;
   function claim(held: Held): boolean {
     if (!isRepeated(held.owner)) return false;
@@ -26,14 +40,14 @@ export async function finishLateWork(context: RaceContext): Promise<void> {
     return true;
   }
   const links = (): readonly Link[] =>
-    [...proxy.links].filter(({ last }) => isRepeated(last?.owner));
+    [...proxy.links].filter(({ last }) => isRepeated(last?.owner ?? ''));
   const isIdle = (): boolean => links().every(({ wire }) => !wire.isBusy);
   const deadline = performance.now() + lateMillisMax;
   traffic.claim = claim;
   try {
     traffic.deferred = traffic.deferred!.filter((held) => !claim(held));
     for (let round = 0; round < roundsMax && performance.now() < deadline; round++) {
-      if (!(await ask('fireTimers')) && count === 0) break;
+      if (!(await startMore()) && count === 0) break;
       count = 0;
       await proxy.until(isIdle, deadline - performance.now());
       await proxy.until(() => false, quietMillis);

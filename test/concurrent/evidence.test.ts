@@ -89,10 +89,10 @@ test('a test that wraps nothing is vacuous, unless it is about microtasks or awa
   expect(summary(await check({ ...asStore, create: () => new MemoryStore() }))).toBe('[ok]');
 });
 
-test("'serial' accepts a constant result without a remark if no dependency varies", async () => {
+test("'serial' says if no result ever differed", async () => {
   const create = (env: Env) => ({ act: () => env.work().then(() => 'done') });
-  const result = await check({ create, calls: { act: {} }, object: 'serial', runs: 10 });
-  expect([summary(result), result.remarks]).toEqual(['[ok]', undefined]);
+  const { remarks } = await check({ create, calls: { act: {} }, object: 'serial', runs: 10 });
+  expect(remarks?.join()).toContain('would not see a lost update');
 });
 
 test("'serial' is vacuous if the results hide what a dependency answers", async () => {

@@ -193,7 +193,14 @@ function patchedInterval(setInterval: Method): Method {
   };
 }
 
-/** Lets the timers of `node:timers/promises` wake sleepers too. They are never paused. */
+async function awaitSuiteTime(due: number): Promise<void> {
+  while (due - suiteTime() > limitToleranceMillis) await sleep(recheckMillis);
+}
+
+/**
+ * Lets the timers of `node:timers/promises` wake sleepers too. Only a request's long timeout stands
+ * still during a hold, because a race would refuse the call that follows it.
+ */
 function patchPromiseTimers(): void {
   async function* waking(turns: AsyncIterable<unknown>, wake: Waker): AsyncIterable<unknown> {
     for await (const value of turns) {
@@ -203,7 +210,12 @@ function patchPromiseTimers(): void {
   }
   patch(promises, 'setTimeout', (setTimeout) => (millis, ...rest) => {
     const wake = wakerFor(millis, () => isCalledByApplication(3));
-    return noteSleep(setTimeout, [millis, ...rest]).finally(() => wake(() => {}));
+    const work = current.getStore();
+    const isLimit = work && millis > awaitedUpToMillis && isPausableTimeout(millis, work);
+    const due = suiteTime() + Number(millis);
+    return noteSleep(setTimeout, [millis, ...rest])
+      .then((value) => (isLimit ? awaitSuiteTime(due).then(() => value) : value))
+      .finally(() => wake(() => {}));
   });
   patch(promises, 'setInterval', (setInterval) => (millis, ...rest) => {
     const wake = wakerFor(millis, () => isCalledByApplication(3));

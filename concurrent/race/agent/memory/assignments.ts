@@ -39,22 +39,13 @@ function savedVariable({ get, set }: Accessor): Undo {
   return () => set(value);
 }
 
-/**
- * A setter, such as that of a Mongoose document, may have side effects, and a typed array is mostly
- * a request's own buffer. So these get their value back only if the object is shared.
- */
+/** A property with a setter, as in a Mongoose document, gets its value back through the setter. */
 function savedProperty(object: object, key: PropertyKey): Undo {
-  const before = Object.getOwnPropertyDescriptor(object, key);
-  if (ArrayBuffer.isView(object) || (key in object && !(before && 'value' in before))) {
-    const value = Reflect.get(object, key);
-    const hasChanged = (): boolean => !Object.is(Reflect.get(object, key), value);
-    return (isShared) => isShared && hasChanged() && Reflect.set(object, key, value);
-  }
-  noteReplaced(before?.value);
-  return (isShared) => {
-    if (before !== undefined) Reflect.defineProperty(object, key, before);
-    else if (isShared) Reflect.deleteProperty(object, key);
-  };
+  if (!(key in object)) return (isShared) => isShared && Reflect.deleteProperty(object, key);
+  const value = Reflect.get(object, key);
+  noteReplaced(value);
+  const hasChanged = (): boolean => !Object.is(Reflect.get(object, key), value);
+  return (isShared) => isShared && hasChanged() && Reflect.set(object, key, value);
 }
 
 function savedProperties(object: object): Undo {

@@ -4,14 +4,19 @@
  * not do, because the code that waits for one may hold a lock or a place in a package's queue.
  */
 import timers from 'node:timers';
-import { current, type Method, patch } from '../work.ts';
+import { current, type Method, patch, type Work } from '../work.ts';
 import { callerKind } from './watched-code.ts';
 
 /** The real functions, which are saved at the start because they are patched later. */
 const { clearTimeout, setTimeout: realTimeout } = timers;
 
 const timeouts = new Set<NodeJS.Timeout>();
-const intervals = new Set<NodeJS.Timeout>();
+/** The timers for which no code waits, and which are cleared without firing. */
+const unawaited = new Set<NodeJS.Timeout>();
+/** For each repetition: the length of the timer that it has cleared last. */
+const clearedLengths = new WeakMap<Work, unknown>();
+
+const lengthOf = (timer: unknown): unknown => Object(timer)._idleTimeout;
 
 export const isPending = (timer: NodeJS.Timeout): boolean => !Reflect.get(timer, '_destroyed');
 
@@ -27,7 +32,10 @@ const isOfRepeatedApplication = (agentFrames: number): boolean =>
 
 /** Must be called by the patched `setTimeout` or `setInterval` itself. */
 export function noteTimer(timer: NodeJS.Timeout, kind: 'timeout' | 'interval'): void {
-  if (isOfRepeatedApplication(2)) (kind === 'timeout' ? timeouts : intervals).add(timer);
+  if (!isOfRepeatedApplication(2)) return;
+  // A timeout that replaces an equal one is a debounce or an idle limit, which may close a pool.
+  const isReplacement = clearedLengths.get(current.getStore()!) === lengthOf(timer);
+  (kind === 'interval' || isReplacement ? unawaited : timeouts).add(timer);
 }
 
 /** As `noteTimer`, for the `setTimeout` of `node:timers/promises`. Returns the promise to await. */
@@ -45,8 +53,9 @@ export function noteSleep(setTimeout: Method, args: unknown[]): Promise<unknown>
 export function protectTimersIn(object: object): void {
   for (const name of ['clearTimeout', 'clearInterval'])
     patch(object, name, (clear) => (timer) => {
-      const isOfSuite = Object(timer) === timer && !timeouts.has(timer) && !intervals.has(timer);
-      if (!isOfSuite || !isOfRepeatedApplication(1)) clear(timer);
+      if (Object(timer) !== timer || !isOfRepeatedApplication(1)) return clear(timer);
+      clearedLengths.set(current.getStore()!, lengthOf(timer));
+      if (timeouts.has(timer) || unawaited.has(timer)) clear(timer);
     });
 }
 
@@ -58,7 +67,7 @@ export function fireTimers(): boolean {
 }
 
 export function clearTimers(): void {
-  for (const timer of [...timeouts, ...intervals]) clearTimeout(timer);
+  for (const timer of [...timeouts, ...unawaited]) clearTimeout(timer);
   timeouts.clear();
-  intervals.clear();
+  unawaited.clear();
 }

@@ -1,8 +1,8 @@
 /**
  * The changes that repetitions have made to each object, and the rules for which of them are
  * undone. An object that a repetition has built must stay whole, because a package may keep it in a
- * cache. So additions and removals are undone only in a *shared* object: one that is known to
- * outlive a request, as it does if two repetitions change it.
+ * cache. So its properties and contents are put back only if it is *shared*: known to outlive a
+ * request, as it does if two repetitions change it.
  */
 import type { Work } from '../work.ts';
 import type { Owner } from './watched-code.ts';

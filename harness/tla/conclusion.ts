@@ -16,10 +16,11 @@ export interface Conclusion extends Pick<OutcomeJson, 'verdict' | 'exitCode'> {
 export function conclusionOf(
   spec: Specification,
   outcome: CheckOutcome,
-  options: TranslationOptions = {},
+  options: TranslationOptions & { readonly offersCoverage?: boolean } = {},
 ): Conclusion {
   const pluscal = pluscalRemarks(spec, options);
-  const remarks = [...pluscal, ...(outcome.remarks ?? []), ...remarksOnPassing(spec, outcome)];
+  const onPassing = remarksOnPassing(spec, outcome, options.offersCoverage);
+  const remarks = [...pluscal, ...(outcome.remarks ?? []), ...onPassing];
   // Without a behaviour, an algorithm in the module has not been checked.
   if (outcome.verdict === 'ok' && spec.init === undefined && pluscal.length > 0)
     return { verdict: 'vacuous', exitCode: 3, remarks };

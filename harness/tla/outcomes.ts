@@ -2,9 +2,10 @@
 
 import type { SearchPlan } from './explore/breadth-first.ts';
 import { constantlyFalse, constantView, hasNoInstance } from './explore/constant-formula.ts';
-import { actionCoverage, type Coverage } from './explore/coverage.ts';
+import type { Coverage } from './explore/coverage.ts';
 import type { SearchResult } from './explore/search-result.ts';
 import type { SimulationStatistics } from './explore/simulation.ts';
+import { untakenActions } from './explore/untaken-actions.ts';
 import { exitCodeOf, explainViolation, type Violation } from './explore/violation.ts';
 import { withoutWrites } from './modules/host.ts';
 import type { CheckObserver } from './observer.ts';
@@ -127,9 +128,7 @@ export function failure(
 }
 
 function neverTakenIn({ program }: SearchPlan, found: SearchResult): Pick<Untimed, 'neverTaken'> {
-  const names = actionCoverage(program, found).flatMap(({ name, taken }) =>
-    taken > 0 ? [] : name,
-  );
+  const names = untakenActions(program, found);
   // The specification may have ended the search itself.
   return names.length === 0 || found.queue > 0 ? {} : { neverTaken: [...new Set(names)] };
 }

@@ -70,15 +70,18 @@ export function remarksOnStuttering(
  * What a search that passed has left unchecked. The commands print these remarks, and a caller of
  * `check` has the same facts in the outcome's fields.
  */
-export function remarksOnPassing(spec: Specification, outcome: CheckOutcome): readonly string[] {
+export function remarksOnPassing(
+  spec: Specification,
+  outcome: CheckOutcome,
+  offersCoverage = false,
+): readonly string[] {
   if (outcome.verdict !== 'ok' || spec.init === undefined) return [];
   const remarks: string[] = [];
   // The user did not write PlusCal's `Terminating`.
   const names = outcome.neverTaken?.filter((name) => name !== 'Terminating') ?? [];
+  const advice = offersCoverage ? '; --coverage shows which guards are never true' : '';
   if (names.length > 0 && outcome.coverage === undefined)
-    remarks.push(
-      `no step of the search takes ${names.join(', ')}; --coverage shows which guards are never true`,
-    );
+    remarks.push(`no step of the search takes ${names.join(', ')}${advice}`);
   if (checksNoProperty(spec)) remarks.push('no invariant and no property was checked');
   return remarks;
 }

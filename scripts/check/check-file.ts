@@ -201,6 +201,7 @@ function resultOf(
     const names = run.specification.variables.map(({ name }) => name);
     const { remarks: _, ...json } = outcomeJson(names, run.outcome);
     const { remarks: found, ...concluded } = conclusionOf(run.specification, run.outcome, {
+      offersCoverage: true,
       isKept: keepTranslation,
       translateCommand,
     });

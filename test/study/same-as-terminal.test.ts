@@ -186,13 +186,15 @@ test.each(Object.entries(inputs))('%s', async (_, [module, config, verdict, text
   expect(said).toContain(text);
   const counts = /(\d+) distinct states? \((\d+) generated, depth (\d+)/.exec(said)?.slice(1);
   expect(counts).toEqual(terminal.counts);
-  for (const line of terminal.lines)
-    expect(said.toLowerCase()).toContain(line.trim().toLowerCase());
+  // The page has no options, so it must not advise one.
+  expect(said).not.toContain('--coverage');
+  const lines = terminal.lines.map((each) => each.replace(/; --coverage .*/, ''));
+  for (const line of lines) expect(said.toLowerCase()).toContain(line.trim().toLowerCase());
   // The page also quotes the definition of a violated property.
   const quoted = module()
     .split('\n')
     .filter((line) => line === page.detail?.split('\n')[0]);
-  expect(onlyInPage(said, [...terminal.lines, ...quoted])).toBe('');
+  expect(onlyInPage(said, [...lines, ...quoted])).toBe('');
   const { timeline, loop } = page.recording ?? {};
   const rows = timeline?.kind === 'chart' ? timeline.rows.slice(1) : [];
   const steps = rows.map(({ title }) => title).filter((title) => title !== 'Nothing happens');

@@ -16,6 +16,8 @@ Take(j) == queue' = queue \\ {j}
 Put(k) == queue' = queue \\cup {k}
 Next == (\\E j \\in queue : Take(j)) \\/ \\E k \\in 1..2 : Put(k)
 Swallowed == \\E j \\in queue : Take(j) \\/ \\E k \\in 1..2 : Put(k)
+Never(j) == FALSE
+Outer == (\\E k \\in 1..2 : Put(k)) \\/ (queue = {3} /\\ queue' = {})
 Any == queue \\subseteq 1..2
 Empty == queue = {}
 Show == [first |-> Head(<<>>)]
@@ -34,17 +36,22 @@ test('a configuration whose every line has an effect gets no remark', async () =
   expect(await report('NEXT Next INVARIANT Any')).toMatch(/^\[ok\].*\n$/);
 });
 
+test('an action that the configuration switches off gets no remark', async () => {
+  expect(await report('NEXT Next INVARIANT Any CONSTANT Take <- Never')).toMatch(/^\[ok\].*\n$/);
+});
+
 test.each([
   ['NEXT Swallowed INVARIANT Any', /^\[ok\].*\n {2}no step of the search takes Take, Put;/],
   [
     'NEXT Swallowed POSTCONDITION Searched',
     /^\[ok\].*\n {2}no step of the search takes Take, Put;/,
   ],
+  ['NEXT Outer INVARIANT Any', /no step of the search takes an unnamed branch of Outer;/],
   ['NEXT Next INVARIANT PROPERTY Any', /INVARIANT in line 2 is followed by no name/],
   ['NEXT Next', /^\[ok\].*\n {2}no invariant and no property was checked\n$/],
   ['NEXT Next INVARIANT Empty ALIAS Show', /ALIAS Show is not shown where it has no value: .*Head/],
   ['NEXT Next INVARIANT Empty ALIAS Any', /ALIAS Any is not shown unless it is a record/],
-  ['NEXT Next INVARIANT Late', /Jobs.tla:14 is below the ====/],
+  ['NEXT Next INVARIANT Late', /Jobs.tla:16 is below the ====/],
 ])('%s is pointed out', async (config, remark) => {
   expect(await report(config)).toMatch(remark);
 });
@@ -66,7 +73,7 @@ Accepted == TLCGet("stats").diameter = Len(Log) + 1
 
 test('a module that uses a definition below its end is told so', async () => {
   const module = jobs.replace('Empty == queue = {}', 'Empty == Late');
-  expect(await report('NEXT Next', module)).toContain('Jobs.tla:14 is below the ====');
+  expect(await report('NEXT Next', module)).toContain('Jobs.tla:16 is below the ====');
 });
 
 test('a module without a configuration is vacuous, unless an invariant is given', async () => {

@@ -10,7 +10,7 @@ import { withoutPrefixes } from '../player/check-module.ts';
 import type { ProtocolData } from '../player/data.ts';
 import { isSpecification } from '../player/edits.ts';
 import { readAddress } from './address.ts';
-import type { Basis } from './basis.ts';
+import { type Basis, isCurrent } from './basis.ts';
 import { showChecks, showError } from './checks.ts';
 import { all, fill, onClick, one } from './dom.ts';
 import { DraftEditor, storageStatus } from './draft-editor.ts';
@@ -260,7 +260,9 @@ export class Lab {
         [this.#stages.indexOf(this.#module)]: { [this.#module.file]: moduleText },
       }),
     };
-    const stays = (each: number): boolean => each !== index && !(each in earned);
+    // A failure says nothing about other drafts, whose pass counts again if the edit is undone.
+    const isRefuted = bases[index] === undefined || isCurrent(bases[index], (file) => basis[file]);
+    const stays = (each: number): boolean => !(each in earned) && !(each === index && isRefuted);
     const script = failed?.subject === subjects.regressions ? undefined : failed?.script;
     this.#progress.setResults({
       passed: [...passed.filter(stays), ...Object.keys(earned).map(Number)],

@@ -309,6 +309,15 @@ function testLab(open: Open): void {
     expect([await ticks(page), await isOutdated(page)]).toEqual([['Invariant'], false]);
   });
 
+  test('that fails a check loses the tick only until it is undone', async () => {
+    const page = await open('lab-commit.html');
+    await pass(page, 'invariant', solvedText(lab, 'invariant'));
+    await write(page, solvedText(lab, 'invariant').replaceAll('==', '== =='));
+    expect([await check(page), await ticks(page)]).toEqual(['error', []]);
+    await write(page, solvedText(lab, 'invariant'));
+    expect(await ticks(page)).toEqual(['Invariant']);
+  });
+
   test.runIf(isNightly)('of the module takes away the tick of code that passed alone', async () => {
     const page = await open('lab-commit.html');
     await pass(page, '1', solvedText(lab, '1'));

@@ -119,6 +119,9 @@ export function observedClient(program: AnyProgram): AnyProgram {
       ),
     call: (client: Client, operation, now: Time) =>
       noted(program.call?.(client, operation, now), (step) => clientNotes(client, step, now)),
+    // The correct client begins nothing on a timeout, but a faulty one must still be mapped.
+    timeout: (client: Client, timer, now: Time) =>
+      noted(program.timeout?.(client, timer, now), (step) => clientNotes(client, step, now)),
     receive: (client: Client, message: Message, now: Time) =>
       noted(program.receive(client, message, now), (step) => {
         if (message.type !== 'SnapshotReply') return clientNotes(client, step, now);

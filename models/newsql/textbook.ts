@@ -107,15 +107,17 @@ const skewedClocks: Moves = [
   { type: 'jump', node: 't2', offset: -epsilon },
 ];
 
+const tickOfWait: Moves = [{ type: 'elapse', ticks: 1 }, timer('t1', 'commit wait')];
+
 const paper = 'Corbett et al. 2012';
 
 const scenarios: readonly Scenario[] = [
   scenario('a read on a slow clock sees a commit from a fast one')
     .from(`${paper}, section 4.1.2`)
-    .play(skewedClocks, begin('t1', 'write', 'a'))
-    .settle()
-    .play(begin('t2', 'read', 'a', 'b'))
-    .settle()
+    .play(skewedClocks, begin('t1', 'write', 'a'), work('t1', 'a'))
+    // The shortest wait that lets t1 commit. After a long one, any read would see the write.
+    .play(...Array.from({ length: 2 * epsilon + 1 }, () => tickOfWait), work('t1', 'a'))
+    .play(begin('t2', 'read', 'a', 'b'), work('t2', 'a', 'b'))
     .expect(lastRead, 'a t1, b null'),
   scenario('a read waits for a prepared transaction')
     .from(`${paper}, section 4.1.3`)
@@ -126,7 +128,7 @@ const scenarios: readonly Scenario[] = [
   scenario('a read on a slow clock begins one tick after a write has its timestamp')
     .from(`${paper}, section 4.1.2`)
     .play(skewedClocks, begin('t1', 'write', 'a'), work('t1', 'a'))
-    .play({ type: 'elapse', ticks: 1 }, timer('t1', 'commit wait'), work('t1', 'a'))
+    .play(tickOfWait, work('t1', 'a'))
     .play(begin('t2', 'read', 'a', 'b'), work('t2', 'a', 'b'))
     .check(({ world }) => world.history[0]?.outcome === undefined || 't1 has not waited'),
 ];

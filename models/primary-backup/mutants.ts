@@ -29,7 +29,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'backups still follow a deposed primary',
     source: 'GitHub, October 21 post-incident analysis, 2018',
-    harm: 'Two primaries acknowledge different writes, and those of one are lost.',
+    harm: 'A deposed primary acknowledges a write that the new primary lacks, so the write is lost.',
     code: [patch(replica, 'receiveAppend', 'if (epoch < replica.epoch) return undefined;', '')],
     demonstration: 'a deposed primary is fenced, and acknowledges nothing',
     spec: losesWrites('NoFence'),

@@ -101,9 +101,9 @@ test('shows the end of a long counterexample, and marks no part of a longer loop
   const long = looping('(x + 1) % 400');
   expect([long.recording?.loop, long.words]).toEqual([
     undefined,
-    expect.stringMatching(/400 steps/),
+    expect.stringMatching(/Back to state 1,/),
   ]);
-  expect(looping('IF x = 399 THEN 398 ELSE x + 1').words).toMatch(/Steps 400 to 401 can repeat/);
+  expect(looping('IF x = 399 THEN 398 ELSE x + 1').words).toMatch(/Back to state 399,/);
 });
 
 test.each(releasedLinks)('reads a link of a released version (%#)', async (link) => {

@@ -6,7 +6,7 @@ import { filesBelow, moduleHost, pathFrom, textOf } from '../../harness/files.ts
 import { loadFor, type ProjectPaths } from '../../harness/project-paths.ts';
 import type { ProtocolData, TaggedFunction } from '../player/data.ts';
 import { compileModules } from './compiled-modules.ts';
-import { readmeParts } from './readme-parts.ts';
+import { propertyTexts } from './property-texts.ts';
 import { actorsIn, phasesIn, scenariosOf } from './scenarios.ts';
 import { sourcesOf } from './sources.ts';
 import { readFunctions } from './tagged-functions.ts';
@@ -14,7 +14,8 @@ import { variableCategories } from './variable-categories.ts';
 
 export async function collectProtocol(model: Model, project: ProjectPaths): Promise<ProtocolData> {
   const { root = '.', model: file = '' } = project;
-  const { readme, texts, configs } = sourcesOf(model, project);
+  const sources = sourcesOf(model, project);
+  const { texts, configs } = sources;
   const compiler = await loadCompiler();
   const modules = await compileModules(file, moduleHost(root).read, compiler);
   const session = bind(await loadFor(project, model.replay.config), model.mapping, model.replay);
@@ -23,7 +24,7 @@ export async function collectProtocol(model: Model, project: ProjectPaths): Prom
   const worlds = runs.map(({ initial, steps }) => [initial, ...steps.map(({ after }) => after)]);
   return {
     name: model.name,
-    properties: readmeParts(readme, model.name).properties,
+    properties: propertyTexts(sources),
     scenarios: scripted.map(({ scenarioData }) => scenarioData),
     functions: functionsOf(project, compiler),
     actors: actorsIn(runs),

@@ -14,6 +14,7 @@ import { conclusionOf, summaryOfCheck } from '../../harness/tla/conclusion.ts';
 import { describeThrown } from '../../harness/tla/describe-diagnostics.ts';
 import type { CheckOutcome } from '../../harness/tla/outcomes.ts';
 import { violationLines } from '../../harness/tla/report.ts';
+import type { Spec } from '../../harness/tla/spec.ts';
 import { withValueLimit } from '../../harness/tla/values/value-budget.ts';
 import { withOutput } from './code-output.ts';
 import {
@@ -173,7 +174,12 @@ export function modelCheck(
   }
   const formula = showsFormula && violation ? formulaOf(player, config, violation.name) : [];
   const additions = recording?.frames.at(-1)?.verdicts[0]?.words ?? [];
-  const words = [sentence(summary), plainText(additions), adviceOn(player, outcome), ...notes];
+  const words = [
+    sentence(summary),
+    plainText(additions),
+    adviceOn(player, spec, outcome),
+    ...notes,
+  ];
   return {
     verdict,
     words: words.filter((each) => each !== '').join(' '),
@@ -196,9 +202,9 @@ function effortOf({ distinct, generated, depth, seconds, simulation }: CheckOutc
 }
 
 /** The page's limits cannot be raised, and only the page has the README's words for a goal. */
-function adviceOn({ data }: Player, { violation, overBudget }: CheckOutcome): string {
+function adviceOn({ data }: Player, spec: Spec, { violation, overBudget }: CheckOutcome): string {
   if (violation === undefined) return overBudget ? 'Can a variable grow without bound?' : '';
-  const goal = wordsOfProperty(violation.name, data.properties);
+  const goal = wordsOfProperty(violation.name, spec, data.properties);
   return violation.kind === 'postcondition' && goal !== ''
     ? `No run reaches this goal: “${goal}” Is an action missing from Next, or a guard too strong?`
     : '';

@@ -117,10 +117,12 @@ export interface Actor {
   readonly at?: number;
 }
 
-/** A row of the README's table of properties. */
+/** The words for a property, usually a row of the README's table. The first that fits counts. */
 export interface PropertyText {
   readonly names: readonly string[];
   readonly words: string;
+  /** The words apply only to the configurations of this root module. */
+  readonly module?: string;
 }
 
 export interface ProtocolData {

@@ -9,21 +9,27 @@ import { summaryOf } from '../../harness/conformance/mapping/finding.ts';
 import { furtherSessions } from '../../harness/conformance/mapping/further-mappings.ts';
 import { hasSpecification } from '../../harness/conformance/model/no-specification.ts';
 import type { Violation } from '../../harness/tla/explore/violation.ts';
-import type { Falsehood, State } from '../../harness/tla/spec.ts';
+import type { Falsehood, Spec, State } from '../../harness/tla/spec.ts';
 import type { PropertyText } from './data.ts';
 import { falseInvariants, type Located } from './observe.ts';
 import type { FalsePlace, Lamp, Verdict } from './playback.ts';
 import type { Play } from './player.ts';
 import { sentence, type Words } from './words.ts';
 
-export function wordsOfProperty(name: string, properties: readonly PropertyText[]): string {
-  const words = properties.find(({ names }) => names.includes(name))?.words ?? '';
+export function wordsOfProperty(
+  name: string,
+  spec: Pick<Spec, 'module'>,
+  properties: readonly PropertyText[],
+): string {
+  const fits = ({ names, module = spec.module }: PropertyText): boolean =>
+    names.includes(name) && module === spec.module;
+  const words = properties.find(fits)?.words ?? '';
   // That label orders the README's table, and is not part of the property.
   return words.replace(/^Textbook version: (.*)/s, (_, rest: string) => sentence(rest));
 }
 
-function promiseOf(name: string, properties: readonly PropertyText[]): Words {
-  const promise = wordsOfProperty(name, properties).replace(/[`*]/g, '');
+function promiseOf(name: string, spec: Spec, properties: readonly PropertyText[]): Words {
+  const promise = wordsOfProperty(name, spec, properties).replace(/[`*]/g, '');
   return promise === '' ? [] : [`It says: “${promise}”`];
 }
 
@@ -55,7 +61,7 @@ export function wholeVerdictOf({ kind, found }: Located, { data, model, session 
   return {
     kind,
     title: fullSentence(summaryOf(found)),
-    words: found.kind === 'invariant' ? promiseOf(found.name, data.properties) : [],
+    words: found.kind === 'invariant' ? promiseOf(found.name, own.spec, data.properties) : [],
     lines: textLines(foundLines(own, found, functionOf)),
     ...(falsehood && { at: placeOf(falsehood, found.name) }),
   };
@@ -69,9 +75,14 @@ export function textLines(lines: readonly string[]): readonly string[] {
 /** A violation that the model checker has found, or a step by hand. */
 export function violationOf(
   { name, message }: Violation,
+  spec: Spec,
   properties: readonly PropertyText[],
 ): Verdict {
-  return { kind: 'invariant', title: fullSentence(message), words: promiseOf(name, properties) };
+  return {
+    kind: 'invariant',
+    title: fullSentence(message),
+    words: promiseOf(name, spec, properties),
+  };
 }
 
 function placeOf({ span, path }: Falsehood, action: string): FalsePlace {
@@ -106,7 +117,7 @@ export function lampsAt(play: Play, index: number, state: State | undefined): re
     ...(hasSpecification(model.replay) ? [allowed] : []),
     ...[...invariants].map((name) => ({
       name,
-      words: wordsOfProperty(name, data.properties),
+      words: wordsOfProperty(name, session.spec, data.properties),
       isBroken: broken.has(name),
     })),
     ...past

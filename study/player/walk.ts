@@ -246,7 +246,7 @@ function errorText(spec: LoadedSpec, error: EvaluationError, before: State | und
 
 function verdictOf({ properties }: ProtocolData, spec: LoadedSpec, violation: Violation): Verdict {
   const lines = violationLines(spec.specification, violation);
-  return { ...violationOf(violation, properties), lines };
+  return { ...violationOf(violation, spec, properties), lines };
 }
 
 function stepChoice({ variables }: LoadedSpec, step: Step, before: State): Choice {
@@ -296,7 +296,7 @@ function describeState(
     tables: stateTables(change, []),
     lamps: spec.invariants.map((name) => ({
       name,
-      words: wordsOfProperty(name, data.properties),
+      words: wordsOfProperty(name, spec, data.properties),
       isBroken: broken.includes(name),
     })),
     verdicts: [...violationsAt(spec, states, broken), ...deadlocks].map((found) =>

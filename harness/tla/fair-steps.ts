@@ -14,16 +14,24 @@ import { bindingOf } from './temporal/level-at.ts';
 import { FormulaReader } from './temporal/reader.ts';
 import { codeOf, useVocabulary } from './values/intern.ts';
 
+/** One `WF_v(A)` or `SF_v(A)`. A quantified formula has one for each value of its variables. */
+export interface FairnessCondition {
+  readonly isStrong: boolean;
+  /** The names of the definitions that `A` is made of. */
+  names(): ReadonlySet<string>;
+  /** Whether this is an `<<A>>_v` step. Throws EvaluationError. */
+  isTaken(from: State, to: State): boolean;
+}
+
 /**
  * Two atoms for each condition. A state at rest seldom enables one, so `taken` is compiled on first
  * use.
  */
 interface Conditions {
-  readonly indices: readonly number[];
+  readonly all: readonly FairnessCondition[];
   readonly enabled: AtomFamilies;
-  taken(): AtomFamilies;
-  /** The names of the definitions that the action of a condition is made of. */
-  namesIn(index: number): ReadonlySet<string>;
+  /** Tells for the index of a condition whether this step takes its action. */
+  takenBy(from: State, to: State): (index: number) => boolean;
 }
 
 const compiled = new WeakMap<Spec, Map<readonly Expr[], Conditions>>();
@@ -64,8 +72,13 @@ export function fairSuccessors(
 }
 
 export interface FairStep extends Successor {
-  /** For each condition that makes the step fair: the definitions that its action is made of. */
-  readonly conditions: readonly ReadonlySet<string>[];
+  /** The conditions that make the step fair. */
+  readonly conditions: readonly FairnessCondition[];
+}
+
+/** Throws DiagnosticError for fairness that the engine cannot expand. */
+export function fairnessConditions(spec: Spec): readonly FairnessCondition[] {
+  return conditionsOf(spec, (spec as LoadedSpec).specification.fairness).all;
 }
 
 /** Like `fairSuccessors`, for the steps of another form of Next, such as one with other labels. */
@@ -92,19 +105,24 @@ interface Selection {
   readonly fairness: readonly Expr[];
 }
 
+function conditionsOf(spec: Spec, fairness: readonly Expr[]): Conditions {
+  const known = compiled.get(spec) ?? new Map<readonly Expr[], Conditions>();
+  const conditions = known.get(fairness) ?? compileFairSteps(spec as LoadedSpec, fairness);
+  compiled.set(spec, known.set(fairness, conditions));
+  return conditions;
+}
+
 function fairAmong(
   spec: Spec,
   state: State,
   { list, isSelected, fairness }: Selection,
 ): readonly FairStep[] | undefined {
-  const known = compiled.get(spec) ?? new Map<readonly Expr[], Conditions>();
-  const conditions = known.get(fairness) ?? compileFairSteps(spec as LoadedSpec, fairness);
-  compiled.set(spec, known.set(fairness, conditions));
+  const conditions = conditionsOf(spec, fairness);
   useVocabulary((spec as LoadedSpec).specification.vocabulary);
   const codes = Int32Array.from(state, codeOf);
   // Quantified fairness has hundreds of conditions, and few are enabled. Only those are tried on
   // each successor.
-  const enabled = conditions.indices.filter((index) => {
+  const enabled = [...conditions.all.entries()].filter(([index]) => {
     conditions.enabled.program.load(codes, 0);
     return mayHold(() => conditions.enabled.holds(index));
   });
@@ -113,18 +131,21 @@ function fairAmong(
   const changing = successors.filter(({ state: next }) => !isSameState(next, state));
   // Two actions may lead to the same state. A condition that names one does not make the other
   // fair.
-  const belongsToTwin = (index: number, { action, state: next }: Successor): boolean => {
-    const names = conditions.namesIn(index);
+  const belongsToTwin = (
+    condition: FairnessCondition,
+    { action, state: next }: Successor,
+  ): boolean => {
+    const names = condition.names();
     if (names.has(action)) return false;
     return changing.some((twin) => names.has(twin.action) && isSameState(twin.state, next));
   };
   const fair = changing.flatMap((step) => {
     if (!isSelected(step.action)) return [];
-    const { program, holds } = conditions.taken();
-    program.load(codes, 0);
-    program.loadNext(Int32Array.from(step.state, codeOf), 0);
-    const own = enabled.filter((index) => holds(index) && !belongsToTwin(index, step));
-    return own.length === 0 ? [] : { ...step, conditions: own.map(conditions.namesIn) };
+    const isTaken = conditions.takenBy(state, step.state);
+    const own = enabled.flatMap(([index, condition]) =>
+      isTaken(index) && !belongsToTwin(condition, step) ? condition : [],
+    );
+    return own.length === 0 ? [] : { ...step, conditions: own };
   });
   if (fair.length === 0 && error !== undefined) throw error;
   return fair.length === 0 && successors.length === successorsMax ? undefined : fair;
@@ -175,14 +196,22 @@ function compileFairSteps({ specification }: LoadedSpec, conjuncts: readonly Exp
       atoms: fairness.map((each) => table.atoms[each[part]] as Atom),
     });
   let taken: AtomFamilies | undefined;
-  const atoms = fairness.map((each) => table.atoms[each.taken] as Atom);
-  const names: ReadonlySet<string>[] = [];
-  return {
-    indices: [...fairness.keys()],
-    enabled: compile('enabled'),
-    taken: () => (taken ??= compile('taken')),
-    namesIn: (index) => (names[index] ??= definitionsIn(atoms[index] as Atom)),
+  const takenBy = (from: State, to: State): ((index: number) => boolean) => {
+    useVocabulary(vocabulary);
+    taken ??= compile('taken');
+    taken.program.load(Int32Array.from(from, codeOf), 0);
+    taken.program.loadNext(Int32Array.from(to, codeOf), 0);
+    return taken.holds;
   };
+  const all = fairness.map((each, index): FairnessCondition => {
+    let names: ReadonlySet<string> | undefined;
+    return {
+      isStrong: each.strength === 'SF',
+      names: () => (names ??= definitionsIn(table.atoms[each.taken] as Atom)),
+      isTaken: (from, to) => takenBy(from, to)(index),
+    };
+  });
+  return { all, enabled: compile('enabled'), takenBy };
 }
 
 /** Follows calls, and the parameters and LET definitions around the atom, but not ENABLED. */

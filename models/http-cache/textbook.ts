@@ -75,6 +75,9 @@ export const model = defineModel({
     histories: 80,
     eventsMax: 80,
   },
+  fairness: {
+    waived: { SendPage: 'it stays enabled after a 304, which has already answered the request' },
+  },
   condition: boundedStaleness(maxAgeTicks),
   scenarios: lessonScenarios,
   mutants,

@@ -7,9 +7,9 @@
  * its mapping and has `fairness` tells the environment's actions itself, by waiving them. Any other
  * enabled action is then reported, unless an event of the workload or a copy of a message takes it.
  *
- * Code that never rests is checked on the last part of its settling, in which an owed action must
- * stay enabled throughout. A CONSTRAINT does not limit the code, so the check also applies beyond
- * it. But the code may share one of its limits, so a step that would exceed a limit is not owed.
+ * Code that never rests is checked on the last part of its settling, as if that part were repeated
+ * for ever. A CONSTRAINT does not limit the code, so the check also applies beyond it. But the code
+ * may share one of its limits, so a step that would exceed a limit is not owed.
  */
 
 import { type Applied, applyDetailed } from '../../simulation/apply.ts';
@@ -62,6 +62,8 @@ const gaps = {
   uncompared: 'a history went beyond a bound, so its end was not compared',
   unlisted: 'the fair steps at the end of a history were too many, or could not be evaluated',
   skipped: 'an action seemed to be owed, but may have needed a lost message that is not compared',
+  ambiguous:
+    'an action seemed to be owed, but the code kept taking it with arguments that are only inferred',
 };
 
 /** `steps` are all steps of the run that `checker` has checked, and `rest` is its last settling. */
@@ -101,9 +103,11 @@ function checkEnd(
   if (!('step' in owing)) return { isFairnessChecked: false, fairnessGap: gaps[owing.kind] };
   const { action: name, args } = owing.step;
   const action = `the fair action ${showAction({ name, args })} of ${session.mapping.module}`;
-  const message = isStill
-    ? `the code is at rest, but ${action} is enabled`
-    : `the code ${rest.end === 'livelock' ? 'repeats a cycle' : 'does not come to rest'}, and ${action} stays enabled without being taken`;
+  const enabled = owing.isIntermittent ? 'is enabled again and again' : 'stays enabled';
+  const message =
+    isStill && !owing.isIntermittent
+      ? `the code is at rest, but ${action} is enabled`
+      : `the code ${rest.end === 'livelock' ? 'repeats a cycle' : 'does not come to rest'}, and ${action} ${enabled} without being taken`;
   const advice = `If the code need not take it, add \`fairness: { waived: { ${name}: 'the reason' } }\` to the model.`;
   if (owing.kind === 'owed') {
     const about = { name: `fair ${name}`, class: `settled|fair ${name}` };

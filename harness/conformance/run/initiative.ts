@@ -26,23 +26,13 @@ export interface RunAtRest {
   readonly isStill: boolean;
 }
 
-/**
- * The index of the step from which on the run does what it would go on doing: its cycle, or the
- * second half of a settling that did not finish.
- */
-export function lastPartOf({ steps, rest }: RunAtRest): number {
-  const { length } = rest.steps;
-  const start = rest.end === 'unfinished' ? Math.floor(length / 2) : (rest.cycle ?? length);
-  return steps.length - length + start;
-}
-
 /** The most events that an imagined call or input is followed for. */
 const eventsMax = 200;
 
 export class Initiative {
   readonly #session: Session;
   readonly #run: RunAtRest;
-  /** The actions that the code takes when it is asked or reminded, or in the run's last part. */
+  /** The actions that the code takes when it is asked or reminded. */
   readonly #excused = new Set<string>();
   /** The actions that the nodes have taken for a timer, or for a message that is compared. */
   readonly #unprompted = new Set<string>();
@@ -57,9 +47,8 @@ export class Initiative {
     const { steps, end } = run;
     this.#session = session;
     this.#run = run;
-    const lastPart = lastPartOf(run);
     for (const [index, { event }] of steps.entries()) {
-      const names = index >= lastPart ? this.#excused : this.#setFor(event);
+      const names = this.#setFor(event);
       for (const name of this.#namesOf(end.verdictAt(index))) names.add(name);
     }
     const worlds = [initial, ...steps.map(({ after }) => after)];

@@ -5,18 +5,25 @@
  *
  * - it needs a message that its node has missed (missed-messages.ts);
  * - the code would take it for an event of the workload, or for another copy of a message;
- * - it is another answer to a message that the code has answered;
+ * - the last part of the run satisfies each of its fairness conditions (last-part.ts);
  * - it needs no message, and may belong to the environment. The run must show that it does not
  *   (initiative.ts), and `WF_vars(Next)` alone does not oblige any node to start something.
  *
  * With hidden variables, the action must be owed in every state that explains the run, and also
- * after any actions that the code cannot show. If the code keeps moving, the action must be owed
- * throughout the last part of the run. Only a cycle proves that it will never be taken.
+ * after any actions that the code cannot show. If the code keeps moving, a weak condition must
+ * have an owed action throughout the last part of the run, and a strong one in some state of it.
+ * Only a cycle proves that the action will never be taken.
  */
 import { keyOf } from '../../simulation/key.ts';
 import { exceedsConstraint } from '../../tla/constraint-conjuncts.ts';
 import { EvaluationError, orError } from '../../tla/diagnostic.ts';
-import { type FairStep, fairStepsOf, successorsMax } from '../../tla/fair-steps.ts';
+import {
+  type FairnessCondition,
+  type FairStep,
+  fairnessConditions,
+  fairStepsOf,
+  successorsMax,
+} from '../../tla/fair-steps.ts';
 import { type OpenRelation, openRelation } from '../../tla/open-relation.ts';
 import type { State, Successor } from '../../tla/spec.ts';
 import { codeOf } from '../../tla/values/intern.ts';
@@ -26,15 +33,24 @@ import { integersIn } from '../mapping/following/step-goal.ts';
 import { isSameState } from '../mapping/inferred-goal.ts';
 import type { Session } from '../mapping/session.ts';
 import type { FairnessRule } from '../model/model.ts';
-import { Initiative, lastPartOf, type RunAtRest } from './initiative.ts';
+import { Initiative, type RunAtRest } from './initiative.ts';
+import { LastPart } from './last-part.ts';
 import { type Receipts, receiptsOf } from './missed-messages.ts';
 
 export type Owing =
   | { readonly kind: 'nothing' }
-  /** `skipped`: a step seems to be owed, but may need a missed message that is not compared. */
-  | { readonly kind: 'unlisted' | 'skipped' }
+  /**
+   * `skipped`: a step seems to be owed, but may need a missed message that is not compared.
+   * `ambiguous`: the code keeps taking the step's action, and its arguments are only inferred.
+   */
+  | { readonly kind: 'unlisted' | 'skipped' | 'ambiguous' }
   /** `undecided`: the step is owed as far as was checked, but the run or the states go on. */
-  | { readonly kind: 'owed' | 'undecided'; readonly step: Successor };
+  | {
+      readonly kind: 'owed' | 'undecided';
+      readonly step: Successor;
+      /** Set if the step is strongly fair, and is not owed in all states of the run's last part. */
+      readonly isIntermittent?: boolean;
+    };
 
 /** The most states that actions which the code cannot show are followed to. */
 const statesMax = 2000;
@@ -43,7 +59,8 @@ const passedStatesMax = 200;
 
 /** The part of a state's future that the code cannot show. */
 interface Outlook {
-  readonly owed: readonly Successor[];
+  /** Each has only those conditions that the run does not satisfy. */
+  readonly owed: readonly FairStep[];
   /** The states after the fair actions that the code cannot show. */
   readonly next: readonly State[];
 }
@@ -53,6 +70,7 @@ export class OwedActions {
   readonly #view: CodeView;
   readonly #relation: OpenRelation;
   readonly #run: RunAtRest;
+  readonly #lastPart: LastPart;
   readonly #rule: FairnessRule;
   readonly #integers: readonly number[];
   readonly #outlooks = new Map<string, Outlook>();
@@ -66,6 +84,7 @@ export class OwedActions {
     this.#view = viewOf(session);
     this.#relation = openRelation(session.spec);
     this.#run = run;
+    this.#lastPart = new LastPart(run);
     this.#rule = rule;
     const states = [...run.rest.world.nodes.values()].map(({ state }) => state);
     const events = run.steps.map(({ event }) => event);
@@ -74,36 +93,64 @@ export class OwedActions {
 
   /** Throws EvaluationError, and DiagnosticError for fairness that the engine cannot expand. */
   find(): Owing {
-    const { end, rest, isStill } = this.#run;
-    let steps = this.#inevitableSteps(end.state);
-    const passed = isStill || steps.length === 0 ? [] : this.#passedStates();
-    for (const state of passed.slice(-passedStatesMax)) {
-      if (steps.length === 0) break;
-      const owed = this.#inevitableSteps(state);
-      steps = steps.filter((step) => owed.some((other) => isSameAction(other, step)));
-    }
-    const [step] = steps;
-    if (step === undefined) return { kind: this.#isIncomplete ? 'unlisted' : 'nothing' };
+    const { rest, isStill } = this.#run;
+    const { infers } = this.#session;
+    const passed = this.#passedStates();
+    const lasting = this.#owedThroughout(isStill ? [] : passed.slice(-passedStatesMax));
+    const steps = lasting.length > 0 ? lasting : this.#stronglyOwedIn(passed);
+    if (steps.length === 0) return { kind: this.#isIncomplete ? 'unlisted' : 'nothing' };
     if (this.#hasMissedUncompared()) return { kind: 'skipped' };
     // The last part of the run is known in only one of the ways that explain it.
-    const isUnproved = !isStill && (this.#session.infers || passed.length > passedStatesMax);
+    const inferred = infers ? this.#lastPart.verdicts : [];
+    const repeated = new Set(inferred.flatMap((verdict) => this.#view.namesOf(verdict)));
+    const step = steps.find(({ action }) => !repeated.has(action));
+    if (step === undefined) return { kind: 'ambiguous' };
+    const isUnproved = rest.end === 'unfinished' || (infers && !isStill);
+    if (lasting.length === 0)
+      return { kind: isUnproved || infers ? 'undecided' : 'owed', step, isIntermittent: true };
+    const isCut = !isStill && passed.length > passedStatesMax;
+    return this.#inEveryExplanation({ kind: isUnproved || isCut ? 'undecided' : 'owed', step });
+  }
+
+  /** `owing`, if some step is owed in every state that explains the run. */
+  #inEveryExplanation(owing: Extract<Owing, { step: Successor }>): Owing {
+    const { end } = this.#run;
     const starts = end.candidates();
     const states = new Map((starts ?? [end.state]).map((each) => [this.#keyOf(each), each]));
     for (const each of states.values()) {
       if (this.#inevitableSteps(each).length === 0)
         return { kind: this.#isIncomplete ? 'unlisted' : 'nothing' };
-      if (states.size > statesMax) return { kind: 'undecided', step };
+      if (states.size > statesMax) return { ...owing, kind: 'undecided' };
       for (const next of this.#silentSuccessors(each)) states.set(this.#keyOf(next), next);
     }
-    const isOpen = starts === undefined || isUnproved || rest.end === 'unfinished';
-    return { kind: isOpen ? 'undecided' : 'owed', step };
+    return starts === undefined ? { ...owing, kind: 'undecided' } : owing;
+  }
+
+  /** The steps that are owed at the end, for a condition that has an owed step in all `states`. */
+  #owedThroughout(states: readonly State[]): readonly FairStep[] {
+    const steps = this.#inevitableSteps(this.#run.end.state);
+    let conditions = new Set(steps.flatMap((step) => step.conditions));
+    for (const state of states) {
+      if (conditions.size === 0) break;
+      const enabled = this.#inevitableSteps(state).flatMap((step) => step.conditions);
+      conditions = new Set(enabled.filter((condition) => conditions.has(condition)));
+    }
+    return steps.filter((step) => step.conditions.some((condition) => conditions.has(condition)));
+  }
+
+  /** The steps that are owed in any of these states, for a strong condition. */
+  #stronglyOwedIn(passed: readonly State[]): readonly FairStep[] {
+    const isOpen = (condition: FairnessCondition): boolean =>
+      condition.isStrong && !this.#lastPart.satisfies(condition);
+    if (!fairnessConditions(this.#session.spec).some(isOpen)) return [];
+    const states = this.#run.rest.end === 'unfinished' ? passed.slice(-passedStatesMax) : passed;
+    const steps = states.flatMap((state) => this.#inevitableSteps(state));
+    return steps.filter(({ conditions }) => conditions.some(isOpen));
   }
 
   /** The distinct states of the last part of the run. */
   #passedStates(): readonly State[] {
-    const { steps, end } = this.#run;
-    const verdicts = [...steps.keys()].slice(lastPartOf(this.#run)).map(end.verdictAt);
-    const states = verdicts.flatMap((verdict) => (verdict.kind === 'actions' ? verdict.path : []));
+    const states = this.#lastPart.verdicts.flatMap(({ path }) => path);
     return [...new Map(states.map((state) => [this.#keyOf(state), state])).values()];
   }
 
@@ -119,7 +166,7 @@ export class OwedActions {
   }
 
   /** The steps that are owed in this state, or after any fair actions that the code cannot show. */
-  #inevitableSteps(state: State, path: readonly string[] = []): readonly Successor[] {
+  #inevitableSteps(state: State, path: readonly string[] = []): readonly FairStep[] {
     const key = this.#keyOf(state);
     if (path.includes(key)) return [];
     if (this.#outlooks.size > statesMax) this.#isIncomplete = true;
@@ -149,8 +196,14 @@ export class OwedActions {
     const silent = steps.filter((step) => !this.#view.isVisible(state, step.state));
     // An action that can also be taken without a visible effect satisfies its fairness in that way.
     const isOwed = (step: FairStep): boolean =>
-      !silent.some((other) => isSameAction(other, step)) && this.#isUpToNodes(state, step);
-    return { owed: steps.filter(isOwed), next: silent.map((step) => step.state) };
+      step.conditions.length > 0 &&
+      !silent.some((other) => isSameAction(other, step)) &&
+      this.#isUpToNodes(state, step);
+    const unsatisfied = steps.map((step) => ({
+      ...step,
+      conditions: step.conditions.filter((condition) => !this.#lastPart.satisfies(condition)),
+    }));
+    return { owed: unsatisfied.filter(isOwed), next: silent.map((step) => step.state) };
   }
 
   /** The states after actions that the code cannot show. A message that has arrived is not lost. */
@@ -209,31 +262,16 @@ export class OwedActions {
   #isUpToNodes(state: State, step: FairStep): boolean {
     this.#initiative ??= new Initiative(this.#session, this.#run, this.#receipts.repetitions);
     if (this.#initiative.isExcused(step)) return false;
-    if (this.#needsMessage(state, step)) return !this.#isSecondAnswer(state, step);
+    if (this.#needsMessage(state, step)) return true;
     // A hidden variable, such as an inbox, may have taken over a message that the node has missed.
     const { hidden = [], byName } = this.#session.mapping;
     const hidesVariable = hidden.length > 0 || byName?.hidden?.some((name) => name.includes('.'));
     const { missed, incomplete } = this.#receipts;
     if (hidesVariable && missed.length + incomplete.length > 0) return false;
     const { ordinaryActions: all } = this.#view;
-    const isAboutAll = (names: ReadonlySet<string>): boolean =>
-      all.length > 1 && all.every((name) => names.has(name));
+    const isAboutAll = ({ names }: FairnessCondition): boolean =>
+      all.length > 1 && all.every((name) => names().has(name));
     return !step.conditions.every(isAboutAll) && this.#initiative.isOwn(step);
-  }
-
-  /**
-   * Whether the step only answers a message that another action has answered already, where one
-   * fairness condition covers both actions. The specification then leaves the choice to the code.
-   */
-  #isSecondAnswer(state: State, { args, state: to, conditions }: FairStep): boolean {
-    const view = this.#view;
-    const request = view.entriesInSets(state).find(({ message }) => args.includes(message));
-    if (request === undefined || !view.hasSameVariables(state, to)) return false;
-    const isFirstAnswer = (other: Successor): boolean =>
-      other.args.includes(request.message) &&
-      isSameState(other.state, state) &&
-      conditions.every((names) => names.has(other.action));
-    return this.#relation.stepper()(state, this.#integers, successorsMax).some(isFirstAnswer);
   }
 
   #needsMessage(state: State, step: Successor): boolean {

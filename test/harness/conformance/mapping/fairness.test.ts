@@ -112,13 +112,14 @@ Spec == Init /\ [][Beat \/ Sweep]_<<beats, sweeps>> /\ WF_sweeps(Sweep)`,
 });
 
 describe('code that repeats a cycle', () => {
-  const cycling = (guard: string, cleans: boolean) =>
+  const cycling = (guard: string, cleans: boolean, fairness = 'WF_isClean(Clean)') =>
     replaySystem({
       text: String.raw`VARIABLES phase, isClean
 Init == phase = 0 /\ isClean = FALSE
 Turn == phase' = 1 - phase /\ UNCHANGED isClean
 Clean == ${guard} /\ ~isClean /\ isClean' = TRUE /\ UNCHANGED phase
-Spec == Init /\ [][Turn \/ Clean]_<<phase, isClean>> /\ WF_isClean(Clean)`,
+Soil == isClean /\ isClean' = FALSE /\ UNCHANGED phase
+Spec == Init /\ [][Turn \/ Clean \/ Soil]_<<phase, isClean>> /\ ${fairness}`,
       behaviour,
       programs: {
         node: {
@@ -127,6 +128,7 @@ Spec == Init /\ [][Turn \/ Clean]_<<phase, isClean>> /\ WF_isClean(Clean)`,
           timeout: ({ phase }) => [{ phase: 1 - phase, isClean: cleans }],
         },
       },
+      model: { evidence: { untaken: { Soil: 'it keeps a condition from covering all actions' } } },
       inputs: [],
       byName: {},
     });
@@ -138,10 +140,77 @@ Spec == Init /\ [][Turn \/ Clean]_<<phase, isClean>> /\ WF_isClean(Clean)`,
     );
     for (const phase of [0, 1]) expect(cycling(`phase = ${phase}`, false).failure).toBeUndefined();
   });
+
+  test.each([0, 1])('must take a strongly fair action that is enabled in phase %i', (phase) => {
+    const strongly = (guard: string) => cycling(guard, false, 'SF_isClean(Clean)');
+    expect(strongly(`phase = ${phase}`).failure?.summary).toMatch(/Clean.* again and again/);
+    expect(strongly('phase = 2').failure).toBeUndefined();
+  });
+
+  test('satisfies a condition by taking any of its actions', () => {
+    const either = (guard: string) =>
+      String.raw`WF_<<phase, isClean>>((${guard} /\ Turn) \/ Clean)`;
+    expect(cycling('TRUE', false, either('TRUE')).failure).toBeUndefined();
+    expect(cycling('TRUE', false, either('FALSE')).failure?.name).toBe('fair Clean');
+  });
+
+  test('satisfies the fairness of Next with a heartbeat', () => {
+    const { verdict } = replaySystem({
+      ...serving(1, (beats) => 1 - beats),
+      text: text("beats' = 1 - beats").replace(/WF_vars.*/, 'WF_vars(Next)'),
+    });
+    expect(verdict).toBe('ok');
+  });
+});
+
+describe('two nodes that should take turns for ever', () => {
+  const idle = { state: { phase: 0 } };
+  const busy = {
+    ...idle,
+    timers: { turn: 1 },
+    timeout: ({ phase }) => [{ phase: 1 - phase }],
+  } satisfies SmallSystem['programs'][string];
+  const turning = (b: SmallSystem['programs'][string], fairness: string) =>
+    replaySystem({
+      text: String.raw`VARIABLES phase
+Node == {"a", "b"}
+Init == phase = [n \in Node |-> 0]
+Turn(n) == phase' = [phase EXCEPT ![n] = 1 - @]
+Next == \E n \in Node : Turn(n)
+Spec == Init /\ [][Next]_phase /\ ${fairness}`,
+      behaviour,
+      programs: { a: busy, b },
+      inputs: [],
+      histories: 3,
+      byName: {},
+    });
+
+  test('must both move if each has its own condition', () => {
+    const each = String.raw`\A n \in Node : WF_phase(Turn(n))`;
+    expect(turning(busy, each).verdict).toBe('ok');
+    expect(turning(idle, each).failure?.summary).toMatch(/fair action Turn\("?b"?\)/);
+    expect(turning(idle, String.raw`WF_phase(\E n \in Node : Turn(n))`).verdict).toBe('ok');
+  });
+
+  test('are not counted as checked if only a hidden variable tells who has moved', () => {
+    const { verdict, shortfalls } = replaySystem({
+      text: String.raw`VARIABLES phase, last
+Init == phase = 0 /\ last = 1
+Turn(n) == phase' = 1 - phase /\ last' = n
+Next == \E n \in 1..3 : Turn(n)
+Spec == Init /\ [][Next]_<<phase, last>> /\ \A n \in 1..3 : WF_phase(Turn(n))`,
+      behaviour,
+      programs: { node: busy },
+      inputs: [],
+      histories: 3,
+      byName: { hidden: ['last'] },
+    });
+    expect([verdict, ...shortfalls]).toEqual(['vacuous', expect.stringContaining('only inferred')]);
+  });
 });
 
 describe('a request with two answers', () => {
-  const answering = (fairness: string) =>
+  const answering = (fairness: string, types: readonly string[]) =>
     replaySystem({
       text: String.raw`VARIABLES gets, net
 Init == gets = 0 /\ net = {[type |-> "Get"]}
@@ -155,16 +224,16 @@ Spec == Init /\ [][Next]_net /\ WF_net(\E m \in net : ${fairness})`,
         client: { state: {}, sends: [{ type: 'Get', dest: 'server' }] },
         server: {
           state: { gets: 0 },
-          receive: (state) => [state, { type: 'Same', dest: 'client' }],
+          receive: (state) => [state, ...types.map((type) => ({ type, dest: 'client' }))],
         },
       },
       inputs: [],
       byName: { network: 'net' },
     });
 
-  test('is owed only one of them, if one condition covers both', () => {
-    expect(answering('Long(m) \\/ Short(m)').failure).toBeUndefined();
-    expect(answering('Long(m)').failure?.name).toBe('fair Long');
+  test.each(['Long(m) \\/ Short(m)', 'Long(m)'])('is owed each one that %s enables', (fair) => {
+    expect(answering(fair, ['Same']).failure?.name).toBe('fair Long');
+    expect(answering(fair, ['Same', 'Page']).verdict).toBe('ok');
   });
 });
 

@@ -11,14 +11,19 @@ import { obstacleOf } from './run-claims.ts';
 const roundsMax = 20;
 /** The time that the code of a timer gets to make a statement, or to set its next timer. */
 const quietMillis = 25;
+/** The rounds for which a worker's statement is awaited after the rollback. */
+const takerRounds = 6;
 const lateMillisMax = 2000;
 
-export const finishLateWork = (context: RaceContext): Promise<void> =>
-  finish(
-    context,
-    (owner) => isRepetition(owner) || isTaker(owner),
-    () => context.ask('fireTimers'),
-  );
+export async function finishLateWork(context: RaceContext): Promise<void> {
+  const { ask } = context;
+  const isRepeated = (owner: string): boolean => isRepetition(owner) || isTaker(owner);
+  await finish(context, isRepeated, () => ask('fireTimers'));
+  // A worker may take a job until the rollback, and then need a new connection for it.
+  const hasHandedOver = await ask('rollBackMemory');
+  let waits = hasHandedOver ? takerRounds : 0;
+  await finish(context, isRepeated, async () => waits-- > 0);
+}
 
 /** Must be called between runs, or waiting workers would use up the service's connections. */
 export const finishTakers = (context: RaceContext): Promise<void> =>

@@ -20,6 +20,7 @@ import { redirectDatabase } from './database-sockets.ts';
 import { watchFiles } from './files.ts';
 import { recordHttpCalls } from './http-calls.ts';
 import { setBreakpoints } from './memory/breakpoints.ts';
+import { endHandOvers } from './memory/hand-over.ts';
 import { rollBackMemory } from './memory/rollback.ts';
 import { fireTimers } from './memory/timers.ts';
 import { watchOutsideCalls } from './outside-calls.ts';
@@ -43,7 +44,11 @@ function effectsOf({ httpCalls, outside, isRepetition, crash }: Work): Effects {
 }
 
 function pause(isPaused: boolean): void {
-  if (!isPaused) rollBackMemory();
+  if (!isPaused) {
+    // The race may have ended with an error, before its rollback.
+    rollBackMemory();
+    endHandOvers();
+  }
   setPaused(isPaused);
 }
 
@@ -53,6 +58,7 @@ const methodsFor = ({ parser }: Settings): AgentMethods => ({
   setBreakpoints: () => setBreakpoints(parser),
   repeat,
   fireTimers,
+  rollBackMemory,
   async settle(id) {
     const work = works.get(id)!;
     await turn();

@@ -6,8 +6,14 @@ import { childrenOf, declaredBy, targetsOf } from '../../../services/modules/syn
 export type Target =
   | { readonly kind: 'variable'; readonly name: string }
   | { readonly kind: 'private'; readonly object: string; readonly name: string }
-  /** The key is undefined if evaluating it twice may give another value. */
-  | { readonly kind: 'property'; readonly object: string; readonly key: string | undefined }
+  | {
+      readonly kind: 'property';
+      readonly object: string;
+      /** Undefined if evaluating it twice may give another value. */
+      readonly key: string | undefined;
+      /** Whether the object is reached through `this`, or through an outer variable. */
+      readonly isOuter?: boolean;
+    }
   /** A property of an object whose expression may have a side effect, such as `getQueue()`. */
   | { readonly kind: 'result'; readonly object: string };
 
@@ -74,7 +80,8 @@ export function sitesOf(program: AnyNode, source: string): ReadonlyMap<number, r
     const name = textOf(property);
     if (property.type === 'PrivateIdentifier') return [{ kind: 'private', object, name }];
     const key = computed ? name : JSON.stringify(name);
-    return [{ kind: 'property', object, key: isPure(property) ? key : undefined }];
+    const isOuter = !scope.names.has(object.replace(/[^\w$].*/s, ''));
+    return [{ kind: 'property', object, key: isPure(property) ? key : undefined, isOuter }];
   }
 
   function targetsIn(node: AnyNode, scope: Scope): readonly Target[] {

@@ -21,7 +21,12 @@ export interface Accessor {
  * A property, or any property if the key is undefined. With an accessor, the key is the name of a
  * private field of the object, or of a variable. A variable's object stands for its script.
  */
-export type Assignment = readonly [object: unknown, key: unknown, accessor?: Accessor];
+export type Assignment = readonly [
+  object: unknown,
+  key: unknown,
+  accessor?: Accessor,
+  isOuter?: boolean,
+];
 
 type Undo = Change['undo'];
 
@@ -39,13 +44,16 @@ function savedVariable({ get, set }: Accessor): Undo {
   return () => set(value);
 }
 
-/** A property with a setter, as in a Mongoose document, gets its value back through the setter. */
-function savedProperty(object: object, key: PropertyKey): Undo {
+/**
+ * An outer object is seldom one that the request has built, so it need not be shared to get a value
+ * back. A property with a setter, as in a Mongoose document, gets it through the setter.
+ */
+function savedProperty(object: object, key: PropertyKey, isOuter: boolean): Undo {
   if (!(key in object)) return (isShared) => isShared && Reflect.deleteProperty(object, key);
   const value = Reflect.get(object, key);
   noteReplaced(value);
   const hasChanged = (): boolean => !Object.is(Reflect.get(object, key), value);
-  return (isShared) => isShared && hasChanged() && Reflect.set(object, key, value);
+  return (isShared) => (isShared || isOuter) && hasChanged() && Reflect.set(object, key, value);
 }
 
 function savedProperties(object: object): Undo {
@@ -73,7 +81,7 @@ function takesJobs(object: object, key: PropertyKey | undefined, accessor?: Acce
   return changesOf(value).length > 0 || changes.some((change) => change.key === key);
 }
 
-export function noteAssignment([object, rawKey, accessor]: Assignment): void {
+export function noteAssignment([object, rawKey, accessor, isOuter = false]: Assignment): void {
   if (!isPatchable(object)) return;
   const key = keyIn(object, rawKey);
   // Saving all elements of a buffer would cost too much.
@@ -88,7 +96,7 @@ export function noteAssignment([object, rawKey, accessor]: Assignment): void {
   const isSaved = log.changes.some((change) => change.kind === 'assign' && !change.key);
   const save = (): Undo => {
     if (accessor !== undefined) return savedVariable(accessor);
-    return key === undefined ? savedProperties(object) : savedProperty(object, key);
+    return key === undefined ? savedProperties(object) : savedProperty(object, key, isOuter);
   };
   const isNeeded = key !== undefined || !isSaved;
   noteChange(log, work, isNeeded ? { kind: 'assign', key, undo: save() } : undefined);

@@ -48,7 +48,8 @@ function expressionOf(target: Exclude<Target, { kind: 'result' }>): string {
   const value = `${hookName}Value`;
   const accessorOf = (place: string): string =>
     `{ get: () => ${place}, set: (${value}) => { ${place} = ${value}; } }`;
-  if (target.kind === 'property') return `() => [${target.object}, ${target.key}]`;
+  if (target.kind === 'property')
+    return `() => [${target.object}, ${target.key}, undefined, ${target.isOuter}]`;
   const name = JSON.stringify(target.name);
   if (target.kind === 'variable')
     return `(${object}) => [${object}, ${name}, ${accessorOf(target.name)}]`;

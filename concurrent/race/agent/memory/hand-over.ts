@@ -8,8 +8,14 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 /** Holds the number of the race in which the running task has taken a job. */
 const takers = new AsyncLocalStorage<number>();
 let raceNumber = 0;
+let lastRaceWithTaker: number | undefined;
 
-export const noteHandOver = (): void => takers.enterWith(raceNumber);
+export function noteHandOver(): void {
+  lastRaceWithTaker = raceNumber;
+  takers.enterWith(raceNumber);
+}
+
+export const hasHandedOver = (): boolean => lastRaceWithTaker === raceNumber;
 
 export const hasTakenJob = (): boolean => takers.getStore() === raceNumber;
 

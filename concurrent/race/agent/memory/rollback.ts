@@ -5,7 +5,7 @@
 import type http from 'node:http';
 import { unwatchAssignments, watchAssignments } from './breakpoints.ts';
 import { unwatchCollections, watchCollections } from './collections.ts';
-import { endHandOvers } from './hand-over.ts';
+import { hasHandedOver } from './hand-over.ts';
 import { clearTimers } from './timers.ts';
 import { undoChanges } from './undo-log.ts';
 
@@ -24,11 +24,11 @@ export function watchMemory(server: http.Server): void {
   watchCollections(globals);
 }
 
-/** Must be called when a race ends, before the suite and its timers go on. */
-export function rollBackMemory(): void {
+/** Must be called before the suite goes on. Returns whether a worker has taken a job already. */
+export function rollBackMemory(): boolean {
   clearTimers();
   unwatchAssignments();
   unwatchCollections();
   undoChanges();
-  endHandOvers();
+  return hasHandedOver();
 }

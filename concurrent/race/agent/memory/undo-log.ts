@@ -1,7 +1,7 @@
 /**
  * The changes that repetitions have made to each object, and the rules for which of them are
  * undone. An object that a repetition has built must stay whole, because a package may keep it in a
- * cache. So its properties and contents are put back only if it is *shared*: known to outlive a
+ * cache. So most changes of an object are undone only if it is *shared*: known to outlive a
  * request, as it does if two repetitions change it.
  */
 import type { Work } from '../work.ts';

@@ -121,7 +121,7 @@ Returns == []<>(x = 0)
   const repeated = ['Move(1, 2)', 'Move(2, 3)', 'Move(3, 1)'];
   expect(chart?.loop).toBe(loop);
   expect(chart?.rows.slice(loop).map(({ title }) => title)).toEqual(repeated);
-  expect(words).toContain('Steps 3 to 5 can repeat');
+  expect(words).toContain('Back to state 2, for ever');
   const { specification } = player.spec('Ring.cfg');
   expect(describeOutcome(specification, check(specification))).toContain(
     'Move(3, 1): back to state 2',

@@ -6,6 +6,7 @@
  */
 import { join } from 'node:path';
 import { realProcess } from './control/real-process.ts';
+import { istanbulFunction } from './control/variables.ts';
 import type { Test } from './options.ts';
 import type { Report, Result } from './result.ts';
 import { currentTest, type RunningTest } from './runners.ts';
@@ -36,7 +37,7 @@ interface Request {
   readonly file: string;
   readonly name: string | undefined;
   /** The source of `create`, by which the child knows that it has reached the same check. */
-  readonly create: string;
+  readonly create: string | undefined;
   /** The test runner's configuration, which must be the same in the child. */
   readonly setting: string | undefined;
   readonly token: string;
@@ -70,7 +71,8 @@ export async function checkOrReplay(test: Test, { check, replay }: Actions): Pro
 
   const answerFile = join(folder, 'answer.json');
   if (earlierCheck === undefined && name === request.name && !files.existsSync(answerFile)) {
-    const isSameCheck = String(test.create) === request.create && setting === request.setting;
+    const { create = String(test.create) } = request;
+    const isSameCheck = String(test.create) === create && setting === request.setting;
     const answer = isSameCheck ? await replay(request.token).catch(() => notReached) : notReached;
     files.writeFileSync(answerFile, JSON.stringify(answer));
     if (isScript) realProcess.exit();
@@ -111,8 +113,10 @@ export function replayInFreshProcess(test: Test, token: string): FreshRun {
     return undecided('only a script, or a test of node:test, Vitest or Jest, can be run again');
   const { file, name, setting } = running;
   const earlier = currentFile?.checks.slice(0, -1) ?? [];
+  // The child measures no coverage, so it has another text for a function that Istanbul has rewritten.
+  const create = istanbulFunction.test(String(test.create)) ? undefined : String(test.create);
   try {
-    return runChild(running, { file, name, setting, create: String(test.create), token, earlier });
+    return runChild(running, { file, name, setting, create, token, earlier });
   } catch (error) {
     return undecided(`no new process could be started (${(error as Error).message})`);
   }
@@ -124,7 +128,8 @@ function runChild({ args }: RunningTest, request: Request): FreshRun {
   try {
     files.writeFileSync(join(folder, 'request.json'), JSON.stringify(request));
     const options = {
-      env: { ...realProcess.env, [folderVariable]: folder },
+      // The child's runs must not count in the user's coverage.
+      env: { ...realProcess.env, NODE_V8_COVERAGE: '', [folderVariable]: folder },
       stdio: 'ignore',
       timeout: childMillisMax,
       killSignal: 'SIGKILL',

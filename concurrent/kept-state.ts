@@ -7,7 +7,7 @@
 import { printable } from '../harness/printable.ts';
 import { reasonLine } from '../harness/reasons.ts';
 import { reportUnlessDueToDate } from './confirm.ts';
-import { isInspectorDeclined } from './control/inspector.ts';
+import { isCoverageDeclined } from './control/inspector.ts';
 import type { Variable } from './control/variables.ts';
 import { type FreshRun, isFirstCheck, replayInFreshProcess, undecided } from './fresh-process.ts';
 import type { Test } from './options.ts';
@@ -26,7 +26,7 @@ interface Evidence {
   readonly test: Test;
   /** The first failing run of each search, before it was shrunk. */
   readonly failures: readonly Trial[];
-  /** The variables outside `create` that runs have changed. Undefined without the inspector. */
+  /** The variables outside `create` that runs have changed. Undefined if none were watched. */
   readonly variables: readonly Variable[] | undefined;
 }
 
@@ -41,8 +41,8 @@ export function ruleOutKeptState(result: Result, evidence: Evidence): Result {
   const { test, failures, variables } = evidence;
   if (!mayBeDueToKeptState(result, evidence)) return result;
   if (variables === undefined) {
-    if (result.verdict !== 'violation' || isInspectorDeclined()) return result;
-    return withNote(result, notConfirmedNote("V8's inspector is in use or forbidden"));
+    if (result.verdict !== 'violation' || isCoverageDeclined()) return result;
+    return withNote(result, notConfirmedNote("V8's inspector is not available"));
   }
   if (variables.length === 0) return result;
 

@@ -96,7 +96,7 @@ const unknownInTests = {
   },
   'shared-memory': {
     meaning:
-      'Hosts that are functions share memory. One resumed another through a shared lock, queue or promise, or wrote to a connection of the other. Or a variable of a module has survived the crash of a host.',
+      'Hosts that are functions share memory. One resumed another through a shared lock, queue or promise, or wrote to a connection of the other. Or a variable of a module has survived the crash of a host, or was changed under replicas, or could not be read.',
     advice: "Create all state inside each host's function.",
   },
   'indivisible-step': {

@@ -5,11 +5,20 @@
  */
 import type { Profiler } from 'node:inspector';
 import { relative } from 'node:path';
-import { type Inspector, isInPackage, openInspector, pathOf } from './inspector.ts';
+import {
+  type Inspector,
+  isCoverageDeclined,
+  isInPackage,
+  openInspector,
+  pathOf,
+} from './inspector.ts';
 import { nodeModule } from './real-process.ts';
 import { hostSuffix, movedLines } from './source-line.ts';
 
 const testFile = /\.(test|spec)\.\w+$/;
+
+/** Istanbul has rewritten the code, and added branches of its own, if one of these exists. */
+const istanbulCounters = ['__coverage__', '__VITEST_COVERAGE__'];
 
 /** Vitest adds such a function for each export. */
 const exportGetter = /^(get\(\)|\(\) =>) ?\{ try \{ return [\w$.]+ \} catch \{\} ?\}$/;
@@ -22,8 +31,9 @@ type Branches = (checks: readonly unknown[]) => readonly string[];
  * that, so that the functions which it calls are compiled without counters, and stay fast.
  */
 export async function watchBranches(warmUp: () => Promise<unknown>): Promise<Branches | undefined> {
+  if (isCoverageDeclined() || istanbulCounters.some((name) => name in globalThis)) return undefined;
   const inspector = openInspector();
-  if (inspector === undefined) return undefined;
+  if (inspector === undefined || inspector.isShared) return undefined;
   if (inspector.isCounting) inspector.takeCounts();
   else {
     await warmUp();

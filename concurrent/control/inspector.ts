@@ -12,6 +12,9 @@ const inspectorKey = Symbol.for('lockstep.concurrent.inspector');
 const self = `process[Symbol.for('${inspectorKey.description}')]`;
 const objectGroup = 'lockstep';
 
+/** A Node without an inspector throws when this module is loaded. */
+const nodeInspector = () => realProcess.getBuiltinModule('node:inspector');
+
 /** The path of a script that is neither Lockstep's nor Node's. */
 export function pathOf(url: string): string | undefined {
   const bare = url.replace(/\?.*/, '');
@@ -23,27 +26,56 @@ export const isInPackage = (path: string): boolean => /[\\/]node_modules[\\/]/.t
 
 export class Inspector {
   isCounting = false;
+  /**
+   * Whether another tool may be using V8's coverage. Reading the counts resets them, and stopping
+   * the debugger discards them, so neither is then allowed. Reading variables needs neither.
+   */
+  readonly isShared: boolean;
   /** Carries a value to an expression that the session evaluates, or back. */
   value: unknown;
   /** By script id. Undefined for a script of Lockstep or of Node. */
   readonly #paths = new Map<string, string | undefined>();
   readonly #sources = new Map<string, string>();
-  readonly #session: Session = new (realProcess.getBuiltinModule('node:inspector').Session)();
+  readonly #session: Session = new (nodeInspector().Session)();
 
   /**
    * The debugger slows down every promise, and stopping it ends the coverage. So it is used first.
    */
   constructor() {
     this.#session.connect();
+    Object.defineProperty(realProcess, inspectorKey, { value: this });
+    this.isShared = Boolean(
+      realProcess.env.NODE_V8_COVERAGE || nodeInspector().url() || this.#countSessions() > 1,
+    );
     this.#session.on('Debugger.scriptParsed', ({ params: { scriptId, url } }) => {
       if (!this.#paths.has(scriptId)) this.#paths.set(scriptId, pathOf(url));
     });
     this.#listScripts();
   }
 
-  #listScripts(): void {
+  /** Vitest and Jest measure coverage through a session. Jest does not tell a test that it does. */
+  #countSessions(): number {
+    this.value = nodeInspector().Session.prototype;
+    const { objects } = this.ask<Runtime.QueryObjectsReturnType>('Runtime.queryObjects', {
+      prototypeObjectId: this.#idOf(`${self}.value`),
+      objectGroup,
+    });
+    const [found] = this.#valuesOf([objects]) as [readonly object[]];
+    this.release();
+    // The prototype of a subclass is found too.
+    return found.filter((one) => !Object.hasOwn(one, 'constructor')).length;
+  }
+
+  #startDebugger(): void {
     this.ask('Debugger.enable');
-    for (const [id, path] of this.#paths) if (path && !isInPackage(path)) this.sourceOf(id);
+    this.ask('Debugger.setSkipAllPauses', { skip: true });
+  }
+
+  #listScripts(): void {
+    this.#startDebugger();
+    if (this.isShared) return;
+    if (!isCoverageDeclined())
+      for (const [id, path] of this.#paths) if (path && !isInPackage(path)) this.sourceOf(id);
     this.ask('Debugger.disable');
   }
 
@@ -73,8 +105,7 @@ export class Inspector {
   /** The text that V8 has compiled, which a test runner may have transformed. */
   sourceOf(scriptId: string): string {
     if (!this.#sources.has(scriptId)) {
-      this.ask('Debugger.enable');
-      this.ask('Debugger.setSkipAllPauses', { skip: true });
+      this.#startDebugger();
       const answer = this.ask<Debugger.GetScriptSourceReturnType>('Debugger.getScriptSource', {
         scriptId,
       });
@@ -144,27 +175,13 @@ interface Scope {
   readonly object: Readonly<Record<string, unknown>>;
 }
 
-export const isInspectorDeclined = (): boolean => realProcess.env.LOCKSTEP_COVERAGE === '0';
+export const isCoverageDeclined = (): boolean => realProcess.env.LOCKSTEP_COVERAGE === '0';
 
-/**
- * Reading the counts resets them, and stopping the debugger discards them, which would spoil
- * another tool's coverage.
- */
-function isAvailable(): boolean {
-  const { NODE_V8_COVERAGE } = realProcess.env;
-  const { coverage } = Object(Reflect.get(globalThis, '__vitest_worker__')).config ?? {};
-  const isTaken = NODE_V8_COVERAGE || coverage?.enabled || realProcess.argv.includes('--coverage');
-  return !isInspectorDeclined() && !isTaken && realProcess.features.inspector;
-}
-
+/** Undefined if Node was built without an inspector, or if its permission model forbids it. */
 export function openInspector(): Inspector | undefined {
-  if (!isAvailable()) return undefined;
   try {
-    if (!Object.hasOwn(realProcess, inspectorKey))
-      Object.defineProperty(realProcess, inspectorKey, { value: new Inspector() });
-    return Reflect.get(realProcess, inspectorKey);
+    return Reflect.get(realProcess, inspectorKey) ?? new Inspector();
   } catch {
-    // Node's permission model forbids the inspector.
     return undefined;
   }
 }

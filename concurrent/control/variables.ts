@@ -4,7 +4,7 @@
  */
 import { basename } from 'node:path';
 import { inspect, types } from 'node:util';
-import { type Inspector, isInPackage, openInspector } from './inspector.ts';
+import { type Inspector, isCoverageDeclined, isInPackage, openInspector } from './inspector.ts';
 
 const functionsMax = 1500;
 const toolboxSize = 20;
@@ -12,6 +12,9 @@ const toolboxSize = 20;
 /** The test's own tools keep state too. */
 const tools =
   /[\\/]node_modules[\\/](vite|vite-node|@?vitest|@?jest[\w-]*|expect|chai|tinyspy|fast-check|pure-rand|@sinonjs)[\\/]/;
+
+/** Istanbul adds a function with such a name to each file. It holds the counters of coverage. */
+export const istanbulFunction = /\bcov_[a-z\d]{8,}\b/;
 
 export interface Variable {
   /** As in `tail (lock.ts)`. */
@@ -34,9 +37,10 @@ const changed = new Set<string>();
 
 /**
  * Returns a function to call after the check. It lists the variables which this check or an earlier
- * one has changed. Undefined without the inspector.
+ * one has changed. Undefined without the inspector, or if the user has declined this.
  */
 export function watchVariables(create: unknown): (() => readonly Variable[]) | undefined {
+  if (isCoverageDeclined()) return undefined;
   const inspector = openInspector();
   if (inspector === undefined) return undefined;
   const before = new Map<string, Scope>();
@@ -165,6 +169,7 @@ function read(
     const readings = new Map<string, Reading>();
     scopes.set(scope, readings);
     return Object.keys(object)
+      .filter((name) => !istanbulFunction.test(name))
       .map((name) => [name, unlessThrown(() => object[name], undefined)] as const)
       .flatMap(([name, value]) => [
         [name, name, value] as const,

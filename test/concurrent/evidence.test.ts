@@ -51,31 +51,85 @@ test('each check of a process lists the branches that its own runs did not take'
   expect(run(code, program)).toEqual([untaken, [[], []], untaken]);
 });
 
-test("a module's variable is named if replicas share it, or if it survives a crash", () => {
+describe("a module's variable", () => {
   const code = `const seen = new Set();
     export const changing = () => () => seen.add({}).size;
     export const own = (keys = new Set()) => () => keys.add({}).size;
+    const sizes = [1, 2];
+    export const reading = () => (env) => env.work().then(() => sizes[0]);
     let busy = false;
-    export const locking = () => () => { busy = true; queueMicrotask(() => { busy = false; }); };`;
-  const program = `import { changing, locking, own } from './code.mjs';
-    for (const [main, faults] of [[() => own(), []], [locking, []], [changing, ['crash']]]) {
+    export const locking = () => async (env) => { busy = true; await env.work(); busy = false; };
+    export function sign(number) { if (number < 0) { return '-'; } return '+'; }`;
+  const hosts = `import { changing, locking, own, reading, sign } from './code.mjs';
+    async function hosts(main, { faults = [], names = ['a'], calmRuns = 0 }) {
+      let runs = 0;
       const { verdict, story, remarks } = await checkConcurrent({
         async create(env) {
-          const a = await env.host('a', main, { faults });
-          await env.host('b', main);
-          return { act: () => env.work().then(() => a.call((use) => use())) };
+          const all = [];
+          for (const name of names) all.push(await env.host(name, main, { faults }));
+          const act = () => env.work().then(() => all[0].call((use) => use(env)));
+          const reboots = calmRuns > 0 && ++runs > calmRuns;
+          const atEnd = () => { if (reboots) { all[0].inject('crash'); all[0].recover(); } };
+          return { act, atEnd };
         },
         calls: { act: {} },
-        atEnd: () => true,
-        runs: 30,
+        atEnd: ({ atEnd }) => atEnd(),
+        runs: calmRuns + 30,
       });
       console.log(JSON.stringify([verdict, story ?? remarks?.join()]));
     }`;
-  expect(run(code, program)).toEqual([
-    ['ok', null],
-    ['ok', expect.stringContaining('replicas share the variable busy')],
-    ['unknown', expect.stringContaining('keeps its changes when a crashes')],
-  ]);
+  const kept = ['unknown', expect.stringMatching(/variable seen .* its changes when a crashes/)];
+
+  test('must not be changed by replicas, nor survive a crash', () => {
+    const program = `${hosts}
+      const names = ['a', 'b'];
+      await hosts(() => own(), { names, faults: ['crash'] });
+      await hosts(reading, { names, faults: ['crash'] });
+      await hosts(locking, { names });
+      await hosts(changing, { faults: ['crash'] });`;
+    expect(run(code, program)).toEqual([
+      ['ok', null],
+      ['ok', null],
+      ['unknown', expect.stringMatching(/variable busy .* the replicas share its changes/)],
+      kept,
+    ]);
+  });
+
+  test('is compared even if the first crash comes after many runs', () => {
+    const program = `${hosts}
+      process.env.LOCKSTEP_COVERAGE = '0';
+      await hosts(changing, { calmRuns: 150 });`;
+    expect(run(code, program)).toEqual([kept]);
+  });
+
+  test("is compared while another tool measures coverage, and that tool's counts stay", () => {
+    const program = `import { Session } from 'node:inspector/promises';
+      const tool = new Session();
+      tool.connect();
+      await tool.post('Profiler.enable');
+      await tool.post('Profiler.startPreciseCoverage', { callCount: true, detailed: true });
+      ${hosts}
+      sign(1);
+      await hosts(changing, { faults: ['crash'] });
+      await checkConcurrent({ create: (env) => ({ act: () => env.work() }), calls: { act: {} }, runs: 100 });
+      sign(1);
+      const { result } = await tool.post('Profiler.takePreciseCoverage');
+      const { functions } = result.find(({ url }) => url.endsWith('code.mjs'));
+      const { ranges } = functions.find(({ functionName }) => functionName === 'sign');
+      console.log(JSON.stringify(ranges.map(({ count }) => count)));`;
+    expect(run(code, program)).toEqual([kept, [2, 0]]);
+  });
+
+  test('leaves a crash undecided if there is no inspector', () => {
+    const program = `${hosts}
+      process.getBuiltinModule('node:inspector').Session.prototype.connect = () => { throw new Error('denied'); };
+      await hosts(() => own(), {});
+      await hosts(() => own(), { faults: ['crash'] });`;
+    expect(run(code, program)).toEqual([
+      ['ok', null],
+      ['unknown', expect.stringContaining("without V8's inspector")],
+    ]);
+  });
 });
 
 test('a test that wraps nothing is vacuous, unless it is about microtasks or awaits nothing', async () => {

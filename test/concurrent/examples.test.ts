@@ -49,7 +49,7 @@ test.each<[string, Options<any>, Options<any>, number, RegExp]>([
 test.each([
   ['concurrent', 4],
   ['services', 2],
-])('the fixes in examples/%s print no remark with the inspector on', (folder, fixes) => {
+])('the fixes in examples/%s print no remark while branches are counted', (folder, fixes) => {
   const unset = { LOCKSTEP_COVERAGE: '', NODE_V8_COVERAGE: '' };
   const env = { ...process.env, ...unset, TEST_DATABASE_URL: '', TEST_REDIS_URL: '' };
   const args = ['--import', 'tsx', `examples/${folder}/run.ts`];

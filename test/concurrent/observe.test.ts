@@ -264,8 +264,7 @@ describe('the replicated service', () => {
   test('passes, and takes every action', async () => {
     const result = await check({ ...replicationTest(), runs: 30 });
     expect(summary(result)).toBe('[ok]');
-    // The test suite switches the inspector off.
-    expect(result.remarks).toEqual([expect.stringContaining('were not watched')]);
+    expect(result.remarks).toBeUndefined();
   }, 120_000);
 
   test('fails if a primary answers a read by itself', async () => {

@@ -69,9 +69,7 @@ export async function expectBugAndFix<T>(
     result.kind,
   );
   const fixed = await checkConcurrent({ ...example(true), runs: result.runs + 20 });
-  // test/setup.ts switches the inspector off. examples.test.ts runs the examples with it.
-  const given = fixed.remarks?.filter((text) => !text.includes('were not watched')) ?? [];
-  expect([summary(fixed), given]).toEqual(['[ok]', remarks]);
+  expect([summary(fixed), fixed.remarks ?? []]).toEqual(['[ok]', remarks]);
   return result.story!;
 }
 

@@ -14,6 +14,7 @@ import type { Specification } from '../specification.ts';
 import type { Span } from '../syntax/ast.ts';
 import type { SearchResult } from './search-result.ts';
 import type { StateTable } from './state-table.ts';
+import { isSwitchedOff } from './untaken-actions.ts';
 
 export interface ActionCoverage {
   readonly name: string;
@@ -53,7 +54,7 @@ export function actionCoverage(
   return program.labels.flatMap((label, i): ActionCoverage[] => {
     // Init is a label too, and takes no steps.
     const { name, span } = label;
-    return definitionLevel(label) < 2
+    return definitionLevel(label) < 2 || (!taken[i] && isSwitchedOff(label))
       ? []
       : [{ name, span, taken: taken[i] ?? 0, fresh: fresh[i] ?? 0 }];
   });

@@ -9,19 +9,24 @@ import type { SearchResult } from './search-result.ts';
 export function untakenActions({ labels }: Program, { taken }: SearchResult): readonly string[] {
   return labels.flatMap((label, i) => {
     // Init is a label too, and takes no steps.
-    if (definitionLevel(label) < 2 || (taken[i] ?? 0) > 0) return [];
+    if (definitionLevel(label) < 2 || (taken[i] ?? 0) > 0 || isSwitchedOff(label)) return [];
     const branches = branchesOfLabel(label);
-    const own = branches.filter((branch) => branch.kind !== 'call' || !splits(branch, false));
+    const own = branches.filter(isUnlabelled);
     if (own.length === 0) return label.name;
-    if (own.every(isOverridden)) return [];
     return own.length < branches.length ? `an unnamed branch of ${label.name}` : label.name;
   });
 }
 
 /** An action that is replaced by `FALSE` is no longer one, so the enclosing action labels it. */
-function isOverridden(branch: Expr): boolean {
-  return branch.kind === 'call' && branch.definition.override !== undefined;
+export function isSwitchedOff(label: Definition): boolean {
+  const own = branchesOfLabel(label).filter(isUnlabelled);
+  return (
+    own.length > 0 &&
+    own.every((branch) => branch.kind === 'call' && branch.definition.override !== undefined)
+  );
 }
+
+const isUnlabelled = (branch: Expr): boolean => branch.kind !== 'call' || !splits(branch, false);
 
 function branchesOfLabel(label: Definition): readonly Expr[] {
   const definition = resolveOverride(label);

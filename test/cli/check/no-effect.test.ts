@@ -38,6 +38,9 @@ test('a configuration whose every line has an effect gets no remark', async () =
 
 test('an action that the configuration switches off gets no remark', async () => {
   expect(await report('NEXT Next INVARIANT Any CONSTANT Take <- Never')).toMatch(/^\[ok\].*\n$/);
+  const { stdout } = await own.run('check', 'Jobs.tla', '--coverage');
+  expect(stdout).toMatch(/^\[ok\]/);
+  expect(stdout).not.toContain('never taken');
 });
 
 test.each([

@@ -103,14 +103,15 @@ describe.runIf(findServer('mongod'))('MongoDB', () => {
   });
 
   test.each([
-    ['a partial unique index', { partialFilterExpression: { n: { $gt: 5 } } }, true],
-    ['a sparse unique index', { sparse: true }, false],
-  ])('two upserts with %s pass', async (_, options, hasRemark) => {
+    ['a partial index without their document', { partialFilterExpression: { n: 5 } }, 'unknown'],
+    ['a partial index with their new document', { partialFilterExpression: { n: 1 } }, 'ok'],
+    ['a sparse index', { sparse: true }, 'ok'],
+  ])('two upserts under %s', async (_, options, expected) => {
     await directly((counter) => counter.createIndex({ day: 1 }, { unique: true, ...options }));
     onTestFinished(() => directly((counter) => counter.dropIndex('day_1')).then(() => {}));
     const upserts: Body<void> = async (counter) => {
-      for (const n of [1, 2])
-        await counter.updateOne({ day: 1 }, { $inc: { n } }, { upsert: true });
+      for (const [day, method] of (['updateOne', 'findOneAndUpdate'] as const).entries())
+        for (const n of [1, 2]) await counter[method]({ day }, { $inc: { n } }, { upsert: true });
     };
     async function create(env: Env) {
       await env.database(url, { reset });
@@ -118,8 +119,7 @@ describe.runIf(findServer('mongod'))('MongoDB', () => {
       return { act: () => env.work() };
     }
     const { verdict, remarks = [] } = await check({ create, calls: { act: {} }, runs: 4 });
-    expect(verdict).toBe('ok');
-    expect(remarks.join().includes('its unique index is partial')).toBe(hasRemark);
+    expect([verdict, remarks.join().includes('index')]).toEqual([expected, false]);
   });
 
   test('a write without acknowledgement takes effect in its step', async () => {

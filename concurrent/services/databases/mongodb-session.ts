@@ -23,7 +23,12 @@ import {
   Session,
 } from './server.ts';
 
-type Upsert = readonly [collection: string, filter: Document];
+export interface Upsert {
+  readonly collection: string;
+  readonly filter: Document;
+  /** If it has inserted a document: the server's reply, and the upsert's place in its command. */
+  readonly insertion?: { readonly reply: Buffer; readonly at: number };
+}
 
 export interface Run extends RunContext {
   readonly hasRealClock: boolean;
@@ -31,9 +36,10 @@ export interface Run extends RunContext {
   readonly salt: Buffer;
   /** The `lsid` of each session that has started a transaction, by its text. */
   readonly transactions: Map<string, Buffer>;
-  /** The upserts that have inserted a document, and those that have since had the same filter. */
-  readonly inserted: Set<string>;
-  readonly rivals: Upsert[];
+  /** The upserts of the last request. */
+  readonly upserts: Upsert[];
+  /** By collection and filter, the inserted documents: whether partial indexes leave one out. */
+  readonly isLeftOut: Map<string, boolean>;
 }
 
 const namedOperators = /"\$currentDate":|"\$\$(NOW|CLUSTER_TIME)"/;
@@ -65,7 +71,7 @@ export class MongoSession extends Session {
     for (const reply of messagesOf(backlog)) {
       const request = this.#request!;
       if (isChore(request)) this.#noteHello(reply);
-      else this.#noteUpserts(request, reply.body);
+      else this.#noteUpserts(request, reply);
       if (!request.hasMoreToCome) this.output.push(reply.bytes);
       this.result = shownOutcome(outcomeOf(reply));
       this.complete();
@@ -78,16 +84,18 @@ export class MongoSession extends Session {
     elementOf(document, 'topologyVersion')?.bytes.write('_', 1);
   }
 
-  #noteUpserts({ name, body }: Message, reply: Document): void {
+  #noteUpserts({ name, body }: Message, { body: reply, document }: Message): void {
     const updates = body.upsert ? [{ q: body.query, upsert: true }] : listOf(body.updates);
     for (const [at, { q, upsert }] of updates.entries()) {
       if (!upsert) continue;
-      const one: Upsert = [String(body[name]), Object(q)];
       const hasInserted =
         'upserted' in Object(reply.lastErrorObject) ||
         listOf(reply.upserted).some(({ index }) => index === at);
-      if (this.#run.inserted.has(JSON.stringify(one))) this.#run.rivals.push(one);
-      else if (hasInserted) this.#run.inserted.add(JSON.stringify(one));
+      this.#run.upserts.push({
+        collection: String(body[name]),
+        filter: Object(q),
+        ...(hasInserted && { insertion: { reply: Buffer.from(document), at } }),
+      });
     }
   }
 

@@ -8,7 +8,7 @@ import type { Document } from './bson.ts';
 import { MongoAdmin } from './mongodb-admin.ts';
 import { collectionsOf, markName, saveDocuments } from './mongodb-documents.ts';
 import { listOf } from './mongodb-messages.ts';
-import { MongoSession, type Run } from './mongodb-session.ts';
+import { MongoSession, type Run, type Upsert } from './mongodb-session.ts';
 import { countedRowsMax, migrationLogs } from './ownership.ts';
 import type { Server } from './server.ts';
 
@@ -38,30 +38,49 @@ function fixedFields(filter: Document): readonly string[] {
  * one.
  */
 async function checkUpserts(admin: MongoAdmin, run: Run): Promise<void> {
-  for (const [name, filter] of run.rivals.splice(0)) {
+  for (const upsert of run.upserts.splice(0)) {
+    const { collection, filter, insertion } = upsert;
+    const key = JSON.stringify([collection, filter]);
+    const isRival = run.isLeftOut.has(key);
     const fields = fixedFields(filter);
-    if (fields.includes('_id')) continue;
+    if (fields.includes('_id') || (!isRival && insertion === undefined)) continue;
     // A transaction that is still open may have created the collection.
     const indexes = await (await admin.db())
-      .collection(name)
+      .collection(collection)
       .indexes()
       .catch(() => []);
-    const matching = indexes.filter(
-      ({ unique, key }) => unique && Object.keys(key).every((field) => fields.includes(field)),
-    );
-    if (matching.length === 0)
+    // A sparse index has the new document, because the filter gives it every field of the index.
+    const conditions = indexes
+      .filter(({ unique, key }) => unique && Object.keys(key).every((one) => fields.includes(one)))
+      .map(({ partialFilterExpression }) => partialFilterExpression);
+    const isPartial = conditions.length > 0 && conditions.every(Boolean);
+    if (isRival && (conditions.length === 0 || (isPartial && run.isLeftOut.get(key))))
       run.doubt(
         'indivisible-step',
-        `Two upserts into ${name} have the same filter, and no unique index covers it. ` +
-          'At the same moment both may insert, but Lockstep runs each command as a whole. Add the index.',
+        `Two upserts into ${collection} have the same filter, and ${isPartial ? 'the partial unique index leaves their document out' : 'no unique index covers it'}. ` +
+          'At the same moment both may insert, but Lockstep runs each command as a whole. Add an index that covers it.',
       );
-    // A sparse index has the new document, because the filter gives it every field of the index.
-    else if (matching.every((index) => index.partialFilterExpression))
-      run.remark(
-        `Two upserts into ${name} have the same filter, and its unique index is partial. ` +
-          'If the index leaves their document out, both may insert, which no schedule shows.',
-      );
+    // Later updates may move the document into an index or out of it, so it is looked up at once.
+    if (insertion !== undefined)
+      run.isLeftOut.set(key, isPartial && (await meetsNone(admin, upsert, conditions)));
   }
+}
+
+/** Whether the inserted document meets none of the conditions. */
+async function meetsNone(
+  admin: MongoAdmin,
+  { collection, insertion }: Upsert,
+  conditions: readonly unknown[],
+): Promise<boolean> {
+  type Fields = ReadonlyMap<string, unknown>;
+  const reply = admin.exact(insertion!.reply);
+  const id =
+    (reply.get('lastErrorObject') as Fields | undefined)?.get('upserted') ??
+    (reply.get('upserted') as Fields[])
+      .find((one) => Number(one.get('index')) === insertion!.at)
+      ?.get('_id');
+  const outside: Document = { _id: id, $nor: conditions };
+  return (await (await admin.db()).collection(collection).countDocuments(outside)) > 0;
 }
 
 export function openMongo(url: string, hasRealClock: boolean): Server {
@@ -97,8 +116,8 @@ export function openMongo(url: string, hasRealClock: boolean): Server {
         hasRealClock,
         salt,
         transactions: new Map(),
-        inserted: new Set(),
-        rivals: [],
+        upserts: [],
+        isLeftOut: new Map(),
       };
       const db = await admin.db();
       await db.command({ ping: 1 });

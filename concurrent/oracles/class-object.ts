@@ -6,7 +6,7 @@
 import type { Answer, SequentialObject } from '../../harness/consistency/history.ts';
 import { contentKey } from '../../harness/consistency/plain.ts';
 import { copy, errorText, isThenable, show, showCall, toData, wordingOf } from '../data.ts';
-import type { Input, Recording } from '../run/recording.ts';
+import type { Input, RecordedCall, Recording } from '../run/recording.ts';
 
 /**
  * A method of a sequential class returns this if the real call has to wait. The method must then
@@ -28,6 +28,10 @@ const timesMax = 32;
 const sequencesMax = 80;
 /** The highest limit of a class, such as a capacity, that is found although no run reaches it. */
 const limitMax = 128;
+/** The pause between the calls of a sequence that looks for an error of expiry. */
+const dayMillis = 86_400_000;
+/** The message of an error that is created from one literal, which may be a template. */
+const thrownLiteral = /\bthrow new [\w$.]+\(\s*(['"`])((?:(?!\1).)+)\1\s*[,)]/g;
 
 interface Timed {
   readonly input: Input;
@@ -145,7 +149,21 @@ export function atOwnTimes<T>(recording: Recording, check: () => T): T {
   return check();
 }
 
-/** The errors that the class throws in some sequences of the run's calls, as `method wording`. */
+/** Whether the source of the call's method throws its error, in a state that may be far off. */
+function isThrownInSource(model: object, { input, failure }: RecordedCall): boolean {
+  const source = String(Reflect.get(model, input.type));
+  const message = (failure?.text ?? '').replace(/^\w*: |\n.*/gs, '');
+  return [...source.matchAll(thrownLiteral)].some(([, , literal]) => {
+    const parts = literal!.split(/\$\{.*?\}/);
+    const pattern = parts.map((part) => part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')).join('.*');
+    return /\w/.test(parts.join('')) && new RegExp(`^${pattern}$`).test(message);
+  });
+}
+
+/**
+ * The errors that the class can give, as `method wording`. It throws them in some sequence of the
+ * run's calls, or its source has them.
+ */
 export function errorsOf(Class: Model, recording: Recording): ReadonlySet<string> {
   const { history, argumentsOf, startMillis: millis } = recording;
   const own = history.map(({ input }) => ({ input, millis }));
@@ -161,8 +179,16 @@ export function errorsOf(Class: Model, recording: Recording): ReadonlySet<string
   const repeated = distinct
     .filter(({ input }) => refusals.some((call) => call.input.type === input.type))
     .map((call) => Array<Timed>(Math.max(own.length, limitMax) + 1).fill(call));
-  const found = new Set<string>();
-  for (const calls of [own, ...repeated, ...short.slice(-sequencesMax)])
+  const slow = [own, ...short.filter(({ length }) => length === 2)].map((calls) =>
+    calls.map(({ input }, at) => ({ input, millis: millis + (at + 1) * dayMillis })),
+  );
+  const model = recording.atTime!(millis, () => new Class()).value;
+  const found = new Set(
+    refusals
+      .filter((call) => isThrownInSource(model, call))
+      .map(({ input, failure }) => `${input.type} ${failure!.wording}`),
+  );
+  for (const calls of [own, ...repeated, ...short.slice(-sequencesMax), ...slow])
     for (const [at, { thrown }] of repliesTo(Class, recording, calls).entries())
       if (thrown) found.add(`${calls[at]!.input.type} ${wordingOf(thrown.error)}`);
   return found;

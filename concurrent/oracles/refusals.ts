@@ -46,8 +46,7 @@ export function checkRefusals(
         `${call.input.type} refused with ${call.failure!.wording}, which ${name} never threw. To check whether such a refusal is due, let ${name} throw the same error.`,
       );
     }
-  const finding = requiring((call) => isRefused(call) && errors.has(nameOf(call)));
-  return finding?.verdict === 'violation' ? finding : undefined;
+  return requiring((call) => isRefused(call) && errors.has(nameOf(call)));
 }
 
 function lostRace({ input, failure }: RecordedCall): string {
@@ -86,11 +85,15 @@ export async function checkSerial(serial: Serial, actual: Recording): Promise<Fi
         ? { ...call, outcome: 'info', output: undefined }
         : { ...call, isRequired: isStrict && isRefused(call) && given.has(nameOf(call)) },
     );
-  const lenient = changed(false);
-  const finding = await serial.check(lenient);
-  actual.doubt ??= lenient.doubt;
+  const check = async (isStrict: boolean): Promise<Finding | undefined> => {
+    const run = changed(isStrict);
+    const finding = await serial.check(run);
+    actual.doubt ??= run.doubt;
+    return finding;
+  };
+  const finding = await check(false);
   const unexplained = refusals.filter((call) => !given.has(nameOf(call)));
   actual.remarks.push(...[...waived, ...unexplained].map(lostRace));
   const isChecked = refusals.some((call) => given.has(nameOf(call)));
-  return finding ?? (isChecked ? serial.check(changed(true)) : undefined);
+  return finding ?? (isChecked ? check(true) : undefined);
 }

@@ -220,6 +220,40 @@ test('a refusal must be due even if no run reaches the limit of the class', asyn
   expect(result.kind).toBe('not linearizable');
 });
 
+class Rich {
+  balance = 1_000_000;
+  pay(): void {
+    if (this.balance === 0) throw new Error(`a balance of ${this.balance} is too low`);
+    this.balance--;
+  }
+}
+
+class Expiring {
+  end = Date.now() + 3_600_000;
+  error = new Error('a balance of 0 is too low');
+  pay(): void {
+    if (Date.now() > this.end) throw this.error;
+  }
+}
+
+test.each([
+  ['many calls', Rich],
+  ['an hour', Expiring],
+])('an overlap excuses no error that the class throws only after %s', async (_, object) => {
+  const create = (env: Env) => {
+    let isHeld = false;
+    async function pay(): Promise<void> {
+      if (isHeld) throw new Error('a balance of 0 is too low');
+      isHeld = true;
+      await env.work();
+      isHeld = false;
+    }
+    return { pay };
+  };
+  const options = { create, calls: { pay: {} }, refusals: /too low/, atEnd: () => true };
+  expect((await check({ ...options, object })).kind).toBe('not linearizable');
+});
+
 test('an ok names a refusal that needs no other call, if the class never gives it', async () => {
   const object = class {
     book = () => true;

@@ -113,7 +113,7 @@ export function replayInFreshProcess(test: Test, token: string): FreshRun {
     return undecided('only a script, or a test of node:test, Vitest or Jest, can be run again');
   const { file, name, setting } = running;
   const earlier = currentFile?.checks.slice(0, -1) ?? [];
-  // The child measures no coverage, so it has another text for a function that Istanbul has rewritten.
+  // The child measures no coverage, so a function that Istanbul has rewritten has another text.
   const create = istanbulFunction.test(String(test.create)) ? undefined : String(test.create);
   try {
     return runChild(running, { file, name, setting, create, token, earlier });

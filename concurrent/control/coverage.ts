@@ -4,7 +4,7 @@
  * debugger stops. So coverage stays on for the life of the process.
  */
 import type { Profiler } from 'node:inspector';
-import { relative } from 'node:path';
+import { relative, resolve } from 'node:path';
 import {
   type Inspector,
   isCoverageDeclined,
@@ -15,7 +15,8 @@ import {
 import { nodeModule } from './real-process.ts';
 import { hostSuffix, movedLines } from './source-line.ts';
 
-const testFile = /\.(test|spec)\.\w+$/;
+/** A test, or a helper or fake beside tests. The path is relative to the working directory. */
+const testFile = /\.(test|spec)\.\w+$|(^|[\\/])(tests?|__tests__|__mocks__)[\\/]/;
 
 /** Istanbul has rewritten the code, and added branches of its own, if one of these exists. */
 const istanbulCounters = ['__coverage__', '__VITEST_COVERAGE__'];
@@ -23,8 +24,11 @@ const istanbulCounters = ['__coverage__', '__VITEST_COVERAGE__'];
 /** Vitest adds such a function for each export. */
 const exportGetter = /^(get\(\)|\(\) =>) ?\{ try \{ return [\w$.]+ \} catch \{\} ?\}$/;
 
-/** The branches as `file:line`, without those of the `checks`, which are functions of the test. */
-type Branches = (checks: readonly unknown[]) => readonly string[];
+/**
+ * The branches as `file:line`. A passing test never takes its own branches for failures. So test
+ * files are left out, as are the `runningFile` and the `checks`, which are functions of the test.
+ */
+type Branches = (checks: readonly unknown[], runningFile: string | undefined) => readonly string[];
 
 /**
  * Starts counting, or returns undefined if coverage is not available. `warmUp` runs once before
@@ -41,18 +45,23 @@ export async function watchBranches(warmUp: () => Promise<unknown>): Promise<Bra
     inspector.ask('Profiler.startPreciseCoverage', { callCount: true, detailed: true });
     inspector.isCounting = true;
   }
-  return (checks) => untakenBranches(inspector, checks.map(String));
+  return (checks, runningFile) => untakenBranches(inspector, checks.map(String), runningFile);
 }
 
-function untakenBranches(inspector: Inspector, checks: readonly string[]): readonly string[] {
+function untakenBranches(
+  inspector: Inspector,
+  checks: readonly string[],
+  runningFile: string | undefined,
+): readonly string[] {
   const scripts = inspector.takeCounts().flatMap((script) => {
     const path = pathOf(script.url);
-    return path === undefined || isInPackage(path) ? [] : [{ ...script, path }];
+    if (path === undefined || isInPackage(path)) return [];
+    const isTest =
+      resolve(path) === resolve(runningFile ?? '') || testFile.test(relative('.', path));
+    return isTest ? [] : [{ ...script, path }];
   });
-  const hasCode = scripts.some(({ path }) => !testFile.test(path));
   const places = new Set<string>();
   for (const { scriptId, url, path, functions } of scripts) {
-    if (hasCode && testFile.test(path)) continue;
     // A file may have been compiled several times.
     const copies = scripts.filter((other) => other.url === url);
     const untaken = functions
@@ -96,8 +105,9 @@ function lineFinder(
   source: string,
   hostPath: string | undefined,
 ): (offset: number) => number | undefined {
+  // Vitest puts further comments after the source map.
   const [, encoded] =
-    /\/\/# sourceMappingURL=data:[^,]*base64,(\S+)\s*\}*\s*$/.exec(
+    /^\/\/# sourceMappingURL=data:[^,]*base64,([\w+/=]+)/.exec(
       source.slice(source.lastIndexOf('//# sourceMappingURL=')),
     ) ?? [];
   const map =

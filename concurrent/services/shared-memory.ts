@@ -37,7 +37,7 @@ const emptyReadingsMax = 3;
 const firstRuns = 2;
 
 const noInspector =
-  "A host that is a function restarts, or has a replica. It may keep state in a module, which Lockstep cannot see without V8's inspector. Start the host from a file, or run a Node that allows the inspector.";
+  "A host that is a function restarts, or has a replica. It may keep state in a module, which Lockstep cannot see without V8's inspector. Start the host from a file, or run a Node that has the inspector.";
 const variableAdvice =
   "Create it in the host's function, or start the host from a file. If it stands in for a server or records the run, create it in create.";
 const advice =

@@ -168,8 +168,18 @@ test('the report on a text that always returns by chance says how to drop it', a
     },
   });
   expect(summary(settled)).toBe('[ok]');
-  const meant = await check({ ...few, create, always: ({ state }) => state === '' || 'too many' });
-  expect(summary(meant)).toMatch(/^\[violation](?!.*braces)/s);
+  type State = { state: string };
+  const problemOf = (state: string) => state === '' || `the state is ${state}`;
+  for (const always of [
+    ({ state }: State) => state === '' || 'too many',
+    ({ state }: State) => state === '' || `state=${state}`,
+    ({ state }: State) => (state === '' ? true : state),
+    ({ state }: State) => problemOf(state),
+    function explicit({ state }: State) {
+      return state;
+    },
+  ])
+    expect(summary(await check({ ...few, create, always }))).toMatch(/^\[violation](?!.*braces)/s);
 });
 
 test('the report on a fault that no call meets says how to drop it', async () => {

@@ -38,11 +38,13 @@ test('each check of a process lists the branches that its own runs did not take'
     }
     export class Limits { static { Limits.retries = 3; } }`;
   const program = `import { send } from './code.mjs';
+    const assertSane = (now) => { if (now < 0) { throw new Error('never'); } };
     for (const faults of [[], ['error before effect'], []]) {
       const { neverRan, remarks = [] } = await checkConcurrent({
         create: (env) => ({ act: send.bind(null, env.wrap('db', async () => {}, { faults }), String) }),
         calls: { act: {} },
         atEnd: () => Date.now() > 0 || 'never',
+        always: () => assertSane(Date.now()),
         runs: 100,
       });
       console.log(JSON.stringify([neverRan, remarks]));

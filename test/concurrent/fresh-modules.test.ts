@@ -188,3 +188,13 @@ test.each([
     '[ok]',
   ]);
 });
+
+test('under Vitest, a branch that never ran has its line in the source file', () => {
+  const program = `import { test } from 'vitest';
+    const act = (env) => env.work().then(() => door.use(7));
+    test('branches', async () => log(await check(act, { runs: 100 })));`;
+  const line = code.split('\n').findIndex((text) => text.includes('way === 13')) + 1;
+  expect(run(program, ['node_modules/vitest/vitest.mjs', 'run']).at(-1)?.neverRan).toEqual([
+    `code.mjs:${line}`,
+  ]);
+});

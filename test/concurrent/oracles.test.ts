@@ -234,6 +234,26 @@ describe('driveBySpec', () => {
   });
 });
 
+test('nobody is told to read the state of an object that has none', async () => {
+  const create = (env: Env) => ({
+    echo: (value: number) => env.work().then(() => value),
+    ping: () => env.work().then(() => true),
+  });
+  const Stateless = class {
+    echo = (value: number) => value;
+    ping = () => true;
+  };
+  const remarksOn = async (options: object) => {
+    const result = await check({ create, calls: { ping: {} }, runs: 20, ...options });
+    return [summary(result), ...(result.remarks ?? [])].join();
+  };
+  const echo = { value: asStore.calls.put.value };
+  expect(await remarksOn({ object: Stateless, calls: { echo } })).toBe('[ok]');
+  expect(await remarksOn({ object: Stateless })).toMatch(/^\[vacuous].*has no state/);
+  for (const object of [Stateless, 'serial'])
+    expect(await remarksOn({ object, atEnd: () => true })).toBe('[ok]');
+});
+
 test('an object that could not have failed is a remark', async () => {
   const create = (env: Env) => {
     const rows = new Map<string, number>();

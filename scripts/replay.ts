@@ -14,7 +14,7 @@ import { progressUnless } from './command/progress.ts';
 import { exitCodeOf } from './command/verdict-codes.ts';
 import { locateModel } from './models/located-model.ts';
 import { parseRun, type StoredRun } from './replay/failure-file.ts';
-import { failuresOf, judgeList, printListJson, printListResult } from './replay/list-result.ts';
+import { checkList, judgeList, printListJson, printListResult } from './replay/list-result.ts';
 import { olderListLines, openList, saveUpgraded } from './replay/older-list.ts';
 import { readText, refuseMissingFolders } from './repository.ts';
 import type { ShownRun } from './study.ts';
@@ -108,8 +108,8 @@ async function replayList(
 ): Promise<number> {
   const list = await openList(await locateModel(name), stored);
   const { model, run, older } = list;
-  const failures = await failuresOf(list, options);
-  const { failure } = failures;
+  const checked = await checkList(list, options);
+  const { failure } = checked;
   if (diagram !== undefined || options.mermaid === true) {
     const scene =
       failure?.scene ??
@@ -117,7 +117,7 @@ async function replayList(
     if (diagram !== undefined) draw(scene, diagram);
     if (options.mermaid === true) printMermaid(scene);
   }
-  const result = await judgeList(list, failures);
+  const result = judgeList(list, checked);
   const backup = options.upgrade && older && file ? saveUpgraded(file, run, older) : undefined;
   if (json === true) printListJson(list, result, backup);
   else if (options.mermaid !== true) {

@@ -8,7 +8,7 @@ export type { Leaks } from './analysis/leaks.ts';
 export type { ScalingCurve } from './analysis/scaling.ts';
 export { type FuzzJob, type FuzzProgress, seedOfProcess, fuzz } from './checks/fuzz.ts';
 export {
-  accountsOfEvents,
+  checkEvents,
   replayEvents,
   sceneOfEvents,
   checkRecorded,

@@ -11,6 +11,7 @@ import type { Event } from './event.ts';
 import { begin, openOperation } from './history.ts';
 import { keyOf } from './key.ts';
 import { linkBetween } from './link.ts';
+import { frozenArray } from './long-lists.ts';
 import { memoized } from './memoize.ts';
 import { deliverable, dropCopy, duplicateCopy, takeCopy } from './network.ts';
 import { checkCompacted, checkValid } from './runtime-limits.ts';
@@ -286,13 +287,14 @@ function restart(world: World, node: NodeId): Taken | undefined {
   const before = world.nodes.get(node);
   if (before === undefined || before.up) return undefined;
   const answer = memoized(world, before, 'start', () => {
+    const records = frozenArray(before.records);
     let compacted: readonly unknown[] | undefined;
     const started = ask(world, node, (program, now) => {
       // A real disk compacts its records occasionally. The simulator does so at every second
       // restart.
       const fewer = before.crashes % 2 === 1 ? program.compacted : undefined;
-      compacted = fewer?.(node, before.records);
-      return program.start(node, compacted ?? before.records, filesOf(before.disk), now);
+      compacted = fewer?.(node, records);
+      return program.start(node, compacted ?? records, filesOf(before.disk), now);
     });
     checkCompacted(world, node, compacted ?? []);
     return started;

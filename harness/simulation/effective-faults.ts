@@ -12,6 +12,7 @@ import { type Fault, type FaultOf, faultKinds } from './fault.ts';
 import { openOperation } from './history.ts';
 import { keyOf } from './key.ts';
 import { assumptionOf, linkOf, sameLink } from './link.ts';
+import { frozenArray } from './long-lists.ts';
 import { indexOfMessage, staysDeliverable } from './network.ts';
 import { type Answer, ask, receive } from './step.ts';
 import type { NodeWorld, World } from './world.ts';
@@ -259,7 +260,7 @@ function restarted(world: World, self: NodeId, node: NodeWorld | undefined): Ans
   return ask(world, self, (program, now) =>
     program.start(
       self,
-      node?.records ?? [],
+      frozenArray(node?.records ?? []),
       files,
       world.protocol.readsClock === true ? { ...now, monotonic: 0 } : now,
     ),

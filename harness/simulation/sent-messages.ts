@@ -5,6 +5,7 @@
  */
 import type { Envelope } from '../../impl/protocol.ts';
 import { keyOf } from './key.ts';
+import { withItem } from './long-lists.ts';
 
 /** The length from which a list has an index. */
 export const indexedLengthMin = 512;
@@ -30,8 +31,8 @@ export function indexedCopyOf(sent: readonly Envelope[], message: Envelope): Env
 
 /** The list with a message that it does not have yet. */
 export function withSent(sent: readonly Envelope[], message: Envelope): readonly Envelope[] {
-  if (sent.length < indexedLengthMin) return [...sent, message];
-  const longer = sent.concat([message]);
+  const longer = withItem(sent, sent.length, message);
+  if (sent.length < indexedLengthMin) return longer;
   firsts.set(longer, withFirst(firstOfEachKind(sent), message));
   const index = indexOf(sent);
   add(index, message, sent.length);

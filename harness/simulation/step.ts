@@ -26,6 +26,7 @@ import {
 } from './disk.ts';
 import { clientCrashed, close, interrupt, lastOperation } from './history.ts';
 import { keyOf } from './key.ts';
+import { withItem } from './long-lists.ts';
 import { memoized } from './memoize.ts';
 import { loseConnections, send } from './network.ts';
 import { callProgram, NondeterminismError, ProgramError } from './program-error.ts';
@@ -282,8 +283,7 @@ function changeOwnBy(draft: OwnDraft, effect: Effect): void {
     case 'complete':
       return;
     case 'persist':
-      // Frozen, since programs are given the list itself when they restart.
-      draft.records = Object.freeze([...draft.records, effect.record]);
+      draft.records = withItem(draft.records, draft.records.length, effect.record);
       return;
     case 'setTimer':
       draft.timers = withEntry(draft.timers, effect.timer, effect.ticks);

@@ -1,6 +1,6 @@
 /** Replays one stored event list, decides its verdict, and prints the result. */
 import {
-  accountsOfEvents,
+  checkEvents,
   type Failure,
   type LeftOut,
   lacksClock,
@@ -26,14 +26,14 @@ import {
 import { withSpec } from '../verify/parts.ts';
 import { type OpenedList, olderListLines } from './older-list.ts';
 
-interface Failures {
-  /** The failure of the list as it was saved. */
-  readonly asSaved: Failure | undefined;
+type Checked = ReturnType<typeof checkEvents>;
+
+interface CheckedList {
+  /** The result of the list as it was saved. */
+  readonly asSaved: Checked;
   /** The failure to report. With `--shrink-seconds` it is the shrunk one. */
   readonly failure: Failure | undefined;
 }
-
-type Accounts = Awaited<ReturnType<typeof accountsOfEvents>>;
 
 interface ListResult {
   readonly verdict: Verdict;
@@ -42,35 +42,39 @@ interface ListResult {
   /** The events of the list that did not happen. */
   readonly left: readonly LeftOut[];
   /** What was checked. It is empty after a failure. */
-  readonly accounts: NonNullable<Accounts['accounts']>;
+  readonly accounts: NonNullable<Checked['accounts']>;
   /** Why the history of the run has no verdict. */
-  readonly unjudged: Accounts['unjudged'];
+  readonly unjudged: Checked['unjudged'];
 }
 
-export async function failuresOf(
+export async function checkList(
   { model, run }: OpenedList,
   flags: FailureFlags,
-): Promise<Failures> {
+): Promise<CheckedList> {
   const investigation = investigationOf(shrinkSecondsOf(flags));
-  const replay = (how: { readonly buildsReport: boolean; readonly shrinks?: true }) =>
-    withSpec(model, (spec, report) =>
-      replayEvents(model, spec, run.events, { ...report, investigation, ...how }),
-    );
   const shrinks = flags.shrinkSeconds !== undefined;
-  const asSaved = await replay({ buildsReport: !shrinks });
-  if (asSaved === undefined || !shrinks) return { asSaved, failure: asSaved };
-  return { asSaved, failure: (await replay({ buildsReport: true, shrinks })) ?? asSaved };
+  const asSaved = await withSpec(model, (spec, report) =>
+    checkEvents(model, spec, run.events, { ...report, investigation, buildsReport: !shrinks }),
+  );
+  if (asSaved.failure === undefined || !shrinks) return { asSaved, failure: asSaved.failure };
+  const shrunk = await withSpec(model, (spec, report) =>
+    replayEvents(model, spec, run.events, {
+      ...report,
+      investigation,
+      buildsReport: true,
+      shrinks,
+    }),
+  );
+  return { asSaved, failure: shrunk ?? asSaved.failure };
 }
 
-export async function judgeList(
+export function judgeList(
   { model, run: { events } }: OpenedList,
-  { asSaved, failure }: Failures,
-): Promise<ListResult> {
+  { asSaved, failure }: CheckedList,
+): ListResult {
   // A run that failed ended with the last of its events.
-  const left = leftOut(model.replay, events, asSaved && asSaved.events.length - 1);
-  const { accounts = [], unjudged } = failure
-    ? {}
-    : await withSpec(model, (spec) => accountsOfEvents(model, spec, events));
+  const left = leftOut(model.replay, events, asSaved.failure && asSaved.failure.events.length - 1);
+  const { accounts = [], unjudged } = asSaved;
   let verdict: Verdict;
   if (failure !== undefined) verdict = 'violation';
   else if (unjudged !== undefined) verdict = 'unknown';

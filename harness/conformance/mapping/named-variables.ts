@@ -7,6 +7,7 @@
 import type { NodeId } from '../../../impl/protocol.ts';
 import { filesOf } from '../../simulation/disk.ts';
 import { assumptionOf } from '../../simulation/link.ts';
+import { frozenArray } from '../../simulation/long-lists.ts';
 import { send } from '../../simulation/network.ts';
 import { ask } from '../../simulation/step.ts';
 import type { NodeWorld, World } from '../../simulation/world.ts';
@@ -209,7 +210,7 @@ export function withRecoveredStates(world: World, byName: Mapping['byName']): Wo
     // The time of the crash keeps the state the same for as long as the node is down.
     const clock = world.clock && { ...world.clock, now: nodeWorld.clock?.since ?? 0 };
     const started = ask({ ...world, clock }, node, (program, now) =>
-      program.start(node, nodeWorld.records, filesOf(nodeWorld.disk), now),
+      program.start(node, frozenArray(nodeWorld.records), filesOf(nodeWorld.disk), now),
     );
     const effects = (byName?.includesRestartMessages && started?.effects) || [];
     const sent = effects.flatMap((effect) => (effect.kind === 'send' ? effect.message : []));

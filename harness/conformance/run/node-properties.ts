@@ -5,6 +5,7 @@ import { supervised } from '../../lib/supervised.ts';
 import type { Applied } from '../../simulation/apply.ts';
 import { showValue } from '../../simulation/describe.ts';
 import { filesOf } from '../../simulation/disk.ts';
+import { frozenArray } from '../../simulation/long-lists.ts';
 import type { World } from '../../simulation/world.ts';
 import { dataDifferences } from '../lib/data-difference.ts';
 import { cut } from '../lib/text.ts';
@@ -159,7 +160,7 @@ export function checkCompaction(
     if (nodeWorld === undefined || nodeWorld.records.length === 0) return undefined;
     const program = world.protocol.program(node);
     if (program.compacted === undefined) return undefined;
-    const stored = { records: nodeWorld.records, files: filesOf(nodeWorld.disk) };
+    const stored = { records: frozenArray(nodeWorld.records), files: filesOf(nodeWorld.disk) };
     const [summary, ...details] = compactionProblem(program, node, stored, rule) ?? [];
     return summary === undefined ? undefined : violatedProperty('compaction', summary, details);
   });

@@ -5,11 +5,7 @@
 import { rmSync } from 'node:fs';
 import { afterAll, describe, expect, test } from 'vitest';
 import { quickCheck } from '../../../harness/conformance/checks/quick-check.ts';
-import {
-  accountsOfEvents,
-  replay,
-  replayEvents,
-} from '../../../harness/conformance/checks/replay.ts';
+import { checkEvents, replay } from '../../../harness/conformance/checks/replay.ts';
 import { Fuzzer, type Search } from '../../../harness/conformance/fuzz/fuzzer.ts';
 import { summaryOf } from '../../../harness/conformance/mapping/finding.ts';
 import type { Model } from '../../../harness/conformance/model/model.ts';
@@ -143,7 +139,8 @@ const ways: Record<string, Way> = {
     notInRuns,
     async (model) => {
       const list = [model, await specOf(model), [startClock(undefined), add]] as const;
-      return cell(accountsOfEvents(...list), replayEvents(...list, brief)?.summary);
+      const checked = checkEvents(...list, brief);
+      return cell(checked, checked.failure?.summary);
     },
   ],
   ...Object.fromEntries(Object.entries(strategies).map(([name, way]) => [`fuzz ${name}`, way])),

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import { seededRandom } from '../../../harness/lib/random.ts';
-import { type Applied, applyDetailed } from '../../../harness/simulation/apply.ts';
+import { apply } from '../../../harness/simulation/apply.ts';
 import type { Event } from '../../../harness/simulation/event.ts';
+import { callsOf, openOperation, openOperations } from '../../../harness/simulation/history.ts';
+import { withItem } from '../../../harness/simulation/long-lists.ts';
 import { send } from '../../../harness/simulation/network.ts';
-import { PastWorlds } from '../../../harness/simulation/past-worlds.ts';
 import { firstOfEachKind } from '../../../harness/simulation/sent-messages.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { World } from '../../../harness/simulation/world.ts';
@@ -17,7 +18,10 @@ const noting = {
   nodes: ['a', 'b'],
   clients: ['a', 'b'],
   program: (self: string) => ({
-    start: () => ({ state: 0, effects: [] }),
+    start: (_: string, records: readonly number[]) => ({
+      state: structuredClone(records).length,
+      effects: [],
+    }),
     call: (state: number, id: number) => ({
       state,
       effects: [
@@ -33,39 +37,57 @@ const noting = {
   }),
 } as unknown as Protocol;
 
-const listsOf = ({ history, network, nodes }: World) =>
-  [history, network.everSent, nodes.get('a')?.records ?? []] as const;
-
-test('past worlds share their long lists, and keep their content', () => {
-  const past = new PastWorlds();
-  const steps: Applied[] = [];
-  const originals: (readonly (readonly unknown[])[])[] = [];
+test('every world of a long run keeps its history, its records and its sent messages', () => {
   let world = createWorld(noting, { network: 'set' });
   const take = (event: Event): void => {
-    originals.push(listsOf(world));
-    const step = applyDetailed(world, event) as Applied;
-    steps.push(step);
-    world = step.after;
-    past.follow(world);
+    world = apply(world, event) as World;
   };
-  for (let id = 0; id < 1200; id++) {
+  const waiting: World[] = [];
+  for (let id = 0; id < 1300; id++) {
     // The calls of b stay open while many of a begin and end.
     if (id % 300 === 0) take({ type: 'call', node: 'b', operation: id });
     if (id % 300 === 299) take({ type: 'timer', node: 'b', timer: 'end' });
     take({ type: 'call', node: 'a', operation: id });
-    if (id !== 1000) take({ type: 'timer', node: 'a', timer: 'end' });
-    else {
-      take({ type: 'crash', node: 'a' });
-      take({ type: 'rollBack', node: 'a', records: 900 });
-      take({ type: 'restart', node: 'a' });
-    }
+    waiting.push(world);
+    take({ type: 'timer', node: 'a', timer: 'end' });
   }
-  const same = (one: readonly unknown[], other: readonly unknown[] = []): boolean =>
-    one.length === other.length && one.every((item, at) => item === other[at]);
-  const pairs = steps.map(({ before }, at) => [listsOf(before), originals[at] ?? []] as const);
-  expect(pairs.every(([now, then]) => now.every((list, at) => same(list, then[at])))).toBe(true);
-  const [now, then] = pairs[1800] as (typeof pairs)[number];
-  expect(now.map((list, at) => list === then[at])).toEqual([false, false, false]);
+  for (const id of [10, 1019, 1020, 1023, 1024, 1025, 1198, 1199, 1200, 1299]) {
+    const past = waiting[id] as World;
+    const callsOfB = Math.floor(id / 300) + 1;
+    const open = id % 300 === 299 ? [id] : [id - (id % 300), id];
+    const operations = (all: World['history']) => all.map(({ operation }) => operation);
+    expect(past.nodes.get('a')?.records).toEqual([...Array(id + 1).keys()]);
+    expect(past.network.everSent.length).toBe(id + 1 + callsOfB);
+    expect(operations(past.history.filter(({ outcome }) => !outcome))).toEqual(open);
+    expect(operations(openOperations(past))).toEqual(open);
+    expect(openOperation(past, 'a')?.operation).toBe(id);
+    expect(['a', 'b', 'c'].map((node) => callsOf(past, node))).toEqual([id + 1, callsOfB, 0]);
+  }
+  take({ type: 'crash', node: 'a' });
+  take({ type: 'restart', node: 'a' });
+  expect(world.nodes.get('a')?.state).toBe(1300);
+});
+
+test('a long list reads as an array does, in each of its versions, and cannot be changed', () => {
+  const items = Array.from({ length: 33_000 }, (_, at) => [at]);
+  const first = items.reduce<readonly number[][]>((all, item, at) => withItem(all, at, item), []);
+  const second = withItem(first, 1234, [-1]);
+  const readers: ((list: readonly number[][]) => unknown)[] = [
+    (list) => [Array.isArray(list), list.length, list[1234], list[33_000], list.at(-1)],
+    (list) => [5 in list, 33_000 in list, '01' in list],
+    (list) => [...list],
+    (list) => list,
+    (list) => [[0]].concat(list),
+    (list) => list.findLastIndex(([value]) => value === 1234),
+    (list) => list.slice(1230, 1240),
+    (list) => Object.values(list),
+    (list) => Object.freeze(list).map(([value]) => value),
+  ];
+  expect(() => (first as number[][]).reverse()).toThrow(TypeError);
+  for (const read of readers) {
+    expect(JSON.stringify(read(first))).toBe(JSON.stringify(read(items)));
+    expect(JSON.stringify(read(second))).toBe(JSON.stringify(read(items.with(1234, [-1]))));
+  }
 });
 
 test('a long list of sent messages has each message once, on every branch of a search', () => {

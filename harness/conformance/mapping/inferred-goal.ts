@@ -21,13 +21,14 @@ export interface Goal {
 /** Some actions that start in the goal's `from`, with the states that they pass through. */
 export type Path = Required<Omit<Allowed, 'kind'>>;
 
-/** The steps from this state that the goal permits. */
+/** The steps from this state that the goal permits. `among` has some of the state's steps. */
 export function withoutExcluded(
   spec: Spec,
   { excluded }: Pick<Goal, 'excluded'>,
   from: State,
+  among: readonly Successor[] = spec.successors(from),
 ): readonly Successor[] {
-  const successors = spec.successors(from).filter(({ action }) => !excluded.includes(action));
+  const successors = among.filter(({ action }) => !excluded.includes(action));
   if (excluded.every((name) => spec.steps.includes(name))) return successors;
   // The steps of `limit > 0 /\ Crash`, or of `Crash == Hear({})`, have another name as their label.
   const relation = openRelation(spec);

@@ -75,12 +75,19 @@ function searchBreadthFirst(context: SearchContext, goal: Goal): Allowed | Faile
   const paths: Path[] = [{ actions: [], path: [goal.from], equivalents: [] }];
   const seen = new Set([goal.from]);
   let hasSkippedDetour = false;
+  // The number of paths that `firstCompleted` has been given.
+  let tested = 0;
   for (const [expanded, current] of paths.entries()) {
     if (expanded === breadthFirstStatesMax || current.actions.length === actionsMax)
       return { kind: 'failed', paths, isCut: true };
+    if (expanded === tested) {
+      // All paths of this length are in the queue. Only if none of them can be completed is it
+      // necessary to list all their successors.
+      tested = paths.length;
+      const completed = firstCompleted(context, goal, paths.slice(expanded, breadthFirstStatesMax));
+      if (completed !== undefined) return { kind: 'actions', ...completed };
+    }
     const successors = permittedSuccessors(context, goal, endOf(current));
-    if (successors.some(({ state }) => isSameState(state, goal.to)))
-      return { kind: 'actions', ...extended(current, successors, goal.to) };
     const mayDetour = current.actions.length < detourActionsMax;
     for (const { state } of successors) {
       if (!isOnTheWay(state)) continue;
@@ -95,6 +102,27 @@ function searchBreadthFirst(context: SearchContext, goal: Goal): Allowed | Faile
     }
   }
   return { kind: 'failed', paths, isCut: hasSkippedDetour };
+}
+
+/**
+ * The first of these paths that one more action leads to the goal, with that action. That action
+ * must write every variable that still differs, so the other actions are not evaluated.
+ */
+function firstCompleted(
+  context: SearchContext,
+  goal: Goal,
+  paths: readonly Path[],
+): Path | undefined {
+  for (const path of paths) {
+    const from = endOf(path);
+    const differing = [...from.keys()].filter((at) => from[at] !== goal.to[at]);
+    const last = context.spec
+      .successorsChanging(from, differing)
+      .filter(({ state }) => isSameState(state, goal.to));
+    const permitted = last.length === 0 ? last : permittedSuccessors(context, goal, from, last);
+    if (permitted.length > 0) return extended(path, permitted, goal.to);
+  }
+  return undefined;
 }
 
 function endOf({ path }: Path): State {
@@ -161,8 +189,9 @@ function permittedSuccessors(
   { spec, mapping }: SearchContext,
   goal: Goal,
   from: State,
+  among?: readonly Successor[],
 ): readonly Successor[] {
-  return withoutExcluded(spec, goal, from).filter(
+  return withoutExcluded(spec, goal, from, among).filter(
     ({ state }) => !isTakenWhileFlagIsDown(mapping.origins ?? [], goal.from, from, state),
   );
 }

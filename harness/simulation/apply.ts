@@ -9,7 +9,7 @@ import { applyClockEvent, atStep } from './clock-events.ts';
 import { endSync, filesOf, flipBit } from './disk.ts';
 import type { Event } from './event.ts';
 import { begin, openOperation } from './history.ts';
-import { keyOf } from './key.ts';
+import { uncachedKeyOf } from './key.ts';
 import { linkBetween } from './link.ts';
 import { frozenArray } from './long-lists.ts';
 import { memoized } from './memoize.ts';
@@ -118,7 +118,7 @@ function changeOf(world: World, event: Event): Change | undefined {
     case 'loseDisk': {
       if (world.nodes.get(event.node)?.up !== true) return undefined;
       const kept = event.type === 'crash' ? event.kept : 'nothing';
-      return { ...crash(world, event.node, kept), node: event.node };
+      return { node: event.node, ...crash(world, event.node, kept) };
     }
     case 'rot':
       return only(rot(world, event), event.node);
@@ -265,7 +265,7 @@ function call(world: World, node: NodeId, operation: unknown): Taken | undefined
   const answer = memoized(
     world,
     before,
-    world.options.remembers && `call ${keyOf(operation)}`,
+    world.options.remembers && `call ${uncachedKeyOf(operation)}`,
     () => ask(world, node, (program, now) => program.call?.(before.state, operation, now)),
   );
   if (answer === undefined) return undefined;
@@ -277,8 +277,11 @@ function decide(world: World, node: NodeId, input: unknown): Taken | undefined {
   const before = world.nodes.get(node);
   if (before?.up !== true) return undefined;
   if (world.options.strict === true) deepFreeze(input);
-  const answer = memoized(world, before, world.options.remembers && `input ${keyOf(input)}`, () =>
-    ask(world, node, (program, now) => program.input?.(before.state, input, now)),
+  const answer = memoized(
+    world,
+    before,
+    world.options.remembers && `input ${uncachedKeyOf(input)}`,
+    () => ask(world, node, (program, now) => program.input?.(before.state, input, now)),
   );
   return answer === undefined ? undefined : { world, node, answer };
 }

@@ -29,14 +29,11 @@ const noFaults: FaultScope = { faults: [], crashesMax: 0 };
 export function enabledEvents(world: World, scope: FaultScope = noFaults): Event[] {
   const { faults } = scope;
   const copies = distinct(world.network.inFlight);
-  const inputs = deliveries(world, copies, faults.includes('reordering')).concat(
-    enabledTimers(world, scope),
-    restarts(world),
-    syncs(world),
-  );
+  const inputs = deliveries(world, copies, faults.includes('reordering'));
+  inputs.push(...enabledTimers(world, scope), ...restarts(world), ...syncs(world));
   const steps =
     world.clock === undefined ? inputs : inputs.filter((event) => isAwake(world, event));
-  const events = steps.concat(waiting(world));
+  const events = [...steps, ...waiting(world)];
   const at = { world, scope, copies, steps, crashable: crashableNodes(world, scope) };
   for (const { fault, list } of listers) if (faults.includes(fault)) events.push(...list(at));
   const ofDisks = diskListers.filter(({ fault }) => faults.includes(fault));

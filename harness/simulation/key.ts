@@ -5,10 +5,16 @@
  * predecessor costs nothing. That is sound because worlds are immutable, which `strict` (world.ts)
  * enforces.
  */
-import type { Envelope } from '../../impl/protocol.ts';
+import type { Envelope, NodeId } from '../../impl/protocol.ts';
 import type { Disk } from './disk.ts';
 import { assumptionOf, queueOf } from './link.ts';
-import type { Network, NodeWorld, RecordedOperation, World } from './world.ts';
+import {
+  changed,
+  type Network,
+  type NodeWorld,
+  type RecordedOperation,
+  type World,
+} from './world.ts';
 
 const texts = new WeakMap<object, string>();
 
@@ -42,9 +48,18 @@ export function keyOf(value: unknown): string {
   }
 }
 
-/** Like `JSON.stringify`, with a faster path for simple strings. */
+/** Like `keyOf`, for an object that is seen only once. Caching would cost more than its key. */
+export function uncachedKeyOf(value: unknown): string {
+  return typeof value === 'object' && value !== null ? textOf(value, uncachedKeyOf) : keyOf(value);
+}
+
+/** Like `JSON.stringify`, with a faster path for printable ASCII without escapes. */
 function quoted(text: string): string {
-  return /^\w*$/.test(text) ? `"${text}"` : JSON.stringify(text);
+  for (let at = 0; at < text.length; at++) {
+    const code = text.charCodeAt(at);
+    if (code < 0x20 || code > 0x7e || code === 0x22 || code === 0x5c) return JSON.stringify(text);
+  }
+  return `"${text}"`;
 }
 
 function objectKey(value: object): string {
@@ -56,13 +71,13 @@ function objectKey(value: object): string {
   return text;
 }
 
-function textOf(value: object): string {
-  if (Array.isArray(value)) return `[${value.map(keyOf).join()}]`;
+function textOf(value: object, partKey = keyOf): string {
+  if (Array.isArray(value)) return `[${value.map(partKey).join()}]`;
   if (value instanceof Map) {
-    const entries = [...value].map(([key, item]) => `${keyOf(key)}:${keyOf(item)}`);
+    const entries = [...value].map(([key, item]) => `${partKey(key)}:${partKey(item)}`);
     return `Map{${entries.sort().join()}}`;
   }
-  if (value instanceof Set) return `Set{${[...value].map(keyOf).sort().join()}}`;
+  if (value instanceof Set) return `Set{${[...value].map(partKey).sort().join()}}`;
   const prototype: unknown = Object.getPrototypeOf(value);
   if (prototype !== Object.prototype && prototype !== null) {
     throw new TypeError(`an instance of ${value.constructor.name} is not plain data`);
@@ -71,7 +86,7 @@ function textOf(value: object): string {
   let text = '';
   for (const name of Object.keys(record).sort()) {
     if (record[name] === undefined) continue;
-    text += `${text === '' ? '{' : ','}${quoted(name)}:${keyOf(record[name])}`;
+    text += `${text === '' ? '{' : ','}${quoted(name)}:${partKey(record[name])}`;
   }
   return text === '' ? '{}' : `${text}}`;
 }
@@ -146,13 +161,10 @@ export class WorldNumbering {
    * need not contain its name.
    */
   shared(world: World): World {
-    const nodes = new Map(
-      [...world.nodes].map(([name, node]) => [
-        name,
-        firstOf(this.#firstNodes, `${name} ${this.#ofNode(node)}`, node),
-      ]),
-    );
-    const { everSent } = world.network;
+    const nodes = new Map<NodeId, NodeWorld>();
+    for (const [name, node] of world.nodes)
+      nodes.set(name, firstOf(this.#firstNodes, `${name} ${this.#ofNode(node)}`, node));
+    const { inFlight, everSent, blocked } = world.network;
     const key = this.#ofSent(everSent);
     const sent =
       this.#firstSent.get(key) ??
@@ -161,7 +173,7 @@ export class WorldNumbering {
       );
     firstOf(this.#firstSent, key, sent);
     this.#sent.set(sent, key);
-    return { ...world, nodes, network: { ...world.network, everSent: sent } };
+    return changed(world, { nodes, network: { inFlight, everSent: sent, blocked } });
   }
 
   #ofText(part: string): string {

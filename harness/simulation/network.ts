@@ -120,19 +120,19 @@ export function duplicateCopy(world: World, message: Envelope): World | undefine
  * connection, and there is none to a node that is down.
  */
 export function send(world: World, network: Network, message: Envelope): Network | undefined {
+  const { inFlight, blocked } = network;
   // Equal messages always share one object. Lookup by identity and by content then find the same
   // copy, so a run read back from JSON cannot differ.
   if (assumptionOf(world, message).order === 'fifo') {
     if (world.nodes.get(message.dest)?.up !== true) return undefined;
-    const { inFlight } = network;
     const known = copyOf(inFlight, message);
-    return { ...network, inFlight: [...inFlight, known ?? message] };
+    return { inFlight: [...inFlight, known ?? message], everSent: network.everSent, blocked };
   }
   const known = sentCopyOf(network, message);
   const everSent = known === undefined ? withSent(network.everSent, message) : network.everSent;
   if (world.options.network === 'set')
-    return known === undefined ? { ...network, everSent } : network;
-  return { inFlight: [...network.inFlight, known ?? message], everSent, blocked: network.blocked };
+    return known === undefined ? { inFlight, everSent, blocked } : network;
+  return { inFlight: [...inFlight, known ?? message], everSent, blocked };
 }
 
 /**

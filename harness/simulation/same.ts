@@ -18,13 +18,24 @@ export function sameData(a: unknown, b: unknown): boolean {
   if (typeof a === 'number' && typeof b === 'number') return Number.isNaN(a) && Number.isNaN(b);
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null)
     return keyOf(a) === keyOf(b);
-  if (Array.isArray(a) && Array.isArray(b))
-    return a.length === b.length && a.every((item, index) => sameData(item, b[index]));
-  if (a instanceof Map && b instanceof Map && hasTexts(a))
-    return (
-      a.size === b.size && [...a].every(([key, item]) => b.has(key) && sameData(item, b.get(key)))
-    );
-  return isRecord(a) && isRecord(b) ? sameRecord(a, b) : keyOf(a) === keyOf(b);
+  if (Array.isArray(a) && Array.isArray(b)) return sameList(a, b);
+  if (isRecord(a) && isRecord(b)) return sameRecord(a, b);
+  if (a instanceof Map && b instanceof Map && hasTexts(a)) return sameMap(a, b);
+  // Equal sets nearly always have the same order.
+  if (a instanceof Set && b instanceof Set && sameList([...a], [...b])) return true;
+  return keyOf(a) === keyOf(b);
+}
+
+function sameList(a: readonly unknown[], b: readonly unknown[]): boolean {
+  if (a.length !== b.length) return false;
+  for (let at = 0; at < a.length; at++) if (!sameData(a[at], b[at])) return false;
+  return true;
+}
+
+function sameMap(a: ReadonlyMap<unknown, unknown>, b: ReadonlyMap<unknown, unknown>): boolean {
+  if (a.size !== b.size) return false;
+  for (const key of a.keys()) if (!b.has(key) || !sameData(a.get(key), b.get(key))) return false;
+  return true;
 }
 
 /** Whether all keys are strings. Other keys must be compared by content, not by identity. */

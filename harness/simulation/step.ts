@@ -32,7 +32,7 @@ import { loseConnections, send } from './network.ts';
 import { callProgram, NondeterminismError, ProgramError } from './program-error.ts';
 import { checkEffects } from './runtime-limits.ts';
 import { sameData } from './same.ts';
-import { deepFreeze, isJson } from './strict.ts';
+import { freezeStep, isJson } from './strict.ts';
 import {
   changed,
   changedNode,
@@ -92,7 +92,7 @@ export function ask(world: World, self: NodeId, handler: Handler): Answer {
       );
     }
   }
-  return plain(self, () => deepFreeze(answer));
+  return answer && plain(self, () => freezeStep(answer));
 }
 
 /** Runs the handler of the message's receiver, in this state. Throws as `ask` does. */
@@ -218,9 +218,15 @@ function withUnsent(
   return withNode(world, self, { ...node, unsent: [...(node.unsent ?? []), ...added] });
 }
 
-function uptoHalt(effects: readonly Effect[]): readonly Effect[] {
-  const halt = effects.findIndex(({ kind }) => kind === 'halt');
-  return halt < 0 ? effects : effects.slice(0, halt + 1);
+/** Always a copy, because many checks read the effects, and V8 reads a frozen array slowly. */
+export function uptoHalt(effects: readonly Effect[]): readonly Effect[] {
+  const copy: Effect[] = [];
+  for (let at = 0; at < effects.length; at++) {
+    const effect = effects[at] as Effect;
+    copy.push(effect);
+    if (effect.kind === 'halt') break;
+  }
+  return copy;
 }
 
 function carryOut(

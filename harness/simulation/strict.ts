@@ -2,6 +2,7 @@
  * Deep-freezes what programs return. A program that modifies a state or a message in place then
  * fails at that line, instead of corrupting the worlds that share the object.
  */
+import type { Step } from '../../impl/protocol.ts';
 import { keyOf } from './key.ts';
 
 type Frozen = Pick<WeakSet<object>, 'has'> & { add(value: object): void };
@@ -14,27 +15,34 @@ const everFrozen = new WeakSet<object>();
  * that is discarded with them is faster than the default.
  */
 export function deepFreeze<T>(value: T, frozen: Frozen = everFrozen): T {
-  if (typeof value !== 'object' || value === null) return checked(value);
-  if (frozen.has(value)) return value;
-  if (value instanceof Map) freezeEntries(value, [...value.keys(), ...value.values()], frozen);
-  else if (value instanceof Set) freezeEntries(value, [...value], frozen);
-  else freezeParts(value, Object.values(checked(value)), frozen);
-  return Object.freeze(value);
+  freeze(value, frozen, 1);
+  return value;
+}
+
+/** The same for the result of a handler. Its effects, with their messages, do not recur. */
+export function freezeStep<T extends Step<unknown>>(step: T): T {
+  for (const name in checked(step)) freeze(step[name], everFrozen, name === 'effects' ? 3 : 1);
+  return Object.freeze(step);
 }
 
 /** A small object of primitives is cheaper to visit again than to record in the weak set. */
 const unnotedMax = 16;
 
-function freezeParts(whole: object, parts: readonly unknown[], frozen: Frozen): void {
-  let isNoted = parts.length > unnotedMax;
-  if (isNoted) frozen.add(whole);
-  for (const part of parts) {
-    if (typeof part === 'object' && part !== null && !isNoted) {
-      frozen.add(whole);
-      isNoted = true;
-    }
-    deepFreeze(part, frozen);
+/** Small objects in the top `levels` of the value are not recorded either, since few recur. */
+function freeze(value: unknown, frozen: Frozen, levels: number): void {
+  if (typeof value !== 'object' || value === null) return void checked(value);
+  if (frozen.has(value)) return;
+  if (value instanceof Map || value instanceof Set) freezeEntries(value, frozen);
+  else {
+    const parts = Object.values(checked(value));
+    if (parts.length > unnotedMax || (levels <= 0 && parts.some(isObject))) frozen.add(value);
+    for (const part of parts) freeze(part, frozen, levels - 1);
   }
+  Object.freeze(value);
+}
+
+function isObject(value: unknown): boolean {
+  return typeof value === 'object' && value !== null;
 }
 
 /** Rejects functions and class instances, whose content is opaque. `keyOf` throws the error. */
@@ -48,13 +56,16 @@ function checked<T>(value: T): T {
 }
 
 // Object.freeze does not stop Map.prototype.set: the content of a Map is not in its properties.
-function freezeEntries(collection: object, items: readonly unknown[], frozen: Frozen): void {
-  if (!Object.isExtensible(collection) && (collection as Set<unknown>).clear !== refuse)
+function freezeEntries(collection: Map<unknown, unknown> | Set<unknown>, frozen: Frozen): void {
+  if (!Object.isExtensible(collection) && collection.clear !== refuse)
     throw new TypeError(
       'Object.freeze does not protect a Set or Map, and keeps Lockstep from doing so: remove it',
     );
   frozen.add(collection);
-  for (const item of items) deepFreeze(item, frozen);
+  collection.forEach((item, key) => {
+    freeze(key, frozen, 0);
+    if (item !== key) freeze(item, frozen, 0);
+  });
   for (const method of ['set', 'add', 'delete', 'clear'] as const) {
     if (method in collection) Object.defineProperty(collection, method, { value: refuse });
   }

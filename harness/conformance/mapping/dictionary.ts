@@ -157,7 +157,7 @@ export function dictionaryOf(
     return actions.map((action) => {
       const [name, ...plain] = action;
       const named = toNamed(spec, mapping, event, [name, ...plain.map(convert)]);
-      return mayStutter(action) ? { ...named, mayStutter: true } : named;
+      return mayStutter(action) ? { mayStutter: true, ...named } : named;
     });
   };
   return {

@@ -63,8 +63,7 @@ export function walkWorlds(
   let steps = 0;
   let complete = true;
 
-  const visit = (from: number, step: Applied): Answer => {
-    const common = keyOf(step.after);
+  const visit = (from: number, step: Applied, common: string): Answer => {
     const first = ids.get(common);
     const variant = first === undefined ? undefined : visitor.variantOf(first, step.after);
     const key = variant === undefined ? common : `${variant}\n${common}`;
@@ -83,6 +82,7 @@ export function walkWorlds(
     return answers.includes('stop') ? 'stop' : 'go on';
   };
   const expand = (from: number, world: World): boolean => {
+    const fromKey = keyOf(world);
     for (const event of eventsIn(scope, world)) {
       const step = attempt(world, event);
       if (step === undefined) continue; // a call or an input that the program refuses
@@ -91,7 +91,8 @@ export function walkWorlds(
         continue;
       }
       steps += 1;
-      if (visit(from, step) === 'stop') return false;
+      const key = changesNothing(step) ? fromKey : keyOf(step.after);
+      if (visit(from, step, key) === 'stop') return false;
     }
     return true;
   };
@@ -114,6 +115,16 @@ export function walkWorlds(
     complete: complete && going,
     eventsTo: (id) => pathTo(id, cameFrom, cameBy),
   };
+}
+
+/** That is so for most steps in a `set` network, which delivers each message again and again. */
+function changesNothing({ before, after }: Applied): boolean {
+  return (
+    before.nodes === after.nodes &&
+    before.network === after.network &&
+    before.history === after.history &&
+    before.clock === after.clock
+  );
 }
 
 function leastOf(texts: readonly string[]): string {

@@ -17,9 +17,10 @@ import {
 import { decodedCopy } from '../../simulation/decoded-copy.ts';
 import { crashDisk, emptyDisk, endSync, filesOf, type Kept } from '../../simulation/disk.ts';
 import type { Event } from '../../simulation/event.ts';
-import { clientCrashed } from '../../simulation/history.ts';
+import { clientCrashed, ended } from '../../simulation/history.ts';
 import { keyOf } from '../../simulation/key.ts';
 import { callProgram, ProgramError } from '../../simulation/program-error.ts';
+import { uptoHalt } from '../../simulation/step.ts';
 import type { RecordedOperation, World, WorldOptions } from '../../simulation/world.ts';
 import type { TimedStep } from '../model/timed/timed-property.ts';
 import { Agenda } from './agenda.ts';
@@ -393,13 +394,7 @@ export class Driver {
     if (call?.outcome?.type === 'info' && call.outcome.reason === clientCrashed) return;
     if (call === undefined || call.outcome !== undefined)
       throw new ProgramError(client, 'completes an operation, but has none open');
-    this.history[this.#lastCalls.get(client) as number] =
-      outcome.type === 'info' ? { ...call, outcome } : { ...call, return: this.events, outcome };
+    this.history[this.#lastCalls.get(client) as number] = ended(call, outcome, this.events);
     this.#hooks.onReturn(call, outcome);
   }
-}
-
-function uptoHalt(effects: readonly Effect[]): readonly Effect[] {
-  const halt = effects.findIndex(({ kind }) => kind === 'halt');
-  return halt < 0 ? effects : effects.slice(0, halt + 1);
 }

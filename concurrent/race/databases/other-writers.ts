@@ -25,11 +25,27 @@ function consequencesOf(texts: readonly string[], all: readonly Consequence[]): 
   return [...caused];
 }
 
-/** The most rows that a statement has added or removed. A changed row is both. */
-function changesMaxOf({ statement: { text = '' }, result }: Held): number {
-  const isCounted = /^(insert|update|delete)\b[^;]*$/i.test(text);
-  const count = (isCounted ? rowCountOf(result) : undefined) ?? Infinity;
-  return isPlainInsert(text) ? count : 2 * count;
+/** The most that statements have done to a table. */
+interface Limits {
+  growth: number;
+  shrinkage: number;
+  /** The rows that were added or removed. A changed row is both. */
+  changes: number;
+}
+
+function limitsOf(statements: readonly Held[]): Limits {
+  const limits = { growth: 0, shrinkage: 0, changes: 0 };
+  for (const { statement, result } of statements) {
+    const { text = '' } = statement;
+    const verb = /^(insert|update|delete)\b[^;]*$/i.exec(text)?.[1]?.toLowerCase();
+    const count = result?.startsWith('error') ? 0 : rowCountOf(result);
+    if (verb === undefined || count === undefined)
+      return { growth: Infinity, shrinkage: Infinity, changes: Infinity };
+    if (verb === 'insert') limits.growth += count;
+    if (verb === 'delete') limits.shrinkage += count;
+    limits.changes += verb === 'delete' || isPlainInsert(text) ? count : 2 * count;
+  }
+  return limits;
 }
 
 /** The tables that a request has changed without naming them, as through a hidden trigger. */
@@ -59,10 +75,10 @@ export function keepingOthersWrites(
     for (const [table, { length }] of changesBetween(before.tables, now.tables)) {
       if (own.length > 0 && unnamed.includes(table)) continue;
       if (indirect.some((sql) => mentions(sql, table))) continue;
-      const limits = own.filter((_, at) => mentions(texts[at]!, table)).map(changesMaxOf);
-      // Equal rows are one change.
+      const limits = limitsOf(own.filter((_, at) => mentions(texts[at]!, table)));
+      // `length` counts equal rows as one change.
       const growth = (now.tables[table]?.length ?? 0) - (before.tables[table]?.length ?? 0);
-      if (Math.max(length, Math.abs(growth)) > limits.reduce((sum, limit) => sum + limit, 0))
+      if (length > limits.changes || growth > limits.growth || -growth > limits.shrinkage)
         kept.add(table);
     }
   }

@@ -63,10 +63,10 @@ export function race(
 
 export const resultOf = ({ stdout }: Ran): RaceResult => JSON.parse(stdout);
 
-/** Races the fixture in which another program inserts a row into each of two tables. */
+/** Races the fixture in which another program inserts a row into several tables. */
 export async function expectOthersRowsKept(cwd: string, database: string): Promise<void> {
   const ran = await race(cwd, database, fixture('other-writer'), '--json');
-  expect(ran.stderr).toContain('[{"counts":"1 1 1"}]');
+  expect(ran.stderr).toContain('[{"counts":"1 1 1 2 2"}]');
   expect(resultOf(ran).problems).toContainEqual(expect.stringMatching(/^Another program changed/));
   expect(resultOf(ran).problems.join()).not.toContain('could not be put back');
 }

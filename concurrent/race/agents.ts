@@ -33,7 +33,7 @@ export class Agents {
           listener.abandon(id);
         },
         blindSpot: (spot) => listener.blindSpot(spot),
-        refusedLate: (target) => listener.refusedLate(target),
+        memoryDamaged: (reason) => listener.memoryDamaged(reason),
       };
       const ask = connectMethods<AgentMethods>(socket, methods);
       this.#bySocket.set(socket, ask);

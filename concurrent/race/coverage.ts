@@ -4,7 +4,6 @@
  * These *variants* are counted under one name.
  */
 import { type ScheduleCounts, shallowSchedules } from './budget.ts';
-import type { RaceInServer } from './databases/adapter.ts';
 import { haveOneCause, type Race } from './describe-race.ts';
 import type { BlindSpot } from './protocol.ts';
 import { withoutUrlPassword } from './secrets.ts';
@@ -46,8 +45,6 @@ export class Coverage {
   readonly routesWithWriteMethod = new Set<string>();
   /** The targets of the requests' outside calls, such as `localhost:6379`. */
   readonly outsideTargets = new Set<string>();
-  /** The targets of the calls of background tasks that were refused after a race. */
-  readonly refusedTargets = new Set<string>();
   readonly blindSpots: BlindSpot[] = [];
   readonly changedTables = new Set<string>();
   readonly pairs = new Map<string, PairAccount>();
@@ -102,9 +99,8 @@ export class Coverage {
     if (!remarks.includes(text)) remarks.push(text);
   }
 
-  addRaceInServer(name: string, { text, isUnprotected }: RaceInServer): void {
-    if (!isUnprotected) this.addRemark(name, text);
-    else if (this.#accepted.includes(name)) this.recordOutcome(name, 'accepted');
+  addRaceInServer(name: string, text: string): void {
+    if (this.#accepted.includes(name)) this.recordOutcome(name, 'accepted');
     else this.recordOutcome(name, 'unknown', text);
   }
 

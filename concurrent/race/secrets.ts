@@ -18,7 +18,7 @@ const secretLengthMin = 4;
 /** Long runs of letters and digits: keys, digests, UUIDs and the parts of a JWT. */
 const randomText = /[\w+/=-]{20}[\w+/=-]*/g;
 /** The same in a command, whose paths and names of tests must stay. They consist of short words. */
-export const randomWord = /\beyJ[\w.-]+|[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}|[A-Za-z\d+]{20,}/g;
+const randomWord = /\beyJ[\w.-]+|[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}|[A-Za-z\d+]{20,}/g;
 /** The password of a URL, which may itself contain `@` or `/`. */
 const urlPassword = /(:\/\/[^:/@\s]*:)\S{0,999}@/g;
 /** A name with its `=` or `:`, as in a URL, a connection string, a header or JSON inside a text. */

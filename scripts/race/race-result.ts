@@ -76,7 +76,7 @@ function lackOfTime({ seconds, only = [] }: RaceOptions): string {
 }
 
 function problemsOf(racer: Racer, { ending, options }: Circumstances): readonly string[] {
-  const { pairs, refusedTargets } = racer.coverage;
+  const { pairs } = racer.coverage;
   const hasFailed = ending.exitCode !== 0 && !ending.isInterrupted;
   const missed = (options.only ?? []).filter(
     (name) => !pairs.has(name) || !isRaced(pairs.get(name)!),
@@ -86,10 +86,8 @@ function problemsOf(racer: Racer, { ending, options }: Circumstances): readonly 
     racer.traffic.hasLateWrites &&
       'A repeated request tried to write long after its answer. Its connection was closed, which may have disturbed the tests.',
     racer.interference,
-    ...[...refusedTargets].map(
-      (target) =>
-        `After a race, a background task tried to call ${target}. That call was refused, because it may carry the work of a repeated request. Mock it in the tests.`,
-    ),
+    racer.memoryDamage &&
+      `The service's memory could not be put back: ${racer.memoryDamage}. It may hold jobs of repeated requests, so its later calls to other services were refused.`,
     ending.isInterrupted && 'The command was interrupted.',
     hasFailed &&
       `The command failed with ${ending.signal ?? `exit code ${ending.exitCode}`}.${

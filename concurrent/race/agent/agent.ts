@@ -21,6 +21,7 @@ import { watchFiles } from './files.ts';
 import { recordHttpCalls } from './http-calls.ts';
 import { setBreakpoints } from './memory/breakpoints.ts';
 import { endHandOvers } from './memory/hand-over.ts';
+import { guardNodeQueues } from './memory/node-queues.ts';
 import { rollBackMemory } from './memory/rollback.ts';
 import { fireTimers } from './memory/timers.ts';
 import { watchOutsideCalls } from './outside-calls.ts';
@@ -29,7 +30,7 @@ import { repeat } from './repeat.ts';
 import { recorded, watchRequests } from './requests.ts';
 import { adjustRunner } from './runners.ts';
 import { lastPlaces } from './source-lines.ts';
-import { awaitWorkers, endRace, refusedStrays, watchStrays } from './strays.ts';
+import { awaitWorkers, cutOff, endRace, refusedStrays, watchServers } from './strays.ts';
 import { current, type Work, works } from './work.ts';
 
 /**
@@ -43,10 +44,19 @@ function effectsOf({ httpCalls, outside, isRepetition, crash }: Work): Effects {
   return { outside: [...new Set([...outside, ...strays])], recorded: recordedHosts, crash };
 }
 
+/** Tells the command that some memory could not be put back. */
+let reportDamage: (reason: string) => void;
+
+const rollBack = (): boolean =>
+  rollBackMemory((reason) => {
+    cutOff();
+    reportDamage(reason);
+  });
+
 function pause(isPaused: boolean): void {
   if (!isPaused) {
     // The race may have ended with an error, before its rollback.
-    rollBackMemory();
+    rollBack();
     endHandOvers();
   }
   setPaused(isPaused);
@@ -58,7 +68,7 @@ const methodsFor = ({ parser }: Settings): AgentMethods => ({
   setBreakpoints: () => setBreakpoints(parser),
   repeat,
   fireTimers,
-  rollBackMemory,
+  rollBackMemory: rollBack,
   async settle(id) {
     const work = works.get(id)!;
     await turn();
@@ -83,14 +93,16 @@ function start(settings: Settings): void {
     void endRace();
   });
   const ask = connectMethods<CommandMethods>(socket, methodsFor(settings));
+  reportDamage = (reason) => void ask('memoryDamaged', reason).catch(() => {});
   watchBlindSpots((spot) => current.run(undefined, () => ask('blindSpot', spot).catch(() => {})));
   followChildren(settings);
+  guardNodeQueues();
   watchOutsideCalls();
   redirectDatabase(settings);
   recordHttpCalls();
   patchTimers();
   watchFiles(settings.folder);
-  watchStrays((target) => current.run(undefined, () => ask('refusedLate', target).catch(() => {})));
+  watchServers();
   catchCrashes();
   watchRequests(ask, socket);
   adjustRunner();

@@ -81,7 +81,7 @@ function patchHttpClients(): void {
       function (request: http.ClientRequest, ...rest) {
         const host = String(request.getHeader('host') ?? request.host);
         const call = newCall(request.method, host, request.path);
-        const work = attributeCall(host, request.method, request.path);
+        const work = attributeCall(host);
         if (work?.isRepetition) return replay(request, work, call);
         work?.httpCalls.push(call);
         if (work) record(request, call);
@@ -98,7 +98,7 @@ function patchFetch(): void {
   patch(globalThis, 'fetch', (fetch) => async (input, init) => {
     const url = URL.parse(String(input?.url ?? input));
     const method = String(init?.method ?? input?.method ?? 'GET');
-    const work = url?.host ? attributeCall(url.host, method, url.pathname + url.search) : undefined;
+    const work = url?.host ? attributeCall(url.host) : undefined;
     const send = (): Promise<Response> => current.run(transport, () => fetch(input, init));
     if (!work || !url) return send();
     const call = newCall(method, url.host, url.pathname);

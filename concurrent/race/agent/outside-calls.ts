@@ -9,9 +9,9 @@ import http from 'node:http';
 import http2 from 'node:http2';
 import { syncBuiltinESMExports } from 'node:module';
 import net from 'node:net';
-import threads from 'node:worker_threads';
 import { attributeBackgroundWrite, attributeCall, transport } from './strays.ts';
-import { current, type Method, noteOutsideCall, patch } from './work.ts';
+import { guardThreads } from './threads.ts';
+import { current, dropWrite, isRepeating, type Method, noteOutsideCall, patch } from './work.ts';
 
 /** The sockets to the database. Their traffic is not an outside call. */
 export const databaseSockets = new WeakSet<object>();
@@ -114,33 +114,6 @@ function watchChildProcesses(): void {
     watchMethod(childProcess, name, target);
 }
 
-/**
- * Keeps repetitions from giving work to a thread, where nothing would tell it from other work. An
- * original request does not count, since it may use a thread only once, to compile a module.
- */
-function watchThreads(): void {
-  const refuseRepetition = (): void => {
-    const work = current.getStore();
-    if (work?.isRepetition) throw noteOutsideCall('a worker thread', work);
-  };
-  patch(
-    threads.Worker.prototype,
-    'postMessage',
-    (postMessage) =>
-      function (...args) {
-        // Node runs the hooks of a loader, which each `import()` calls, in such a thread.
-        if (this.constructor.name !== 'InternalWorker') refuseRepetition();
-        return postMessage.apply(this, args);
-      },
-  );
-  threads.Worker = new Proxy(threads.Worker, {
-    construct(target, args, newTarget) {
-      refuseRepetition();
-      return Reflect.construct(target, args, newTarget);
-    },
-  });
-}
-
 function watchHttp2(): void {
   patch(http2, 'connect', (connect) => (authority, ...rest) => {
     const session = connect(authority, ...rest);
@@ -156,7 +129,7 @@ function dropRepeatedDatagrams(): void {
     'send',
     (send) =>
       function (...args) {
-        if (!current.getStore()?.isRepetition) return send.apply(this, args);
+        if (!isRepeating()) return send.apply(this, args);
         const callback = args.at(-1);
         if (typeof callback === 'function') process.nextTick(callback, null, 0);
       },
@@ -171,10 +144,8 @@ function dropRepeatedPushes(): void {
       'write',
       (write) =>
         function (...args) {
-          const isDropped = current.getStore()?.isRepetition && isOfClient(this as never);
-          if (!isDropped) return write.apply(this, args);
-          if (typeof args.at(-1) === 'function') process.nextTick(args.at(-1));
-          return true;
+          const isDropped = isRepeating() && isOfClient(this as never);
+          return isDropped ? dropWrite(args) : write.apply(this, args);
         },
     );
   // A repetition's own socket is in memory, and has no `_server`, which Node sets when it accepts.
@@ -187,7 +158,7 @@ export function watchOutsideCalls(): void {
   watchConnects();
   watchWrites();
   watchChildProcesses();
-  watchThreads();
+  guardThreads();
   watchHttp2();
   dropRepeatedDatagrams();
   dropRepeatedPushes();

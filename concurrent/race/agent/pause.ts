@@ -18,8 +18,14 @@ import net from 'node:net';
 import { performance } from 'node:perf_hooks';
 import timers from 'node:timers';
 import promises from 'node:timers/promises';
-import { isPending, noteSleep, noteTimer, protectTimersIn, restart } from './memory/timers.ts';
-import { type Waker, wakerFor } from './sleepers.ts';
+import {
+  isPending,
+  noteSleep,
+  noteTimer,
+  protectTimersIn,
+  restart,
+  saveTimers,
+} from './memory/timers.ts';
 import { isCalledByApplication } from './source-lines.ts';
 import { current, type Method, patch, type Work } from './work.ts';
 
@@ -152,12 +158,9 @@ function patchedTimeout(setTimeout: Method): Method {
     const work = current.getStore();
     if (typeof callback !== 'function') return setTimeout(callback, delayArgument, ...args);
     const kind = classifyTimeout(millis, work);
-    // The function that asks, `wakerFor` and the patched `setTimeout` are on the stack.
-    const wake = kind === 'poller' ? undefined : wakerFor(millis, () => isCalledByApplication(3));
     function fire(this: NodeJS.Timeout): void {
       if (mayBePoller(millis, work)) lastFired.set(millis, now());
-      if (wake === undefined) callback.apply(this, args);
-      else wake(() => callback.apply(this, args));
+      callback.apply(this, args);
     }
     function fireOrStartAnew(this: NodeJS.Timeout): void {
       if (isPaused) this.refresh();
@@ -177,14 +180,10 @@ function patchedTimeout(setTimeout: Method): Method {
 function patchedInterval(setInterval: Method): Method {
   return (callback, millis, ...args) => {
     if (typeof callback !== 'function') return setInterval(callback, millis, ...args);
-    const isOfApplication = isCalledByApplication(1);
-    const isPoller = millis <= pollMillisMax && isOfApplication;
-    const wake = isPoller ? undefined : wakerFor(millis, () => isOfApplication);
+    const isPoller = millis <= pollMillisMax && isCalledByApplication(1);
     const isPausable = millis >= pausableFromMillis && !current.getStore()?.isRepetition;
     function fireOrSkip(this: NodeJS.Timeout): void {
-      if (isPausable && isPaused) return;
-      if (wake === undefined) callback.apply(this, args);
-      else wake(() => callback.apply(this, args));
+      if (!isPausable || !isPaused) callback.apply(this, args);
     }
     const timer = setInterval(fireOrSkip, millis, ...args);
     noteTimer(timer, 'interval');
@@ -198,28 +197,16 @@ async function awaitSuiteTime(due: number): Promise<void> {
 }
 
 /**
- * Lets the timers of `node:timers/promises` wake sleepers too. Only a request's long timeout stands
- * still during a hold, because a race would refuse the call that follows it.
+ * Of the timeouts of `node:timers/promises`, only a request's long one stands still during a hold,
+ * because a race would refuse the call that follows it.
  */
 function patchPromiseTimers(): void {
-  async function* waking(turns: AsyncIterable<unknown>, wake: Waker): AsyncIterable<unknown> {
-    for await (const value of turns) {
-      wake(() => {});
-      yield value;
-    }
-  }
   patch(promises, 'setTimeout', (setTimeout) => (millis, ...rest) => {
-    const wake = wakerFor(millis, () => isCalledByApplication(3));
     const work = current.getStore();
     const isLimit = work && millis > awaitedUpToMillis && isPausableTimeout(millis, work);
     const due = suiteTime() + Number(millis);
-    return noteSleep(setTimeout, [millis, ...rest])
-      .then((value) => (isLimit ? awaitSuiteTime(due).then(() => value) : value))
-      .finally(() => wake(() => {}));
-  });
-  patch(promises, 'setInterval', (setInterval) => (millis, ...rest) => {
-    const wake = wakerFor(millis, () => isCalledByApplication(3));
-    return waking(setInterval(millis, ...rest), wake);
+    const slept = noteSleep(setTimeout, [millis, ...rest]);
+    return isLimit ? slept.then((value) => awaitSuiteTime(due).then(() => value)) : slept;
   });
 }
 
@@ -273,6 +260,7 @@ export function patchTimers(): void {
     patch(object, 'setInterval', patchedInterval);
     protectTimersIn(object);
   }
+  saveTimers();
   patchPromiseTimers();
   patchSocketTimeouts();
   patchSignalTimeouts();

@@ -11,7 +11,7 @@ import { afterEnd, type Recorded, recorded, repetitions } from './requests.ts';
 import { hideCallsFromVitest } from './runners.ts';
 import { trace } from './source-lines.ts';
 import { beginRace } from './strays.ts';
-import { current, patch, registerWork } from './work.ts';
+import { dropWrite, isRepeating, patch, registerWork } from './work.ts';
 
 let isOutputPatched = false;
 
@@ -20,9 +20,7 @@ function dropOutputOfRepetitions(): void {
   if (isOutputPatched) return;
   for (const stream of [process.stdout, process.stderr])
     patch(stream, 'write', (write) => (...args) => {
-      if (!current.getStore()?.isRepetition) return write.apply(stream, args);
-      if (typeof args.at(-1) === 'function') process.nextTick(args.at(-1));
-      return true;
+      return isRepeating() ? dropWrite(args) : write.apply(stream, args);
     });
   isOutputPatched = true;
 }

@@ -4,7 +4,7 @@ import { realpathSync } from 'node:fs';
 import Module, { createRequire } from 'node:module';
 import { isMainThread } from 'node:worker_threads';
 import { heldMillis } from './pause.ts';
-import { current, type Method, patch } from './work.ts';
+import { isRepeating, type Method, patch } from './work.ts';
 
 /**
  * The flags that are added for each runner's script, unless an argument already matches `given`.
@@ -35,8 +35,6 @@ function extendMocha(script: string): void {
       },
   );
 }
-
-const isRepeating = (): boolean => current.getStore()?.isRepetition === true;
 
 /**
  * A repetition's calls go into a record that no test can see, and use up no `mockReturnValueOnce`.

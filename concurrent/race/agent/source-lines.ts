@@ -76,14 +76,16 @@ export function isCalledByApplication(agentFrames: number): boolean {
 /** A file without a source map in which a bundler has put the database driver. */
 let bundle: string | undefined;
 
-/** Must be called when a connection to the database is opened. */
-export function noteDriver(): void {
-  const frame = allFramesOf(capture(framesMax)).find((one) => {
+/** Must be called when a connection to the database is opened. Returns the file that opens it. */
+export function noteDriver(): string {
+  const frame = callerFrames().find((one) => {
     const { path = '' } = locationOf(one) ?? {};
     return isAbsolute(path) && !path.endsWith('/race-agent.cjs');
   });
-  if (frame === undefined || !isInApplicationFile(frame)) return;
-  if (!foreignFile.test(sourceOfFrame(frame).file)) bundle = fileOf(frame);
+  if (frame === undefined || !isInApplicationFile(frame)) return fileOf(frame ?? '');
+  const { file } = sourceOfFrame(frame);
+  if (!foreignFile.test(file)) bundle = fileOf(frame);
+  return file;
 }
 
 /** A rollback of a driver's memory would put it out of step with its server. */
@@ -97,6 +99,9 @@ export function requireNoBundle(): void {
 /** The stack's line for the caller of a patched function. See `isCalledByApplication`. */
 export const callerFrame = (agentFrames: number): string =>
   allFramesOf(capture(agentFrames + 3)).at(-1) ?? '';
+
+/** The stack's lines for the callers of the running function, innermost first. */
+export const callerFrames = (): readonly string[] => allFramesOf(capture(framesMax));
 
 /** Whether the application's code is among the callers of the running function. */
 export const isApplicationOnStack = (): boolean =>

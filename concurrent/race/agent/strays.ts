@@ -2,23 +2,17 @@
  * A *stray* is an outside call that belongs to no unanswered request. For example, a worker that
  * takes a request's job from a queue in memory does not run as part of that request. The agent
  * cannot tell which request has caused a stray. So outside a race, a stray is noted for every
- * request whose answer has not been delivered. During a race, a stray is refused. After a race, the
- * call of a sleeper (sleepers.ts) is refused too.
+ * request whose answer has not been delivered. During a race, a stray is refused.
  */
 import http from 'node:http';
 import https from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { pollMillis, sleep } from './pause.ts';
-import {
-  isRepeatedRead,
-  isSleeper,
-  isSleeperOfApplication,
-  noteEndOfRace,
-  queueMillis,
-} from './sleepers.ts';
 import { isApplicationOnStack } from './source-lines.ts';
 import { agentId, current, patch, registerWork, type Work } from './work.ts';
 
+/** The shortest time that workers get to take their jobs. */
+const queueMillis = 300;
 /** The time that a periodic worker gets beyond its period. */
 const marginMillis = 50;
 /** The limit on how often the end of a race waits for the workers. */
@@ -40,9 +34,8 @@ const listening = new Set<http.Server>();
 let race: { readonly server: http.Server; readonly strays: Work } | undefined;
 /** The server of the last race. */
 let racedServer: http.Server | undefined;
-/** Owns the calls of sleepers, and is marked as a repetition so that they are refused. */
-const lateCalls = registerWork(`${agentId}.r`, transport);
-let onLateCall: (target: string) => void = () => {};
+/** Owns all calls after `cutOff`, and is marked as a repetition so that they are refused. */
+let lateCalls: Work | undefined;
 
 export const isRaceRunning = (): boolean => race !== undefined;
 
@@ -52,6 +45,11 @@ export const refusedStrays = (): Iterable<string> => race?.strays.outside ?? [];
 export function beginRace(server: http.Server): void {
   race ??= { server, strays: registerWork(`${agentId}.r`, transport) };
   racedServer = server;
+}
+
+/** Refuses all further outside calls, because the memory may still hold jobs of repetitions. */
+export function cutOff(): void {
+  lateCalls ??= registerWork(`${agentId}.r`, transport);
 }
 
 /**
@@ -70,20 +68,15 @@ function isServedAt(target: string, server: http.Server): boolean {
 /**
  * Returns the work that is responsible for a call which the running code makes to the target. If
  * the call is a stray and no race is running, this also notes it for the undelivered requests. A
- * test's call to its own service is not a stray. A sleeper may poll with a method that only reads.
+ * test's call to its own service is not a stray.
  */
-export function attributeCall(target: string, method = '', path = ''): Work | undefined {
-  const store = current.getStore();
-  if (store === transport) return undefined;
-  const work = isSleeper(store) ? undefined : store;
+export function attributeCall(target: string): Work | undefined {
+  const work = current.getStore();
+  if (work === transport) return undefined;
+  if (lateCalls !== undefined && !isServedAt(target, racedServer!)) return lateCalls;
   const hasOwner = work !== undefined && (work.isRepetition || !work.isAnswered);
   if (hasOwner) return work;
   if (race !== undefined) return isServedAt(target, race.server) ? work : race.strays;
-  const isLate = isSleeperOfApplication(store) && !isServedAt(target, racedServer!);
-  if (isLate && (!/^(GET|HEAD|OPTIONS)$/i.test(method) || isRepeatedRead(target, path))) {
-    onLateCall(target);
-    return lateCalls;
-  }
   for (const [suspect, server] of undelivered)
     if (suspect !== work && !isServedAt(target, server))
       suspect.outside.add(`${target}, or a background task does`);
@@ -97,7 +90,8 @@ export function attributeCall(target: string, method = '', path = ''): Work | un
  */
 export function attributeBackgroundWrite(target: string): Work | undefined {
   const work = current.getStore();
-  const mayMatter = isSleeper(work) || (!work && (race !== undefined || undelivered.size > 0));
+  const mayMatter =
+    lateCalls !== undefined || (!work && (race !== undefined || undelivered.size > 0));
   return mayMatter && isApplicationOnStack() ? attributeCall(target) : undefined;
 }
 
@@ -117,13 +111,10 @@ export async function endRace(): Promise<void> {
     await awaitWorkers();
     mayHaveJobs = refused!.size > 0;
   }
-  if (race !== undefined) noteEndOfRace();
   race = undefined;
 }
 
-/** `onRefusal` is called with the target of each call of a sleeper that is refused. */
-export function watchStrays(onRefusal: (target: string) => void): void {
-  onLateCall = onRefusal;
+export function watchServers(): void {
   for (const { prototype } of [http.Server, https.Server])
     patch(
       prototype,

@@ -46,6 +46,8 @@ export const current = new AsyncLocalStorage<Work | undefined>();
 /** The works by their ids. Each stays here until the command calls `forget`. */
 export const works = new Map<string, Work>();
 
+export const isRepeating = (): boolean => current.getStore()?.isRepetition === true;
+
 /**
  * Creates a work, and adds it to `works`. If `original` is given, the work repeats that request.
  */
@@ -74,6 +76,13 @@ export function noteOutsideCall(target: string, work: Work | undefined): Error |
   work?.outside.add(target);
   if (!work?.isRepetition) return undefined;
   return new Error(`${refusalText} ${target}`);
+}
+
+/** Takes the place of a stream's `write`, and reports success. */
+export function dropWrite(args: readonly unknown[]): true {
+  const callback = args.at(-1);
+  if (typeof callback === 'function') process.nextTick(callback);
+  return true;
 }
 
 /** Lets the listeners of an emitter run as part of the work that `workOf` returns. */

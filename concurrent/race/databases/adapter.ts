@@ -74,13 +74,6 @@ export interface Saved {
   readonly keys?: ReadonlyMap<string, readonly string[]>;
 }
 
-/** A race that no schedule can show. */
-export interface RaceInServer {
-  readonly text: string;
-  /** Whether nothing is known to prevent it. The pair is then unknown. Otherwise it is a remark. */
-  readonly isUnprotected: boolean;
-}
-
 /** SQL that the server may run when a statement names `cause`, as a trigger or a view has. */
 export interface Consequence {
   /** The name of a table or a view. It is empty if any statement may be the cause. */
@@ -141,8 +134,8 @@ export interface Adapter<State extends Saved = Saved> {
   readonly sharing?: Sharing<State>;
   /** Describes a stream of the database's changes that the server has open, if it has one. */
   changeStream?(): Promise<string | undefined>;
-  /** The races that these statements may have when they overlap inside the server. */
-  racesInServer?(texts: readonly string[]): Promise<readonly RaceInServer[]>;
+  /** Describes the races that these statements may have when they overlap inside the server. */
+  racesInServer?(texts: readonly string[]): Promise<readonly string[]>;
   /** Throws unless `restore` could put this state, the current one, back. It changes nothing. */
   rehearse(state: State): Promise<void>;
   /**

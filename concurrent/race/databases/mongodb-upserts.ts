@@ -1,37 +1,19 @@
 /**
- * An upsert looks for a document, and inserts one if it finds none. MongoDB does that atomically
- * only if a unique index covers the filter. Otherwise two upserts that overlap inside the server
- * can both insert. No schedule shows that race, because a statement is one step, so the indexes
- * decide.
+ * Finds the upserts that may both insert if they overlap inside the server. No schedule shows that
+ * race, because a statement is one step, so the indexes decide.
  */
 import type { IndexDescriptionInfo } from 'mongodb';
 import type { MongoAdmin } from '../../services/databases/mongodb-admin.ts';
 import { reasonOf } from '../../services/databases/mongodb-documents.ts';
-import { listOf, type Message } from '../../services/databases/mongodb-messages.ts';
+import type { Message } from '../../services/databases/mongodb-messages.ts';
+import {
+  conditionsOf,
+  fixedFields,
+  meetsNone,
+  type Upsert,
+  upsertsOf,
+} from '../../services/databases/mongodb-upserts.ts';
 import { withoutRandomText } from '../secrets.ts';
-import type { RaceInServer } from './adapter.ts';
-
-type Command = Pick<Message, 'name' | 'body'>;
-
-interface Upsert {
-  readonly collection: string;
-  /** The fields that the filter names. */
-  readonly fields: readonly string[];
-}
-
-function fieldsOf(filter: unknown): readonly string[] {
-  return Object.entries(Object(filter)).flatMap(([name, value]) => {
-    if (name === '$and') return listOf(value).flatMap(fieldsOf);
-    return name.startsWith('$') ? [] : [name];
-  });
-}
-
-function upsertsOf({ name, body }: Command): readonly Upsert[] {
-  const updates = /^findAndModify$/i.test(name) ? [body] : listOf(body.updates);
-  return updates
-    .filter(({ upsert }) => upsert)
-    .map(({ q, query }) => ({ collection: String(body[name]), fields: fieldsOf(q ?? query) }));
-}
 
 const namespaceNotFound = 26;
 
@@ -48,60 +30,49 @@ async function indexesOf(
   }
 }
 
-/**
- * A partial or sparse index leaves some documents out. Whether it has the inserted document depends
- * on the values of the filter and the update, which are not kept, so it may be no protection.
- */
-function raceOf(
-  upsert: Upsert,
-  indexes: readonly IndexDescriptionInfo[],
-): RaceInServer | undefined {
-  const { collection, fields } = upsert;
-  const matching = indexes.filter(
-    ({ unique, key }) => unique && Object.keys(key).every((field) => fields.includes(field)),
-  );
-  if (matching.some((index) => !index.sparse && !index.partialFilterExpression)) return undefined;
-  const filter = withoutRandomText(fields.join(', ')) || 'the filter';
-  const risk = 'so two upserts at once may both insert';
-  const problem =
-    matching.length === 0
-      ? `no unique index on ${filter}, ${risk}`
-      : `only a partial or sparse unique index on ${filter}, ${risk} a document that it leaves out`;
-  const text = `${collection} has ${problem}. No schedule can show that`;
-  return matching.length === 0
-    ? { text: `${text}. Add the index, or use --accept`, isUnprotected: true }
-    : { text, isUnprotected: false };
+async function raceOf(upsert: Upsert, admin: MongoAdmin): Promise<string | undefined> {
+  const { collection, filter, insertion } = upsert;
+  const conditions = conditionsOf(filter, await indexesOf(admin, collection));
+  const isIndexed = conditions.length > 0;
+  const mayBeLeftOut = insertion !== undefined && conditions.every(Boolean);
+  if (isIndexed && !(mayBeLeftOut && (await meetsNone(admin, upsert, conditions))))
+    return undefined;
+  const fields = withoutRandomText(fixedFields(filter).join(', ')) || 'the filter';
+  const problem = isIndexed
+    ? `a partial unique index on ${fields} that leaves the new document out`
+    : `no unique index on ${fields}`;
+  return `${collection} has ${problem}, so two upserts at once may both insert. No schedule can show that. Add an index that covers it, or use --accept`;
 }
 
 /** An error becomes a doubt, because throwing it would discard the outcome of the race. */
-function doubtFrom({ collection }: Upsert, error: Error): RaceInServer {
+function doubtFrom({ collection }: Upsert, error: Error): string {
   const cause = `the indexes of ${collection} could not be listed (${reasonOf(error)})`;
-  const text = `${cause}, so it is unknown whether two upserts at once may both insert`;
-  return { text, isUnprotected: true };
+  return `${cause}, so it is unknown whether two upserts at once may both insert`;
 }
 
 /** The upserts that the application has sent. */
 export class Upserts {
-  readonly #byText = new Map<string, readonly Upsert[]>();
+  /** For each statement: an upsert for each set of fields, if possible the last that inserted. */
+  readonly #byText = new Map<string, Map<string, Upsert>>();
 
-  note(text: string, message: Command): void {
-    const upserts = upsertsOf(message);
-    if (upserts.length > 0) this.#byText.set(text, upserts);
+  /** Must be called when the command is sent, and again with its reply if it has one. */
+  note(text: string, command: Pick<Message, 'name' | 'body'>, reply?: Message): void {
+    for (const upsert of upsertsOf(command, reply)) {
+      const fields = fixedFields(upsert.filter);
+      const known = this.#byText.get(text) ?? new Map<string, Upsert>();
+      this.#byText.set(text, known);
+      const key = JSON.stringify([upsert.collection, fields]);
+      if (!fields.includes('_id') && (upsert.insertion || !known.has(key))) known.set(key, upsert);
+    }
   }
 
-  /** A race for each upsert among these statements that no unique index is known to protect. */
-  async racesOf(texts: readonly string[], admin: MongoAdmin): Promise<readonly RaceInServer[]> {
-    const upserts = texts.flatMap((text) => this.#byText.get(text) ?? []);
-    const races: RaceInServer[] = [];
-    // A bulk write may have thousands of upserts with the same fields.
-    for (const upsert of new Map(upserts.map((each) => [JSON.stringify(each), each])).values()) {
-      if (upsert.fields.includes('_id')) continue;
-      const race = await indexesOf(admin, upsert.collection).then(
-        (indexes) => raceOf(upsert, indexes),
-        (error: Error) => doubtFrom(upsert, error),
-      );
-      if (race !== undefined) races.push(race);
-    }
-    return races;
+  /**
+   * A sentence for each upsert among these statements that no unique index protects. The documents
+   * must be as the last run of these statements has left them.
+   */
+  async racesOf(texts: readonly string[], admin: MongoAdmin): Promise<readonly string[]> {
+    const upserts = texts.flatMap((text) => [...(this.#byText.get(text)?.values() ?? [])]);
+    const races = upserts.map((one) => raceOf(one, admin).catch((error) => doubtFrom(one, error)));
+    return (await Promise.all(races)).filter((race) => race !== undefined);
   }
 }

@@ -68,6 +68,8 @@ interface ServerState {
   readonly writes: WriteLog;
 }
 
+const textOf = (command: Message): string => described(command, () => '?');
+
 /** By `serverKey`. The adapter of a database must know what any connection has sent to it. */
 const servers = new Map<string, ServerState>();
 
@@ -124,7 +126,7 @@ class MongoWire implements Wire {
       const isStatement = !this.isOpaque && !isChore(message) && !this.#waitsOnPurpose(message);
       const statement: Statement = {
         bytes: message.bytes,
-        text: isStatement ? described(message, () => '?') : undefined,
+        text: isStatement ? textOf(message) : undefined,
         mayWrite: isStatement && mayWrite(message),
         database: isStatement ? databasesOf(message).findLast((name) => name !== '*') : undefined,
       };
@@ -159,6 +161,7 @@ class MongoWire implements Wire {
       if (command === undefined) continue;
       this.#unanswered.delete(reply.responseTo);
       this.#writes.noteReply(command, reply);
+      if (mayWrite(command)) this.#upserts.note(textOf(command), command, reply);
       // The message of an error may quote a value.
       const { error, count } = outcomeOf(reply);
       this.result = error

@@ -8,7 +8,6 @@ import {
   statusFlags,
 } from '../../services/databases/mysql-protocol.ts';
 import { keywordsOf, looksBack, mayWrite } from '../../services/databases/mysql-text.ts';
-import type { RaceInServer } from './adapter.ts';
 
 /**
  * Statements that may decide what to write by reading rows which they do not lock: a write with a
@@ -30,11 +29,11 @@ export function isDivisible(sql: string): boolean {
 export const asksAboutStatement = (texts: readonly string[]): boolean =>
   texts.some((text) => looksBack.test(keywordsOf(text)));
 
-export function undividedRaces(texts: readonly string[]): readonly RaceInServer[] {
+export function undividedRaces(texts: readonly string[]): readonly string[] {
   if (!asksAboutStatement(texts) || !texts.some(isDivisible)) return [];
   const text =
     'a statement reads and writes, and its commit cannot be delayed, because the request asks for ROW_COUNT() or the warnings. Take those from the result of the statement';
-  return [{ text, isUnprotected: true }];
+  return [text];
 }
 
 /** The commands around one statement. The client gets the answer that it would get without them. */

@@ -1,7 +1,7 @@
 /** A connection to MongoDB in a run. It keeps the code in its database, and the runs apart. */
 import type { Address } from '../network.ts';
 import { excerpt } from '../world.ts';
-import { type Document, elementOf } from './bson.ts';
+import { elementOf } from './bson.ts';
 import {
   checksumFlag,
   databasesOf,
@@ -14,6 +14,7 @@ import {
   parse,
 } from './mongodb-messages.ts';
 import { described, outcomeOf, shownOutcome, shownValue } from './mongodb-text.ts';
+import { type Upsert, upsertsOf } from './mongodb-upserts.ts';
 import {
   type Backlog,
   notSupported,
@@ -22,13 +23,6 @@ import {
   requireNamed,
   Session,
 } from './server.ts';
-
-export interface Upsert {
-  readonly collection: string;
-  readonly filter: Document;
-  /** If it has inserted a document: the server's reply, and the upsert's place in its command. */
-  readonly insertion?: { readonly reply: Buffer; readonly at: number };
-}
 
 export interface Run extends RunContext {
   readonly hasRealClock: boolean;
@@ -71,7 +65,7 @@ export class MongoSession extends Session {
     for (const reply of messagesOf(backlog)) {
       const request = this.#request!;
       if (isChore(request)) this.#noteHello(reply);
-      else this.#noteUpserts(request, reply);
+      else for (const upsert of upsertsOf(request, reply)) this.#run.upserts.push(upsert);
       if (!request.hasMoreToCome) this.output.push(reply.bytes);
       this.result = shownOutcome(outcomeOf(reply));
       this.complete();
@@ -82,21 +76,6 @@ export class MongoSession extends Session {
   #noteHello({ body, document }: Message): void {
     if (typeof body.connectionId === 'number') this.id = body.connectionId;
     elementOf(document, 'topologyVersion')?.bytes.write('_', 1);
-  }
-
-  #noteUpserts({ name, body }: Message, { body: reply, document }: Message): void {
-    const updates = body.upsert ? [{ q: body.query, upsert: true }] : listOf(body.updates);
-    for (const [at, { q, upsert }] of updates.entries()) {
-      if (!upsert) continue;
-      const hasInserted =
-        'upserted' in Object(reply.lastErrorObject) ||
-        listOf(reply.upserted).some(({ index }) => index === at);
-      this.#run.upserts.push({
-        collection: String(body[name]),
-        filter: Object(q),
-        ...(hasInserted && { insertion: { reply: Buffer.from(document), at } }),
-      });
-    }
   }
 
   #start(message: Message): void {

@@ -4,11 +4,11 @@
  */
 import { randomBytes } from 'node:crypto';
 import { showAddress } from '../network.ts';
-import type { Document } from './bson.ts';
 import { MongoAdmin } from './mongodb-admin.ts';
 import { collectionsOf, markName, saveDocuments } from './mongodb-documents.ts';
 import { listOf } from './mongodb-messages.ts';
-import { MongoSession, type Run, type Upsert } from './mongodb-session.ts';
+import { MongoSession, type Run } from './mongodb-session.ts';
+import { conditionsOf, fixedFields, meetsNone } from './mongodb-upserts.ts';
 import { countedRowsMax, migrationLogs } from './ownership.ts';
 import type { Server } from './server.ts';
 
@@ -24,15 +24,6 @@ async function countDocuments(admin: MongoAdmin): Promise<number> {
   return total;
 }
 
-/** The fields that a filter sets equal to a value, which an upsert copies into its document. */
-function fixedFields(filter: Document): readonly string[] {
-  return Object.entries(filter).flatMap(([name, value]) => {
-    if (name === '$and') return listOf(value).flatMap(fixedFields);
-    const [first = ''] = typeof value === 'object' ? Object.keys(value ?? {}) : [];
-    return first === '$eq' || !first.startsWith('$') ? [name] : [];
-  });
-}
-
 /**
  * The server runs an upsert as a query and an insert, between which Lockstep cannot run another
  * one.
@@ -42,17 +33,13 @@ async function checkUpserts(admin: MongoAdmin, run: Run): Promise<void> {
     const { collection, filter, insertion } = upsert;
     const key = JSON.stringify([collection, filter]);
     const isRival = run.isLeftOut.has(key);
-    const fields = fixedFields(filter);
-    if (fields.includes('_id') || (!isRival && insertion === undefined)) continue;
+    if (fixedFields(filter).includes('_id') || (!isRival && insertion === undefined)) continue;
     // A transaction that is still open may have created the collection.
     const indexes = await (await admin.db())
       .collection(collection)
       .indexes()
       .catch(() => []);
-    // A sparse index has the new document, because the filter gives it every field of the index.
-    const conditions = indexes
-      .filter(({ unique, key }) => unique && Object.keys(key).every((one) => fields.includes(one)))
-      .map(({ partialFilterExpression }) => partialFilterExpression);
+    const conditions = conditionsOf(filter, indexes);
     const isPartial = conditions.length > 0 && conditions.every(Boolean);
     if (isRival && (conditions.length === 0 || (isPartial && run.isLeftOut.get(key))))
       run.doubt(
@@ -64,23 +51,6 @@ async function checkUpserts(admin: MongoAdmin, run: Run): Promise<void> {
     if (insertion !== undefined)
       run.isLeftOut.set(key, isPartial && (await meetsNone(admin, upsert, conditions)));
   }
-}
-
-/** Whether the inserted document meets none of the conditions. */
-async function meetsNone(
-  admin: MongoAdmin,
-  { collection, insertion }: Upsert,
-  conditions: readonly unknown[],
-): Promise<boolean> {
-  type Fields = ReadonlyMap<string, unknown>;
-  const reply = admin.exact(insertion!.reply);
-  const id =
-    (reply.get('lastErrorObject') as Fields | undefined)?.get('upserted') ??
-    (reply.get('upserted') as Fields[])
-      .find((one) => Number(one.get('index')) === insertion!.at)
-      ?.get('_id');
-  const outside: Document = { _id: id, $nor: conditions };
-  return (await (await admin.db()).collection(collection).countDocuments(outside)) > 0;
 }
 
 export function openMongo(url: string, hasRealClock: boolean): Server {

@@ -1,10 +1,13 @@
 /** Reads the syntax trees of acorn. */
 import type { AnyNode } from 'acorn';
 
-export const childrenOf = (node: AnyNode): readonly AnyNode[] =>
-  Object.values(node)
-    .flat()
-    .filter((child) => child?.type !== undefined);
+export function childrenOf(node: AnyNode): readonly AnyNode[] {
+  const children: AnyNode[] = [];
+  for (const value of Object.values(node))
+    if (value?.type !== undefined) children.push(value);
+    else if (Array.isArray(value)) for (const child of value) if (child) children.push(child);
+  return children;
+}
 
 /** The variables and properties to which a pattern or a declaration gives a value. */
 export function targetsOf(node: AnyNode | null | undefined): readonly AnyNode[] {

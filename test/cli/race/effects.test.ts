@@ -1,5 +1,6 @@
 /** No effect of a repetition outlives its race. Each group is skipped without its server. */
 import { execFileSync } from 'node:child_process';
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import mysql from 'mysql2/promise';
@@ -44,24 +45,42 @@ async function expectEqualDumps(
 describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
   serve(startPostgres);
 
-  test('a worker that the race has not waited for sends nothing, and the test still can', async () => {
+  test('a slow worker, a stream, a loop over events and a fake clock send each job once', async () => {
     const ran = await race(folder, await newDatabase(), fixture('slow-worker'), '--json');
-    expect(ran.stderr).toContain('{"calls":["/test"],"hasFile":false}');
-    expect(resultOf(ran)).toMatchObject({ verdict: 'unknown', command: { exitCode: 0 } });
-    expect(resultOf(ran).problems).toContainEqual(
-      expect.stringMatching(/background task tried to call 127/),
-    );
+    const calls = ['event', 'fake-timer', 'interval', 'pushed', 'written'];
+    expect(ran.stderr).toContain(JSON.stringify({ calls, file: 'line\n' }));
+    expect(resultOf(ran)).toMatchObject({ verdict: 'ok', command: { exitCode: 0 } });
   });
 
-  test('a thread gets no job of a repetition, and a slow worker sends none with GET', async () => {
+  test('a thread and a running process get no job of a repetition', async () => {
     const ran = await race(folder, await newDatabase(), fixture('handed-on'), '--json');
-    expect(ran.stderr).toContain('{"sent":1,"polled":true,"threadJobs":1}');
+    expect(ran.stderr).toContain('{"ofThread":2,"ofChild":2}');
+    const thread = expect.stringContaining('a worker thread');
+    const program = expect.stringContaining('another program');
     expect(resultOf(ran).pairs).toMatchObject([
-      { name: 'POST /thread', reason: expect.stringContaining('a worker thread') },
-      { name: 'POST /queue', outcome: 'ok' },
+      { name: 'POST /thread', reason: thread },
+      { name: 'POST /port', reason: thread },
+      { name: 'POST /message', reason: program },
+      { name: 'POST /pipe', reason: program },
+      { name: 'POST /signal', reason: program },
+      { name: 'POST /loader', outcome: 'ok' },
     ]);
-    const refusals = resultOf(ran).problems.filter((text) => text.includes('background task'));
-    expect(refusals).toHaveLength(1);
+  });
+
+  test("any package is rolled back, unless it works for the database's", async () => {
+    const cwd = join(folder, 'project');
+    mkdirSync(cwd);
+    const ran = await race(cwd, await newDatabase(), fixture('packages'), '--json');
+    const counts = { list: 1, ring: 1, compiled: 1, counter: 1, total: 1 };
+    expect(JSON.parse(ran.stderr)).toEqual({ ...counts, alerts: [], isOrmLeftAlone: true });
+    expect(resultOf(ran).verdict).toBe('ok');
+  });
+
+  test('memory that could not be put back is not sent anywhere, and the run does not pass', async () => {
+    const ran = await race(folder, await newDatabase(), fixture('long-loop'), '--json');
+    expect(ran.stderr).toContain('{"wrong":[]}');
+    expect(resultOf(ran).verdict).toBe('unknown');
+    expect(resultOf(ran).problems).toEqual([expect.stringContaining('long-loop.js')]);
   });
 
   test('the jobs of repetitions are taken out of queues in memory, and a pool is left alone', async () => {

@@ -158,10 +158,13 @@ describe.runIf(findServer('mongod'))('lockstep race on MongoDB', () => {
       expect(outcomesOf(result)['POST /modify']).toBe('accepted');
     });
 
-    test.each(['sparse', 'partial'])('warns of an upsert whose unique index is %s', (kind) => {
-      expect(remarksOn(`POST /${kind}`)).toEqual([
-        expect.stringContaining(`${kind}_votes has only a partial or sparse unique index on user`),
-      ]);
+    test('a sparse or partial index protects only the documents that it has', () => {
+      expect(outcomesOf(result)).toMatchObject({
+        'POST /sparse': 'unknown',
+        'POST /partial': 'unknown',
+        'POST /present': 'ok',
+        'POST /covered': 'ok',
+      });
     });
 
     test.each([
@@ -176,7 +179,7 @@ describe.runIf(findServer('mongod'))('lockstep race on MongoDB', () => {
       const body = { update, updates: [{ q: { user: 1 }, upsert: true }] };
       upserts.note('statement', { name: 'update', body });
       expect(await upserts.racesOf(['statement'], admin)).toEqual([
-        { text: expect.stringContaining(remark), isUnprotected: true },
+        expect.stringContaining(remark),
       ]);
     });
   });

@@ -14,6 +14,8 @@ export type Target =
       /** Whether the object is reached through `this`, or through an outer variable. */
       readonly isOuter?: boolean;
     }
+  /** An outer array, map or set, whose method the statement calls. collections.ts sees the call. */
+  | { readonly kind: 'collection'; readonly object: string }
   /** A property of an object whose expression may have a side effect, such as `getQueue()`. */
   | { readonly kind: 'result'; readonly object: string };
 
@@ -44,6 +46,11 @@ function scopeOf(code: AnyNode, isConstructor: boolean): Scope {
   childrenOf(code).forEach(visit);
   return { names, newObjects };
 }
+
+const isOuterIn = ({ names, newObjects }: Scope, object: string): boolean => {
+  const root = object.replace(/[^\w$].*/s, '');
+  return !names.has(root) && !newObjects.has(root);
+};
 
 /** Whether an expression only reads, if its getters do. */
 function isPure(node: AnyNode): boolean {
@@ -80,7 +87,7 @@ export function sitesOf(program: AnyNode, source: string): ReadonlyMap<number, r
     const name = textOf(property);
     if (property.type === 'PrivateIdentifier') return [{ kind: 'private', object, name }];
     const key = computed ? name : JSON.stringify(name);
-    const isOuter = !scope.names.has(object.replace(/[^\w$].*/s, ''));
+    const isOuter = isOuterIn(scope, object);
     return [{ kind: 'property', object, key: isPure(property) ? key : undefined, isOuter }];
   }
 
@@ -90,8 +97,10 @@ export function sitesOf(program: AnyNode, source: string): ReadonlyMap<number, r
       const isAssign = object.type === 'Identifier' && textOf(node.callee) === 'Object.assign';
       const [first] = node.arguments;
       if (isAssign && first && first.type !== 'ObjectExpression') return inObject(first, scope);
-      const isReordering = /^(sort|reverse)$/.test(textOf(property));
-      if (isReordering && isPure(object)) return inObject(object, scope);
+      const method = isPure(object) ? textOf(property) : '';
+      if (/^(sort|reverse|fill|copyWithin)$/.test(method)) return inObject(object, scope);
+      if (/^(push|unshift|splice|set|add)$/.test(method) && isOuterIn(scope, textOf(object)))
+        return [{ kind: 'collection', object: textOf(object) }];
     }
     return assignedBy(node).flatMap((target) => {
       if (target.type === 'MemberExpression') return inObject(target.object, scope, target);

@@ -1,4 +1,4 @@
-/** Logs an assignment that the application's code is about to make. */
+/** Logs an assignment that watched code is about to make. */
 import { types } from 'node:util';
 import { current } from '../work.ts';
 import { noteHandOver } from './hand-over.ts';
@@ -30,12 +30,14 @@ export type Assignment = readonly [
 
 type Undo = Change['undo'];
 
+const bytesMax = 16 << 20;
+
 const isPatchable = (value: unknown): value is object =>
   Object(value) === value && !types.isProxy(value);
 
 /** An object that was stored before an assignment replaced it has outlived its request. */
 function noteReplaced(value: unknown): void {
-  if (isPatchable(value)) logOf(value).isShared = true;
+  if (isPatchable(value)) logOf(value).wasStored = true;
 }
 
 function savedVariable({ get, set }: Accessor): Undo {
@@ -56,7 +58,15 @@ function savedProperty(object: object, key: PropertyKey, isOuter: boolean): Undo
   return (isShared) => (isShared || isOuter) && hasChanged() && Reflect.set(object, key, value);
 }
 
+/** The elements of a buffer or a typed array. A huge one holds data, not the links of a list. */
+function savedBytes({ buffer, byteOffset, byteLength }: ArrayBufferView): Undo {
+  const bytes = new Uint8Array(buffer, byteOffset, byteLength > bytesMax ? 0 : byteLength);
+  const before = bytes.slice();
+  return (isShared) => isShared && bytes.set(before);
+}
+
 function savedProperties(object: object): Undo {
+  if (ArrayBuffer.isView(object)) return savedBytes(object);
   const before: Record<PropertyKey, PropertyDescriptor> = Object.getOwnPropertyDescriptors(object);
   return (isShared) => {
     if (!isShared) return;
@@ -81,23 +91,36 @@ function takesJobs(object: object, key: PropertyKey | undefined, accessor?: Acce
   return changesOf(value).length > 0 || changes.some((change) => change.key === key);
 }
 
+/** Whether both read one variable. Each call of a function has its own, under the same name. */
+function isSame({ get, set }: Accessor, other: Change['get']): boolean {
+  const value = get();
+  const mark = {};
+  set(mark);
+  const isMarked = other?.() === mark;
+  set(value);
+  return isMarked;
+}
+
 export function noteAssignment([object, rawKey, accessor, isOuter = false]: Assignment): void {
   if (!isPatchable(object)) return;
   const key = keyIn(object, rawKey);
-  // Saving all elements of a buffer would cost too much.
-  if (key === undefined && ArrayBuffer.isView(object)) return;
   const work = current.getStore();
   if (!work?.isRepetition) {
     if (takesJobs(object, key, accessor)) noteHandOver();
-    return noteOthersAssignment(object, key);
+    return noteOthersAssignment(object, key, accessor && (({ get }) => isSame(accessor, get)));
   }
   const log = logOf(object);
   setOwner(log, 'watched');
+  if (isOuter && key === undefined) log.isOuter = true;
   const isSaved = log.changes.some((change) => change.kind === 'assign' && !change.key);
   const save = (): Undo => {
     if (accessor !== undefined) return savedVariable(accessor);
     return key === undefined ? savedProperties(object) : savedProperty(object, key, isOuter);
   };
   const isNeeded = key !== undefined || !isSaved;
-  noteChange(log, work, isNeeded ? { kind: 'assign', key, undo: save() } : undefined);
+  noteChange(
+    log,
+    work,
+    isNeeded ? { kind: 'assign', key, get: accessor?.get, undo: save() } : undefined,
+  );
 }

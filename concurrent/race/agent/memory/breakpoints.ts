@@ -7,36 +7,34 @@ import type { Debugger, Runtime, Session } from 'node:inspector';
 import { createRequire } from 'node:module';
 import { askInspector } from '../../../control/ask-inspector.ts';
 import { requireNoBundle } from '../source-lines.ts';
-import { pathOf } from '../source-maps.ts';
-import { sitesOf, type Target } from './assignment-sites.ts';
+import type { Target } from './assignment-sites.ts';
 import { type Assignment, noteAssignment } from './assignments.ts';
+import { noteOuter } from './collections.ts';
+import { Hits } from './long-loops.ts';
+import { forNewSites, noteScript, type Script, type Site } from './scripts.ts';
 import { noting } from './undo-log.ts';
-import { frameAt, isWatchedScript, ownerOf } from './watched-code.ts';
+import { isCalledForDatabase } from './watched-code.ts';
 
-type Script = Debugger.ScriptParsedEventDataType;
-
-interface Site {
-  readonly location: Debugger.Location;
-  readonly targets: readonly Target[];
-  /** Stands for the variables of the site's script. */
-  readonly variables: object;
-  breakpointId?: string;
-  hits: number;
+interface Breakpoint {
+  readonly site: Site;
+  /** Its index in `breakpoints`. */
+  readonly index: number;
+  /** Undefined while the breakpoint is removed. */
+  id?: string | undefined;
 }
 
 /** The global through which a condition calls `onHit`. */
 const hookName = '__lockstepRace';
-/** A hit takes about 0.1 ms. So a site in a long loop is left alone until the next repetition. */
-const hitsMax = 1000;
+/** The repetitions of a race in which a long loop is watched. Two show which objects are shared. */
+const longLoopsMax = 2;
 const objectGroup = 'lockstep-race';
-const nodeRequire = createRequire(process.execPath);
 
-const sites: Site[] = [];
-/** The sites that were hit since the last repetition began. */
-const hitSites = new Set<Site>();
-const sitesByBreakpoint = new Map<string, Site>();
-/** The scripts that have no breakpoints yet. Jest loads each file again for each test file. */
-const newScripts = new Map<string, readonly Script[]>();
+const breakpoints: Breakpoint[] = [];
+const breakpointsById = new Map<string, Breakpoint>();
+/** The hits since the last repetition began. */
+const hits = new Map<Breakpoint, Hits>();
+/** For each breakpoint in a long loop: how often it has been removed in this race. */
+const removals = new Map<Breakpoint, number>();
 let session: Session | undefined;
 
 const ask = <T>(method: string, parameters?: object): T =>
@@ -48,6 +46,7 @@ function expressionOf(target: Exclude<Target, { kind: 'result' }>): string {
   const value = `${hookName}Value`;
   const accessorOf = (place: string): string =>
     `{ get: () => ${place}, set: (${value}) => { ${place} = ${value}; } }`;
+  if (target.kind === 'collection') return `() => ${hookName}.onCollection(${target.object})`;
   if (target.kind === 'property')
     return `() => [${target.object}, ${target.key}, undefined, ${target.isOuter}]`;
   const name = JSON.stringify(target.name);
@@ -57,38 +56,65 @@ function expressionOf(target: Exclude<Target, { kind: 'result' }>): string {
   return `(${object}) => [${object} = ${target.object}, ${name}, ${field}]`;
 }
 
-function setBreakpoint(site: Site, index: number): void {
+function arm(breakpoint: Breakpoint): void {
+  const { site, index, id } = breakpoint;
+  if (id !== undefined) return;
   const { location, targets } = site;
   const expressions = targets.flatMap((one) => (one.kind === 'result' ? [] : expressionOf(one)));
   const condition = `${hookName}(${index}, [${expressions}])`;
-  const { breakpointId } = ask<Debugger.SetBreakpointReturnType>('Debugger.setBreakpoint', {
-    location,
-    condition,
-  });
-  sitesByBreakpoint.set(breakpointId, site);
-  site.breakpointId = breakpointId;
+  try {
+    const { breakpointId } = ask<Debugger.SetBreakpointReturnType>('Debugger.setBreakpoint', {
+      location,
+      condition,
+    });
+    breakpoint.id = breakpointId;
+    breakpointsById.set(breakpointId, breakpoint);
+  } catch (error) {
+    // V8 has discarded the function, because nothing can call it.
+    if (!String(error).includes('Could not resolve breakpoint')) throw error;
+  }
+}
+
+function remove(breakpoint: Breakpoint): void {
+  ask('Debugger.removeBreakpoint', { breakpointId: breakpoint.id });
+  breakpoint.id = undefined;
+  removals.set(breakpoint, (removals.get(breakpoint) ?? 0) + 1);
+}
+
+type Expression = (variables: object) => Assignment | undefined;
+
+function evaluate(expression: Expression, { variables }: Site, ofSite: Hits): void {
+  try {
+    const assignment = expression(variables);
+    if (assignment === undefined) return;
+    noteAssignment(assignment);
+    if (assignment[0] !== variables) ofSite.addObject(assignment[0]);
+  } catch {
+    // The statement has yet to make the object, or it will throw the same error.
+  }
 }
 
 /** The condition of every breakpoint. It returns whether the debugger must stop. */
-function onHit(index: number, expressions: ((variables: object) => Assignment)[]): boolean {
-  const site = sites[index]!;
+function onHit(index: number, expressions: readonly Expression[]): boolean {
+  const breakpoint = breakpoints[index]!;
+  const { site } = breakpoint;
+  let mustStop = false;
   noting(() => {
-    hitSites.add(site);
-    if (++site.hits === hitsMax)
-      ask('Debugger.removeBreakpoint', { breakpointId: site.breakpointId });
-    for (const expression of expressions)
-      try {
-        noteAssignment(expression(site.variables));
-      } catch {
-        // The statement has yet to make the object, or it will throw the same error.
-      }
+    const ofSite = hits.get(breakpoint) ?? new Hits(site.file);
+    hits.set(breakpoint, ofSite);
+    if (!site.servesDatabase || !isCalledForDatabase()) {
+      for (const expression of expressions) evaluate(expression, site, ofSite);
+      mustStop = expressions.length < site.targets.length;
+    }
+    if (ofSite.count()) remove(breakpoint);
   });
-  return expressions.length < site.targets.length;
+  return mustStop;
 }
 
 /** Only a debugger that has stopped can call a function and prevent its side effects. */
 function onPause({ hitBreakpoints = [], callFrames }: Debugger.PausedEventDataType): void {
-  for (const target of hitBreakpoints.flatMap((id) => sitesByBreakpoint.get(id)?.targets ?? [])) {
+  const targets = hitBreakpoints.flatMap((id) => breakpointsById.get(id)?.site.targets ?? []);
+  for (const target of targets) {
     if (target.kind !== 'result') continue;
     const { result, exceptionDetails } = ask<Runtime.EvaluateReturnType>(
       'Debugger.evaluateOnCallFrame',
@@ -109,16 +135,8 @@ function onPause({ hitBreakpoints = [], callFrames }: Debugger.PausedEventDataTy
 
 const hook = Object.assign(onHit, {
   onResult: (object: unknown): void => noting(() => noteAssignment([object, undefined])),
+  onCollection: noteOuter,
 });
-
-function onScript(script: Script): void {
-  const { url, executionContextId } = script;
-  if (!isWatchedScript(url)) return;
-  const others = newScripts
-    .get(url)
-    ?.filter((one) => one.executionContextId === executionContextId);
-  newScripts.set(url, [...(others ?? []), script]);
-}
 
 /** Returns undefined if the script has been collected as garbage. */
 function sourceOf({ scriptId }: Script): string | undefined {
@@ -130,41 +148,14 @@ function sourceOf({ scriptId }: Script): string | undefined {
   }
 }
 
-/** The place of an offset in the source, with lines and columns from 0. */
-function locationsIn(source: string, script: Script): (offset: number) => Debugger.Location {
-  const { scriptId, startLine, startColumn } = script;
-  const breaks = [...source.matchAll(/\r\n|[\n\r\u2028\u2029]/g)];
-  const starts = [-startColumn, ...breaks.map((found) => found.index + found[0].length)];
-  let line = 0;
-  return (offset) => {
-    while (starts[line + 1]! <= offset) line++;
-    return { scriptId, lineNumber: startLine + line, columnNumber: offset - starts[line]! };
-  };
-}
-
-function watchScript(script: Script, parser: string): void {
-  const source = sourceOf(script);
-  if (source === undefined) return;
-  const { parse }: typeof import('acorn') = nodeRequire(parser);
-  const sourceType = script.isModule ? 'module' : 'commonjs';
-  const found = sitesOf(parse(source, { ecmaVersion: 'latest', sourceType }), source);
-  const locationOf = locationsIn(source, script);
-  const variables = {};
-  for (const [offset, targets] of [...found].sort(([a], [b]) => a - b)) {
-    const location = locationOf(offset);
-    const frame = frameAt(script.url, location.lineNumber + 1, location.columnNumber! + 1);
-    if (ownerOf(frame) !== 'watched') continue;
-    sites.push({ location, targets, variables, hits: 0 });
-    setBreakpoint(sites.at(-1)!, sites.length - 1);
-  }
-}
-
 /** The debugger is never disabled again, because that would discard V8's coverage of the suite. */
 function connect(): void {
-  const { Session }: typeof import('node:inspector') = nodeRequire('node:inspector');
+  const { Session }: typeof import('node:inspector') = createRequire(process.execPath)(
+    'node:inspector',
+  );
   session = new Session();
   session.connect();
-  session.on('Debugger.scriptParsed', ({ params }) => onScript(params));
+  session.on('Debugger.scriptParsed', ({ params }) => noteScript(params));
   session.on('Debugger.paused', ({ params }) => onPause(params));
   ask('Debugger.enable');
   unwatchAssignments();
@@ -174,25 +165,20 @@ function connect(): void {
 export function setBreakpoints(parser: string): void {
   requireNoBundle();
   if (session === undefined) connect();
-  for (const [url, scripts] of newScripts) {
-    try {
-      for (const script of scripts) watchScript(script, parser);
-    } catch (error) {
-      throw new Error(`what ${pathOf(url)} keeps in memory cannot be put back: ${error}`);
-    }
-    newScripts.delete(url);
-  }
+  for (const breakpoint of removals.keys()) arm(breakpoint);
+  removals.clear();
+  forNewSites(parser, sourceOf, (site) => {
+    breakpoints.push({ site, index: breakpoints.length });
+    arm(breakpoints.at(-1)!);
+  });
 }
 
 /** Must be called before each repetition. */
 export function watchAssignments(globals: typeof globalThis): void {
   for (const object of [globalThis, globals])
     Object.defineProperty(object, hookName, { value: hook, configurable: true });
-  for (const site of hitSites) {
-    if (site.hits >= hitsMax) setBreakpoint(site, sites.indexOf(site));
-    site.hits = 0;
-  }
-  hitSites.clear();
+  for (const [breakpoint, count] of removals) if (count < longLoopsMax) arm(breakpoint);
+  hits.clear();
   ask('Debugger.setBreakpointsActive', { active: true });
 }
 

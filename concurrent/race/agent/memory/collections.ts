@@ -6,6 +6,7 @@ import { noteHandOver } from './hand-over.ts';
 import {
   type Change,
   changesOf,
+  isShared,
   logOf,
   noteChange,
   noteOthersCall,
@@ -82,6 +83,10 @@ const settingInMap: Describer = (map: Map<unknown, unknown>, [key, value]) => {
   return { kind: 'add', items: [value], undo };
 };
 
+/** A new key is left in a weak map, where it is lost with its object. */
+const settingInWeakMap: Describer = (map: WeakMap<object, unknown>, args) =>
+  map.has(args[0] as object) ? settingInMap(map as never, args) : undefined;
+
 function takingFromMap(map: Map<unknown, unknown>, keys: readonly unknown[]): Effect {
   const entries = keys.filter((key) => map.has(key)).map((key) => [key, map.get(key)] as const);
   function undo(): void {
@@ -104,12 +109,18 @@ const listening: Describer = (emitter: EventEmitter, [event, listener]) => ({
   undo: () => emitter.removeListener(event as string, listener as Method),
 });
 
+/** Must be called before watched code calls a method of an object that it reaches from outside. */
+export function noteOuter(object: object): void {
+  if (Array.isArray(object) || types.isMap(object) || types.isSet(object))
+    logOf(object).isOuter = true;
+}
+
 function note(target: object, work: Work, effect: Effect | undefined): void {
   const log = logOf(target);
   if (effect === undefined || log.owner === 'other') return;
   noteChange(log, work, effect);
   if (log.owner !== 'package' && effect.items.some(isResource)) log.hasResources = true;
-  if (!log.isShared || log.owner !== undefined || effect.kind === 'take') return;
+  if (!isShared(log) || log.owner !== undefined || effect.kind === 'take') return;
   // This function, `noting`, its action and the patched method are on the stack.
   const caller = callerKind(4);
   // The maps of packages are mostly indexes of caches, which must agree with other structures.
@@ -160,6 +171,8 @@ export function watchCollections(globals: typeof globalThis): void {
     delete: takingFromMap,
     clear: (map: Map<unknown, unknown>) => takingFromMap(map, [...map.keys()]),
   });
+  // Compilers turn private fields into weak maps.
+  watch(globals.WeakMap.prototype, { set: settingInWeakMap });
   watch(globals.Set.prototype, {
     add: addingToSet,
     delete: takingFromSet,

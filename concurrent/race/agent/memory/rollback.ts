@@ -6,7 +6,7 @@ import type http from 'node:http';
 import { unwatchAssignments, watchAssignments } from './breakpoints.ts';
 import { unwatchCollections, watchCollections } from './collections.ts';
 import { hasHandedOver } from './hand-over.ts';
-import { clearTimers } from './timers.ts';
+import { bypassFakeTimers, clearTimers } from './timers.ts';
 import { undoChanges } from './undo-log.ts';
 
 /** Jest runs the service in a context that has its own `Array`, `Map` and `Set`. */
@@ -22,13 +22,18 @@ export function watchMemory(server: http.Server): void {
   const globals = globalsOf(server);
   watchAssignments(globals);
   watchCollections(globals);
+  bypassFakeTimers(globals);
 }
 
-/** Must be called before the suite goes on. Returns whether a worker has taken a job already. */
-export function rollBackMemory(): boolean {
+/**
+ * Must be called before the suite goes on. Returns whether a worker has taken a job already. If
+ * some memory cannot be put back, `onFailure` gets the reason.
+ */
+export function rollBackMemory(onFailure: (reason: string) => void): boolean {
   clearTimers();
   unwatchAssignments();
   unwatchCollections();
-  undoChanges();
+  const failure = undoChanges();
+  if (failure !== undefined) onFailure(failure);
   return hasHandedOver();
 }

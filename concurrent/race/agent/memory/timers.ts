@@ -4,7 +4,7 @@
  * not do, because the code that waits for one may hold a lock or a place in a package's queue.
  */
 import timers from 'node:timers';
-import { current, type Method, patch, type Work } from '../work.ts';
+import { current, isRepeating, type Method, patch, type Work } from '../work.ts';
 import { callerKind } from './watched-code.ts';
 
 /** The real functions, which are saved at the start because they are patched later. */
@@ -15,6 +15,11 @@ const timeouts = new Set<NodeJS.Timeout>();
 const unawaited = new Set<NodeJS.Timeout>();
 /** For each repetition: the length of the timer that it has cleared last. */
 const clearedLengths = new WeakMap<Work, unknown>();
+
+/** The agent's timer functions, which a test may later replace with fake ones. */
+const ownTimers = new Map<string, Method>();
+/** For each context whose fake timers are bypassed: the functions that end this. */
+const bypasses = new Map<object, readonly (() => void)[]>();
 
 const lengthOf = (timer: unknown): unknown => Object(timer)._idleTimeout;
 
@@ -28,7 +33,7 @@ export function restart(timer: NodeJS.Timeout, millis: number): void {
 
 /** `agentFrames` is the number of the agent's functions on the stack, without this one. */
 const isOfRepeatedApplication = (agentFrames: number): boolean =>
-  current.getStore()?.isRepetition === true && callerKind(agentFrames + 1) === 'watched';
+  isRepeating() && callerKind(agentFrames + 1) === 'watched';
 
 /** Must be called by the patched `setTimeout` or `setInterval` itself. */
 export function noteTimer(timer: NodeJS.Timeout, kind: 'timeout' | 'interval'): void {
@@ -59,6 +64,25 @@ export function protectTimersIn(object: object): void {
     });
 }
 
+/** Must be called when the agent has patched the global timers. */
+export function saveTimers(): void {
+  for (const name of ['setTimeout', 'setInterval', 'clearTimeout', 'clearInterval'])
+    ownTimers.set(name, Reflect.get(globalThis, name));
+}
+
+/** Gives repetitions real timers. A fake one would fire when the test moves its clock on. */
+export function bypassFakeTimers(globals: object): void {
+  if (bypasses.has(globals)) return;
+  const ends = [...ownTimers].flatMap(([name, own]) => {
+    let value = Reflect.get(globals, name);
+    if (value === own) return [];
+    const get = (): Method => (isOfRepeatedApplication(1) ? own : value);
+    Object.defineProperty(globals, name, { get, set: (next) => (value = next) });
+    return () => void Object.defineProperty(globals, name, { value, writable: true });
+  });
+  bypasses.set(globals, ends);
+}
+
 /** Makes the pending timeouts fire at once. Returns whether there were any. */
 export function fireTimers(): boolean {
   const pending = [...timeouts].filter(isPending);
@@ -70,4 +94,6 @@ export function clearTimers(): void {
   for (const timer of [...timeouts, ...unawaited]) clearTimeout(timer);
   timeouts.clear();
   unawaited.clear();
+  for (const end of [...bypasses.values()].flat()) end();
+  bypasses.clear();
 }

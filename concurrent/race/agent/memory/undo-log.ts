@@ -14,6 +14,8 @@ export interface Change {
   readonly key?: PropertyKey | undefined;
   /** The values that a method adds or takes. */
   readonly items?: readonly unknown[];
+  /** Reads the variable or private field that is assigned. */
+  readonly get?: (() => unknown) | undefined;
   readonly undo: (isShared: boolean) => void;
 }
 
@@ -22,7 +24,14 @@ export interface Log {
   changes: Change[];
   /** The first repetition that has changed the object. */
   firstWork?: Work;
-  isShared?: true;
+  /** Whether another repetition has changed it too. */
+  isChangedTwice?: true;
+  /** Whether an assignment has replaced it, so that it was stored before. */
+  wasStored?: true;
+  /** Whether it is reached through `this` or an outer variable, which a request seldom makes. */
+  isOuter?: true;
+  /** The file of a long loop that has probably changed more objects like this one, unwatched. */
+  longLoop?: string;
   /** Whose code changes the object. Only a collection's methods can be called by other code. */
   owner?: Owner;
   /** Whether a repetition has put a resource, such as a connection, into it or taken one out. */
@@ -58,8 +67,13 @@ export function logOf(target: object): Log {
 
 export function noteChange(log: Log, work: Work, change: Change | undefined): void {
   log.firstWork ??= work;
-  if (work !== log.firstWork) log.isShared = true;
+  if (work !== log.firstWork) log.isChangedTwice = true;
   if (change !== undefined) log.changes.push(change);
+}
+
+export function noteLongLoop(object: unknown, file: string): void {
+  const log = logs.get(object as object);
+  if (log !== undefined) log.longLoop = file;
 }
 
 export function setOwner(log: Log, owner: Owner): void {
@@ -68,10 +82,16 @@ export function setOwner(log: Log, owner: Owner): void {
 }
 
 /** Keeps a later undo from overwriting what other code is about to assign. */
-export function noteOthersAssignment(target: object, key: PropertyKey | undefined): void {
+export function noteOthersAssignment(
+  target: object,
+  key: PropertyKey | undefined,
+  isSamePlace: (change: Change) => boolean = () => true,
+): void {
   const log = logs.get(target);
   const mayOverwrite = (change: Change): boolean =>
-    change.kind === 'assign' && (key === undefined || (change.key ?? key) === key);
+    change.kind === 'assign' &&
+    (key === undefined || (change.key ?? key) === key) &&
+    isSamePlace(change);
   if (log !== undefined) log.changes = log.changes.filter((change) => !mayOverwrite(change));
 }
 
@@ -80,25 +100,40 @@ export function noteOthersCall(collection: object): void {
   noteOthersAssignment(collection, 'length');
 }
 
-function changesToUndo({ target, changes, isShared, owner, hasResources }: Log): readonly Change[] {
+export const isShared = ({ isChangedTwice, wasStored, isOuter }: Log): boolean =>
+  (isChangedTwice ?? wasStored ?? isOuter) === true;
+
+function changesToUndo(log: Log): readonly Change[] {
+  const { target, changes, owner, hasResources } = log;
   const isTakenFrom = changes.some(({ kind }) => kind === 'take');
   // A pool would lose its new connections, and a package may count what it takes.
   const isPool = isTakenFrom && (hasResources || owner === 'package');
-  if (!isShared || isPool) return changes.filter(({ kind }) => kind === 'assign');
+  if (!isShared(log) || isPool) return changes.filter(({ kind }) => kind === 'assign');
   // What was taken may have been added during the race, and be done, as a waiter for a lock is.
   return changedByOthers.has(target) ? changes.filter(({ kind }) => kind !== 'take') : changes;
 }
 
-/** Undoes the changes of each object, the newest first, and empties the logs. */
-export function undoChanges(): void {
-  for (const log of due)
-    for (const { undo } of changesToUndo(log).toReversed())
-      try {
-        undo(log.isShared === true);
-      } catch {
-        // A setter has refused its old value, or the application has frozen a collection.
-      }
+/** Returns why the object is not as it was, or undefined if it is. */
+function undoChangesOf(log: Log): string | undefined {
+  let failure = log.longLoop && `a loop in ${log.longLoop} changes too many objects`;
+  for (const { undo } of changesToUndo(log).toReversed())
+    try {
+      undo(isShared(log));
+    } catch {
+      failure ??= 'an object refuses its old value';
+    }
+  // An object of one request, such as a response that has been sent, need not be as it was.
+  return log.isChangedTwice && failure;
+}
+
+/**
+ * Undoes the changes of each object, the newest first, and empties the logs. Returns why some
+ * memory is not as it was, or undefined if all is.
+ */
+export function undoChanges(): string | undefined {
+  const failure = [...due].map(undoChangesOf).find((one) => one !== undefined);
   due.clear();
   logs = new WeakMap();
   changedByOthers = new WeakSet();
+  return failure;
 }

@@ -1,54 +1,42 @@
-/**
- * The code whose memory is rolled back: the application's, and that of packages which hold its jobs
- * and counts. Other packages are left alone, because their memory may mirror something that no
- * rollback reaches, as a driver's mirrors its connection.
- */
-import { callerFrame, fileOf, isInApplicationFile, sourceOfFrame } from '../source-lines.ts';
+/** The code whose memory is rolled back: the application's, and that of most of its packages. */
+import {
+  callerFrame,
+  callerFrames,
+  fileOf,
+  isInApplicationFile,
+  sourceOfFrame,
+} from '../source-lines.ts';
+import { packageOf, type Role, roleOf } from './packages.ts';
 
-/** The packages, or their files, that keep jobs or counts in memory and own no connection. */
-const holders = [
-  '@segment/analytics-core/',
-  '@segment/analytics-node/',
-  'async/',
-  'bottleneck/',
-  'express-rate-limit/',
-  'express-session/session/memory.js',
-  'fastq/',
-  'lodash/debounce.js',
-  'lodash.debounce/',
-  'lodash.throttle/',
-  'p-limit/',
-  'p-queue/',
-  'p-retry/',
-  'p-throttle/',
-  'prom-client/',
-  'retry/',
-  'reusify/',
-  'yocto-queue/',
-];
-
-/** `other` is Node or the agent. */
-export type Owner = 'watched' | 'package' | 'other';
-
-/** Whose code a line of a stack is in. A bundle's source map tells its parts from each other. */
-export function ownerOf(frame: string): Owner {
+/** The role of a package's code. The application's is `service`. `other` is Node or the agent. */
+export function roleAt(frame: string): Role | 'other' {
   const isOwnFile = isInApplicationFile(frame);
+  // A bundle's source map tells its parts from each other.
   const file = isOwnFile ? sourceOfFrame(frame).file : fileOf(frame);
-  const [, inPackage] = /.*\/node_modules\/(.*)/.exec(file) ?? [];
-  if (inPackage === undefined) return isOwnFile ? 'watched' : 'other';
-  if (inPackage.endsWith('/race-agent.cjs')) return 'other';
-  return holders.some((start) => inPackage.startsWith(start)) ? 'watched' : 'package';
+  const folder = packageOf(file);
+  if (folder === undefined) return isOwnFile ? 'service' : 'other';
+  return file.endsWith('/race-agent.cjs') ? 'other' : roleOf(folder);
 }
 
+export const isWatched = (role: Role | 'other'): boolean => role === 'service' || role === 'both';
+
+/** Whether the running code, whose role is `both`, works for the database's packages. */
+export const isCalledForDatabase = (): boolean =>
+  callerFrames()
+    // The condition of a breakpoint has a frame of its own.
+    .filter((frame) => !frame.includes('(eval at '))
+    .map(roleAt)
+    .find((role) => role === 'service' || role === 'database') === 'database';
+
+export type Owner = 'watched' | 'package' | 'other';
+
 /** Whose code has called a patched function. `agentFrames` counts the agent's calls since then. */
-export const callerKind = (agentFrames: number): Owner => ownerOf(callerFrame(agentFrames + 1));
+export function callerKind(agentFrames: number): Owner {
+  const role = roleAt(callerFrame(agentFrames + 1));
+  if (role === 'other') return role;
+  return role === 'service' || (role === 'both' && !isCalledForDatabase()) ? 'watched' : 'package';
+}
 
 /** `url` is the name that V8 has for a script. Lines and columns count from 1. */
 export const frameAt = (url: string, line: number, column: number): string =>
   `at ${url}:${line}:${column}`;
-
-/** Whether any part of a script may be watched. */
-export function isWatchedScript(url: string): boolean {
-  const frame = frameAt(url, 1, 1);
-  return isInApplicationFile(frame) || ownerOf(frame) === 'watched';
-}

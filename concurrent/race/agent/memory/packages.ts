@@ -1,0 +1,128 @@
+/**
+ * Decides which packages are rolled back. A repetition reaches nothing outside its process but the
+ * database. So only the memory of the database's packages must move on with a race, as a driver's
+ * mirrors its connection. Any other package may hold jobs, unless it is known not to.
+ */
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { pathOf } from '../source-maps.ts';
+
+/** Whom a package works for. A library such as lodash may work for `both`. */
+export type Role = 'service' | 'database' | 'both' | 'unwatched';
+
+/** The real functions, which are saved at the start because a test may mock them. */
+const fs = { existsSync, readFileSync, realpathSync };
+
+const drivers = /^(pg|postgres|mysql2?|mariadb|mongodb)$/;
+/** The packages that may hold connections although they name no driver. */
+const connectionHolders = /pool|^(pg-|tarn$|kysely$|[@.]?prisma\b)/;
+/**
+ * Web frameworks, test runners, compilers and large libraries that only compute. They hold no jobs,
+ * and watching them takes time.
+ */
+const tools = [
+  /^(express|fastify|koa|next|@hapi\/hapi|@nestjs\/core)$/,
+  /^(ava|c8|chai|mocha|nyc|sinon|supertest|tap|vite|vitest|jest(-.*)?|@(jest|vitest)\/.*)$/,
+  /^(acorn|ts-jest|ts-node|tsx|typescript|@swc\/core|@babel\/(?!runtime).*)$/,
+  /^(ajv|class-(transformer|validator)|graphql|joi|validator|yup|zod)$/,
+  /^(bcryptjs|date-fns|jsonwebtoken|luxon|moment)$/,
+];
+/** The most code that a watched package may have loaded. A megabyte takes a second or two. */
+const lengthMax = 1_000_000;
+const runtimeFields = ['dependencies', 'optionalDependencies'];
+const driverFields = [...runtimeFields, 'peerDependencies', 'peerDependenciesMeta'];
+
+/** The folders of the packages that each kind of code needs, directly or through others. */
+const neededBy = {
+  service: new Set<string>(),
+  database: new Set<string>(),
+  tools: new Set<string>(),
+};
+type User = keyof typeof neededBy;
+
+const manifests = new Map<string, Record<string, object | undefined>>();
+const notedFiles = new Set<string>();
+const projects = new Set<string>();
+/** The packages that have opened a connection to the database. */
+const foundDrivers = new Set<string>();
+/** The length of the files that each package has loaded. */
+const lengths = new Map<string, number>();
+
+/** The folder of the package that a file belongs to. */
+export const packageOf = (file: string): string | undefined =>
+  /.*\/node_modules\/(@[^/]+\/)?[^/]+/.exec(file)?.[0];
+
+/** The packages that these fields of the folder's `package.json` name, if it has such a file. */
+function namesIn(folder: string, fields: readonly string[]): readonly string[] {
+  if (!manifests.has(folder))
+    try {
+      manifests.set(folder, JSON.parse(fs.readFileSync(join(folder, 'package.json'), 'utf8')));
+    } catch {
+      manifests.set(folder, {});
+    }
+  return fields.flatMap((field) => Object.keys(manifests.get(folder)?.[field] ?? {}));
+}
+
+const ancestorsOf = (folder: string): readonly string[] =>
+  dirname(folder) === folder ? [folder] : [folder, ...ancestorsOf(dirname(folder))];
+
+/** The folders of those packages. A workspace's package is left out, as a part of the project. */
+function dependenciesOf(folder: string, fields: readonly string[]): readonly string[] {
+  const places = ancestorsOf(folder).map((above) => join(above, 'node_modules'));
+  return namesIn(folder, fields).flatMap((name) => {
+    const place = places.find((one) => fs.existsSync(join(one, name)));
+    return (place && packageOf(pathOf(fs.realpathSync(join(place, name))))) ?? [];
+  });
+}
+
+/** The role that a package has whoever needs it. */
+function fixedRoleOf(folder: string): User | undefined {
+  const name = folder.replace(/.*\/node_modules\//, '');
+  const hasDriver = [name, ...namesIn(folder, driverFields)].some((one) => drivers.test(one));
+  if (hasDriver || connectionHolders.test(name)) return 'database';
+  return tools.some((pattern) => pattern.test(name)) ? 'tools' : undefined;
+}
+
+function need(folder: string, user: User): void {
+  if (neededBy[user].has(folder)) return;
+  neededBy[user].add(folder);
+  for (const one of dependenciesOf(folder, runtimeFields)) needUnlessFixed(one, user);
+}
+
+function needUnlessFixed(folder: string, user: User): void {
+  if (fixedRoleOf(folder) === undefined) need(folder, user);
+}
+
+function noteProject(folder: string): void {
+  if (projects.has(folder)) return;
+  projects.add(folder);
+  for (const one of dependenciesOf(folder, [...runtimeFields, 'devDependencies']))
+    needUnlessFixed(one, 'service');
+}
+
+/** Must be called for all files that the process has loaded, before a role is asked for. */
+export function noteFile(file: string, length: number): void {
+  if (notedFiles.has(file)) return;
+  notedFiles.add(file);
+  const folder = packageOf(file);
+  if (folder === undefined) return ancestorsOf(dirname(file)).forEach(noteProject);
+  lengths.set(folder, (lengths.get(folder) ?? 0) + length);
+  const role = fixedRoleOf(folder);
+  if (role !== undefined) need(folder, role);
+}
+
+/** Must be called with the file that opens a connection to the database. */
+export function noteDriverFile(file: string): void {
+  const folder = packageOf(file);
+  if (folder === undefined) return;
+  foundDrivers.add(folder);
+  need(folder, 'database');
+}
+
+export function roleOf(folder: string): Role {
+  const isOfService = neededBy.service.has(folder) && !foundDrivers.has(folder);
+  if (neededBy.database.has(folder) && !isOfService) return 'database';
+  const isOfTools = neededBy.tools.has(folder) && !isOfService;
+  if (isOfTools || lengths.get(folder)! > lengthMax) return 'unwatched';
+  return neededBy.database.has(folder) ? 'both' : 'service';
+}

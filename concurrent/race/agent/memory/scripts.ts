@@ -1,0 +1,102 @@
+/** Finds the statements to watch in the scripts that the process has loaded. */
+import type { Debugger } from 'node:inspector';
+import { createRequire } from 'node:module';
+import { isInApplicationFile } from '../source-lines.ts';
+import { pathOf } from '../source-maps.ts';
+import { sitesOf, type Target } from './assignment-sites.ts';
+import { noteFile } from './packages.ts';
+import { frameAt, isWatched, roleAt } from './watched-code.ts';
+
+export type Script = Debugger.ScriptParsedEventDataType;
+
+export interface Site {
+  readonly file: string;
+  readonly location: Debugger.Location;
+  readonly targets: readonly Target[];
+  /** Stands for the variables of the site's script. */
+  readonly variables: object;
+  /** Whether the database's packages use the site too. */
+  readonly servesDatabase: boolean;
+}
+
+/** A site's offset in its script, and its targets. */
+type Found = readonly [offset: number, targets: readonly Target[]];
+
+const nodeRequire = createRequire(process.execPath);
+/** The scripts that have not been searched. Jest loads each file again for each test file. */
+const newScripts = new Map<string, readonly Script[]>();
+const foundByHash = new Map<string, readonly Found[]>();
+
+export function noteScript(script: Script): void {
+  const { url, executionContextId } = script;
+  if (roleAt(frameAt(url, 1, 1)) === 'other') return;
+  const others = newScripts
+    .get(url)
+    ?.filter((one) => one.executionContextId === executionContextId);
+  newScripts.set(url, [...(others ?? []), script]);
+}
+
+/** The place of an offset in the source, with lines and columns from 0. */
+function locationsIn(source: string, script: Script): (offset: number) => Debugger.Location {
+  const { scriptId, startLine, startColumn } = script;
+  const breaks = [...source.matchAll(/\r\n|[\n\r\u2028\u2029]/g)];
+  const starts = [-startColumn, ...breaks.map((found) => found.index + found[0].length)];
+  let line = 0;
+  return (offset) => {
+    while (starts[line + 1]! <= offset) line++;
+    return { scriptId, lineNumber: startLine + line, columnNumber: offset - starts[line]! };
+  };
+}
+
+function foundIn({ hash, isModule }: Script, source: string, parser: string): readonly Found[] {
+  if (!foundByHash.has(hash)) {
+    const { parse }: typeof import('acorn') = nodeRequire(parser);
+    const sourceType = isModule ? 'module' : 'commonjs';
+    const found = sitesOf(parse(source, { ecmaVersion: 'latest', sourceType }), source);
+    foundByHash.set(
+      hash,
+      [...found].sort(([a], [b]) => a - b),
+    );
+  }
+  return foundByHash.get(hash)!;
+}
+
+function sitesIn(script: Script, source: string, parser: string): readonly Site[] {
+  const locationOf = locationsIn(source, script);
+  const file = pathOf(script.url);
+  const variables = {};
+  return foundIn(script, source, parser).flatMap(([offset, targets]) => {
+    const location = locationOf(offset);
+    const role = roleAt(frameAt(script.url, location.lineNumber + 1, location.columnNumber! + 1));
+    if (!isWatched(role)) return [];
+    return { file, location, targets, variables, servesDatabase: role === 'both' };
+  });
+}
+
+/**
+ * Passes on the sites of the scripts that have been loaded since the last call. `parser` is the
+ * path of acorn. `sourceOf` returns undefined if the script has been collected as garbage.
+ */
+export function forNewSites(
+  parser: string,
+  sourceOf: (script: Script) => string | undefined,
+  onSite: (site: Site) => void,
+): void {
+  // This is a copy, because loading the parser adds a script.
+  const loaded = [...newScripts];
+  for (const [url, scripts] of loaded) noteFile(pathOf(url), scripts[0]!.length ?? 0);
+  for (const [url, scripts] of loaded) {
+    const start = frameAt(url, 1, 1);
+    // A bundle may begin with a package that is not watched.
+    const mayBeWatched = isInApplicationFile(start) || isWatched(roleAt(start));
+    try {
+      for (const script of mayBeWatched ? scripts : []) {
+        const source = sourceOf(script);
+        if (source !== undefined) sitesIn(script, source, parser).forEach(onSite);
+      }
+    } catch (error) {
+      throw new Error(`what ${pathOf(url)} keeps in memory cannot be put back: ${error}`);
+    }
+    newScripts.delete(url);
+  }
+}

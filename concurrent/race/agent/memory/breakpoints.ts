@@ -12,7 +12,7 @@ import { type Assignment, noteAssignment } from './assignments.ts';
 import { noteOuter } from './collections.ts';
 import { Hits } from './long-loops.ts';
 import { forNewSites, noteScript, type Script, type Site } from './scripts.ts';
-import { noting } from './undo-log.ts';
+import { leaveToDatabase, noting } from './undo-log.ts';
 import { isCalledForDatabase } from './watched-code.ts';
 
 interface Breakpoint {
@@ -83,12 +83,15 @@ function remove(breakpoint: Breakpoint): void {
 
 type Expression = (variables: object) => Assignment | undefined;
 
-function evaluate(expression: Expression, { variables }: Site, ofSite: Hits): void {
+function evaluate(expression: Expression, site: Site, isForDatabase: boolean, ofSite: Hits): void {
   try {
-    const assignment = expression(variables);
+    const assignment = expression(site.variables);
     if (assignment === undefined) return;
+    const [object, key] = assignment;
+    const isVariable = object === site.variables;
+    if (isForDatabase) return leaveToDatabase(Object(object), isVariable ? key : undefined);
     noteAssignment(assignment);
-    if (assignment[0] !== variables) ofSite.addObject(assignment[0]);
+    if (!isVariable) ofSite.addObject(object);
   } catch {
     // The statement has yet to make the object, or it will throw the same error.
   }
@@ -102,10 +105,9 @@ function onHit(index: number, expressions: readonly Expression[]): boolean {
   noting(() => {
     const ofSite = hits.get(breakpoint) ?? new Hits(site.file);
     hits.set(breakpoint, ofSite);
-    if (!site.servesDatabase || !isCalledForDatabase()) {
-      for (const expression of expressions) evaluate(expression, site, ofSite);
-      mustStop = expressions.length < site.targets.length;
-    }
+    const isForDatabase = site.servesDatabase && isCalledForDatabase();
+    for (const expression of expressions) evaluate(expression, site, isForDatabase, ofSite);
+    mustStop = !isForDatabase && expressions.length < site.targets.length;
     if (ofSite.count()) remove(breakpoint);
   });
   return mustStop;

@@ -25,7 +25,7 @@ const tools = [
   /^(ava|c8|chai|mocha|nyc|sinon|supertest|tap|vite|vitest|jest(-.*)?|@(jest|vitest)\/.*)$/,
   /^(acorn|ts-jest|ts-node|tsx|typescript|@swc\/core|@babel\/(?!runtime).*)$/,
   /^(ajv|class-(transformer|validator)|graphql|joi|validator|yup|zod)$/,
-  /^(bcryptjs|date-fns|jsonwebtoken|luxon|moment)$/,
+  /^(bcryptjs|bluebird|core-js|date-fns|jsonwebtoken|luxon|moment)$/,
 ];
 /** The most code that a watched package may have loaded. A megabyte takes a second or two. */
 const lengthMax = 1_000_000;

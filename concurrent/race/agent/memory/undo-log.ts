@@ -34,6 +34,8 @@ export interface Log {
   longLoop?: string;
   /** Whose code changes the object. Only a collection's methods can be called by other code. */
   owner?: Owner;
+  /** The keys that the database's packages have changed too. `undefined` stands for all. */
+  keysOfDatabase?: Set<unknown>;
   /** Whether a repetition has put a resource, such as a connection, into it or taken one out. */
   hasResources?: true;
 }
@@ -71,6 +73,12 @@ export function noteChange(log: Log, work: Work, change: Change | undefined): vo
   if (change !== undefined) log.changes.push(change);
 }
 
+/** Keeps the object, or one of its keys, from being put back to a state in the middle of a query. */
+export function leaveToDatabase(object: object, key: unknown): void {
+  const log = logOf(object);
+  log.keysOfDatabase = (log.keysOfDatabase ?? new Set()).add(key);
+}
+
 export function noteLongLoop(object: unknown, file: string): void {
   const log = logs.get(object as object);
   if (log !== undefined) log.longLoop = file;
@@ -104,7 +112,9 @@ export const isShared = ({ isChangedTwice, wasStored, isOuter }: Log): boolean =
   (isChangedTwice ?? wasStored ?? isOuter) === true;
 
 function changesToUndo(log: Log): readonly Change[] {
-  const { target, changes, owner, hasResources } = log;
+  const { target, owner, hasResources, keysOfDatabase } = log;
+  if (keysOfDatabase?.has(undefined)) return [];
+  const changes = log.changes.filter(({ key }) => !keysOfDatabase?.has(key));
   const isTakenFrom = changes.some(({ kind }) => kind === 'take');
   // A pool would lose its new connections, and a package may count what it takes.
   const isPool = isTakenFrom && (hasResources || owner === 'package');

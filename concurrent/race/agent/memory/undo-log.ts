@@ -73,7 +73,7 @@ export function noteChange(log: Log, work: Work, change: Change | undefined): vo
   if (change !== undefined) log.changes.push(change);
 }
 
-/** Keeps the object, or one of its keys, from being put back to a state in the middle of a query. */
+/** Keeps the object, or one key, from being put back to a state from the middle of a query. */
 export function leaveToDatabase(object: object, key: unknown): void {
   const log = logOf(object);
   log.keysOfDatabase = (log.keysOfDatabase ?? new Set()).add(key);

@@ -21,8 +21,8 @@ import { watchFiles } from './files.ts';
 import { recordHttpCalls } from './http-calls.ts';
 import { setBreakpoints } from './memory/breakpoints.ts';
 import { endHandOvers } from './memory/hand-over.ts';
-import { guardNodeQueues } from './memory/node-queues.ts';
 import { rollBackMemory } from './memory/rollback.ts';
+import { guardStreams } from './memory/streams.ts';
 import { fireTimers } from './memory/timers.ts';
 import { watchOutsideCalls } from './outside-calls.ts';
 import { awaitTimersOf, patchTimers, setHeld, setPaused } from './pause.ts';
@@ -96,7 +96,7 @@ function start(settings: Settings): void {
   reportDamage = (reason) => void ask('memoryDamaged', reason).catch(() => {});
   watchBlindSpots((spot) => current.run(undefined, () => ask('blindSpot', spot).catch(() => {})));
   followChildren(settings);
-  guardNodeQueues();
+  guardStreams();
   watchOutsideCalls();
   redirectDatabase(settings);
   recordHttpCalls();

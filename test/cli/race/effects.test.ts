@@ -47,7 +47,7 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
 
   test('a slow worker, a stream, a loop over events and a fake clock send each job once', async () => {
     const ran = await race(folder, await newDatabase(), fixture('slow-worker'), '--json');
-    const calls = ['event', 'fake-timer', 'interval', 'pushed', 'written'];
+    const calls = ['event', 'fake-timer', 'interval', 'line', 'pushed', 'written'];
     expect(ran.stderr).toContain(JSON.stringify({ calls, file: 'line\n' }));
     expect(resultOf(ran)).toMatchObject({ verdict: 'ok', command: { exitCode: 0 } });
   });

@@ -1,6 +1,6 @@
 /**
- * Keeps the jobs of repetitions out of Node's own queues, which no rollback reaches: the buffer of
- * a stream, and that of a loop over `events.on`.
+ * Keeps the jobs of repetitions out of the queues that no rollback reaches: the buffer of a
+ * stream, and that of a loop over `events.on`.
  */
 import events from 'node:events';
 import { Duplex, Readable, Writable } from 'node:stream';
@@ -24,6 +24,18 @@ function dropInOlderStreams(prototype: object, name: string): void {
   );
 }
 
+/** A transport of pino, whose thread reads the lines from shared memory. */
+function dropLinesIn(stream: object): void {
+  if (!('write' in stream)) return;
+  patch(
+    stream,
+    'write',
+    (write) =>
+      (...args) =>
+        isRepeating() || write.apply(stream, args),
+  );
+}
+
 /** An emitter with the same events, apart from those that the application emits in repetitions. */
 function withoutRepetitions(emitter: events): events {
   const filtered = (listener: Method): Method =>
@@ -38,13 +50,14 @@ function withoutRepetitions(emitter: events): events {
   });
 }
 
-export function guardNodeQueues(): void {
+export function guardStreams(): void {
   patch(
     events,
     'init',
     (init) =>
       function (...args) {
         if (isRaceRunning()) newEmitters.add(this);
+        if (this.constructor?.name === 'ThreadStream') dropLinesIn(this);
         return init.apply(this, args);
       },
   );

@@ -2,7 +2,8 @@
  * Three kinds of lists grow with a run: the history, `everSent`, and the records of each node.
  * Worlds are immutable, so copying a list at each change would take quadratic time and memory. A
  * long list is therefore a tree that shares its unchanged branches with the earlier versions.
- * Mappings and workloads expect arrays, so a read-only Proxy presents the tree as one.
+ * Mappings and workloads expect arrays, so a read-only Proxy presents the tree as one. Reading an
+ * item by its index is slower than in an array, and `structuredClone` refuses a Proxy.
  */
 
 /** Shorter lists are real arrays, which are faster to read. */
@@ -113,7 +114,9 @@ class ArrayView implements ProxyHandler<unknown[]> {
   }
 
   #isIndex(key: string | symbol): boolean {
-    return typeof key === 'string' && /^(0|[1-9]\d*)$/.test(key) && Number(key) < this.#tree.length;
+    if (typeof key !== 'string') return false;
+    const index = Number(key) >>> 0;
+    return index < this.#tree.length && String(index) === key;
   }
 
   #filled(target: unknown[]): unknown[] {

@@ -12,8 +12,10 @@ export function foldSent<Facts, Message>(
   let [known, facts]: [readonly unknown[], Facts] = [[], initial];
   return ({ network: { everSent } }) => {
     if (everSent === known) return facts;
-    if (known.some((message, index) => message !== everSent[index])) [known, facts] = [[], initial];
-    for (const message of everSent.slice(known.length)) facts = next(facts, message as Message);
+    // In a very long run, a copy is faster to index than the list itself.
+    const sent = everSent.slice();
+    if (known.some((message, index) => message !== sent[index])) [known, facts] = [[], initial];
+    for (const message of sent.slice(known.length)) facts = next(facts, message as Message);
     known = everSent;
     return facts;
   };

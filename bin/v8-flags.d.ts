@@ -1,3 +1,4 @@
 export const checkFlags: readonly string[];
 export const commandFlags: readonly string[];
 export const workerFlags: readonly string[];
+export const lastingWorkerFlags: readonly string[];

@@ -87,12 +87,12 @@ function problemsOf(racer: Racer, { ending, options }: Circumstances): readonly 
       'A repeated request tried to write long after its answer. Its connection was closed, which may have disturbed the tests.',
     racer.interference,
     racer.memoryDamage &&
-      `The service's memory could not be put back: ${racer.memoryDamage}. It may hold jobs of repeated requests, so its later calls to other services were refused.`,
+      `The service's memory could not be put back: ${racer.memoryDamage}. It may hold jobs of repeated requests, so its later calls to other services and its writes to files were refused.`,
     ending.isInterrupted && 'The command was interrupted.',
     hasFailed &&
       `The command failed with ${ending.signal ?? `exit code ${ending.exitCode}`}.${
         pairs.size > 0
-          ? ' If it passes alone, its tests may depend on state in memory, which is not put back.'
+          ? ' If it passes alone, its tests may depend on timing, or on memory that a race does not put back.'
           : ''
       }`,
     racer.coverage.isOutOfTime && lackOfTime(options),

@@ -9,7 +9,7 @@ import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { FileCopies, isFolder } from './file-copies.ts';
 import { attributeBackgroundWrite, transport } from './strays.ts';
-import { current, type Method, noteOutsideCall, patch, type Work } from './work.ts';
+import { current, dropWrite, type Method, noteOutsideCall, patch, type Work } from './work.ts';
 
 /** What a function does with an argument that is a path or a descriptor. */
 type Use = 'read' | 'write' | 'open' | 'makeFolder' | 'makeTemporary' | 'link';
@@ -177,9 +177,7 @@ function patchWriteStreams(): void {
         const copies = current.getStore()?.files;
         // A stream that is not constructed yet was created in this tick, and so by this request.
         const isShared = copies !== undefined && openers.has(this) && openers.get(this) !== copies;
-        if (!isShared) return write.apply(this, args);
-        if (typeof args.at(-1) === 'function') process.nextTick(args.at(-1));
-        return true;
+        return isShared ? dropWrite(args) : write.apply(this, args);
       },
   );
 }
@@ -200,6 +198,20 @@ export function watchFiles(folder: string): void {
             guarded(name === 'open' ? adopting(call, style) : call, uses, style),
           );
     }
+  // A log that a repetition rotates must stay open, because the rollback returns to it.
+  for (const [name, style] of [
+    ['close', 'callback'],
+    ['closeSync', 'return'],
+  ] as const)
+    patch(
+      fs,
+      name,
+      (close) =>
+        (...args) =>
+          isDropped(args[0])
+            ? finish(style, [args[1] ?? (() => {})], () => undefined)
+            : close(...args),
+    );
   patchWriteStreams();
   syncBuiltinESMExports();
 }

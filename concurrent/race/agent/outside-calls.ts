@@ -5,13 +5,13 @@
  */
 import childProcess from 'node:child_process';
 import dgram from 'node:dgram';
-import http from 'node:http';
 import http2 from 'node:http2';
 import { syncBuiltinESMExports } from 'node:module';
 import net from 'node:net';
+import { dropRepeatedPushes } from './pushes.ts';
 import { attributeBackgroundWrite, attributeCall, transport } from './strays.ts';
 import { guardThreads } from './threads.ts';
-import { current, dropWrite, isRepeating, type Method, noteOutsideCall, patch } from './work.ts';
+import { current, isRepeating, type Method, noteOutsideCall, patch } from './work.ts';
 
 /** The sockets to the database. Their traffic is not an outside call. */
 export const databaseSockets = new WeakSet<object>();
@@ -134,24 +134,6 @@ function dropRepeatedDatagrams(): void {
         if (typeof callback === 'function') process.nextTick(callback, null, 0);
       },
   );
-}
-
-/** Drops what repetitions push to the service's other clients, as events or over a WebSocket. */
-function dropRepeatedPushes(): void {
-  const dropIf = (object: object, isOfClient: (stream: never) => boolean): void =>
-    patch(
-      object,
-      'write',
-      (write) =>
-        function (...args) {
-          const isDropped = isRepeating() && isOfClient(this as never);
-          return isDropped ? dropWrite(args) : write.apply(this, args);
-        },
-    );
-  // A repetition's own socket is in memory, and has no `_server`, which Node sets when it accepts.
-  const isAccepted = (socket: object | null): boolean => !!Object(socket)._server;
-  dropIf(http.ServerResponse.prototype, ({ socket }: http.ServerResponse) => isAccepted(socket));
-  dropIf(net.Socket.prototype, (socket) => isAccepted(socket) && !Object(socket)._httpMessage);
 }
 
 export function watchOutsideCalls(): void {

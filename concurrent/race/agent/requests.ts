@@ -13,6 +13,7 @@ import { reportUnseenStatements } from './blind-spots.ts';
 import { mutationOf, type Routed, routeOf, secretsOf } from './describe-request.ts';
 import { pairsOf, tap } from './http-calls.ts';
 import { afterPause } from './pause.ts';
+import { isPushedTo } from './pushes.ts';
 import { undelivered } from './strays.ts';
 import {
   type AnswerListener,
@@ -77,6 +78,7 @@ export function afterEnd(response: http.ServerResponse, onEnd: () => void): void
   let hasEnded = false;
   patch(response, 'end', (end) => (...args) => {
     const result = end.apply(response, args);
+    if (isPushedTo(response)) return result;
     if (!hasEnded) current.run(undefined, onEnd);
     hasEnded = true;
     return result;

@@ -23,15 +23,29 @@ const flags: readonly (readonly [script: RegExp, given: RegExp, flag: string])[]
 function extendMocha(script: string): void {
   const root = /^.*\/node_modules\/mocha\//.exec(script)?.[0];
   if (root === undefined) return;
+  const { prototype } = createRequire(script)(`${root}lib/runnable`);
+  /** For each test or hook: the value of `heldMillis` when it began. */
+  const heldAtStart = new WeakMap<object, number>();
   patch(
-    createRequire(script)(`${root}lib/runnable`).prototype,
+    prototype,
+    'run',
+    (run) =>
+      function (...args) {
+        heldAtStart.set(this, heldMillis());
+        return run.apply(this, args);
+      },
+  );
+  patch(
+    prototype,
     'timeout',
     (timeout) =>
       function (...args) {
         const value = timeout.apply(this, args);
         // Without an argument, the method is a getter. A timeout of 0 is switched off.
-        const readsActiveTimeout = args.length === 0 && value > 0;
-        return readsActiveTimeout ? value + Math.ceil(heldMillis()) : value;
+        const readsActiveTimeout = args.length === 0 && value > 0 && heldAtStart.has(this);
+        return readsActiveTimeout
+          ? value + Math.ceil(heldMillis() - heldAtStart.get(this)!)
+          : value;
       },
   );
 }

@@ -47,7 +47,7 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
 
   test('a slow worker, a stream, a loop over events and a fake clock send each job once', async () => {
     const ran = await race(folder, await newDatabase(), fixture('slow-worker'), '--json');
-    const calls = ['event', 'fake-timer', 'interval', 'line', 'pushed', 'written'];
+    const calls = ['event', 'fake-timer', 'interval', 'line', 'pushed', 'still-open', 'written'];
     expect(ran.stderr).toContain(JSON.stringify({ calls, file: 'line\n' }));
     expect(resultOf(ran)).toMatchObject({ verdict: 'ok', command: { exitCode: 0 } });
   });
@@ -71,7 +71,7 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
     const cwd = join(folder, 'project');
     mkdirSync(cwd);
     const ran = await race(cwd, await newDatabase(), fixture('packages'), '--json');
-    const counts = { list: 1, ring: 1, compiled: 1, counter: 1, total: 1 };
+    const counts = { list: 1, ring: 1, compiled: 1, counter: 1, borrowed: 1, replies: 1, total: 1 };
     expect(JSON.parse(ran.stderr)).toEqual({ ...counts, alerts: [], isOrmLeftAlone: true });
     expect(resultOf(ran).verdict).toBe('ok');
   });
@@ -80,7 +80,7 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
     const ran = await race(folder, await newDatabase(), fixture('long-loop'), '--json');
     expect(ran.stderr).toContain('{"wrong":[]}');
     expect(resultOf(ran).verdict).toBe('unknown');
-    expect(resultOf(ran).problems).toEqual([expect.stringContaining('long-loop.js')]);
+    expect(resultOf(ran).problems).toEqual([expect.stringContaining('node_modules/mailer/')]);
   });
 
   test('the jobs of repetitions are taken out of queues in memory, and a pool is left alone', async () => {
@@ -106,6 +106,7 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
       queue: { job: 'job' },
       mails: 1,
       events: 'order;',
+      polled: 'second',
     };
     expect(JSON.parse(ran.stderr)).toEqual(wanted);
     expect(resultOf(ran).verdict).toBe('ok');

@@ -14,8 +14,10 @@ export type Target =
       /** Whether the object is reached through `this`, or through an outer variable. */
       readonly isOuter?: boolean;
     }
-  /** An outer array, map or set, whose method the statement calls. collections.ts sees the call. */
+  /** An outer collection that gets an item, or any that loses one. collections.ts sees the call. */
   | { readonly kind: 'collection'; readonly object: string }
+  /** An array on which a function is called with `call` or `apply`, as a saved `splice` may be. */
+  | { readonly kind: 'borrowed'; readonly object: string; readonly method: string }
   /** A property of an object whose expression may have a side effect, such as `getQueue()`. */
   | { readonly kind: 'result'; readonly object: string };
 
@@ -28,6 +30,12 @@ interface Scope {
 
 /** The counters of Istanbul, which it adds to every statement. */
 const coverageCounter = /^(cov_\w+|__cov\w*)\b/;
+
+/** The methods of arrays, dates and buffers that change their object, and that are not patched. */
+const inPlaceMethods =
+  /^(sort|reverse|fill|copyWithin|set(UTC)?(Date|FullYear|Hours|Milliseconds|Minutes|Month|Seconds|Time)|write((Big)?U?[Ii]nt|Float|Double)\w*)$/;
+
+const readers = /(hasOwn|hop|toStr|slice|concat|indexOf|Enumerable)\w*$/i;
 
 const isFunction = (node: AnyNode): boolean => node.type.includes('Function');
 
@@ -56,6 +64,15 @@ const isOuterIn = ({ names, newObjects }: Scope, object: string): boolean => {
 function isPure(node: AnyNode): boolean {
   const kinds = /^(Identifier|PrivateIdentifier|Literal|Template|(This|Member|Chain|Binary)Expr)/;
   return kinds.test(node.type) && childrenOf(node).every(isPure);
+}
+
+/** The variables and properties that an argument may stand for. */
+function receiversIn(node: AnyNode): readonly AnyNode[] {
+  if (node.type === 'ConditionalExpression')
+    return [node.consequent, node.alternate].flatMap(receiversIn);
+  const isPlace =
+    node.type === 'Identifier' ? node.name !== 'undefined' : node.type === 'MemberExpression';
+  return isPlace && isPure(node) ? [node] : [];
 }
 
 /** The variables and properties that the node itself assigns to, or deletes. */
@@ -98,8 +115,17 @@ export function sitesOf(program: AnyNode, source: string): ReadonlyMap<number, r
       const [first] = node.arguments;
       if (isAssign && first && first.type !== 'ObjectExpression') return inObject(first, scope);
       const method = isPure(object) ? textOf(property) : '';
-      if (/^(sort|reverse|fill|copyWithin)$/.test(method)) return inObject(object, scope);
-      if (/^(push|unshift|splice|set|add)$/.test(method) && isOuterIn(scope, textOf(object)))
+      if (inPlaceMethods.test(method)) return inObject(object, scope);
+      // Most of these calls only read, as `hasOwnProperty.call` does.
+      if (/^(call|apply)$/.test(method) && !readers.test(textOf(object)) && first !== undefined)
+        return receiversIn(first).map((one) => ({
+          kind: 'borrowed',
+          object: textOf(one),
+          method: textOf(object),
+        }));
+      const isAdding = /^(push|unshift|set|add)$/.test(method) && isOuterIn(scope, textOf(object));
+      const isTaking = /^(pop|shift|splice|delete|clear)$/.test(method);
+      if (isAdding || (isTaking && !scope.newObjects.has(textOf(object))))
         return [{ kind: 'collection', object: textOf(object) }];
     }
     return assignedBy(node).flatMap((target) => {

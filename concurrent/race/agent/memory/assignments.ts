@@ -67,6 +67,10 @@ function savedBytes({ buffer, byteOffset, byteLength }: ArrayBufferView): Undo {
 
 function savedProperties(object: object): Undo {
   if (ArrayBuffer.isView(object)) return savedBytes(object);
+  if (types.isDate(object)) {
+    const time = object.getTime();
+    return (isShared) => isShared && object.setTime(time);
+  }
   const before: Record<PropertyKey, PropertyDescriptor> = Object.getOwnPropertyDescriptors(object);
   return (isShared) => {
     if (!isShared) return;

@@ -5,13 +5,16 @@
  */
 import type { Debugger, Runtime, Session } from 'node:inspector';
 import { createRequire } from 'node:module';
+import { performance } from 'node:perf_hooks';
 import { askInspector } from '../../../control/ask-inspector.ts';
+import { sleep } from '../pause.ts';
 import { requireNoBundle } from '../source-lines.ts';
+import type { Method } from '../work.ts';
 import type { Target } from './assignment-sites.ts';
 import { type Assignment, noteAssignment } from './assignments.ts';
 import { noteOuter } from './collections.ts';
 import { Hits } from './long-loops.ts';
-import { forNewSites, noteScript, type Script, type Site } from './scripts.ts';
+import { newSites, noteScript, type Script, type Site } from './scripts.ts';
 import { leaveToDatabase, noting } from './undo-log.ts';
 import { isCalledForDatabase } from './watched-code.ts';
 
@@ -27,6 +30,9 @@ interface Breakpoint {
 const hookName = '__lockstepRace';
 /** The repetitions of a race in which a long loop is watched. Two show which objects are shared. */
 const longLoopsMax = 2;
+const arrayChangers = /^(push|pop|shift|unshift|splice|sort|reverse|fill|copyWithin)$/;
+/** The longest time without a turn of the event loop. A service may shed load after a long one. */
+const busyMillisMax = 50;
 const objectGroup = 'lockstep-race';
 
 const breakpoints: Breakpoint[] = [];
@@ -35,6 +41,9 @@ const breakpointsById = new Map<string, Breakpoint>();
 const hits = new Map<Breakpoint, Hits>();
 /** For each breakpoint in a long loop: how often it has been removed in this race. */
 const removals = new Map<Breakpoint, number>();
+const hitInRace = new Set<Breakpoint>();
+/** Settles when the breakpoints of the last call are set. Two requests may be due at once. */
+let arming = Promise.resolve();
 let session: Session | undefined;
 
 const ask = <T>(method: string, parameters?: object): T =>
@@ -47,6 +56,8 @@ function expressionOf(target: Exclude<Target, { kind: 'result' }>): string {
   const accessorOf = (place: string): string =>
     `{ get: () => ${place}, set: (${value}) => { ${place} = ${value}; } }`;
   if (target.kind === 'collection') return `() => ${hookName}.onCollection(${target.object})`;
+  if (target.kind === 'borrowed')
+    return `() => ${hookName}.onBorrowed(${target.method}, ${target.object})`;
   if (target.kind === 'property')
     return `() => [${target.object}, ${target.key}, undefined, ${target.isOuter}]`;
   const name = JSON.stringify(target.name);
@@ -103,7 +114,8 @@ function onHit(index: number, expressions: readonly Expression[]): boolean {
   const { site } = breakpoint;
   let mustStop = false;
   noting(() => {
-    const ofSite = hits.get(breakpoint) ?? new Hits(site.file);
+    const ofSite = hits.get(breakpoint) ?? new Hits(site.file, !hitInRace.has(breakpoint));
+    hitInRace.add(breakpoint);
     hits.set(breakpoint, ofSite);
     const isForDatabase = site.servesDatabase && isCalledForDatabase();
     for (const expression of expressions) evaluate(expression, site, isForDatabase, ofSite);
@@ -138,6 +150,8 @@ function onPause({ hitBreakpoints = [], callFrames }: Debugger.PausedEventDataTy
 const hook = Object.assign(onHit, {
   onResult: (object: unknown): void => noting(() => noteAssignment([object, undefined])),
   onCollection: noteOuter,
+  onBorrowed: ({ name }: Method, object: unknown): Assignment | undefined =>
+    Array.isArray(object) && arrayChangers.test(name) ? [object, undefined] : undefined,
 });
 
 /** Returns undefined if the script has been collected as garbage. */
@@ -163,16 +177,26 @@ function connect(): void {
   unwatchAssignments();
 }
 
+async function armNewSites(parser: string): Promise<void> {
+  let busySince = performance.now();
+  for (const site of newSites(parser, sourceOf)) {
+    breakpoints.push({ site, index: breakpoints.length });
+    arm(breakpoints.at(-1)!);
+    if (performance.now() - busySince < busyMillisMax) continue;
+    await sleep(1);
+    busySince = performance.now();
+  }
+}
+
 /** Must be called before each race. `parser` is the path of acorn. */
-export function setBreakpoints(parser: string): void {
+export async function setBreakpoints(parser: string): Promise<void> {
   requireNoBundle();
   if (session === undefined) connect();
   for (const breakpoint of removals.keys()) arm(breakpoint);
   removals.clear();
-  forNewSites(parser, sourceOf, (site) => {
-    breakpoints.push({ site, index: breakpoints.length });
-    arm(breakpoints.at(-1)!);
-  });
+  hitInRace.clear();
+  arming = arming.catch(() => {}).then(() => armNewSites(parser));
+  return arming;
 }
 
 /** Must be called before each repetition. */

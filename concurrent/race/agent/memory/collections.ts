@@ -1,6 +1,7 @@
 /** Logs what repetitions add to arrays, maps, sets and event emitters, and what they take out. */
 import { EventEmitter } from 'node:events';
 import { types } from 'node:util';
+import { databaseSockets } from '../outside-calls.ts';
 import { current, type Method, type Work } from '../work.ts';
 import { noteHandOver } from './hand-over.ts';
 import {
@@ -25,6 +26,7 @@ type Describer = (collection: never, args: unknown[]) => Effect | undefined;
 /** The patched prototypes, each with a function that puts its methods back. */
 const patched = new Map<object, () => void>();
 const plainDepthMax = 8;
+const layersMax = 3;
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
@@ -40,11 +42,14 @@ function isPlain(value: unknown, depth = 0): boolean {
   return fields.every((field) => 'value' in field && isPlain(field.value, depth + 1));
 }
 
-/** Sockets, clients of databases and threads are all event emitters. A pool may wrap them. */
-function isResource(value: unknown): boolean {
+/** A connection to the database, or a wrapper of one. Its layers are event emitters. */
+function isConnection(value: unknown, depth = 0): boolean {
   if (!isObject(value) || types.isProxy(value) || ArrayBuffer.isView(value)) return false;
-  const fields = Object.values(Object.getOwnPropertyDescriptors(value));
-  return [value, ...fields.map((field) => field.value)].some((one) => one instanceof EventEmitter);
+  if (databaseSockets.has(value)) return true;
+  const fields = Object.values(Object.getOwnPropertyDescriptors(value)).map((one) => one.value);
+  const isLayer = (field: unknown): boolean =>
+    !types.isProxy(field) && field instanceof EventEmitter;
+  return depth < layersMax && fields.some((one) => isLayer(one) && isConnection(one, depth + 1));
 }
 
 function removeFrom(array: unknown[], items: readonly unknown[], isAtEnd: boolean): void {
@@ -109,7 +114,7 @@ const listening: Describer = (emitter: EventEmitter, [event, listener]) => ({
   undo: () => emitter.removeListener(event as string, listener as Method),
 });
 
-/** Must be called before watched code calls a method of an object that it reaches from outside. */
+/** Must be called before watched code changes a collection that is likely to outlive a request. */
 export function noteOuter(object: object): void {
   if (Array.isArray(object) || types.isMap(object) || types.isSet(object))
     logOf(object).isOuter = true;
@@ -119,8 +124,10 @@ function note(target: object, work: Work, effect: Effect | undefined): void {
   const log = logOf(target);
   if (effect === undefined || log.owner === 'other') return;
   noteChange(log, work, effect);
-  if (log.owner !== 'package' && effect.items.some(isResource)) log.hasResources = true;
-  if (!isShared(log) || log.owner !== undefined || effect.kind === 'take') return;
+  if (log.owner !== 'package' && effect.items.some((item) => isConnection(item)))
+    log.hasConnections = true;
+  const mayBeUndone = effect.kind === 'take' ? log.isOuter : isShared(log);
+  if (!mayBeUndone || log.owner !== undefined) return;
   // This function, `noting`, its action and the patched method are on the stack.
   const caller = callerKind(4);
   // The maps of packages are mostly indexes of caches, which must agree with other structures.

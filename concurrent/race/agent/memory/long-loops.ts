@@ -4,28 +4,37 @@
  */
 import { noteAssignment } from './assignments.ts';
 import { packageOf } from './packages.ts';
-import { noteLongLoop } from './undo-log.ts';
+import { logOf, noteLongLoop } from './undo-log.ts';
 
-/** A hit takes about 0.1 ms. A package may have dozens of long loops, as a hash function has. */
-const hitsMax = { application: 1000, package: 200 };
+/**
+ * A hit takes about 0.1 ms, and a package may have dozens of long loops, as a hash function has. In
+ * the first repetition it is not yet known which objects outlive a request, so more is watched.
+ */
+const hitsMax = {
+  application: { first: 10_000, later: 1000 },
+  package: { first: 1000, later: 200 },
+};
 
 /** The hits of one statement in one repetition. */
 export class Hits {
   readonly #file: string;
-  readonly #countMax: number;
+  #countMax: number;
   readonly #objects = new Set<unknown>();
   #count = 0;
   /** The last object that was new to the statement, if it came in the second half of the hits. */
   #lateObject: unknown;
 
-  constructor(file: string) {
+  constructor(file: string, isFirst: boolean) {
     this.#file = file;
-    this.#countMax = hitsMax[packageOf(file) === undefined ? 'application' : 'package'];
+    const { first, later } = hitsMax[packageOf(file) === undefined ? 'application' : 'package'];
+    this.#countMax = isFirst ? first : later;
   }
 
   addObject(object: unknown): void {
-    if (!this.#objects.has(object) && this.#count > this.#countMax / 2) this.#lateObject = object;
+    if (this.#objects.has(object)) return;
     this.#objects.add(object);
+    if (logOf(Object(object)).isChangedTwice) this.#countMax++;
+    if (this.#count > this.#countMax / 2) this.#lateObject = object;
   }
 
   /** Returns true at the hit from which the statement is to be left alone. */

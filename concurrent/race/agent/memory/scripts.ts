@@ -74,14 +74,13 @@ function sitesIn(script: Script, source: string, parser: string): readonly Site[
 }
 
 /**
- * Passes on the sites of the scripts that have been loaded since the last call. `parser` is the
+ * The sites of the scripts that have been loaded since the last call. `parser` is the
  * path of acorn. `sourceOf` returns undefined if the script has been collected as garbage.
  */
-export function forNewSites(
+export function* newSites(
   parser: string,
   sourceOf: (script: Script) => string | undefined,
-  onSite: (site: Site) => void,
-): void {
+): Generator<Site> {
   // This is a copy, because loading the parser adds a script.
   const loaded = [...newScripts];
   for (const [url, scripts] of loaded) noteFile(pathOf(url), scripts[0]!.length ?? 0);
@@ -92,11 +91,12 @@ export function forNewSites(
     try {
       for (const script of mayBeWatched ? scripts : []) {
         const source = sourceOf(script);
-        if (source !== undefined) sitesIn(script, source, parser).forEach(onSite);
+        if (source !== undefined) yield* sitesIn(script, source, parser);
       }
     } catch (error) {
       throw new Error(`what ${pathOf(url)} keeps in memory cannot be put back: ${error}`);
     }
-    newScripts.delete(url);
+    // Jest may have loaded the file again meanwhile.
+    if (newScripts.get(url) === scripts) newScripts.delete(url);
   }
 }

@@ -12,28 +12,42 @@ import { callerKind } from './watched-code.ts';
 /** The streams and other emitters that were made during races. They belong to one request. */
 const newEmitters = new WeakSet<object>();
 
-function dropInOlderStreams(prototype: object, name: string): void {
+const guarded = new WeakSet<object>();
+/**
+ * By the name of a class, a method that changes memory outside JavaScript. A transport of pino
+ * writes to memory that its thread reads, and a WebSocket of ws compresses with one zlib stream.
+ */
+const sinks = new Map([
+  ['ThreadStream', 'write'],
+  ['WebSocket', 'send'],
+]);
+
+function dropInOlderStreams(prototype: object, name: string, isOfAnyCode = false): void {
   patch(
     prototype,
     name,
     (add) =>
       function (...args) {
-        const isDropped = isRepeating() && !newEmitters.has(this) && callerKind(1) === 'watched';
+        const isDropped =
+          isRepeating() && !newEmitters.has(this) && (isOfAnyCode || callerKind(1) === 'watched');
         return isDropped ? dropWrite(args) : add.apply(this, args);
       },
   );
 }
 
-/** A transport of pino, whose thread reads the lines from shared memory. */
-function dropLinesIn(stream: object): void {
-  if (!('write' in stream)) return;
-  patch(
-    stream,
-    'write',
-    (write) =>
-      (...args) =>
-        isRepeating() || write.apply(stream, args),
-  );
+/** Must be called when an emitter is made. Packages have streams that do not inherit from Node's. */
+function guardClassOf(emitter: object): void {
+  const prototype = Object.getPrototypeOf(emitter);
+  if (prototype === null || guarded.has(prototype)) return;
+  const sink = sinks.get(prototype.constructor?.name);
+  // `instanceof Writable` does not look at the prototypes alone.
+  const isOfNode =
+    emitter instanceof Duplex || Function.prototype[Symbol.hasInstance].call(Writable, emitter);
+  if (sink !== undefined && sink in prototype) dropInOlderStreams(prototype, sink, true);
+  else if ('_writableState' in emitter && 'write' in prototype && !isOfNode)
+    dropInOlderStreams(prototype, 'write');
+  else return;
+  guarded.add(prototype);
 }
 
 /** An emitter with the same events, apart from those that the application emits in repetitions. */
@@ -57,7 +71,7 @@ export function guardStreams(): void {
     (init) =>
       function (...args) {
         if (isRaceRunning()) newEmitters.add(this);
-        if (this.constructor?.name === 'ThreadStream') dropLinesIn(this);
+        guardClassOf(this);
         return init.apply(this, args);
       },
   );

@@ -36,8 +36,8 @@ export interface Log {
   owner?: Owner;
   /** The keys that the database's packages have changed too. `undefined` stands for all. */
   keysOfDatabase?: Set<unknown>;
-  /** Whether a repetition has put a resource, such as a connection, into it or taken one out. */
-  hasResources?: true;
+  /** Whether a repetition has put a connection to the database into it or taken one out. */
+  hasConnections?: true;
 }
 
 let logs = new WeakMap<object, Log>();
@@ -112,12 +112,12 @@ export const isShared = ({ isChangedTwice, wasStored, isOuter }: Log): boolean =
   (isChangedTwice ?? wasStored ?? isOuter) === true;
 
 function changesToUndo(log: Log): readonly Change[] {
-  const { target, owner, hasResources, keysOfDatabase } = log;
+  const { target, owner, hasConnections, keysOfDatabase } = log;
   if (keysOfDatabase?.has(undefined)) return [];
   const changes = log.changes.filter(({ key }) => !keysOfDatabase?.has(key));
   const isTakenFrom = changes.some(({ kind }) => kind === 'take');
   // A pool would lose its new connections, and a package may count what it takes.
-  const isPool = isTakenFrom && (hasResources || owner === 'package');
+  const isPool = isTakenFrom && (hasConnections || owner === 'package');
   if (!isShared(log) || isPool) return changes.filter(({ kind }) => kind === 'assign');
   // What was taken may have been added during the race, and be done, as a waiter for a lock is.
   return changedByOthers.has(target) ? changes.filter(({ kind }) => kind !== 'take') : changes;

@@ -106,7 +106,7 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
       queue: { job: 'job' },
       mails: 1,
       events: 'order;',
-      polled: 'second',
+      openPolls: 1,
     };
     expect(JSON.parse(ran.stderr)).toEqual(wanted);
     expect(resultOf(ran).verdict).toBe('ok');

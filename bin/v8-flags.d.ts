@@ -1,4 +1,3 @@
 export const checkFlags: readonly string[];
 export const commandFlags: readonly string[];
 export const workerFlags: readonly string[];
-export const lastingWorkerFlags: readonly string[];

@@ -1,8 +1,7 @@
 /**
- * All V8 tuning flags. Unless its comment says otherwise, a flag stays only if it saves about 10 %
- * of CPU time in paired runs of `lockstep verify saga --fresh --jobs 1`, or of the main thread's
- * time in `lockstep check`. Node 22 and later have a fast mid-tier compiler and get only the
- * WebAssembly flag.
+ * All V8 tuning flags. A flag stays only if it saves about 10 % of CPU time in paired runs of
+ * `lockstep verify saga --fresh --jobs 1`, or of the main thread's time in `lockstep check`. Node
+ * 22 and later have a fast mid-tier compiler and get only the WebAssembly flag.
  */
 const isNode20 = Number.parseInt(process.versions.v8, 10) < 12;
 
@@ -29,16 +28,4 @@ export const workerFlags = [
   ...commandFlags,
   // Delays optimization. With all cores busy, background compilation slows the run.
   ...(isNode20 ? ['--interrupt-budget=500000'] : []),
-];
-
-/**
- * For the workers of `verify --watch`, which repay the early optimization that `workerFlags` delay.
- * Together, these flags save about 6 % of the CPU time after an edit (`npm run bench -- edits`).
- */
-export const lastingWorkerFlags = [
-  ...commandFlags,
-  // Skips the interpreter, in which new code would start after each edit.
-  ...(isNode20 ? ['--always-sparkplug', '--no-lazy-feedback-allocation'] : []),
-  // Saves work in background threads, which compete with the other workers for the cores.
-  ...(isNode20 ? ['--no-parallel-scavenge', '--no-turbo-loop-peeling'] : []),
 ];

@@ -4,7 +4,7 @@
  */
 import { type ChildProcess, fork } from 'node:child_process';
 import { join } from 'node:path';
-import { lastingWorkerFlags, workerFlags } from '../../bin/v8-flags.js';
+import { commandFlags, workerFlags } from '../../bin/v8-flags.js';
 import { root } from '../repository.ts';
 import { askToCancel, cancellableStdio } from './cancellation.ts';
 import { inheritedFlags } from './inherited-flags.ts';
@@ -95,7 +95,8 @@ export class Workers {
   }
 
   #start(): Worker {
-    const flags = this.#areLasting ? lastingWorkerFlags : workerFlags;
+    // A lasting worker repays an early optimization, which `workerFlags` would delay.
+    const flags = this.#areLasting ? commandFlags : workerFlags;
     const child = fork(join(root, 'bin', 'lockstep.js'), ['part-process'], {
       execArgv: [...inheritedFlags(), ...flags],
       ...(this.#areLasting && { stdio: cancellableStdio }),

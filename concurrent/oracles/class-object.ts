@@ -33,6 +33,10 @@ const dayMillis = 86_400_000;
 /** The message of an error that is created from one literal, which may be a template. */
 const thrownLiteral = /\bthrow new [\w$.]+\(\s*(['"`])((?:(?!\1).)+)\1\s*[,)]/g;
 
+/** What a placeholder may stand for. Other words may tell one error from another. */
+const numberWord = '[\\w.-]*\\d[\\w-]*';
+const comments = /\/\/.*|\/\*[\s\S]*?\*\//g;
+
 interface Timed {
   readonly input: Input;
   readonly millis: number;
@@ -151,11 +155,13 @@ export function atOwnTimes<T>(recording: Recording, check: () => T): T {
 
 /** Whether the source of the call's method throws its error, in a state that may be far off. */
 function isThrownInSource(model: object, { input, failure }: RecordedCall): boolean {
-  const source = String(Reflect.get(model, input.type));
+  const source = String(Reflect.get(model, input.type)).replace(comments, '');
   const message = (failure?.text ?? '').replace(/^\w*: |\n.*/gs, '');
   return [...source.matchAll(thrownLiteral)].some(([, , literal]) => {
     const parts = literal!.split(/\$\{.*?\}/);
-    const pattern = parts.map((part) => part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')).join('.*');
+    const pattern = parts
+      .map((part) => part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'))
+      .join(numberWord);
     return /\w/.test(parts.join('')) && new RegExp(`^${pattern}$`).test(message);
   });
 }

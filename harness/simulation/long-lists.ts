@@ -21,16 +21,22 @@ interface Tree {
   readonly length: number;
 }
 
-export function isLong(list: readonly unknown[]): boolean {
-  return list.length >= lengthMin;
-}
+const isLong = (list: readonly unknown[]): boolean => list.length >= lengthMin;
+
+/** A tree never changes. A real array may, as the history of a soak or of a cluster does. */
+export const isTree = (list: readonly unknown[]): boolean => treeOf(list) !== undefined;
 
 /** The list with `item` at an index that it has, or at its end. */
 export function withItem<T>(list: readonly T[], index: number, item: T): readonly T[] {
   if (!isLong(list)) return index === list.length ? [...list, item] : list.with(index, item);
   const tree = treeOf(list) ?? list.reduce((all, each, at) => grown(all, at, each), emptyTree);
-  return new Proxy([], new ArrayView(grown(tree, index, item))) as readonly T[];
+  const target = Object.defineProperty([], inspectKey, { value: copyOfThis });
+  return new Proxy(target, new ArrayView(grown(tree, index, item))) as readonly T[];
 }
+
+/** Freezing a tree would flatten it, and its Proxy refuses changes anyway. */
+export const frozen = <T>(list: readonly T[]): readonly T[] =>
+  isTree(list) ? list : Object.freeze(list);
 
 /** The list as a real array, frozen. For programs, which may pass it to `structuredClone`. */
 export function frozenArray<T>(list: readonly T[]): readonly T[] {
@@ -39,6 +45,12 @@ export function frozenArray<T>(list: readonly T[]): readonly T[] {
 
 const emptyTree: Tree = { root: [], shift: 0, length: 0 };
 const treeKey = Symbol('tree');
+/** `console.log` bypasses a Proxy, and asks its target for this method. */
+const inspectKey = Symbol.for('nodejs.util.inspect.custom');
+
+function copyOfThis(this: readonly unknown[]): unknown[] {
+  return this.slice();
+}
 
 function treeOf(list: readonly unknown[]): Tree | undefined {
   return isLong(list) ? Reflect.get(list, treeKey) : undefined;

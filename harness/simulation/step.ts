@@ -26,7 +26,7 @@ import {
 } from './disk.ts';
 import { clientCrashed, close, interrupt, lastOperation } from './history.ts';
 import { keyOf } from './key.ts';
-import { withItem } from './long-lists.ts';
+import { frozen, withItem } from './long-lists.ts';
 import { memoized } from './memoize.ts';
 import { loseConnections, send } from './network.ts';
 import { callProgram, NondeterminismError, ProgramError } from './program-error.ts';
@@ -289,7 +289,7 @@ function changeOwnBy(draft: OwnDraft, effect: Effect): void {
     case 'complete':
       return;
     case 'persist':
-      draft.records = withItem(draft.records, draft.records.length, effect.record);
+      draft.records = frozen(withItem(draft.records, draft.records.length, effect.record));
       return;
     case 'setTimer':
       draft.timers = withEntry(draft.timers, effect.timer, effect.ticks);

@@ -254,6 +254,27 @@ test.each([
   expect((await check({ ...options, object })).kind).toBe('not linearizable');
 });
 
+test("a template in the class's error does not stand for other words", async () => {
+  const create = (env: Env) => {
+    let isHeld = false;
+    async function pay(): Promise<void> {
+      if (isHeld) throw new Error('cannot pay: busy');
+      isHeld = true;
+      await env.work();
+      isHeld = false;
+    }
+    return { pay };
+  };
+  const object = class {
+    obstacle = '';
+    pay(): void {
+      if (this.obstacle) throw new Error(`cannot pay: ${this.obstacle}`);
+    }
+  };
+  const options = { create, calls: { pay: {} }, refusals: /cannot pay/, atEnd: () => true };
+  expect((await check({ ...options, object })).verdict).toBe('ok');
+});
+
 test('an ok names a refusal that needs no other call, if the class never gives it', async () => {
   const object = class {
     book = () => true;

@@ -250,6 +250,13 @@ test('nobody is told to read the state of an object that has none', async () => 
   const echo = { value: asStore.calls.put.value };
   expect(await remarksOn({ object: Stateless, calls: { echo } })).toBe('[ok]');
   expect(await remarksOn({ object: Stateless })).toMatch(/^\[vacuous].*has no state/);
+  const Lazy = class {
+    echo(value: number) {
+      (this as { value?: number }).value = value;
+      return value;
+    }
+  };
+  expect(await remarksOn({ object: Lazy, calls: { echo } })).toMatch(/^\[vacuous].*Read the state/);
   for (const object of [Stateless, 'serial'])
     expect(await remarksOn({ object, atEnd: () => true })).toBe('[ok]');
 });

@@ -1,3 +1,4 @@
+import { inspect } from 'node:util';
 import { expect, test } from 'vitest';
 import { seededRandom } from '../../../harness/lib/random.ts';
 import { apply } from '../../../harness/simulation/apply.ts';
@@ -68,6 +69,27 @@ test('every world of a long run keeps its history, its records and its sent mess
   expect(world.nodes.get('a')?.state).toBe(1300);
 });
 
+test('a long history that grows in place, as in a soak, is read afresh each time', () => {
+  const history = Array.from({ length: 1100 }, (_, invoke) => ({
+    process: 'a',
+    operation: 0,
+    invoke,
+  }));
+  const world = { ...createWorld(noting, { network: 'set' }), history };
+  expect(callsOf(world, 'b')).toBe(0);
+  history.push({ process: 'b', operation: 7, invoke: 1100 });
+  expect([callsOf(world, 'b'), openOperation(world, 'b')?.operation]).toEqual([1, 7]);
+});
+
+test("a model cannot change a node's records", () => {
+  const world = apply(createWorld(noting, { network: 'set' }), {
+    type: 'call',
+    node: 'a',
+    operation: 1,
+  });
+  expect(() => (world!.nodes.get('a')!.records as unknown[]).pop()).toThrow(TypeError);
+});
+
 test('a long list reads as an array does, in each of its versions, and cannot be changed', () => {
   const items = Array.from({ length: 33_000 }, (_, at) => [at]);
   const first = items.reduce<readonly number[][]>((all, item, at) => withItem(all, at, item), []);
@@ -77,6 +99,7 @@ test('a long list reads as an array does, in each of its versions, and cannot be
     (list) => [5 in list, 33_000 in list, '01' in list],
     (list) => [...list],
     (list) => list,
+    (list) => inspect(list),
     (list) => [[0]].concat(list),
     (list) => list.findLastIndex(([value]) => value === 1234),
     (list) => list.slice(1230, 1240),

@@ -8,7 +8,7 @@ import { dropWrite, isRepeating, patch } from './work.ts';
 
 const methodsOfResponse = 'appendHeader end flushHeaders removeHeader setHeader write writeHead';
 
-/** A repetition's own socket is in memory, and has no `_server`, which Node sets when it accepts. */
+/** Node sets `_server` when it accepts a socket. A repetition's own socket is only in memory. */
 const isAccepted = (socket: object | null): boolean => !!Object(socket)._server;
 
 export const isPushedTo = ({ socket }: http.ServerResponse): boolean =>

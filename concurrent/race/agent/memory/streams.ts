@@ -35,7 +35,7 @@ function dropInOlderStreams(prototype: object, name: string, isOfAnyCode = false
   );
 }
 
-/** Must be called when an emitter is made. Packages have streams that do not inherit from Node's. */
+/** Must be called when an emitter is made. A package's stream need not inherit from Node's. */
 function guardClassOf(emitter: object): void {
   const prototype = Object.getPrototypeOf(emitter);
   if (prototype === null || guarded.has(prototype)) return;

@@ -84,8 +84,21 @@ function flattened(branch: Branch, shift: number): Branch {
 /** These methods may read all items, which is much faster in a copy than through the Proxy. */
 const scans: ReadonlySet<PropertyKey> = new Set([
   Symbol.iterator,
-  ...['concat', 'entries', 'every', 'filter', 'find', 'findIndex', 'flatMap', 'forEach'],
-  ...['includes', 'indexOf', 'map', 'reduce', 'slice', 'some', 'values'],
+  'concat',
+  'entries',
+  'every',
+  'filter',
+  'find',
+  'findIndex',
+  'flatMap',
+  'forEach',
+  'includes',
+  'indexOf',
+  'map',
+  'reduce',
+  'slice',
+  'some',
+  'values',
 ]);
 
 /** The target of the Proxy is an array that stays empty, unless its own properties are needed. */

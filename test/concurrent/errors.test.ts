@@ -220,6 +220,18 @@ test('a refusal must be due even if no run reaches the limit of the class', asyn
   expect(result.kind).toBe('not linearizable');
 });
 
+/** Code whose `pay` throws this message while another call is running. */
+const refusingOverlaps = (message: string) => (env: Env) => {
+  let isHeld = false;
+  async function pay(): Promise<void> {
+    if (isHeld) throw new Error(message);
+    isHeld = true;
+    await env.work();
+    isHeld = false;
+  }
+  return { pay };
+};
+
 class Rich {
   balance = 1_000_000;
   pay(): void {
@@ -240,31 +252,13 @@ test.each([
   ['many calls', Rich],
   ['an hour', Expiring],
 ])('an overlap excuses no error that the class throws only after %s', async (_, object) => {
-  const create = (env: Env) => {
-    let isHeld = false;
-    async function pay(): Promise<void> {
-      if (isHeld) throw new Error('a balance of 0 is too low');
-      isHeld = true;
-      await env.work();
-      isHeld = false;
-    }
-    return { pay };
-  };
+  const create = refusingOverlaps('a balance of 0 is too low');
   const options = { create, calls: { pay: {} }, refusals: /too low/, atEnd: () => true };
   expect((await check({ ...options, object })).kind).toBe('not linearizable');
 });
 
 test("a template in the class's error does not stand for other words", async () => {
-  const create = (env: Env) => {
-    let isHeld = false;
-    async function pay(): Promise<void> {
-      if (isHeld) throw new Error('cannot pay: busy');
-      isHeld = true;
-      await env.work();
-      isHeld = false;
-    }
-    return { pay };
-  };
+  const create = refusingOverlaps('cannot pay: busy');
   const object = class {
     obstacle = '';
     pay(): void {

@@ -75,7 +75,7 @@ function dependenciesOf(folder: string, fields: readonly string[]): readonly str
   });
 }
 
-/** The role that a package has whoever needs it. */
+/** The role of a package that does not depend on which code needs it. */
 function fixedRoleOf(folder: string): User | undefined {
   const name = folder.replace(/.*\/node_modules\//, '');
   const hasDriver = [name, ...namesIn(folder, driverFields)].some((one) => drivers.test(one));

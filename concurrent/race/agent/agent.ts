@@ -19,9 +19,8 @@ import { catchCrashes } from './crashes.ts';
 import { redirectDatabase } from './database-sockets.ts';
 import { watchFiles } from './files.ts';
 import { recordHttpCalls } from './http-calls.ts';
-import { setBreakpoints } from './memory/breakpoints.ts';
 import { endHandOvers } from './memory/hand-over.ts';
-import { rollBackMemory } from './memory/rollback.ts';
+import { prepareRollback, rollBackMemory } from './memory/rollback.ts';
 import { guardStreams } from './memory/streams.ts';
 import { fireTimers } from './memory/timers.ts';
 import { watchOutsideCalls } from './outside-calls.ts';
@@ -65,7 +64,7 @@ function pause(isPaused: boolean): void {
 const methodsFor = ({ parser }: Settings): AgentMethods => ({
   hold: setHeld,
   pause,
-  setBreakpoints: () => setBreakpoints(parser),
+  prepareRollback: () => prepareRollback(parser),
   repeat,
   fireTimers,
   rollBackMemory: rollBack,

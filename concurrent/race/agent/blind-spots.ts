@@ -6,7 +6,8 @@ import http2 from 'node:http2';
 import Module from 'node:module';
 import type { BlindSpot } from '../protocol.ts';
 import { routeOf } from './describe-request.ts';
-import { current, type Method, noteOutsideCall, patch, type Work } from './work.ts';
+import { watchAddons, watchCalls } from './native-calls.ts';
+import { current, noteOutsideCall, patch, type Work } from './work.ts';
 
 const sqliteAdvice = 'The tests use SQLite, which is not supported. Run them on a database server.';
 const http2Advice = 'The service has an HTTP/2 server, whose requests are not seen.';
@@ -36,25 +37,10 @@ function reportNativeDriver(target: string, text: string, exports: object = {}):
   reportUnseenServer(target, text);
   if (watchedDrivers.has(exports)) return;
   watchedDrivers.add(exports);
-  const apply = (original: Method, self: unknown, args: unknown[]): unknown => {
+  watchCalls(exports, () => {
     const refusal = noteOutsideCall(target, current.getStore());
     if (refusal !== undefined) throw refusal;
-    return Reflect.apply(original, self, args);
-  };
-  for (const [name, exported] of functionsOf(exports)) {
-    const methods = functionsOf(exported.prototype ?? {});
-    // A class keeps its identity, on which native code may rely.
-    if (methods.length === 0) Reflect.set(exports, name, new Proxy(exported, { apply }));
-    for (const [key, method] of methods)
-      Reflect.set(exported.prototype, key, new Proxy(method, { apply }));
-  }
-}
-
-/** Calls no getter, because a native getter throws if it is called on a prototype. */
-function functionsOf(object: object): readonly (readonly [string, Method])[] {
-  return Object.entries(Object.getOwnPropertyDescriptors(object))
-    .filter(([name, { value }]) => name !== 'constructor' && typeof value === 'function')
-    .map(([name, { value }]) => [name, value]);
+  });
 }
 
 /** Reports the route of an answered request that has used a database which is not seen. */
@@ -97,21 +83,12 @@ export function watchBlindSpots(onSpot: (spot: BlindSpot) => void): void {
     if (name === 'node:sqlite') reportNativeDriver('SQLite', sqliteAdvice, exports);
     return exports;
   });
-  watchAddons(/sqlite|libsql/i, 'SQLite', sqliteAdvice);
+  watchNativeDrivers(/sqlite|libsql/i, 'SQLite', sqliteAdvice);
 }
 
 /** Reports the addons whose files match, as drivers in native code. */
-export function watchAddons(files: RegExp, target: string, text: string): void {
-  patch(
-    process,
-    'dlopen',
-    (dlopen) =>
-      function (...args) {
-        try {
-          return dlopen.apply(this, args);
-        } finally {
-          if (files.test(args[1])) reportNativeDriver(target, text, args[0].exports);
-        }
-      },
-  );
+export function watchNativeDrivers(files: RegExp, target: string, text: string): void {
+  watchAddons((file, { exports }) => {
+    if (files.test(file)) reportNativeDriver(target, text, Object(exports));
+  });
 }

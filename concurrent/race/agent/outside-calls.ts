@@ -8,6 +8,7 @@ import dgram from 'node:dgram';
 import http2 from 'node:http2';
 import { syncBuiltinESMExports } from 'node:module';
 import net from 'node:net';
+import { guardAddons } from './addons.ts';
 import { dropRepeatedPushes } from './pushes.ts';
 import { attributeBackgroundWrite, attributeCall, transport } from './strays.ts';
 import { guardThreads } from './threads.ts';
@@ -141,6 +142,7 @@ export function watchOutsideCalls(): void {
   watchWrites();
   watchChildProcesses();
   guardThreads();
+  guardAddons();
   watchHttp2();
   dropRepeatedDatagrams();
   dropRepeatedPushes();

@@ -64,7 +64,7 @@ export function repeat(repetition: Repetition): Promise<Reply> {
   });
   dropOutputOfRepetitions();
   hideCallsFromVitest();
-  watchMemory(trigger.server);
+  watchMemory(trigger.server, run);
   beginRace(trigger.server);
   const endTracing = isTraced ? trace(work) : undefined;
   return new Promise<Reply>((resolve) => {

@@ -12,7 +12,7 @@ import { current, isRepeating, noteOutsideCall, patch } from './work.ts';
 const thread = 'a worker thread';
 const program = 'another program';
 
-function refuseWorkOfRace(target: string): void {
+export function refuseWorkOfRace(target: string): void {
   if (!isRepeating() && !isRaceRunning()) return;
   const work = isRepeating() ? current.getStore() : attributeBackgroundWrite(target);
   const refusal = noteOutsideCall(target, work);

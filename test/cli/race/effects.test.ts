@@ -67,11 +67,26 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
     ]);
   });
 
+  test('a route is not raced if it changes memory that cannot be put back', async () => {
+    const ran = await race(folder, await newDatabase(), fixture('hidden-state'), '--json');
+    expect(JSON.parse(ran.stderr)).toEqual([1, 1, 1, 1, 1, 1, 1]);
+    expect(resultOf(ran).pairs).toMatchObject([
+      { name: 'POST /generator', reason: expect.stringContaining('a generator') },
+      { name: 'POST /hash', reason: expect.stringContaining('a hash') },
+      { name: 'POST /atomics', reason: expect.stringContaining('a shared buffer') },
+      { name: 'POST /form', reason: expect.stringContaining('a list of parameters') },
+      { name: 'POST /addon', reason: expect.stringContaining('the native addon broker') },
+      { name: 'POST /streams', outcome: 'ok' },
+      { name: 'POST /own', outcome: 'ok' },
+    ]);
+  });
+
   test("any package is rolled back, unless it works for the database's", async () => {
     const cwd = join(folder, 'project');
     mkdirSync(cwd);
     const ran = await race(cwd, await newDatabase(), fixture('packages'), '--json');
-    const counts = { list: 1, ring: 1, compiled: 1, counter: 1, borrowed: 1, replies: 1, total: 1 };
+    const names = 'list ring compiled counter borrowed replies large pool wrapper total'.split(' ');
+    const counts = Object.fromEntries(names.map((name) => [name, 1]));
     expect(JSON.parse(ran.stderr)).toEqual({ ...counts, alerts: [], isOrmLeftAlone: true });
     expect(resultOf(ran).verdict).toBe('ok');
   });

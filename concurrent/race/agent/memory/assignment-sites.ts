@@ -1,5 +1,5 @@
 /** Finds the statements of a script that may assign to something which outlives their function. */
-import type { AnyNode, MemberExpression } from 'acorn';
+import type { AnyNode, CallExpression, MemberExpression } from 'acorn';
 import { childrenOf, declaredBy, targetsOf } from '../../../services/modules/syntax.ts';
 
 /** What a statement assigns to. `object` and `key` are the texts of expressions. */
@@ -14,12 +14,16 @@ export type Target =
       /** Whether the object is reached through `this`, or through an outer variable. */
       readonly isOuter?: boolean;
     }
-  /** An outer collection that gets an item, or any that loses one. collections.ts sees the call. */
+  /** An outer collection or buffer that gets an item, or any collection that loses one. */
   | { readonly kind: 'collection'; readonly object: string }
+  /** An object in which a function such as lodash's `set` may change something at any depth. */
+  | { readonly kind: 'tree'; readonly object: string }
   /** An array on which a function is called with `call` or `apply`, as a saved `splice` may be. */
   | { readonly kind: 'borrowed'; readonly object: string; readonly method: string }
   /** A property of an object whose expression may have a side effect, such as `getQueue()`. */
   | { readonly kind: 'result'; readonly object: string };
+
+type Targets = readonly Target[];
 
 interface Scope {
   /** The parameters and variables of the function. */
@@ -35,6 +39,16 @@ const coverageCounter = /^(cov_\w+|__cov\w*)\b/;
 const inPlaceMethods =
   /^(sort|reverse|fill|copyWithin|set(UTC)?(Date|FullYear|Hours|Milliseconds|Minutes|Month|Seconds|Time)|write((Big)?U?[Ii]nt|Float|Double)\w*)$/;
 
+const assigners = /^(Object\.(assign|definePropert\w+)|Reflect\.(set|(define|delete)Property))$/;
+/**
+ * The names of such functions, also as a compiler imports them, with the least number of arguments.
+ * Their own statements may be in a long loop by then, because an ORM uses them for each row.
+ */
+const treeChangers: readonly (readonly [name: RegExp, argumentsMin: number])[] = [
+  [/(\b|_)(set|update)(With)?(_?\d*\.default)?\)?$/, 3],
+  [/(\b|_)(assign(In)?|defaults(Deep)?|extend|merge|unset)(With)?(_?\d*\.default)?\)?$/, 2],
+];
+const calleeLengthMax = 40;
 const readers = /(hasOwn|hop|toStr|slice|concat|indexOf|Enumerable)\w*$/i;
 
 const isFunction = (node: AnyNode): boolean => node.type.includes('Function');
@@ -91,11 +105,11 @@ function isBreakable(child: AnyNode, parent: AnyNode): boolean {
 }
 
 /** The targets of each such statement, by the statement's offset in the source. */
-export function sitesOf(program: AnyNode, source: string): ReadonlyMap<number, readonly Target[]> {
+export function sitesOf(program: AnyNode, source: string): ReadonlyMap<number, Targets> {
   const sites = new Map<number, Target[]>();
   const textOf = ({ start, end }: AnyNode): string => source.slice(start, end);
 
-  function inObject(node: AnyNode, scope: Scope, member?: MemberExpression): readonly Target[] {
+  function inObject(node: AnyNode, scope: Scope, member?: MemberExpression): Targets {
     const object = textOf(node);
     if (scope.newObjects.has(object) || coverageCounter.test(object)) return [];
     if (!isPure(node)) return [{ kind: 'result', object }];
@@ -108,26 +122,46 @@ export function sitesOf(program: AnyNode, source: string): ReadonlyMap<number, r
     return [{ kind: 'property', object, key: isPure(property) ? key : undefined, isOuter }];
   }
 
-  function targetsIn(node: AnyNode, scope: Scope): readonly Target[] {
-    if (node.type === 'CallExpression' && node.callee.type === 'MemberExpression') {
-      const { object, property } = node.callee;
-      const isAssign = object.type === 'Identifier' && textOf(node.callee) === 'Object.assign';
-      const [first] = node.arguments;
-      if (isAssign && first && first.type !== 'ObjectExpression') return inObject(first, scope);
-      const method = isPure(object) ? textOf(property) : '';
-      if (inPlaceMethods.test(method)) return inObject(object, scope);
-      // Most of these calls only read, as `hasOwnProperty.call` does.
-      if (/^(call|apply)$/.test(method) && !readers.test(textOf(object)) && first !== undefined)
-        return receiversIn(first).map((one) => ({
-          kind: 'borrowed',
-          object: textOf(one),
-          method: textOf(object),
-        }));
-      const isAdding = /^(push|unshift|set|add)$/.test(method) && isOuterIn(scope, textOf(object));
-      const isTaking = /^(pop|shift|splice|delete|clear)$/.test(method);
-      if (isAdding || (isTaking && !scope.newObjects.has(textOf(object))))
-        return [{ kind: 'collection', object: textOf(object) }];
-    }
+  function inMethodCall(call: CallExpression, callee: MemberExpression, scope: Scope): Targets {
+    const { object, property } = callee;
+    const [first] = call.arguments;
+    const method = isPure(object) ? textOf(property) : '';
+    if (inPlaceMethods.test(method)) return inObject(object, scope);
+    // Most of these calls only read, as `hasOwnProperty.call` does.
+    if (/^(call|apply)$/.test(method) && !readers.test(textOf(object)) && first !== undefined)
+      return receiversIn(first).map((one) => ({
+        kind: 'borrowed',
+        object: textOf(one),
+        method: textOf(object),
+      }));
+    if (textOf(property) === 'copy' && first !== undefined)
+      return receiversIn(first).map((one) => ({ kind: 'collection', object: textOf(one) }));
+    const isAdding =
+      /^(push|unshift|set|add|write)$/.test(method) && isOuterIn(scope, textOf(object));
+    const isTaking = /^(pop|shift|splice|delete|clear)$/.test(method);
+    const mayMatter = isAdding || (isTaking && !scope.newObjects.has(textOf(object)));
+    return mayMatter ? [{ kind: 'collection', object: textOf(object) }] : [];
+  }
+
+  function inCall(call: CallExpression, scope: Scope): Targets {
+    const { callee, arguments: args } = call;
+    const [first] = args;
+    // Only the end of the callee matters, and it may be a long function.
+    const name = source.slice(Math.max(callee.start, callee.end - calleeLengthMax), callee.end);
+    if (first !== undefined && assigners.test(name))
+      return first.type === 'ObjectExpression' ? [] : inObject(first, scope);
+    const isDeep = treeChangers.some(([names, least]) => args.length >= least && names.test(name));
+    const trees = isDeep ? receiversIn(first!).map(textOf) : [];
+    return [
+      ...trees.flatMap(
+        (object): Targets => (scope.newObjects.has(object) ? [] : [{ kind: 'tree', object }]),
+      ),
+      ...(callee.type === 'MemberExpression' ? inMethodCall(call, callee, scope) : []),
+    ];
+  }
+
+  function targetsIn(node: AnyNode, scope: Scope): Targets {
+    if (node.type === 'CallExpression') return inCall(node, scope);
     return assignedBy(node).flatMap((target) => {
       if (target.type === 'MemberExpression') return inObject(target.object, scope, target);
       const name = textOf(target);

@@ -1,6 +1,7 @@
 /** Logs an assignment that watched code is about to make. */
 import { types } from 'node:util';
-import { current } from '../work.ts';
+import { current, isRepeating } from '../work.ts';
+import { isPlainObject } from './collections.ts';
 import { noteHandOver } from './hand-over.ts';
 import {
   type Change,
@@ -35,14 +36,8 @@ const bytesMax = 16 << 20;
 const isPatchable = (value: unknown): value is object =>
   Object(value) === value && !types.isProxy(value);
 
-/** An object that was stored before an assignment replaced it has outlived its request. */
-function noteReplaced(value: unknown): void {
-  if (isPatchable(value)) logOf(value).wasStored = true;
-}
-
 function savedVariable({ get, set }: Accessor): Undo {
   const value = get();
-  noteReplaced(value);
   return () => set(value);
 }
 
@@ -53,7 +48,6 @@ function savedVariable({ get, set }: Accessor): Undo {
 function savedProperty(object: object, key: PropertyKey, isOuter: boolean): Undo {
   if (!(key in object)) return (isShared) => isShared && Reflect.deleteProperty(object, key);
   const value = Reflect.get(object, key);
-  noteReplaced(value);
   const hasChanged = (): boolean => !Object.is(Reflect.get(object, key), value);
   return (isShared) => (isShared || isOuter) && hasChanged() && Reflect.set(object, key, value);
 }
@@ -127,4 +121,18 @@ export function noteAssignment([object, rawKey, accessor, isOuter = false]: Assi
     work,
     isNeeded ? { kind: 'assign', key, get: accessor?.get, undo: save() } : undefined,
   );
+}
+
+/** Saves the older arrays and plain objects that a value leads to, once in a race. */
+export function noteTree(root: unknown): void {
+  const values = isRepeating() ? [root] : [];
+  for (const value of values) {
+    if (!isPatchable(value) || !(Array.isArray(value) || isPlainObject(value))) continue;
+    const log = logOf(value);
+    if (!log.isOld || log.isInSavedTree) continue;
+    log.isInSavedTree = true;
+    noteAssignment([value, undefined]);
+    for (const field of Object.values(Object.getOwnPropertyDescriptors(value)))
+      values.push(field.value);
+  }
 }

@@ -9,14 +9,21 @@ import { performance } from 'node:perf_hooks';
 import { askInspector } from '../../../control/ask-inspector.ts';
 import { sleep } from '../pause.ts';
 import { requireNoBundle } from '../source-lines.ts';
-import type { Method } from '../work.ts';
+import { current, isRepeating, type Method } from '../work.ts';
 import type { Target } from './assignment-sites.ts';
-import { type Assignment, noteAssignment } from './assignments.ts';
+import { type Assignment, noteAssignment, noteTree } from './assignments.ts';
 import { noteOuter } from './collections.ts';
 import { Hits } from './long-loops.ts';
-import { newSites, noteScript, type Script, type Site } from './scripts.ts';
-import { leaveToDatabase, noting } from './undo-log.ts';
-import { isCalledForDatabase } from './watched-code.ts';
+import {
+  isOfSuite,
+  newSites,
+  noteScript,
+  type Script,
+  type Site,
+  sitesOfScript,
+} from './scripts.ts';
+import { leaveToDatabase, noteFailure, noting } from './undo-log.ts';
+import { isCalledForDatabase, isLoadingModule } from './watched-code.ts';
 
 interface Breakpoint {
   readonly site: Site;
@@ -45,6 +52,8 @@ const hitInRace = new Set<Breakpoint>();
 /** Settles when the breakpoints of the last call are set. Two requests may be due at once. */
 let arming = Promise.resolve();
 let session: Session | undefined;
+/** Whether a repetition of this race has loaded a module. */
+let hasLoaded = false;
 
 const ask = <T>(method: string, parameters?: object): T =>
   askInspector(session!, method, parameters);
@@ -56,6 +65,7 @@ function expressionOf(target: Exclude<Target, { kind: 'result' }>): string {
   const accessorOf = (place: string): string =>
     `{ get: () => ${place}, set: (${value}) => { ${place} = ${value}; } }`;
   if (target.kind === 'collection') return `() => ${hookName}.onCollection(${target.object})`;
+  if (target.kind === 'tree') return `() => ${hookName}.onTree(${target.object})`;
   if (target.kind === 'borrowed')
     return `() => ${hookName}.onBorrowed(${target.method}, ${target.object})`;
   if (target.kind === 'property')
@@ -114,6 +124,8 @@ function onHit(index: number, expressions: readonly Expression[]): boolean {
   const { site } = breakpoint;
   let mustStop = false;
   noting(() => {
+    // A module stays loaded, so it must keep what it has set up.
+    if (hasLoaded && isLoadingModule()) return;
     const ofSite = hits.get(breakpoint) ?? new Hits(site.file, !hitInRace.has(breakpoint));
     hitInRace.add(breakpoint);
     hits.set(breakpoint, ofSite);
@@ -149,7 +161,11 @@ function onPause({ hitBreakpoints = [], callFrames }: Debugger.PausedEventDataTy
 
 const hook = Object.assign(onHit, {
   onResult: (object: unknown): void => noting(() => noteAssignment([object, undefined])),
-  onCollection: noteOuter,
+  onCollection(object: object): Assignment | undefined {
+    noteOuter(object);
+    return ArrayBuffer.isView(object) ? [object, undefined] : undefined;
+  },
+  onTree: noteTree,
   onBorrowed: ({ name }: Method, object: unknown): Assignment | undefined =>
     Array.isArray(object) && arrayChangers.test(name) ? [object, undefined] : undefined,
 });
@@ -164,14 +180,31 @@ function sourceOf({ scriptId }: Script): string | undefined {
   }
 }
 
+function add(site: Site): void {
+  breakpoints.push({ site, index: breakpoints.length });
+  arm(breakpoints.at(-1)!);
+}
+
+/** A module that a repetition loads is watched at once, since that repetition is about to use it. */
+function onScript(script: Script, parser: string): void {
+  if (!isOfSuite(script)) return;
+  if (!isRepeating()) return noteScript(script);
+  hasLoaded = true;
+  try {
+    current.run(undefined, () => sitesOfScript(script, parser, sourceOf).forEach(add));
+  } catch {
+    noteFailure(`${script.url} cannot be watched`);
+  }
+}
+
 /** The debugger is never disabled again, because that would discard V8's coverage of the suite. */
-function connect(): void {
+function connect(parser: string): void {
   const { Session }: typeof import('node:inspector') = createRequire(process.execPath)(
     'node:inspector',
   );
   session = new Session();
   session.connect();
-  session.on('Debugger.scriptParsed', ({ params }) => noteScript(params));
+  session.on('Debugger.scriptParsed', ({ params }) => onScript(params, parser));
   session.on('Debugger.paused', ({ params }) => onPause(params));
   ask('Debugger.enable');
   unwatchAssignments();
@@ -180,8 +213,7 @@ function connect(): void {
 async function armNewSites(parser: string): Promise<void> {
   let busySince = performance.now();
   for (const site of newSites(parser, sourceOf)) {
-    breakpoints.push({ site, index: breakpoints.length });
-    arm(breakpoints.at(-1)!);
+    add(site);
     if (performance.now() - busySince < busyMillisMax) continue;
     await sleep(1);
     busySince = performance.now();
@@ -191,10 +223,11 @@ async function armNewSites(parser: string): Promise<void> {
 /** Must be called before each race. `parser` is the path of acorn. */
 export async function setBreakpoints(parser: string): Promise<void> {
   requireNoBundle();
-  if (session === undefined) connect();
+  if (session === undefined) connect(parser);
   for (const breakpoint of removals.keys()) arm(breakpoint);
   removals.clear();
   hitInRace.clear();
+  hasLoaded = false;
   arming = arming.catch(() => {}).then(() => armNewSites(parser));
   return arming;
 }

@@ -30,14 +30,17 @@ const layersMax = 3;
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
+/** The prototype is not compared, because a test may run in a context with its own `Object`. */
+export function isPlainObject(value: object): boolean {
+  const prototype = Object.getPrototypeOf(value);
+  return prototype === null || Object.getPrototypeOf(prototype) === null;
+}
+
 /** Whether a value is data, as in JSON. A package's other values may be its own resources. */
 function isPlain(value: unknown, depth = 0): boolean {
   if (typeof value === 'function' || depth > plainDepthMax) return false;
   if (!isObject(value) || types.isDate(value) || ArrayBuffer.isView(value)) return true;
-  // The prototype is not compared, because a test may run in a context with its own `Object`.
-  const prototype = Object.getPrototypeOf(value);
-  const isInstance = prototype !== null && Object.getPrototypeOf(prototype) !== null;
-  if (isInstance && !Array.isArray(value)) return false;
+  if (!isPlainObject(value) && !Array.isArray(value)) return false;
   const fields = Object.values(Object.getOwnPropertyDescriptors(value));
   return fields.every((field) => 'value' in field && isPlain(field.value, depth + 1));
 }

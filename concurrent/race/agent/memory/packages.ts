@@ -13,9 +13,13 @@ export type Role = 'service' | 'database' | 'both' | 'unwatched';
 /** The real functions, which are saved at the start because a test may mock them. */
 const fs = { existsSync, readFileSync, realpathSync };
 
-const drivers = /^(pg|postgres|mysql2?|mariadb|mongodb)$/;
-/** The packages that may hold connections although they name no driver. */
-const connectionHolders = /pool|^(pg-|tarn$|kysely$|[@.]?prisma\b)/;
+/** Drivers, pools and query libraries. Their memory mirrors the connections, and holds no jobs. */
+const databasePackages = [
+  /^(pg|pg-(copy-streams|cursor|native|pool|query-stream)|postgres|mysql2?|mariadb|mongodb)$/,
+  /^((generic|lightning|sequelize)-pool|tarn)$/,
+  /^(drizzle-orm|knex|kysely|mongoose|objection|pg-promise|sequelize|slonik|typeorm)$/,
+  /^([@.]?prisma|@mikro-orm|@sequelize|@slonik)(\/|$)/,
+];
 /**
  * Web frameworks, test runners, compilers and large libraries that only compute. They hold no jobs,
  * and watching them takes time.
@@ -27,10 +31,7 @@ const tools = [
   /^(ajv|class-(transformer|validator)|graphql|joi|validator|yup|zod)$/,
   /^(bcryptjs|bluebird|core-js|date-fns|jsonwebtoken|luxon|moment)$/,
 ];
-/** The most code that a watched package may have loaded. A megabyte takes a second or two. */
-const lengthMax = 1_000_000;
 const runtimeFields = ['dependencies', 'optionalDependencies'];
-const driverFields = [...runtimeFields, 'peerDependencies', 'peerDependenciesMeta'];
 
 /** The folders of the packages that each kind of code needs, directly or through others. */
 const neededBy = {
@@ -45,8 +46,6 @@ const notedFiles = new Set<string>();
 const projects = new Set<string>();
 /** The packages that have opened a connection to the database. */
 const foundDrivers = new Set<string>();
-/** The length of the files that each package has loaded. */
-const lengths = new Map<string, number>();
 
 /** The folder of the package that a file belongs to. */
 export const packageOf = (file: string): string | undefined =>
@@ -78,8 +77,7 @@ function dependenciesOf(folder: string, fields: readonly string[]): readonly str
 /** The role of a package that does not depend on which code needs it. */
 function fixedRoleOf(folder: string): User | undefined {
   const name = folder.replace(/.*\/node_modules\//, '');
-  const hasDriver = [name, ...namesIn(folder, driverFields)].some((one) => drivers.test(one));
-  if (hasDriver || connectionHolders.test(name)) return 'database';
+  if (databasePackages.some((pattern) => pattern.test(name))) return 'database';
   return tools.some((pattern) => pattern.test(name)) ? 'tools' : undefined;
 }
 
@@ -101,12 +99,11 @@ function noteProject(folder: string): void {
 }
 
 /** Must be called for all files that the process has loaded, before a role is asked for. */
-export function noteFile(file: string, length: number): void {
+export function noteFile(file: string): void {
   if (notedFiles.has(file)) return;
   notedFiles.add(file);
   const folder = packageOf(file);
   if (folder === undefined) return ancestorsOf(dirname(file)).forEach(noteProject);
-  lengths.set(folder, (lengths.get(folder) ?? 0) + length);
   const role = fixedRoleOf(folder);
   if (role !== undefined) need(folder, role);
 }
@@ -122,7 +119,6 @@ export function noteDriverFile(file: string): void {
 export function roleOf(folder: string): Role {
   const isOfService = neededBy.service.has(folder) && !foundDrivers.has(folder);
   if (neededBy.database.has(folder) && !isOfService) return 'database';
-  const isOfTools = neededBy.tools.has(folder) && !isOfService;
-  if (isOfTools || lengths.get(folder)! > lengthMax) return 'unwatched';
+  if (neededBy.tools.has(folder) && !isOfService) return 'unwatched';
   return neededBy.database.has(folder) ? 'both' : 'service';
 }

@@ -3,11 +3,15 @@
  * could be sent at any later time and in any way, and nothing would tell it from one of the suite.
  */
 import type http from 'node:http';
-import { unwatchAssignments, watchAssignments } from './breakpoints.ts';
+import { ageObjects, prepareAging } from './age.ts';
+import { setBreakpoints, unwatchAssignments, watchAssignments } from './breakpoints.ts';
 import { unwatchCollections, watchCollections } from './collections.ts';
 import { hasHandedOver } from './hand-over.ts';
+import { guardHiddenState, unguardHiddenState } from './hidden-state.ts';
 import { bypassFakeTimers, clearTimers } from './timers.ts';
 import { undoChanges } from './undo-log.ts';
+
+let lastRun: number | undefined;
 
 /** Jest runs the service in a context that has its own `Array`, `Map` and `Set`. */
 function globalsOf(server: http.Server): typeof globalThis {
@@ -17,11 +21,20 @@ function globalsOf(server: http.Server): typeof globalThis {
   return makeFunction === Function ? globalThis : makeFunction('return globalThis')();
 }
 
-/** Must be called before each repetition. */
-export function watchMemory(server: http.Server): void {
+/** Must be called before each race. `parser` is the path of acorn. */
+export async function prepareRollback(parser: string): Promise<void> {
+  await setBreakpoints(parser);
+  prepareAging();
+}
+
+/** Must be called before each repetition, with the number of its run. */
+export function watchMemory(server: http.Server, run: number): void {
+  if (run !== lastRun) ageObjects();
+  lastRun = run;
   const globals = globalsOf(server);
   watchAssignments(globals);
   watchCollections(globals);
+  guardHiddenState(globals);
   bypassFakeTimers(globals);
 }
 
@@ -33,6 +46,7 @@ export function rollBackMemory(onFailure: (reason: string) => void): boolean {
   clearTimers();
   unwatchAssignments();
   unwatchCollections();
+  unguardHiddenState();
   const failure = undoChanges();
   if (failure !== undefined) onFailure(failure);
   return hasHandedOver();

@@ -9,6 +9,8 @@ import { frameAt, isWatched, roleAt } from './watched-code.ts';
 
 export type Script = Debugger.ScriptParsedEventDataType;
 
+type SourceOf = (script: Script) => string | undefined;
+
 export interface Site {
   readonly file: string;
   readonly location: Debugger.Location;
@@ -27,9 +29,12 @@ const nodeRequire = createRequire(process.execPath);
 const newScripts = new Map<string, readonly Script[]>();
 const foundByHash = new Map<string, readonly Found[]>();
 
+/** Whether a script is of the application or of a package, and not of Node or the agent. */
+export const isOfSuite = ({ url }: Script): boolean => roleAt(frameAt(url, 1, 1)) !== 'other';
+
+/** Keeps the script for `newSites`. */
 export function noteScript(script: Script): void {
   const { url, executionContextId } = script;
-  if (roleAt(frameAt(url, 1, 1)) === 'other') return;
   const others = newScripts
     .get(url)
     ?.filter((one) => one.executionContextId === executionContextId);
@@ -74,28 +79,29 @@ function sitesIn(script: Script, source: string, parser: string): readonly Site[
 }
 
 /**
- * The sites of the scripts that have been loaded since the last call. `parser` is the
- * path of acorn. `sourceOf` returns undefined if the script has been collected as garbage.
+ * The sites of a script. `parser` is the path of acorn. `sourceOf` returns undefined if the script
+ * has been collected as garbage.
  */
-export function* newSites(
-  parser: string,
-  sourceOf: (script: Script) => string | undefined,
-): Generator<Site> {
+export function sitesOfScript(script: Script, parser: string, sourceOf: SourceOf): readonly Site[] {
+  const start = frameAt(script.url, 1, 1);
+  noteFile(pathOf(script.url));
+  // A bundle may begin with a package that is not watched.
+  if (!isInApplicationFile(start) && !isWatched(roleAt(start))) return [];
+  try {
+    const source = sourceOf(script);
+    return source === undefined ? [] : sitesIn(script, source, parser);
+  } catch (error) {
+    throw new Error(`what ${pathOf(script.url)} keeps in memory cannot be put back: ${error}`);
+  }
+}
+
+/** The sites of the scripts that have been noted since the last call. */
+export function* newSites(parser: string, sourceOf: SourceOf): Generator<Site> {
   // This is a copy, because loading the parser adds a script.
   const loaded = [...newScripts];
-  for (const [url, scripts] of loaded) noteFile(pathOf(url), scripts[0]!.length ?? 0);
+  for (const [url] of loaded) noteFile(pathOf(url));
   for (const [url, scripts] of loaded) {
-    const start = frameAt(url, 1, 1);
-    // A bundle may begin with a package that is not watched.
-    const mayBeWatched = isInApplicationFile(start) || isWatched(roleAt(start));
-    try {
-      for (const script of mayBeWatched ? scripts : []) {
-        const source = sourceOf(script);
-        if (source !== undefined) yield* sitesIn(script, source, parser);
-      }
-    } catch (error) {
-      throw new Error(`what ${pathOf(url)} keeps in memory cannot be put back: ${error}`);
-    }
+    for (const script of scripts) yield* sitesOfScript(script, parser, sourceOf);
     // Jest may have loaded the file again meanwhile.
     if (newScripts.get(url) === scripts) newScripts.delete(url);
   }

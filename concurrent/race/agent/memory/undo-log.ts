@@ -2,9 +2,10 @@
  * The changes that repetitions have made to each object, and the rules for which of them are
  * undone. An object that a repetition has built must stay whole, because a package may keep it in a
  * cache. So most changes of an object are undone only if it is *shared*: known to outlive a
- * request, as it does if two repetitions change it.
+ * request, as it does if it is older than the run, or if two repetitions change it.
  */
 import type { Work } from '../work.ts';
+import { isOld } from './age.ts';
 import type { Owner } from './watched-code.ts';
 
 export interface Change {
@@ -26,10 +27,12 @@ export interface Log {
   firstWork?: Work;
   /** Whether another repetition has changed it too. */
   isChangedTwice?: true;
-  /** Whether an assignment has replaced it, so that it was stored before. */
-  wasStored?: true;
+  /** Whether it was there before the run in which it was first changed. */
+  readonly isOld: boolean;
   /** Whether it is reached through `this` or an outer variable, which a request seldom makes. */
   isOuter?: true;
+  /** Whether it has been saved whole, with all that it leads to. */
+  isInSavedTree?: true;
   /** The file of a long loop that has probably changed more objects like this one, unwatched. */
   longLoop?: string;
   /** Whose code changes the object. Only a collection's methods can be called by other code. */
@@ -46,6 +49,8 @@ let changedByOthers = new WeakSet<object>();
 /** The logs that have an owner whose changes can be undone. */
 const due = new Set<Log>();
 let isNoting = false;
+/** Why some changes have not been logged. */
+let gap: string | undefined;
 
 /** Runs the action, unless it is called by another one, which uses the watched methods too. */
 export function noting(action: () => void): void {
@@ -63,7 +68,7 @@ export const changesOf = (value: unknown): readonly Change[] =>
   logs.get(value as object)?.changes ?? [];
 
 export function logOf(target: object): Log {
-  if (!logs.has(target)) logs.set(target, { target, changes: [] });
+  if (!logs.has(target)) logs.set(target, { target, changes: [], isOld: isOld(target) });
   return logs.get(target)!;
 }
 
@@ -82,6 +87,10 @@ export function leaveToDatabase(object: object, key: unknown): void {
 export function noteLongLoop(object: unknown, file: string): void {
   const log = logs.get(object as object);
   if (log !== undefined) log.longLoop = file;
+}
+
+export function noteFailure(reason: string): void {
+  gap ??= reason;
 }
 
 export function setOwner(log: Log, owner: Owner): void {
@@ -108,8 +117,9 @@ export function noteOthersCall(collection: object): void {
   noteOthersAssignment(collection, 'length');
 }
 
-export const isShared = ({ isChangedTwice, wasStored, isOuter }: Log): boolean =>
-  (isChangedTwice ?? wasStored ?? isOuter) === true;
+/** A package that is not watched may fill a cache at any time, so there the age is no sign. */
+export const isShared = ({ isChangedTwice, isOld, isOuter, owner }: Log): boolean =>
+  isChangedTwice ?? isOuter ?? (isOld && owner !== 'package');
 
 function changesToUndo(log: Log): readonly Change[] {
   const { target, owner, hasConnections, keysOfDatabase } = log;
@@ -141,7 +151,8 @@ function undoChangesOf(log: Log): string | undefined {
  * memory is not as it was, or undefined if all is.
  */
 export function undoChanges(): string | undefined {
-  const failure = [...due].map(undoChangesOf).find((one) => one !== undefined);
+  const failure = [...due].map(undoChangesOf).find((one) => one !== undefined) ?? gap;
+  gap = undefined;
   due.clear();
   logs = new WeakMap();
   changedByOthers = new WeakSet();

@@ -28,6 +28,11 @@ export const isCalledForDatabase = (): boolean =>
     .map(roleAt)
     .find((role) => role === 'service' || role === 'database') === 'database';
 
+/** The functions in which Node, Jest and Vitest run the top level of a module. */
+const loaders = /\b(Module\._compile|ModuleJob\.run|_execModule|directRequest) \(/;
+
+export const isLoadingModule = (): boolean => callerFrames().some((frame) => loaders.test(frame));
+
 export type Owner = 'watched' | 'package' | 'other';
 
 /** Whose code has called a patched function. `agentFrames` counts the agent's calls since then. */

@@ -6,8 +6,12 @@ import type { Adapter } from './databases/adapter.ts';
 import type { Link } from './link.ts';
 import type { DatabaseProxy } from './proxy.ts';
 
-/** The wait before a second look, since a server lists a closed connection for a moment longer. */
-const closingMillis = 300;
+/**
+ * The time that a foreign connection gets to go away. A health check stays only for a moment, and a
+ * server lists a closed connection for a moment longer.
+ */
+const leavingMillis = 500;
+const lookMillis = 5;
 
 const encrypted = 'a connection to the database is encrypted or compressed';
 
@@ -39,17 +43,29 @@ export async function noteLeftovers(adapter: Adapter): Promise<void> {
     await new Ownership(server).noteLeftovers().finally(() => server.close());
 }
 
-/**
- * Throws a Refusal if a connection can write past the proxy, because it is encrypted or belongs to
- * another program. Such a write would be lost when the rows are put back.
- */
-export async function requireNoBypass(adapter: Adapter, proxy: DatabaseProxy): Promise<void> {
-  if ([...proxy.links].some(({ wire }) => wire.isOpaque)) throw new Refusal(encrypted);
-  if (!(await hasForeignClient(adapter, proxy))) return;
-  await sleep(closingMillis);
-  if (await hasForeignClient(adapter, proxy))
-    throw new Refusal('another program is connected to the database, and its writes could be lost');
+/** Describes a connection that can write past the proxy at this moment, if there is one. */
+export async function findBypass(
+  adapter: Adapter,
+  proxy: DatabaseProxy,
+): Promise<string | undefined> {
+  if ([...proxy.links].some(({ wire }) => wire.isOpaque)) return encrypted;
+  if (!(await hasForeignClient(adapter, proxy))) return undefined;
+  return 'another program is connected to the database, and its writes could be lost';
 }
+
+/** Calls `look` until it returns true. It is told when a connection has had its time to go away. */
+export async function whileLeaving(look: (isLast: boolean) => Promise<boolean>): Promise<void> {
+  const deadline = performance.now() + leavingMillis;
+  while (!(await look(performance.now() > deadline))) await sleep(lookMillis);
+}
+
+/** Throws a Refusal if a connection that can write past the proxy stays open. */
+export const requireNoBypass = (adapter: Adapter, proxy: DatabaseProxy): Promise<void> =>
+  whileLeaving(async (isLast) => {
+    const bypass = await findBypass(adapter, proxy);
+    if (bypass !== undefined && isLast) throw new Refusal(bypass);
+    return bypass === undefined;
+  });
 
 /** Whether the server may list this link among the connections to the database. */
 function mayBeConnectedTo(database: string, { last, adapter: login }: Link): boolean {

@@ -8,7 +8,7 @@ import net from 'node:net';
 import { setImmediate as turn } from 'node:timers/promises';
 import { Backlog } from '../services/databases/server.ts';
 import type { Address } from '../services/network.ts';
-import type { Adapter } from './databases/adapter.ts';
+import type { Adapter, Connections } from './databases/adapter.ts';
 import { adapterFor } from './databases/adapters.ts';
 import { framesOf } from './frames.ts';
 import { type Held, Link, type LinkCallbacks } from './link.ts';
@@ -16,6 +16,7 @@ import { type Relay, serverKey } from './protocol.ts';
 
 /** The time that a new connection gets to send its first statement. */
 const loginMillis = 300;
+const roundTripMillis = 5000;
 /** The size limit of a connection's first frame at the relay. That frame holds only a URL. */
 const firstFrameBytesMax = 1 << 16;
 
@@ -29,8 +30,8 @@ export class DatabaseProxy {
   readonly links = new Set<Link>();
   /** Called for each new statement. The callee must release the statement, now or later. */
   onStatement: (held: Held) => void = (held) => held.link.release(held);
-  /** During a race: the statements that may write, and that have gone to a server. */
-  forwardedWrites: Held[] | undefined;
+  /** Set during a race. It is called just before a statement goes to a server. */
+  onForward: ((held: Held) => void) | undefined;
   readonly #listeners: net.Server[] = [];
   /** The first adapter of each server. It makes all wires, which share that server's state. */
   readonly #firstAdapters = new Map<string, Adapter>();
@@ -94,7 +95,7 @@ export class DatabaseProxy {
     const wire = this.#firstAdapters.get(key)!.wire();
     const callbacks: LinkCallbacks = {
       onStatement: (held) => this.onStatement(held),
-      onForward: (held) => held.statement.mayWrite && this.forwardedWrites?.push(held),
+      onForward: (held) => this.onForward?.(held),
       onActivity: () => this.notify(),
       onClose: () => {
         this.links.delete(link);
@@ -108,6 +109,24 @@ export class DatabaseProxy {
   /** The connections to the server of this database. */
   linksTo({ address }: Adapter): readonly Link[] {
     return [...this.links].filter((link) => serverKey(link.adapter.address) === serverKey(address));
+  }
+
+  /** Those connections, for a caller that has bytes of its own to send on them. */
+  connectionsTo(adapter: Adapter): Connections {
+    return {
+      wires: () => this.linksTo(adapter).map(({ wire }) => wire),
+      ask: async (question) => {
+        const asked: Link[] = [];
+        for (const link of this.linksTo(adapter)) {
+          const bytes = question(link.wire);
+          if (bytes === undefined) continue;
+          link.inject(bytes);
+          asked.push(link);
+        }
+        const isSettled = (link: Link): boolean => !link.wire.isBusy || !this.links.has(link);
+        await this.until(() => asked.every(isSettled), roundTripMillis);
+      },
+    };
   }
 
   /** Waits for bytes on any link, or for `notify`. Returns false if the time ran out first. */

@@ -56,6 +56,15 @@ export interface Wire {
    * server. The change then takes effect with their answer, which the client does not get.
    */
   setMuted?(database: string, isMuted: boolean): Buffer | undefined;
+  /**
+   * If it is necessary now, or before the `next` statement, returns bytes that ask the server how
+   * many rows of this database the connection has written. The client does not get the answer.
+   */
+  flushCounts?(database: string, next?: Statement): Buffer | undefined;
+  /** Those numbers since the last call, by table, or undefined if they are not known. */
+  takeCounts?(database: string): ReadonlyMap<string, number> | undefined;
+  /** Whether the server has ever been asked to reset the counters of this connection. */
+  readonly wasReset?: boolean;
   /** Describes a stream of this database's changes that the connection reads, if it reads one. */
   changeStream?(database: string): string | undefined;
 }
@@ -82,20 +91,51 @@ export interface Consequence {
   readonly sql: string;
 }
 
+/** The proxy's connections to one server. */
+export interface Connections {
+  wires(): readonly Wire[];
+  /** Sends the bytes that each wire returns, and waits for their answers. */
+  ask(question: (wire: Wire) => Buffer | undefined): Promise<void>;
+}
+
+/** Learns of other programs' writes from the server's counters. It is used inside `exclusively`. */
+export interface Witness {
+  /**
+   * The tables that another program may have written to since `restart`. The list is empty unless
+   * such a write is proven. `used` are the proxy's connections with a statement in that time.
+   */
+  suspectTables(used: readonly Wire[]): Promise<readonly string[]>;
+  restart(): Promise<void>;
+}
+
+/** For each table that has kept rows: a test for those rows, or `all`. */
+export type Kept = ReadonlyMap<string, 'all' | ((row: unknown) => boolean)>;
+
 /** What other-writers.ts needs of an SQL database. */
 export interface Sharing<State> {
   consequences(): Promise<readonly Consequence[]>;
-  /** A state whose restore leaves the kept tables as they are `now`. */
-  keeping(state: State, now: State, kept: ReadonlySet<string>): State;
+  witness(connections: Connections): Witness;
+  /** Runs the action while other connections cannot write, if the server grants the locks. */
+  exclusively<T>(action: () => Promise<T>): Promise<T>;
+  /** The state's rows without the rows to which they refer. `Kept` is about these. */
+  plainTables(state: State): Tables;
+  /** A state whose restore leaves the kept rows as they are `now`. */
+  keeping(state: State, now: State, kept: Kept): State;
 }
 
-/** The entries of `saved`, in which those of the kept tables are replaced with those of `now`. */
-export function withKept<Value>(
-  saved: ReadonlyMap<string, Value>,
-  now: ReadonlyMap<string, Value>,
-  kept: ReadonlySet<string>,
-): ReadonlyMap<string, Value> {
-  return new Map([...saved, ...[...now].filter(([name]) => kept.has(name))]);
+/** A table's rows in the form that a restore writes, and in the same order as plain data. */
+type BothForms<Row> = readonly [stored: readonly Row[], plain: readonly unknown[]];
+
+/** The saved rows that are not kept, followed by the current rows that are. */
+export function withKept<Row>(
+  [saved, savedPlain]: BothForms<Row>,
+  [now, nowPlain]: BothForms<Row>,
+  isKept: (row: unknown) => boolean,
+): readonly Row[] {
+  return [
+    ...saved.filter((_, at) => !isKept(savedPlain[at])),
+    ...now.filter((_, at) => isKept(nowPlain[at])),
+  ];
 }
 
 /**
@@ -127,10 +167,11 @@ export interface Adapter<State extends Saved = Saved> {
    */
   lastingEffectOf(statement: Statement, original: readonly string[]): string | undefined;
   /**
-   * A table that another program has changed since the last `rehearse`, until `release`.
-   * `restore` keeps the change. An adapter with `sharing` gets this from other-writers.ts.
+   * What another program has done since the last `rehearse`, until `release`: `connected`, or
+   * `changed` and a table. `restore` keeps its changes. An adapter with `sharing` gets this from
+   * other-writers.ts.
    */
-  changedByOthers?(): string | undefined;
+  interference?(): string | undefined;
   readonly sharing?: Sharing<State>;
   /** Describes a stream of the database's changes that the server has open, if it has one. */
   changeStream?(): Promise<string | undefined>;

@@ -1,7 +1,9 @@
 /**
  * Puts the documents of a MongoDB database back during one race, and proves the last restore. A
  * document that has changed although no repetition can have changed it is *foreign*: it belongs to
- * another program, and no restore touches it again.
+ * another program, and no restore touches it again. If the server has counted more writes to a
+ * collection than Lockstep knows of, all its changed documents are foreign, except those that a
+ * repetition has inserted.
  */
 import type { CollectionInfo } from 'mongodb';
 import { decode, elementOf } from '../../services/databases/bson.ts';
@@ -9,9 +11,9 @@ import { type Checksums, differing, requireSame } from '../../services/databases
 import type { MongoAdmin } from '../../services/databases/mongodb-admin.ts';
 import {
   areSame,
+  batchesOf,
   bypassOf,
   collectionsOf,
-  insert,
   notPutBack,
   otherBytes,
   type Reader,
@@ -25,7 +27,11 @@ import { keyOf, mayMatch, type WriteLog, type Written } from './mongodb-writes.t
 
 type Documents = readonly Buffer[];
 
-const idsPerDelete = 1000;
+/** The server compares each document of a conditional delete with all others. */
+const documentsPerDelete = 200;
+/** More documents are deleted and inserted again, which is much faster than replacing each. */
+const replacementsMax = 200;
+const attemptsMax = 4;
 /** The limit with which `read` returns all documents. */
 const noLimit = 0;
 
@@ -39,9 +45,42 @@ function idDocumentOf(document: Buffer): Buffer {
 
 const keyOfDocument = (document: Buffer): string => keyOf(decode(idDocumentOf(document))._id);
 
+const byKey = (documents: Documents): Map<string, Buffer> =>
+  new Map(documents.map((document) => [keyOfDocument(document), document]));
+
+/** The writes of one attempt to restore a collection, in this order. */
+interface Plan {
+  readonly deleted: Documents;
+  readonly replaced: readonly (readonly [old: Buffer, wanted: Buffer])[];
+  readonly inserted: Documents;
+}
+
+/** Touches only the documents that differ, so that the others are never missing for a moment. */
+function planInPlace(found: Documents, wanted: Documents): Plan {
+  const old = byKey(found);
+  const next = byKey(wanted);
+  return {
+    deleted: [...old].flatMap(([key, document]) => (next.has(key) ? [] : [document])),
+    replaced: [...next].flatMap(([key, document]) =>
+      old.get(key)?.equals(document) === false ? [[old.get(key)!, document] as const] : [],
+    ),
+    inserted: [...next].flatMap(([key, document]) => (old.has(key) ? [] : [document])),
+  };
+}
+
+/**
+ * Rewrites the documents from the first difference on, because a query without a sort returns them
+ * in the order of their insertion.
+ */
+function planInOrder(found: Documents, wanted: Documents): Plan {
+  let from = 0;
+  while (from < found.length && wanted[from]?.equals(found[from]!)) from++;
+  return { deleted: found.slice(from), replaced: [], inserted: wanted.slice(from) };
+}
+
 /** The keys of the documents that differ between two contents, other than by `written`. */
 function foreignKeys(last: Documents, found: Documents, written: Written | undefined): string[] {
-  const rest = new Map(last.map((document) => [keyOfDocument(document), document]));
+  const rest = byKey(last);
   const keys: string[] = [];
   // The first command that changes a document finds it as it was.
   const mayHaveChanged = (old: Buffer): boolean => {
@@ -60,6 +99,20 @@ function foreignKeys(last: Documents, found: Documents, written: Written | undef
     if (!isOwn) keys.push(key);
   }
   return [...keys, ...[...rest].flatMap(([key, old]) => (mayHaveChanged(old) ? [] : [key]))];
+}
+
+/** The keys of the documents that have changed during an attempt, other than by its plan. */
+function unplannedKeys(
+  contents: readonly [before: Documents, after: Documents],
+  wanted: Documents,
+  plan: Plan,
+): readonly string[] {
+  const [before, after, target, deleted] = [...contents, wanted, plan.deleted].map(byKey);
+  return [...new Set([...before!.keys(), ...after!.keys()])].filter((key) => {
+    const now = after!.get(key);
+    if (now === undefined) return !deleted!.has(key);
+    return !before!.get(key)?.equals(now) && !target!.get(key)?.equals(now);
+  });
 }
 
 /**
@@ -92,8 +145,10 @@ export class MongoRestorer {
   readonly #writes: WriteLog;
   /** The documents of each collection at the race's start, or after its last restore. */
   #last = new Map<string, Documents>();
-  /** The keys of the foreign documents, for each collection that has any. */
+  /** The keys of the foreign documents, for each collection that another program has written to. */
   readonly #foreign = new Map<string, Set<string>>();
+  /** For each collection, by how much the server's count of writes last exceeded Lockstep's. */
+  readonly #surpluses = new Map<string, number>();
   #checksums: ReadonlyMap<string, Checksums> = new Map();
 
   constructor(admin: MongoAdmin, writes: WriteLog) {
@@ -101,7 +156,7 @@ export class MongoRestorer {
     this.#writes = writes;
   }
 
-  /** The first collection in which a foreign document was found. */
+  /** The first collection to which another program has written. */
   get changedByOthers(): string | undefined {
     return [...this.#foreign.keys()][0];
   }
@@ -111,11 +166,13 @@ export class MongoRestorer {
     this.#last = new Map(documents);
     for (const name of documents.keys()) this.#writes.clear(this.#namespaceOf(name));
     this.#checksums = await checksumsOf(this.#admin);
+    await Promise.all([...documents.keys()].map((name) => this.#hasNewSurplus(name)));
   }
 
   end(): void {
     this.#last.clear();
     this.#foreign.clear();
+    this.#surpluses.clear();
   }
 
   /** One failure does not keep the other collections from being restored. */
@@ -135,7 +192,7 @@ export class MongoRestorer {
   /** An insert creates its collection, which a restore only empties. */
   async dropNewCollections({ documents }: SavedDocuments): Promise<void> {
     for (const { name } of await collectionsOf(this.#admin)) {
-      const isOwn = this.#writes.wasEverWritten(this.#namespaceOf(name));
+      const isOwn = this.#writes.operationsIn(this.#namespaceOf(name)) > 0;
       if (documents.has(name) || !isOwn || (await read(this.#admin, name, 1)).length > 0) continue;
       await (await this.#admin.db()).command({ drop: name });
     }
@@ -149,7 +206,9 @@ export class MongoRestorer {
       const { name } = collection;
       const isSame =
         differing(this.#checksums.get(name) ?? new Map(), now.get(name) ?? new Map()).length === 0;
-      if (!isSame) this.#noteForeign(name, await read(this.#admin, name, noLimit), collection);
+      if (!isSame) await this.#compare(name, await read(this.#admin, name, noLimit), collection);
+      else if (this.#writes.operationsIn(this.#namespaceOf(name)) > 0)
+        await this.#hasNewSurplus(name);
     }
     const ownOf = (all: ReadonlyMap<string, Checksums>): Checksums =>
       new Map([...all].flatMap(([name, own]) => (this.#foreign.has(name) ? [] : [...own])));
@@ -160,20 +219,42 @@ export class MongoRestorer {
     return `${this.#admin.database}.${name}`;
   }
 
-  #noteForeign(name: string, found: Documents, info: CollectionInfo | undefined): void {
+  #noteForeign(name: string, keys: readonly string[]): void {
+    this.#foreign.set(name, new Set([...(this.#foreign.get(name) ?? []), ...keys]));
+  }
+
+  /**
+   * Whether the server has counted a write of another program since the last call. That is noted.
+   * The answer is no if the user may not read the count.
+   */
+  async #hasNewSurplus(name: string): Promise<boolean> {
+    const collection = (await this.#admin.db()).collection(name);
+    const cursor = collection.aggregate([{ $collStats: { latencyStats: {} } }]);
+    const [stats] = await cursor.toArray().catch(() => []);
+    const own = this.#writes.operationsIn(this.#namespaceOf(name));
+    const surplus = Number(stats?.latencyStats?.writes?.ops) - own;
+    const isNew = surplus > (this.#surpluses.get(name) ?? Infinity);
+    this.#surpluses.set(name, surplus);
+    if (isNew) this.#noteForeign(name, []);
+    return isNew;
+  }
+
+  /** Notes the foreign documents among those that have changed since the last restore. */
+  async #compare(name: string, found: Documents, info: CollectionInfo | undefined): Promise<void> {
     const last = this.#last.get(name) ?? [];
-    if (areSame(found, last)) return;
     const written = this.#writes.recentIn(this.#namespaceOf(name));
     // An insert into a capped collection may delete its oldest documents.
     if (written && info?.options?.capped) written.mayChange = true;
     if (written?.filters.length && info?.options?.collation) written.mayChange = true;
-    for (const key of foreignKeys(last, found, written))
-      this.#foreign.set(name, (this.#foreign.get(name) ?? new Set<string>()).add(key));
+    if (written && (await this.#hasNewSurplus(name)))
+      Object.assign(written, { filters: [], mayChange: false, mayInsertAny: false });
+    const keys = areSame(found, last) ? [] : foreignKeys(last, found, written);
+    if (keys.length > 0) this.#noteForeign(name, keys);
   }
 
   /**
-   * Rewrites the documents from the first difference on, because a query without a sort returns
-   * them in the order of their insertion.
+   * An attempt may fail, as when a replacement violates a unique index for a moment. So there are
+   * several, and the last one has no conditions, which a server may not be able to evaluate.
    */
   async #restoreCollection(
     name: string,
@@ -181,40 +262,56 @@ export class MongoRestorer {
     info: CollectionInfo | undefined,
   ): Promise<void> {
     const namespace = this.#namespaceOf(name);
-    this.#noteForeign(name, all, info);
-    if (!this.#writes.wasEverWritten(namespace)) return;
-    const foreign = this.#foreign.get(name);
-    const withoutForeign = (documents: Documents): Documents =>
-      foreign ? documents.filter((one) => !foreign.has(keyOfDocument(one))) : documents;
-    const found = withoutForeign(all);
-    const wanted = withoutForeign(saved);
-    if (!areSame(found, wanted)) {
-      // If this restore fails halfway, the next one must not take its changes for foreign ones.
-      this.#writes.noteCommand({
-        name: 'update',
-        body: { update: name, $db: this.#admin.database },
-      });
-      const { inserted } = this.#writes.recentIn(namespace)!;
-      let from = 0;
-      while (from < found.length && wanted[from]?.equals(found[from]!)) from++;
-      for (const document of wanted.slice(from)) inserted.add(keyOfDocument(document));
-      await this.#delete(name, found.slice(from));
-      await insert(this.#admin, name, wanted.slice(from), bypassOf(info));
-      const keys = new Set([...found, ...wanted].map(keyOfDocument));
+    await this.#compare(name, all, info);
+    if (this.#writes.operationsIn(namespace) === 0) return;
+    const own = (documents: Documents): Documents => {
+      const foreign = this.#foreign.get(name);
+      return foreign ? documents.filter((one) => !foreign.has(keyOfDocument(one))) : documents;
+    };
+    let found = own(all);
+    let wanted = own(saved);
+    for (let attempt = 1; !areSame(found, wanted); attempt++) {
+      if (attempt > attemptsMax) throw otherBytes();
+      const inPlace = planInPlace(found, wanted);
+      const isShared = this.#foreign.has(name);
+      // The order is not worth moving documents that another program may be using.
+      if (isShared && Object.values(inPlace).every(({ length }) => length === 0)) break;
+      const fits = !info?.options?.capped && inPlace.replaced.length <= replacementsMax;
+      const plan = attempt === 1 && fits ? inPlace : planInOrder(found, wanted);
+      const execution = this.#execute(name, plan, { info, isConditional: attempt < attemptsMax });
+      await (attempt < attemptsMax ? execution.catch(() => {}) : execution);
       const now = await read(this.#admin, name, noLimit);
-      const own = now.filter((document) => keys.has(keyOfDocument(document)));
-      if (!areSame(own, wanted)) throw otherBytes();
+      const keys = areSame(own(now), wanted) ? [] : unplannedKeys([found, own(now)], wanted, plan);
+      if (keys.length > 0) this.#noteForeign(name, keys);
+      found = own(now);
+      wanted = own(saved);
     }
     this.#last.set(name, wanted);
     this.#writes.clear(namespace);
   }
 
-  /** Deletes by `_id`, so that a document which another program has just inserted stays. */
-  async #delete(name: string, documents: Documents): Promise<void> {
-    const ids = documents.map((one) => this.#admin.exact(idDocumentOf(one)).get('_id'));
-    for (let at = 0; at < ids.length; at += idsPerDelete) {
-      const q = { _id: { $in: ids.slice(at, at + idsPerDelete) } };
-      await write(this.#admin, { delete: name, deletes: [{ q, limit: 0 }] });
-    }
+  /** A conditional write leaves a document alone if it has changed since it was read. */
+  async #execute(
+    name: string,
+    { deleted, replaced, inserted }: Plan,
+    { info, isConditional }: { info: CollectionInfo | undefined; isConditional: boolean },
+  ): Promise<void> {
+    const exact = (document: Buffer): Map<string, unknown> => this.#admin.exact(document);
+    const filterOf = (documents: Documents): object => ({
+      _id: { $in: documents.map((one) => exact(idDocumentOf(one)).get('_id')) },
+      ...(isConditional && { $expr: { $in: ['$$ROOT', { $literal: documents.map(exact) }] } }),
+    });
+    const send = (command: string, fields: object): Promise<void> => {
+      const body = { [command]: name, ...fields };
+      // A later comparison must not take this write for another program's.
+      this.#writes.noteCommand({ name: command, body: { ...body, $db: this.#admin.database } });
+      return write(this.#admin, body);
+    };
+    for (const batch of batchesOf(deleted, documentsPerDelete))
+      await send('delete', { deletes: [{ q: filterOf(batch), limit: 0 }] });
+    const updates = replaced.map(([old, wanted]) => ({ q: filterOf([old]), u: exact(wanted) }));
+    if (updates.length > 0) await send('update', { updates, ...bypassOf(info) });
+    for (const batch of batchesOf(inserted))
+      await send('insert', { documents: batch.map(exact), ...bypassOf(info) });
   }
 }

@@ -57,9 +57,18 @@ export function mayMatch(filter: Document, document: Document): boolean {
   });
 }
 
+/** Stands for the operations of a command whose number is not known, such as a `$merge`. */
+const manyOperations = 1e9;
+
+/** The most write operations that the server counts for a command in one collection. */
+function operationsOf({ name, body }: Command): number {
+  if (/^(insert|findAndModify)$/i.test(name)) return 1;
+  return listOf(body.updates ?? body.deletes ?? body.ops).length || manyOperations;
+}
+
 export class WriteLog {
-  /** The namespaces that were ever written to. */
-  readonly #known = new Set<string>();
+  /** For each namespace that was ever written to, the sum of `operationsOf`. */
+  readonly #operations = new Map<string, number>();
   readonly #recent = new Map<string, Written>();
 
   noteCommand(command: Command): void {
@@ -67,6 +76,8 @@ export class WriteLog {
     const ids = listOf(body.documents).map(({ _id }) => _id);
     const isPlain = /^(insert|update|delete|findAndModify)$/i.test(name);
     const filters = filtersOf(command);
+    for (const namespace of namespacesOf(command))
+      this.#operations.set(namespace, this.operationsIn(namespace) + operationsOf(command));
     for (const written of this.#entriesOf(command)) {
       for (const id of ids) written.inserted.add(keyOf(id));
       // A write that asks for no answer does not learn the `_id` of its upsert.
@@ -82,8 +93,9 @@ export class WriteLog {
       for (const { inserted } of this.#entriesOf(command)) inserted.add(keyOf(id));
   }
 
-  wasEverWritten(namespace: string): boolean {
-    return this.#known.has(namespace);
+  /** The most write operations that the server can have counted for all commands so far. */
+  operationsIn(namespace: string): number {
+    return this.#operations.get(namespace) ?? 0;
   }
 
   /** The writes to the namespace since the last `clear`, if there were any. */
@@ -97,7 +109,6 @@ export class WriteLog {
 
   #entriesOf(command: Command): readonly Written[] {
     return namespacesOf(command).map((namespace) => {
-      this.#known.add(namespace);
       const written = this.#recent.get(namespace) ?? {
         inserted: new Set<string>(),
         filters: [],

@@ -239,7 +239,7 @@ export function mongoAdapter(url: string): Adapter<SavedDocuments> {
       const [, command] = definitionCommand.exec(text) ?? [];
       return command && `the schema (${command})`;
     },
-    changedByOthers: () => restorer.changedByOthers,
+    interference: () => restorer.changedByOthers && `changed ${restorer.changedByOthers}`,
     // A server before version 4.2 does not list cursors. The wires still know those of the service.
     changeStream: async () =>
       streamAmong(await admin.tailedNamespaces().catch(() => []), admin.database),

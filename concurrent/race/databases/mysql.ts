@@ -1,10 +1,12 @@
 /** The adapter for MySQL and MariaDB. */
 
+import type { Tables } from '../../oracles/generated.ts';
 import {
   type Checksums,
   differing,
   lasting,
   requireSame,
+  unknownChecksum,
 } from '../../services/databases/checksums.ts';
 import { mysqlErrorText } from '../../services/databases/error-text.ts';
 import { openMysql } from '../../services/databases/mysql.ts';
@@ -16,6 +18,7 @@ import {
   reasonOf,
   type SavedRows,
 } from '../../services/databases/mysql-rows.ts';
+import { plainRowsOf } from '../../services/databases/mysql-tables.ts';
 import {
   type Catalogue,
   keywordsOf,
@@ -24,9 +27,17 @@ import {
   withoutValues,
 } from '../../services/databases/mysql-text.ts';
 import { Backlog, Refusal } from '../../services/databases/server.ts';
-import { type Adapter, type Divided, type Statement, type Wire, withKept } from './adapter.ts';
+import {
+  type Adapter,
+  type Divided,
+  type Kept,
+  type Statement,
+  type Wire,
+  withKept,
+} from './adapter.ts';
 import { asksAboutStatement, DelayedCommit, isDivisible, undividedRaces } from './mysql-commit.ts';
 import { readDefinitions } from './mysql-definitions.ts';
+import { MysqlWitness } from './mysql-witness.ts';
 import { schemaChangeOf } from './schema-changes.ts';
 
 /** A write that names the database of its table, which need not be that of the connection. */
@@ -48,6 +59,7 @@ const sqlOfWrites = new WeakMap<Statement, string>();
 const noSuchDatabase = 1049;
 
 class MysqlWire implements Wire {
+  wasReset = false;
   readonly #protocol = new MysqlProtocol();
   readonly #commands = new WeakMap<Statement, readonly Command[]>();
   readonly #fromClient = new Backlog();
@@ -96,7 +108,10 @@ class MysqlWire implements Wire {
   }
 
   sent(statement: Statement): void {
-    for (const command of this.#commands.get(statement)!) this.#protocol.sent(command);
+    for (const command of this.#commands.get(statement)!) {
+      this.#protocol.sent(command);
+      this.wasReset ||= command.isReset === true;
+    }
   }
 
   divide(statement: Statement, original: readonly string[]): Divided | undefined {
@@ -143,7 +158,7 @@ interface MysqlState extends SavedRows {
 
 /** The routines, the triggers, the views, and the foreign keys with an action. */
 const consequencesQuery = [
-  ["''", 'routine_definition', 'routines where routine_schema'],
+  ['routine_name', 'routine_definition', 'routines where routine_schema'],
   ['event_object_table', 'action_statement', 'triggers where trigger_schema'],
   ['table_name', 'view_definition', 'views where table_schema'],
   [
@@ -157,13 +172,24 @@ const consequencesQuery = [
   )
   .join(';');
 
-function keeping(state: MysqlState, now: MysqlState, kept: ReadonlySet<string>): MysqlState {
-  return {
-    ...state,
-    rows: withKept(state.rows, now.rows, kept),
-    checksums: withKept(state.checksums, now.checksums, kept),
-    counters: withKept(state.counters, now.counters, kept),
-  };
+const plainTables = ({ schema, rows }: MysqlState): Tables =>
+  Object.fromEntries(schema.tables.map((one) => [one.name, plainRowsOf(one, rows.get(one.name)!)]));
+
+/** No counter goes back, because a kept row may have one of its numbers. */
+function keeping(state: MysqlState, now: MysqlState, kept: Kept): MysqlState {
+  const rows = new Map(state.rows);
+  const checksums = new Map(state.checksums);
+  const formsOf = (one: MysqlState, name: string) =>
+    [one.rows.get(name) ?? [], plainTables(one)[name] ?? []] as const;
+  for (const [name, isKept] of kept) {
+    const current = formsOf(now, name);
+    rows.set(name, isKept === 'all' ? current[0] : withKept(formsOf(state, name), current, isKept));
+    checksums.set(name, isKept === 'all' ? now.checksums.get(name)! : unknownChecksum);
+  }
+  const later = [...now.counters].filter(
+    ([name, next]) => BigInt(next) > BigInt(state.counters.get(name) ?? 0),
+  );
+  return { ...state, rows, checksums, counters: new Map([...state.counters, ...later]) };
 }
 
 export function mysqlAdapter(url: string): Adapter<MysqlState> {
@@ -225,6 +251,9 @@ export function mysqlAdapter(url: string): Adapter<MysqlState> {
         (await admin.all(consequencesQuery))
           .flat()
           .map(([cause, sql]) => ({ cause: cause ?? '', sql: sql || 'execute' })),
+      witness: () => new MysqlWitness(admin),
+      exclusively: (action) => rows.exclusively(action).catch(refuse),
+      plainTables,
       keeping,
     },
     rehearse: (state) => rehearse(state).catch(refuse),

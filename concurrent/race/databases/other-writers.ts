@@ -1,13 +1,27 @@
 /**
  * Keeps the restores of a race from erasing what another program writes to an SQL database
- * meanwhile. The server does not say who has written a row. So before each restore, the changes of
- * each table are compared with what the statements since the last restore can have caused. A table
- * with more changes than that is *kept*: no restore of this race changes its rows again.
+ * meanwhile. Each restore locks the tables, and finds the rows that have changed since the last
+ * one. The server does not say who has written a row, so all changed rows of a table are *kept* if
+ * - another program is connected,
+ * - the server's counters prove a write of another program (see `Witness`),
+ * - the table has changed since the last statement of a repetition, or
+ * - the table has more changes than the statements since the last restore can have caused.
+ * No restore of this race changes a kept row again.
  */
+import { findBypass, whileLeaving } from '../guard.ts';
 import type { Held } from '../link.ts';
+import { serverKey } from '../protocol.ts';
 import type { DatabaseProxy } from '../proxy.ts';
 import { changesBetween, isPlainInsert, mentions, type Write } from '../write.ts';
-import { type Adapter, type Consequence, rowCountOf, type Saved } from './adapter.ts';
+import {
+  type Adapter,
+  type Consequence,
+  type Kept,
+  rowCountOf,
+  type Saved,
+  type Sharing,
+  type Witness,
+} from './adapter.ts';
 
 /** SQL that may write to a table which it does not name. */
 const writesAnywhere = /\b(execute|cascade)\b|(^|; )(do|call)\b/i;
@@ -52,61 +66,200 @@ function limitsOf(statements: readonly Held[]): Limits {
 const unnamedTablesOf = ({ changes, texts }: Write): readonly string[] =>
   [...changes.keys()].filter((table) => !texts.some((text) => mentions(text, table)));
 
+/** The primary key of a row, or the whole row if its table has none. */
+function keyOf(row: unknown, columns: readonly string[] = []): string {
+  return JSON.stringify(columns.length === 0 ? row : columns.map((name) => Object(row)[name]));
+}
+
+const wholeTables = (names: Iterable<string>): Kept =>
+  new Map([...names].map((name) => [name, 'all']));
+
+/** Whether the repetitions can have caused so many changes of a table, and this growth. */
+type Explainer = (table: string, changes: number, growth: number) => boolean;
+
+interface Restored {
+  /** The state whose checksums the database must have now. */
+  readonly target: Saved;
+  /** The state with which the next restore compares the rows. */
+  readonly rows: Saved;
+}
+
+/** The restores of one race. */
+class Restorer {
+  /** See `Adapter.interference`. */
+  interference: string | undefined;
+  readonly #adapter: Adapter;
+  readonly #sharing: Sharing<Saved>;
+  readonly #proxy: DatabaseProxy;
+  readonly #witness: Witness;
+  readonly #unnamedTables: readonly string[];
+  /** The keys of the kept rows, by table. */
+  readonly #keptKeys = new Map<string, Set<string>>();
+  /** The statements for this database since the last restore. */
+  readonly #forwarded: Held[] = [];
+  #consequences: readonly Consequence[] = [];
+  /** The rows that the suite has left. */
+  #suiteRows: Saved | undefined;
+  /** The rows after the last restore. They are not known if that restore has failed. */
+  #last: Saved | undefined;
+  /** The rows at the end of a run, and the number of statements that had gone by then. */
+  #afterRun: { readonly rows: Saved; readonly count: number } | undefined;
+
+  constructor(adapter: Adapter, proxy: DatabaseProxy, writes: readonly Write[]) {
+    this.#adapter = adapter;
+    this.#sharing = adapter.sharing!;
+    this.#proxy = proxy;
+    this.#witness = this.#sharing.witness(proxy.connectionsTo(adapter));
+    this.#unnamedTables = writes.flatMap(unnamedTablesOf);
+  }
+
+  async begin(state: Saved): Promise<void> {
+    await this.#adapter.rehearse(state);
+    this.#consequences = await this.#sharing.consequences();
+    this.#proxy.onForward = (held) => this.#noteForwarded(held);
+    this.#suiteRows = state;
+    this.#last = state;
+  }
+
+  async save(): Promise<Saved> {
+    const count = this.#forwarded.length;
+    const rows = await this.#adapter.save();
+    this.#afterRun = { rows, count };
+    return rows;
+  }
+
+  /** Restores the state. `then` gets what was put back, and runs before the tables are unlocked. */
+  restore(state: Saved, marks?: boolean, then?: (target: Saved) => Promise<void>): Promise<void> {
+    // A connection may be waiting for the locks, so they are released while it has time to leave.
+    return whileLeaving(async (isLast) => {
+      const restored = await this.#sharing.exclusively(async () => {
+        const isAlone = (await findBypass(this.#adapter, this.#proxy)) === undefined;
+        if (!isAlone && !isLast && this.interference === undefined) return undefined;
+        const now = await this.#compare(isAlone);
+        const result = await (now && this.interference !== undefined
+          ? this.#restoreAroundKeptRows(now)
+          : this.#restoreAll(state, now, marks));
+        await then?.(result.target);
+        await this.#witness.restart();
+        return result;
+      });
+      this.#last = restored?.rows ?? this.#last;
+      return restored !== undefined;
+    });
+  }
+
+  #noteForwarded(held: Held): void {
+    const { link, statement } = held;
+    const { address, database } = this.#adapter;
+    if (serverKey(link.adapter.address) !== serverKey(address)) return;
+    const question = link.wire.flushCounts?.(database, statement);
+    if (question !== undefined) link.inject(question);
+    if (statement.text !== undefined && (statement.database ?? database) === database)
+      this.#forwarded.push(held);
+  }
+
+  /** Notes the rows to keep, and returns the current state if it can be saved. */
+  async #compare(isAlone: boolean): Promise<Saved | undefined> {
+    const own = this.#forwarded.splice(0);
+    const last = this.#last;
+    const afterRun = this.#afterRun?.count === own.length ? this.#afterRun.rows : undefined;
+    this.#last = undefined;
+    this.#afterRun = undefined;
+    const witnessed = await this.#witness.suspectTables(own.map(({ link }) => link.wire));
+    // This holds even if no row differs, because a repetition may have overwritten the change.
+    if (witnessed.length > 0)
+      this.interference ??= `changed ${[...new Set(witnessed)].join(' or ')}`;
+    // The repetitions may have grown the database beyond what can be saved.
+    const now = await this.#adapter.save().catch((error): undefined => {
+      if (this.interference !== undefined) throw error;
+    });
+    const mayBeOwn = this.#explainerOf(own.filter(({ statement }) => statement.mayWrite));
+    const isOwn: Explainer = (table, ...sizes) =>
+      !witnessed.includes(table) && mayBeOwn(table, ...sizes);
+    if (last && now) this.#keepChanges([last, now], isOwn, isAlone);
+    if (afterRun && now) this.#keepChanges([afterRun, now], () => false, isAlone);
+    if (!isAlone) this.interference ??= 'connected';
+    return now;
+  }
+
+  #keepChanges([earlier, now]: readonly [Saved, Saved], isOwn: Explainer, isAlone: boolean): void {
+    const before = this.#sharing.plainTables(earlier);
+    const after = this.#sharing.plainTables(now);
+    for (const [table, rows] of changesBetween(before, after)) {
+      // `rows` counts equal rows as one change.
+      const growth = (after[table]?.length ?? 0) - (before[table]?.length ?? 0);
+      if (!isOwn(table, rows.length, growth)) this.interference ??= `changed ${table}`;
+      else if (isAlone) continue;
+      const keys = this.#keptKeys.get(table) ?? new Set();
+      for (const row of rows) keys.add(keyOf(row, now.keys?.get(table)));
+      this.#keptKeys.set(table, keys);
+    }
+  }
+
+  #explainerOf(own: readonly Held[]): Explainer {
+    const texts = own.map(({ statement }) => statement.text!);
+    const indirect = consequencesOf(texts, this.#consequences);
+    if ([...texts, ...indirect].some((sql) => writesAnywhere.test(sql))) return () => true;
+    return (table, changes, growth) => {
+      if (own.length > 0 && this.#unnamedTables.includes(table)) return true;
+      if (indirect.some((sql) => mentions(sql, table))) return true;
+      const limits = limitsOf(own.filter((_, at) => mentions(texts[at]!, table)));
+      return changes <= limits.changes && growth <= limits.growth && -growth <= limits.shrinkage;
+    };
+  }
+
+  async #restoreAll(state: Saved, now: Saved | undefined, marks?: boolean): Promise<Restored> {
+    await this.#adapter.restore(state, marks);
+    // The rows of an older schema may have other column names now.
+    const hasSameSchema = now && this.#adapter.lastingEffect?.(state, now) === undefined;
+    return { target: state, rows: hasSameSchema ? state : await this.#adapter.save() };
+  }
+
+  /**
+   * The race is over, so this goes straight to the suite's rows. If a constraint does not allow
+   * them beside the kept rows, whole tables stay as they are: first the tables that have kept rows,
+   * and then all.
+   */
+  async #restoreAroundKeptRows(now: Saved): Promise<Restored> {
+    const keptRows: Kept = new Map(
+      [...this.#keptKeys].map(([table, keys]) => [
+        table,
+        (row) => keys.has(keyOf(row, now.keys?.get(table))),
+      ]),
+    );
+    const attempt = async (kept: Kept): Promise<Restored> => {
+      await this.#adapter.restore(this.#sharing.keeping(this.#suiteRows!, now, kept));
+      const rows = await this.#adapter.save();
+      const target = this.#sharing.keeping(this.#suiteRows!, rows, wholeTables(kept.keys()));
+      return { target, rows };
+    };
+    return attempt(keptRows)
+      .catch(() => attempt(wholeTables(keptRows.keys())))
+      .catch(() => attempt(wholeTables(Object.keys(now.tables))));
+  }
+}
+
 /** The adapter for one race of these writes. The race begins with `rehearse`. */
 export function keepingOthersWrites(
   adapter: Adapter,
   proxy: DatabaseProxy,
   writes: readonly Write[],
 ): Adapter {
-  const { sharing } = adapter;
-  if (sharing === undefined) return adapter;
-  const unnamed = writes.flatMap(unnamedTablesOf);
-  const kept = new Set<string>();
-  let consequences: readonly Consequence[] = [];
-  /** The rows after the last restore. They are not known if that restore has failed. */
-  let last: Saved | undefined;
-  /** The state that the last restore has put back, with the kept tables. */
-  let target: Saved | undefined;
-
-  function noteOthersWrites(before: Saved, now: Saved, own: readonly Held[]): void {
-    const texts = own.map(({ statement }) => statement.text!);
-    const indirect = consequencesOf(texts, consequences);
-    if ([...texts, ...indirect].some((sql) => writesAnywhere.test(sql))) return;
-    for (const [table, { length }] of changesBetween(before.tables, now.tables)) {
-      if (own.length > 0 && unnamed.includes(table)) continue;
-      if (indirect.some((sql) => mentions(sql, table))) continue;
-      const limits = limitsOf(own.filter((_, at) => mentions(texts[at]!, table)));
-      // `length` counts equal rows as one change.
-      const growth = (now.tables[table]?.length ?? 0) - (before.tables[table]?.length ?? 0);
-      if (length > limits.changes || growth > limits.growth || -growth > limits.shrinkage)
-        kept.add(table);
-    }
-  }
-
+  if (adapter.sharing === undefined) return adapter;
+  const restorer = new Restorer(adapter, proxy, writes);
   return {
     ...adapter,
-    changedByOthers: () => [...kept][0],
-    async rehearse(state) {
-      await adapter.rehearse(state);
-      consequences = await sharing.consequences();
-      proxy.forwardedWrites = [];
-      last = state;
-    },
-    async restore(state, marksSequences) {
-      // The repetitions may have grown the database beyond what can be saved.
-      const now = await adapter.save().catch((error) => {
-        if (kept.size > 0) throw error;
+    interference: () => restorer.interference,
+    save: () => restorer.save(),
+    rehearse: (state) => restorer.begin(state),
+    restore: (state, marksSequences) => restorer.restore(state, marksSequences),
+    // Another program may have written since the last restore, so these two begin with one more.
+    async reorder(state) {
+      if (adapter.reorder === undefined) return;
+      await restorer.restore(state, false, async () => {
+        if (restorer.interference === undefined) await adapter.reorder!(state).catch(() => {});
       });
-      const own = proxy.forwardedWrites?.splice(0) ?? [];
-      if (last && now) noteOthersWrites(last, now, own);
-      last = undefined;
-      target = now && kept.size > 0 ? sharing.keeping(state, now, kept) : state;
-      await adapter.restore(target, marksSequences);
-      // The rows of an older schema may have other column names now.
-      const hasSameSchema = now && adapter.lastingEffect?.(state, now) === undefined;
-      last = hasSameSchema ? target : await adapter.save();
     },
-    reorder: async (state) => (kept.size > 0 ? undefined : adapter.reorder?.(state)),
-    verify: (state) => adapter.verify(target ?? state),
+    verify: (state) => restorer.restore(state, false, (target) => adapter.verify(target)),
   };
 }

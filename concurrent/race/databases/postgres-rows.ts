@@ -10,6 +10,7 @@ import {
   differing,
   lasting,
   requireSame,
+  unknownChecksum,
 } from '../../services/databases/checksums.ts';
 import { postgresErrorText } from '../../services/databases/error-text.ts';
 import { joinPartitions, parseRow } from '../../services/databases/postgres-tables.ts';
@@ -21,6 +22,10 @@ import { readSchema, type Schema } from './postgres-schema.ts';
 
 /** The digest of a table without rows. See `digestQuery`. */
 const emptyDigest = '0 0';
+const deadlockDetected = '40P01';
+
+/** The connections that are inside `exclusively`, where a transaction must be a savepoint. */
+const lockHolders = new WeakSet<Client>();
 
 /** The saved rows of one table. */
 interface Content {
@@ -154,6 +159,28 @@ export class PostgresRows {
     });
   }
 
+  /**
+   * Runs the action in a transaction that lets other connections read, but not write. A foreign
+   * transaction that stays open can withhold the locks, and the action then runs without them.
+   */
+  async exclusively<T>(action: () => Promise<T>): Promise<T> {
+    const names = this.#schema.tables.map(({ name }) => `only ${name}`);
+    const lock = (): Promise<unknown> =>
+      this.#admin.query(
+        `savepoint locks; lock ${names} in share row exclusive mode; release locks`,
+      );
+    const unlock = (): Promise<unknown> => this.#admin.query('rollback to locks');
+    return this.#transaction('begin isolation level read committed', 'commit', async () => {
+      // The second attempt follows a deadlock.
+      if (names.length > 0)
+        await lock().catch(({ code }) =>
+          unlock().then(() => code === deadlockDetected && lock().catch(unlock)),
+        );
+      lockHolders.add(this.#admin);
+      return action().finally(() => lockHolders.delete(this.#admin));
+    });
+  }
+
   /** Rewrites the tables whose rows have not passed yet, in a transaction that is rolled back. */
   async rehearse(state: PostgresState): Promise<void> {
     const { rehearsed } = this.#memory;
@@ -252,7 +279,9 @@ export class PostgresRows {
       ...asOneStatement(inserts),
       ...obstacles.map(({ enable }) => enable),
     ]);
-    const [wrong] = await this.#tablesThatDiffer(state);
+    const wrong = (await this.#tablesThatDiffer(state)).find(
+      (name) => state.contents.get(name)?.digest !== unknownChecksum,
+    );
     if (wrong !== undefined) throw new Refusal(`the checksum of ${wrong} differs after a restore`);
   }
 
@@ -321,13 +350,17 @@ export class PostgresRows {
   }
 
   async #transaction<T>(begin: string, end: string, action: () => Promise<T>): Promise<T> {
-    await this.#admin.query(begin);
+    const undo = 'rollback to part; release part';
+    const [opening, ending, rollback] = lockHolders.has(this.#admin)
+      ? ['savepoint part', end === 'commit' ? 'release part' : undo, undo]
+      : [begin, end, 'rollback'];
+    await this.#admin.query(opening);
     try {
       const result = await action();
-      await this.#admin.query(end);
+      await this.#admin.query(ending);
       return result;
     } catch (error) {
-      await this.#admin.query('rollback').catch(() => {});
+      await this.#admin.query(rollback).catch(() => {});
       throw error;
     }
   }

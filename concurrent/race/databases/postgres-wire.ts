@@ -5,6 +5,7 @@ import { messagesOf, startupOf, sync, typeOf } from '../../services/databases/po
 import {
   asksForEncryption,
   type Batch,
+  client,
   errorOf,
   noEncryption,
   PostgresProtocol,
@@ -14,6 +15,7 @@ import {
 import { Backlog } from '../../services/databases/server.ts';
 import { statementsOf, type Token, unquoted } from '../../services/databases/sql-text.ts';
 import type { Divided, Statement, Wire } from './adapter.ts';
+import { type Counts, RowCounter } from './postgres-counts.ts';
 
 /** The text of a statement, with `?` for each literal. A placeholder such as `$1` stays. */
 function withoutValues(tokens: readonly Token[]): string {
@@ -42,6 +44,7 @@ export class PostgresWire implements Wire {
   readonly #fromClient = new Backlog();
   readonly #fromServer = new Backlog();
   readonly #protocol = new PostgresProtocol();
+  readonly #counter = new RowCounter();
   readonly #batches = new WeakMap<Statement, Batch>();
   #database: string | undefined;
   #asksForEncryption = false;
@@ -75,7 +78,9 @@ export class PostgresWire implements Wire {
     const { messages } = this.#batches.get(statement)!;
     this.#asksForEncryption = asksForEncryption(messages[0]!);
     this.#protocol.sent(messages);
-    if (statement.text !== undefined) this.result = '';
+    if (statement.text === undefined) return;
+    this.result = '';
+    this.#counter.noteStatement();
   }
 
   divide(statement: Statement): Divided | undefined {
@@ -118,6 +123,22 @@ export class PostgresWire implements Wire {
     return sync;
   }
 
+  flushCounts(database: string, next?: Statement): Buffer | undefined {
+    if (database !== this.#database || this.isOpaque) return undefined;
+    // Without bytes, the caller still waits for the answer.
+    if (this.#counter.isFlushing) return Buffer.of();
+    const isLast = !next || typeOf(next.bytes) === client.terminate;
+    const isNeeded = isLast ? this.#counter.isUsed : this.#counter.isDue;
+    if (!isNeeded || !this.#protocol.isReady || this.#protocol.status !== 'idle') return undefined;
+    const messages = this.#counter.flush();
+    this.#protocol.sent(messages);
+    return Buffer.concat(messages);
+  }
+
+  takeCounts(database: string): Counts | undefined {
+    return database === this.#database ? this.#counter.take() : new Map();
+  }
+
   received(bytes: Buffer): Buffer {
     if (this.#asksForEncryption) {
       this.#asksForEncryption = false;
@@ -130,8 +151,12 @@ export class PostgresWire implements Wire {
       const type = typeOf(message);
       const isMutedNotification = type === server.notification && this.#isMuted;
       const isOwnReady = type === server.readyForQuery && this.#awaitsOwnReady;
-      if (!isMutedNotification && !isOwnReady) forClient.push(...this.#joined(message));
-      this.#read(type, message);
+      const isOwnAnswer = this.#counter.isFlushing && type !== server.notification;
+      if (!isMutedNotification && !isOwnReady && !isOwnAnswer)
+        forClient.push(...this.#joined(message));
+      if (isOwnAnswer) this.#protocol.received(message);
+      else this.#read(type, message);
+      this.#counter.received(message, this.id);
     }
     return Buffer.concat(forClient);
   }

@@ -1,10 +1,11 @@
 /** The adapter for PostgreSQL. */
 import type pg from 'pg';
+import { unknownChecksum } from '../../services/databases/checksums.ts';
 import { driverModules } from '../../services/databases/drivers.ts';
 import { openPostgres } from '../../services/databases/postgres.ts';
 import { Refusal } from '../../services/databases/server.ts';
 import { mentions } from '../write.ts';
-import { type Adapter, withKept } from './adapter.ts';
+import { type Adapter, type Kept, type Sharing, withKept } from './adapter.ts';
 import { firstUserOid } from './postgres-checksums.ts';
 import {
   lastingEffect,
@@ -15,6 +16,7 @@ import {
 } from './postgres-rows.ts';
 import type { Schema } from './postgres-schema.ts';
 import { PostgresWire } from './postgres-wire.ts';
+import { PostgresWitness } from './postgres-witness.ts';
 import { schemaChangeOf } from './schema-changes.ts';
 
 /**
@@ -53,17 +55,42 @@ function otherRowsWrittenBy(text: string, schema: Schema | undefined): string | 
 }
 
 /** No sequence goes back, because a kept row may have one of its numbers. */
-function keeping(
-  state: PostgresState,
-  now: PostgresState,
-  kept: ReadonlySet<string>,
-): PostgresState {
+function keeping(state: PostgresState, now: PostgresState, kept: Kept): PostgresState {
   const sequences = state.sequences.map((saved) => {
     const current = now.sequences.find(({ name }) => name === saved.name);
     return current?.isCalled && BigInt(current.value) >= BigInt(saved.value) ? current : saved;
   });
-  const names = now.schema.tables.flatMap(({ name, root }) => (kept.has(root) ? name : []));
-  return { ...state, contents: withKept(state.contents, now.contents, new Set(names)), sequences };
+  const contents = new Map(state.contents);
+  for (const { name, root } of now.schema.tables) {
+    const isKept = kept.get(root);
+    const saved = contents.get(name);
+    const current = now.contents.get(name)!;
+    if (isKept === undefined) continue;
+    if (isKept === 'all' || saved === undefined) contents.set(name, current);
+    else {
+      const records = withKept(
+        [saved.records, saved.rows],
+        [current.records, current.rows],
+        isKept,
+      );
+      contents.set(name, { digest: unknownChecksum, records, rows: [] });
+    }
+  }
+  return { ...state, contents, sequences };
+}
+
+function sharingOf(
+  admin: () => Promise<pg.Client>,
+  withRows: <T>(use: (rows: PostgresRows) => Promise<T>) => Promise<T>,
+  database: string,
+): Sharing<PostgresState> {
+  return {
+    consequences: async () => (await (await admin()).query(consequencesQuery)).rows,
+    witness: (connections) => new PostgresWitness(admin, connections, database),
+    exclusively: (action) => withRows((rows) => rows.exclusively(action)),
+    plainTables: ({ tables }) => tables,
+    keeping,
+  };
 }
 
 export function postgresAdapter(url: string): Adapter<PostgresState> {
@@ -118,10 +145,7 @@ export function postgresAdapter(url: string): Adapter<PostgresState> {
     lastingEffect,
     lastingEffectOf: ({ text = '' }, original) =>
       otherRowsWrittenBy(text, schema) ?? schemaChangeOf(text, original),
-    sharing: {
-      consequences: async () => (await (await admin()).query(consequencesQuery)).rows,
-      keeping,
-    },
+    sharing: sharingOf(admin, withRows, database),
     async changeStream() {
       const [slot] = (await (await admin()).query(slotsQuery)).rows;
       return slot && `the replication slot ${slot.slot_name}`;

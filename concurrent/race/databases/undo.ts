@@ -5,11 +5,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { lasting } from '../../services/databases/checksums.ts';
 import { Refusal } from '../../services/databases/server.ts';
-import type { Link } from '../link.ts';
 import type { DatabaseProxy } from '../proxy.ts';
 import type { Adapter, Saved, Statement } from './adapter.ts';
 
-const roundTripMillis = 5000;
 /** The time that a server gets to come back, if it cannot be reached for the last restore. */
 const restartMillis = 20_000;
 const reconnectMillis = 250;
@@ -54,16 +52,7 @@ export function requireUndoable(
  * change does not apply to a notification that was sent before this call.
  */
 async function setMuted(adapter: Adapter, proxy: DatabaseProxy, isMuted: boolean): Promise<void> {
-  const asked: Link[] = [];
-  for (const link of proxy.linksTo(adapter)) {
-    const roundTrip = link.wire.setMuted?.(adapter.database, isMuted);
-    if (roundTrip === undefined) continue;
-    link.inject(roundTrip);
-    asked.push(link);
-  }
-  const haveAnswered = (): boolean =>
-    asked.every((link) => !link.wire.isBusy || !proxy.links.has(link));
-  await proxy.until(haveAnswered, roundTripMillis);
+  await proxy.connectionsTo(adapter).ask((wire) => wire.setMuted?.(adapter.database, isMuted));
 }
 
 /**

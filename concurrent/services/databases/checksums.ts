@@ -4,6 +4,9 @@ import { Refusal } from './server.ts';
 /** Each checksum is under the name that a message uses, such as `the rows of users`. */
 export type Checksums = ReadonlyMap<string, string>;
 
+/** Stands for the checksum of rows that the server has never held together. It equals no other. */
+export const unknownChecksum = 'unknown';
+
 export const differing = (one: Checksums, other: Checksums): readonly string[] =>
   [...new Set([...one.keys(), ...other.keys()])].filter((key) => one.get(key) !== other.get(key));
 

@@ -100,6 +100,24 @@ export const areSame = (first: readonly Buffer[], second: readonly Buffer[]): bo
   first === second ||
   (first.length === second.length && first.every((one, at) => one.equals(second[at]!)));
 
+/** Divides the documents into lists that each fit into a command, and have at most `countMax`. */
+export function batchesOf(
+  documents: readonly Buffer[],
+  countMax = Infinity,
+): readonly (readonly Buffer[])[] {
+  const batches: Buffer[][] = [];
+  let room = 0;
+  for (const bytes of documents) {
+    room -= bytes.length;
+    if (room < 0 || batches.at(-1)!.length === countMax) {
+      batches.push([]);
+      room = insertBytesMax - bytes.length;
+    }
+    batches.at(-1)!.push(bytes);
+  }
+  return batches;
+}
+
 /** Inserts the documents in their order, with these further fields in each command. */
 export async function insert(
   admin: MongoAdmin,
@@ -107,15 +125,10 @@ export async function insert(
   wanted: readonly Buffer[],
   options: object = {},
 ): Promise<void> {
-  const batches: unknown[][] = [];
-  let room = 0;
-  for (const bytes of wanted) {
-    room -= bytes.length;
-    if (room < 0) batches.push([]);
-    if (room < 0) room = insertBytesMax - bytes.length;
-    batches.at(-1)!.push(admin.exact(bytes));
+  for (const batch of batchesOf(wanted)) {
+    const documents = batch.map((bytes) => admin.exact(bytes));
+    await write(admin, { insert: name, documents, ...options });
   }
-  for (const documents of batches) await write(admin, { insert: name, documents, ...options });
 }
 
 export const otherBytes = (): Refusal =>

@@ -3,7 +3,7 @@
  * rewritten only after a rehearsal has given the checksum of its saved rows.
  */
 import { sequenceMark, type Tables } from '../../oracles/generated.ts';
-import { type Checksums, differing, lasting, requireSame } from './checksums.ts';
+import { type Checksums, differing, lasting, requireSame, unknownChecksum } from './checksums.ts';
 import { mysqlErrorText } from './error-text.ts';
 import { type Position, positionOf, readSequence, setSequence } from './mariadb-sequences.ts';
 import { MysqlAdmin, quoted, type Rows } from './mysql-admin.ts';
@@ -96,6 +96,7 @@ export class MysqlRows {
   /** For each table, the definition and the checksum of its last successful rehearsal. */
   readonly #rehearsed = new Map<string, string>();
   #positions: readonly Position[] = [];
+  #holdsLocks = false;
 
   constructor(url: string) {
     this.admin = new MysqlAdmin(url, setup);
@@ -132,6 +133,27 @@ export class MysqlRows {
       }
       return { ...summary, tables: tablesOf(tables, rows), keys: keysOf(tables), rows };
     });
+  }
+
+  /**
+   * Runs the action while no other connection can use the tables. It runs without the locks if the
+   * user lacks the privilege LOCK TABLES, or if a foreign transaction stays open.
+   */
+  async exclusively<T>(action: () => Promise<T>): Promise<T> {
+    const { tables, sequences } = await this.#readSchema();
+    const names = [...tables.map(({ name }) => name), ...sequences];
+    this.#holdsLocks = await this.admin
+      .all(`lock tables ${names.map((name) => `${quoted(name)} write`)}`)
+      .then(
+        () => true,
+        () => false,
+      );
+    try {
+      return await action();
+    } finally {
+      this.#holdsLocks = false;
+      await this.admin.all('unlock tables');
+    }
   }
 
   /** Throws a Refusal if the user lacks a privilege that a restore needs. */
@@ -192,7 +214,9 @@ export class MysqlRows {
         changed.filter(({ obstacle }) => obstacle === undefined),
         saved,
       );
-      changed = await this.#changed(saved);
+      changed = (await this.#changed(saved)).filter(
+        (table) => checksumIn(saved, table) !== unknownChecksum,
+      );
     }
     await this.setSequences(saved, marksSequences);
     if (changed.length > 0)
@@ -344,13 +368,17 @@ export class MysqlRows {
   }
 
   async #transaction<T>(begin: string, end: string, action: () => Promise<T>): Promise<T> {
-    await this.admin.all(begin);
+    // BEGIN would release the locks of LOCK TABLES.
+    const [opening, closing] = this.#holdsLocks
+      ? ['set autocommit = 0', '; set autocommit = 1']
+      : [begin, ''];
+    await this.admin.all(opening);
     try {
       const result = await action();
-      await this.admin.all(end);
+      await this.admin.all(end + closing);
       return result;
     } catch (error) {
-      await this.admin.all('rollback').catch(() => {});
+      await this.admin.all(`rollback${closing}`).catch(() => {});
       throw error;
     }
   }

@@ -13,7 +13,7 @@ const linkedRows = new WeakMap<
   { readonly keys: string; readonly referred: readonly unknown[]; readonly rows: readonly Row[] }
 >();
 
-function plainRowsOf({ columns }: Table, rows: Rows): readonly Row[] {
+export function plainRowsOf({ columns }: Table, rows: Rows): readonly Row[] {
   const rowOf = (row: Rows[number]): Row =>
     Object.fromEntries(columns.map((one, at) => [one.name, plainOf(one, row[at] ?? null)]));
   if (!plainRows.has(rows)) plainRows.set(rows, rows.map(rowOf));

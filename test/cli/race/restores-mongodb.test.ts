@@ -1,5 +1,5 @@
-import { type Db, MongoClient, Timestamp } from 'mongodb';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { Db, MongoClient, Timestamp } from 'mongodb';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { putBack } from '../../../concurrent/race/databases/undo.ts';
 import { findServer, startMongo } from '../../../scripts/dev/bench/databases.ts';
 import { serve, throughWire, url } from '../../concurrent/servers.ts';
@@ -43,24 +43,63 @@ describe.runIf(findServer('mongod'))('MongoDB', () => {
     expect(await users.distinct('name')).toEqual(['ann', 'bob']);
     expect(await notes.distinct('n')).toEqual([3]);
     expect(await db.collection('fresh').countDocuments()).toBe(1);
-    expect(adapter.changedByOthers!()).toBeDefined();
+    expect(adapter.interference!()).toBeDefined();
   });
 
   test("keeps another program's update in a collection that a repetition updates", async () => {
     const { database, users } = await create();
-    await users.insertMany([{ name: 'bob' }, { name: 'cy' }, { name: 'dee' }]);
+    await users.insertMany([{ name: 'bob' }, { name: 'cy' }]);
     const { adapter, state } = await rehearsed(database);
     await repeat(database, async (own) => {
-      await own.collection('users').updateOne({ name: 'ann' }, { $set: { name: 'anna' } });
-      await own.collection('users').findOneAndUpdate({ name: 'anna' }, { $set: { n: 1 } });
-      await own.collection('users').deleteOne({ name: 'dee' });
+      await own.collection('users').updateMany({ name: { $lt: 'b' } }, { $set: { seen: true } });
+      await own.collection('users').insertOne({ name: 'copy' });
     });
-    await users.updateOne({ name: 'bob' }, { $set: { n: 99 } });
+    await users.updateMany({}, { $set: { n: 99 } });
     await users.deleteOne({ name: 'cy' });
     await putBack(adapter, state);
-    expect(await users.distinct('name')).toEqual(['ann', 'bob', 'dee']);
+    expect(await users.distinct('name', { n: 99 })).toEqual(['ann', 'bob']);
+    expect(await users.countDocuments()).toBe(2);
+    expect(adapter.interference!()).toBe('changed users');
+  });
+
+  test("keeps another program's update that comes while a restore is running", async () => {
+    const { database, users } = await create();
+    const { adapter, state } = await rehearsed(database);
+    await repeat(database, (own) => own.collection('users').updateOne({}, { $set: { n: 1 } }));
+    const { command } = Db.prototype;
+    const spy = vi.spyOn(Db.prototype, 'command').mockImplementation(async function (
+      this: Db,
+      sent,
+    ) {
+      if (sent.update || sent.delete) await users.updateOne({}, { $set: { n: 99 } });
+      return command.call(this, sent);
+    });
+    await putBack(adapter, state).finally(() => spy.mockRestore());
     expect(await users.distinct('n')).toEqual([99]);
-    expect(adapter.changedByOthers!()).toBe('users');
+    expect(adapter.interference!()).toBe('changed users');
+  });
+
+  test('undoes batches and transactions while another program reads', async () => {
+    const { database, db, users } = await create();
+    await users.insertMany([{ name: 'bob' }, { name: 'cy' }]);
+    await users.createIndex('name', { unique: true });
+    const before = await users.find().toArray();
+    const { adapter, state } = await rehearsed(database);
+    await repeat(database, async (own) => {
+      const rename = (from: string, name: string) => ({
+        updateOne: { filter: { name: from }, update: { $set: { name } } },
+      });
+      const swap = [rename('bob', 'x'), rename('cy', 'bob'), rename('x', 'cy')];
+      await own.client.withSession((session) =>
+        session.withTransaction(() => own.collection('users').bulkWrite(swap, { session })),
+      );
+      await own.collection('users').findOneAndDelete({ name: 'ann' });
+    });
+    await users.findOne();
+    await db.client.db('elsewhere').collection('users').insertOne({});
+    await putBack(adapter, state);
+    expect(await users.find().toArray()).toEqual(before);
+    expect(adapter.interference!()).toBeUndefined();
   });
 
   test('leaves no collection of a repetition or of the rehearsal', async () => {

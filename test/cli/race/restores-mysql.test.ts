@@ -3,6 +3,7 @@ import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { openMysql } from '../../../concurrent/services/databases/mysql.ts';
 import { findServer, startMariadb, startMysql } from '../../../scripts/dev/bench/databases.ts';
 import { serve, url } from '../../concurrent/servers.ts';
+import { testOtherWriters } from './other-writers.ts';
 import {
   lastingEffectOf,
   open,
@@ -175,5 +176,17 @@ for (const [name, isPresent, start] of [
       const database = await create('create table t (n int) with system versioning');
       const insert = () => sql(database, 'insert into t values (1)');
       expect(await lastingEffectOf(database, insert)).toMatch(/t, a table with a history/);
+    });
+
+    testOtherWriters({
+      hasCounters: name === 'MySQL',
+      create: async (schema) => (await create(schema)).replace('owner', 'root'),
+      async connect(uri) {
+        const connection = await mysql.createConnection({ uri });
+        return {
+          query: async (text) => (await connection.query(text))[0],
+          end: () => connection.end(),
+        };
+      },
     });
   });

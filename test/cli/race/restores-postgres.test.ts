@@ -5,6 +5,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { otherDatabaseOf } from '../../../concurrent/race/databases/undo.ts';
 import { isInstalled, startPostgres } from '../../../scripts/dev/bench/databases.ts';
 import { serve, url } from '../../concurrent/servers.ts';
+import { testOtherWriters } from './other-writers.ts';
 import {
   lastingEffectOf,
   open,
@@ -158,5 +159,19 @@ describe.runIf(isInstalled('postgres'))('PostgreSQL', () => {
     const ran = await race(folder, await newDatabase(), fixture('listener'), '--json');
     expect(ran.stderr).toContain('[{"payload":"end of test"},{"payload":"note"}]');
     expect(outcomesOf(resultOf(ran))).toEqual({ 'POST /notes': 'ok' });
+  });
+
+  testOtherWriters({
+    hasCounters: true,
+    async create(schema) {
+      const database = await newDatabase();
+      await query(database, schema);
+      return database;
+    },
+    async connect(database) {
+      const client = new pg.Client({ connectionString: database });
+      await client.connect();
+      return { query: async (sql) => (await client.query(sql)).rows, end: () => client.end() };
+    },
   });
 });

@@ -22,9 +22,18 @@ export async function rehearsed(database: string) {
 /** Does what a race does, with `change` for its repetitions. */
 export async function undo(database: string, change: Change): Promise<void> {
   const { adapter, state } = await rehearsed(database);
-  await adapter.restore(state, true);
+  const locked = (action: () => Promise<void>) => adapter.sharing?.exclusively(action) ?? action();
+  await locked(() => adapter.restore(state, true));
   await change();
-  await putBack(adapter, state);
+  await putBack(
+    {
+      ...adapter,
+      restore: (to) => locked(() => adapter.restore(to)),
+      reorder: (to) => locked(async () => adapter.reorder?.(to)),
+      verify: (to) => locked(() => adapter.verify(to)),
+    },
+    state,
+  );
 }
 
 export async function lastingEffectOf(

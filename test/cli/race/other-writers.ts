@@ -1,0 +1,121 @@
+/** The tests of what a race on an SQL database does with another program's writes. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { expect, onTestFinished, test } from 'vitest';
+import type { Adapter } from '../../../concurrent/race/databases/adapter.ts';
+import { keepingOthersWrites } from '../../../concurrent/race/databases/other-writers.ts';
+import { putBack } from '../../../concurrent/race/databases/undo.ts';
+import { DatabaseProxy } from '../../../concurrent/race/proxy.ts';
+import { open } from './restoring.ts';
+
+interface Client {
+  query(sql: string): Promise<unknown>;
+  end(): Promise<void>;
+}
+
+interface Server {
+  /** Whether the server counts the rows that are written to each table. */
+  readonly hasCounters: boolean;
+  create(schema: string): Promise<string>;
+  connect(database: string): Promise<Client>;
+}
+
+const schema = `create table items (id int primary key, n int, code int unique);
+  insert into items values (1, 0, 1), (2, 0, 2)`;
+const increment = 'update items set n = n + 1 where id = 1';
+
+export function testOtherWriters({ hasCounters, create, connect }: Server): void {
+  async function once(database: string, sql: string): Promise<unknown> {
+    const client = await connect(database);
+    return client.query(sql).finally(() => client.end());
+  }
+
+  /** Begins a race from the rows before the suite has inserted the item 3. */
+  async function begin(wrap = (adapter: Adapter) => adapter) {
+    const database = await create(schema);
+    const plain = open(database);
+    const start = await plain.save();
+    await once(database, 'insert into items values (3, 0, 3)');
+    const proxy = new DatabaseProxy();
+    const { port } = await proxy.listen({ url: database, adapter: plain }, '');
+    const proxied = database.replace(/:\d+\//, `:${port.slice('tcp '.length)}/`);
+    const own = await connect(proxied);
+    onTestFinished(() => own.end().finally(() => proxy.close()));
+    const adapter = keepingOthersWrites(wrap(plain), proxy, []);
+    const suiteRows = await adapter.save();
+    await adapter.rehearse(suiteRows);
+    await adapter.restore(start);
+    /** Returns `id:n` of each item. */
+    async function end(): Promise<string> {
+      await putBack(adapter, suiteRows);
+      const rows = await own.query('select id, n from items order by id');
+      return (rows as { id: number; n: number }[]).map(({ id, n }) => `${id}:${n}`).join(' ');
+    }
+    return { database, proxied, adapter, own, start, end };
+  }
+
+  test.runIf(hasCounters)("keeps another program's update of a repetition's row", async () => {
+    const { database, adapter, own, end } = await begin();
+    await own.query(increment);
+    await once(database, 'update items set n = 50 where id = 1');
+    await own.query(increment);
+    expect(await end()).toBe('1:51 2:0 3:0');
+    expect(adapter.interference!()).toBe('changed items');
+  });
+
+  test("keeps another program's update that follows a run", async () => {
+    const { database, adapter, own, end } = await begin();
+    await own.query(increment);
+    await adapter.save();
+    await once(database, 'update items set n = 50 where id = 1');
+    expect(await end()).toBe('1:50 2:0 3:0');
+    expect(adapter.interference!()).toBe('changed items');
+  });
+
+  test('keeps the update of a program that connects during a race, and stays', async () => {
+    const { database, adapter, own, end } = await begin();
+    const other = await connect(database);
+    onTestFinished(() => other.end());
+    await own.query(increment);
+    await other.query('update items set n = 50 where id = 1');
+    expect(await end()).toBe('1:50 2:0 3:0');
+    expect(adapter.interference!()).toBeDefined();
+  });
+
+  test("keeps another program's insert that comes while a restore is running", async () => {
+    let write: (() => Promise<unknown>) | undefined;
+    let written: Promise<unknown> | undefined;
+    const { database, adapter, own, start, end } = await begin((plain) => ({
+      ...plain,
+      async restore(state) {
+        written ??= write?.();
+        await (write && sleep(50));
+        return plain.restore(state);
+      },
+    }));
+    await own.query(increment);
+    write = () => once(database, 'insert into items values (9, 9, 9)');
+    await adapter.restore(start);
+    await written;
+    expect(await end()).toBe('1:0 2:0 3:0 9:9');
+    expect(adapter.interference!()).toBe('changed items');
+  });
+
+  test("keeps another program's row that a unique index does not allow beside the suite's", async () => {
+    const { database, end } = await begin();
+    await once(database, 'insert into items values (9, 9, 3)');
+    expect(await end()).toBe('1:0 2:0 9:9');
+  });
+
+  test('restores all rows despite a reader, a writer elsewhere and a closed connection', async () => {
+    const elsewhere = await create(schema);
+    const { database, proxied, adapter, own, start, end } = await begin();
+    await own.query(increment);
+    await once(database, 'select * from items');
+    await once(elsewhere, increment);
+    await adapter.restore(start);
+    await own.query(increment);
+    await once(proxied, increment);
+    expect(await end()).toBe('1:0 2:0 3:0');
+    expect(adapter.interference!()).toBeUndefined();
+  });
+}

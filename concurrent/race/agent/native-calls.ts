@@ -4,46 +4,47 @@ import { type Method, patch } from './work.ts';
 /** The levels of nested objects in which functions are looked for. */
 const depthMax = 2;
 
-type Members = readonly (readonly [name: string, value: unknown])[];
-
 /** Calls no getter, because a native getter throws if it is called on a prototype. */
-const membersOf = (object: object): Members =>
+const membersOf = (object: object): readonly (readonly [name: string, value: unknown])[] =>
   Object.entries(Object.getOwnPropertyDescriptors(object))
     .filter(([name]) => !/^(constructor|prototype)$/.test(name))
     .map(([name, { value }]) => [name, value]);
 
-const methodsOf = (object: object = {}): Members =>
-  membersOf(object).filter(([, value]) => typeof value === 'function');
+/**
+ * Watches the members of an object, and returns it. Node-API makes a member constant by default.
+ * The result is then a derived object, which overrides it.
+ */
+function watchMembers(object: object, onCall: () => void, depth: number): object {
+  const members: PropertyDescriptorMap = Object.getOwnPropertyDescriptors(object);
+  let hasConstant = false;
+  for (const [name, member] of membersOf(object)) {
+    const value = watchCalls(member, onCall, depth + 1);
+    if (Object.is(value, member)) continue;
+    members[name]!.value = value;
+    if (!Reflect.defineProperty(object, name, { value })) hasConstant = true;
+  }
+  return hasConstant ? Object.create(object, members) : object;
+}
 
-/** Makes each function of a native module call `onCall` first. Returns the module. */
+/** Makes each function of a native module call `onCall` first. Returns the module to be used. */
 export function watchCalls(exports: unknown, onCall: () => void, depth = 0): unknown {
   if (Object(exports) !== exports || ArrayBuffer.isView(exports) || depth > depthMax)
     return exports;
-  const watched = (method: unknown): Method =>
-    new Proxy(method as Method, {
-      apply(original, self, args) {
-        onCall();
-        return Reflect.apply(original, self, args);
-      },
-    });
-  const owner = exports as Method;
-  for (const [name, value] of membersOf(owner)) {
-    const replacement = watchCalls(value, onCall, depth + 1);
-    if (!Object.is(replacement, value)) Reflect.defineProperty(owner, name, { value: replacement });
+  const watched = watchMembers(exports as object, onCall, depth);
+  if (typeof exports !== 'function') return watched;
+  const { prototype = {} } = exports;
+  if (membersOf(prototype).some(([, value]) => typeof value === 'function')) {
+    // A class keeps its identity, on which native code may rely.
+    const derived = watchMembers(prototype, onCall, depthMax - 1);
+    if (derived !== prototype) Reflect.set(exports, 'prototype', derived);
+    return exports;
   }
-  if (typeof exports !== 'function') return exports;
-  const { prototype } = owner;
-  const methods = methodsOf(prototype);
-  // A class keeps its identity, on which native code may rely.
-  if (methods.length === 0) return watched(exports);
-  for (const [name, method] of methods) {
-    const value = watched(method);
-    if (Reflect.defineProperty(prototype, name, { value })) continue;
-    // Node-API makes a method constant by default, so a derived prototype overrides it.
-    if (owner.prototype === prototype) Reflect.set(owner, 'prototype', Object.create(prototype));
-    Reflect.defineProperty(owner.prototype, name, { value });
-  }
-  return exports;
+  return new Proxy(exports as Method, {
+    apply(original, self, args) {
+      onCall();
+      return Reflect.apply(original, self, args);
+    },
+  });
 }
 
 /** `onLoad` gets each addon that the process loads, and may replace its exports. */

@@ -52,7 +52,7 @@ const hitInRace = new Set<Breakpoint>();
 /** Settles when the breakpoints of the last call are set. Two requests may be due at once. */
 let arming = Promise.resolve();
 let session: Session | undefined;
-/** Whether a repetition of this race has loaded a module. */
+/** Whether a repetition of this race has loaded a module that is watched. */
 let hasLoaded = false;
 
 const ask = <T>(method: string, parameters?: object): T =>
@@ -189,9 +189,10 @@ function add(site: Site): void {
 function onScript(script: Script, parser: string): void {
   if (!isOfSuite(script)) return;
   if (!isRepeating()) return noteScript(script);
-  hasLoaded = true;
   try {
-    current.run(undefined, () => sitesOfScript(script, parser, sourceOf).forEach(add));
+    const sites = current.run(undefined, () => sitesOfScript(script, parser, sourceOf));
+    hasLoaded ||= sites.length > 0;
+    sites.forEach(add);
   } catch {
     noteFailure(`${script.url} cannot be watched`);
   }

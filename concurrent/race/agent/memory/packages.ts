@@ -15,7 +15,8 @@ const fs = { existsSync, readFileSync, realpathSync };
 
 /** Drivers, pools and query libraries. Their memory mirrors the connections, and holds no jobs. */
 const databasePackages = [
-  /^(pg|pg-(copy-streams|cursor|native|pool|query-stream)|postgres|mysql2?|mariadb|mongodb)$/,
+  /^(pg|postgres|mysql2?|mariadb|mongodb|bson)$/,
+  /^pg-(copy-streams|cursor|native|pool|protocol|query-stream|types)$/,
   /^((generic|lightning|sequelize)-pool|tarn)$/,
   /^(drizzle-orm|knex|kysely|mongoose|objection|pg-promise|sequelize|slonik|typeorm)$/,
   /^([@.]?prisma|@mikro-orm|@sequelize|@slonik)(\/|$)/,
@@ -49,7 +50,7 @@ const foundDrivers = new Set<string>();
 
 /** The folder of the package that a file belongs to. */
 export const packageOf = (file: string): string | undefined =>
-  /.*\/node_modules\/(@[^/]+\/)?[^/]+/.exec(file)?.[0];
+  /^.*\/node_modules\/(@[^/]+\/)?[^/]+/.exec(file)?.[0];
 
 /** The packages that these fields of the folder's `package.json` name, if it has such a file. */
 function namesIn(folder: string, fields: readonly string[]): readonly string[] {

@@ -115,6 +115,8 @@ export type Kept = ReadonlyMap<string, 'all' | ((row: unknown) => boolean)>;
 export interface Sharing<State> {
   consequences(): Promise<readonly Consequence[]>;
   witness(connections: Connections): Witness;
+  /** Ends these connections of the proxy on the server. See `Wire.id`. */
+  terminate(ids: readonly number[]): Promise<unknown>;
   /** Runs the action while other connections cannot write, if the server grants the locks. */
   exclusively<T>(action: () => Promise<T>): Promise<T>;
   /** The state's rows without the rows to which they refer. `Kept` is about these. */

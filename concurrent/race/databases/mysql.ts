@@ -10,6 +10,7 @@ import {
 } from '../../services/databases/checksums.ts';
 import { mysqlErrorText } from '../../services/databases/error-text.ts';
 import { openMysql } from '../../services/databases/mysql.ts';
+import type { MysqlAdmin } from '../../services/databases/mysql-admin.ts';
 import { linkedDatabases, readCatalogue } from '../../services/databases/mysql-catalogue.ts';
 import { type Command, MysqlProtocol } from '../../services/databases/mysql-protocol.ts';
 import {
@@ -27,8 +28,10 @@ import {
   withoutValues,
 } from '../../services/databases/mysql-text.ts';
 import { Backlog, Refusal } from '../../services/databases/server.ts';
+import { mentions } from '../write.ts';
 import {
   type Adapter,
+  type Consequence,
   type Divided,
   type Kept,
   type Statement,
@@ -172,6 +175,17 @@ const consequencesQuery = [
   )
   .join(';');
 
+/** A statement that only reads a view may call a function, so any statement may cause that one. */
+async function readConsequences(admin: MysqlAdmin): Promise<readonly Consequence[]> {
+  const [routines, triggers, views, keys] = (await admin.all(consequencesQuery)).map((rows) =>
+    rows.map(([cause, sql]) => ({ cause: cause ?? '', sql: sql || 'execute' })),
+  );
+  const called = routines!.map((routine) =>
+    views!.some(({ sql }) => mentions(sql, routine.cause)) ? { ...routine, cause: '' } : routine,
+  );
+  return [...called, ...triggers!, ...views!, ...keys!];
+}
+
 const plainTables = ({ schema, rows }: MysqlState): Tables =>
   Object.fromEntries(schema.tables.map((one) => [one.name, plainRowsOf(one, rows.get(one.name)!)]));
 
@@ -247,11 +261,9 @@ export function mysqlAdapter(url: string): Adapter<MysqlState> {
       schemaChangeOf(text.replace(/\bschema\b/gi, 'database').replace(/^do\b/i, ''), original),
     racesInServer: async (texts) => undividedRaces(texts),
     sharing: {
-      consequences: async () =>
-        (await admin.all(consequencesQuery))
-          .flat()
-          .map(([cause, sql]) => ({ cause: cause ?? '', sql: sql || 'execute' })),
+      consequences: () => readConsequences(admin),
       witness: () => new MysqlWitness(admin),
+      terminate: (ids) => Promise.allSettled(ids.map((id) => admin.all(`kill ${id}`))),
       exclusively: (action) => rows.exclusively(action).catch(refuse),
       plainTables,
       keeping,

@@ -132,6 +132,7 @@ class Restorer {
   restore(state: Saved, marks?: boolean, then?: (target: Saved) => Promise<void>): Promise<void> {
     // A connection may be waiting for the locks, so they are released while it has time to leave.
     return whileLeaving(async (isLast) => {
+      await this.#endAbandonedStatements();
       const restored = await this.#sharing.exclusively(async () => {
         const isAlone = (await findBypass(this.#adapter, this.#proxy)) === undefined;
         if (!isAlone && !isLast && this.interference === undefined) return undefined;
@@ -146,6 +147,17 @@ class Restorer {
       this.#last = restored?.rows ?? this.#last;
       return restored !== undefined;
     });
+  }
+
+  /**
+   * A server may go on with a statement whose link a run has closed. That connection would look
+   * like another program's.
+   */
+  async #endAbandonedStatements(): Promise<void> {
+    const ids = this.#forwarded
+      .filter(({ link }) => link.wire.isBusy && !this.#proxy.links.has(link))
+      .map(({ link }) => link.wire.id);
+    if (ids.length > 0) await this.#sharing.terminate(ids).catch(() => {});
   }
 
   #noteForwarded(held: Held): void {

@@ -4,6 +4,7 @@ import { sequenceMark } from '../../oracles/generated.ts';
 import { relationsQuery, tablesQuery } from '../../services/databases/postgres-tables.ts';
 import { Refusal } from '../../services/databases/server.ts';
 import { readRemainder } from './postgres-checksums.ts';
+import { linkedNames, linksQuery } from './postgres-links.ts';
 
 interface Table {
   readonly name: string;
@@ -45,7 +46,8 @@ export interface Schema {
   readonly ties: readonly { name: string; other: string }[];
   readonly obstacles: readonly Obstacle[];
   readonly sequences: readonly SequenceDefinition[];
-  readonly foreignTables: readonly string[];
+  /** The tables and routines through which a statement may reach another database. */
+  readonly linkedNames: readonly string[];
   /** The tables that a restore does not write, such as those of extensions. */
   readonly otherTables: readonly string[];
   /**
@@ -100,9 +102,11 @@ export async function readSchema(admin: Client): Promise<Schema> {
     obstaclesQuery,
     sequencesQuery,
     relationsQuery('f'),
+    linksQuery,
   ];
   const results = [await admin.query(queries.join(';'))].flat().map(({ rows }) => rows);
-  const [tables = [], ties = [], obstacles = [], sequences = [], foreign = []] = results;
+  const [tables = [], ties = [], obstacles = [], sequences = [], foreign = [], links = []] =
+    results;
   const hidden = tables.find(({ isReadable }) => !isReadable);
   if (hidden !== undefined)
     throw new Refusal(`the database's user may not read all rows of ${hidden.name}`);
@@ -114,7 +118,7 @@ export async function readSchema(admin: Client): Promise<Schema> {
     ties,
     obstacles,
     sequences,
-    foreignTables,
+    linkedNames: linkedNames(foreignTables, links),
     otherTables,
     unrestorable: checksums,
   };

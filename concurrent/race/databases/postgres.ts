@@ -6,7 +6,7 @@ import { openPostgres } from '../../services/databases/postgres.ts';
 import { Refusal } from '../../services/databases/server.ts';
 import { mentions } from '../write.ts';
 import { type Adapter, type Kept, type Sharing, withKept } from './adapter.ts';
-import { firstUserOid } from './postgres-checksums.ts';
+import { callsDblink, consequencesQuery } from './postgres-links.ts';
 import {
   lastingEffect,
   Memory,
@@ -29,22 +29,15 @@ const portsQuery = `select coalesce(client_port, 0) as port from pg_stat_activit
   where datname = current_database() and usesysid is not null and coalesce(backend_type, 'client backend') = 'client backend'`;
 const waitingQuery = `select bool_and(cardinality(pg_blocking_pids(id) || pg_safe_snapshot_blocking_pids(id)) > 0) as waits
   from unnest($1::int[]) id`;
+const terminateQuery = `select pg_terminate_backend(pid) from pg_stat_activity
+  where pid = any ($1::int[]) and datname = current_database()`;
 const slotsQuery = 'select slot_name from pg_replication_slots where database = current_database()';
-/** The routines, the rules and views, the foreign keys with an action, and the partitions. */
-const consequencesQuery = `select '' as cause, pg_get_functiondef(oid) as sql from pg_proc
-    where oid >= ${firstUserOid} and prokind in ('f', 'p') and probin is null
-  union all select ev_class::regclass::text, pg_get_ruledef(oid) from pg_rewrite where oid >= ${firstUserOid}
-  union all select confrelid::regclass::text, conrelid::regclass::text from pg_constraint
-    where confupdtype in ('c', 'n', 'd') or confdeltype in ('c', 'n', 'd')
-  union all select inhparent::regclass::text, inhrelid::regclass::text from pg_inherits`;
 const noSuchDatabase = '3D000';
 
 /** These have no known name, so a message says "the database behind" the table or `dblink`. */
 function databasesBehind(text: string, schema: Schema | undefined): readonly string[] {
-  const tables = schema?.foreignTables.filter((name) => mentions(text, name)) ?? [];
-  return [...tables, ...(/\bdblink\w* ?\(/i.test(text) ? ['dblink'] : [])].map(
-    (name) => `behind ${name}`,
-  );
+  const tables = schema?.linkedNames.filter((name) => mentions(text, name)) ?? [];
+  return [...tables, ...(callsDblink(text) ? ['dblink'] : [])].map((name) => `behind ${name}`);
 }
 
 /** Describes the rows that the statement may write, if they are of a table that is not restored. */
@@ -87,6 +80,7 @@ function sharingOf(
   return {
     consequences: async () => (await (await admin()).query(consequencesQuery)).rows,
     witness: (connections) => new PostgresWitness(admin, connections, database),
+    terminate: async (ids) => (await admin()).query(terminateQuery, [ids]),
     exclusively: (action) => withRows((rows) => rows.exclusively(action)),
     plainTables: ({ tables }) => tables,
     keeping,

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildSync } from 'esbuild';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { isInstalled, startPostgres } from '../../../scripts/dev/bench/databases.ts';
 import { root } from '../../../scripts/repository.ts';
 import { serve } from '../../concurrent/servers.ts';
@@ -111,6 +111,14 @@ describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
     expect(ran.stdout).toMatch(/ok +POST \/handled/);
     expect(ran.stdout).toContain('[violation] 3 races');
     expect(ran.stdout).not.toMatch(/The command failed|hunt3r/);
+  });
+
+  test('puts the rows back after a statement that does not end', async () => {
+    vi.stubEnv('STATEMENT', 'select pg_sleep(60)');
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const ran = await race(folder, await newDatabase(), fixture('rare-statement'), '--json');
+    expect(ran.stderr).toBe('[{"n":1}]\n');
+    expect(resultOf(ran).problems.join()).not.toContain('Another program');
   });
 
   test('is unknown if the process is killed during a race', async () => {

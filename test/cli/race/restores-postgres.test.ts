@@ -155,6 +155,28 @@ describe.runIf(isInstalled('postgres'))('PostgreSQL', () => {
     expect(otherDatabaseOf(open(url), writing('select dblink_exec(?, ?)'))).toMatch(/dblink/);
   });
 
+  test('so does a table whose trigger leads to a foreign table, and no other table', async () => {
+    const database = await newDatabase();
+    await query(
+      `postgres://${new URL(url).username}@${database.split('@')[1]}`,
+      `create foreign data wrapper w; create server s foreign data wrapper w;
+      create foreign table archive (n int) server s`,
+    );
+    await query(
+      database,
+      `create table users (n int primary key); create table notes (n int);
+      create table orders (n int references users on delete cascade);
+      create function store() returns void language plpgsql as 'begin insert into archive values (1); end';
+      create function audit() returns trigger language plpgsql as 'begin perform store(); return old; end';
+      create trigger t before delete on orders for each row execute function audit()`,
+    );
+    const adapter = open(database);
+    await adapter.save();
+    const statements = ['orders', 'users', 'notes'].map((name) => writing(`delete from ${name}`));
+    const others = statements.map((statement) => otherDatabaseOf(adapter, statement));
+    expect(others).toEqual(['behind orders', 'behind users', undefined]);
+  });
+
   test('a listener hears the request and what follows it, and no repetition', async () => {
     const ran = await race(folder, await newDatabase(), fixture('listener'), '--json');
     expect(ran.stderr).toContain('[{"payload":"end of test"},{"payload":"note"}]');

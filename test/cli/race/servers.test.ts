@@ -64,6 +64,29 @@ for (const { name: server, isPresent, start } of mysqlServers)
       },
     );
 
+    test.each([
+      ['view', 'select * from v'],
+      ['endless', 'select benchmark(1e12, 1 + 1)'],
+    ])(
+      "a repetition's own statement is not taken for another program's: %s",
+      async (name, text) => {
+        const database = await newDatabase(`${name}_test`);
+        await sql(`use ${name}_test; create table visits (n int);
+        create function visit() returns int deterministic begin insert into visits values (1); return 1; end;
+        create view v as select visit() as n`);
+        vi.stubEnv('STATEMENT', text);
+        const ran = await race(
+          folder,
+          database.replace('owner', 'root'),
+          fixture('rare-statement'),
+          '--json',
+        );
+        expect(ran.stderr).toBe('[{"n":1}]\n');
+        expect(await sql(`select * from ${name}_test.visits`)).toEqual([]);
+        expect(resultOf(ran).problems.join()).not.toContain('Another program');
+      },
+    );
+
     test('finds a race inside one statement, unless an index or a lock prevents it', async () => {
       const database = await newDatabase('overlap_test');
       await sql('set global log_bin_trust_function_creators = 1');

@@ -8,6 +8,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { FileCopies, isFolder } from './file-copies.ts';
+import { noteResource } from './memory/late-modules.ts';
 import { attributeBackgroundWrite, transport } from './strays.ts';
 import { current, dropWrite, type Method, noteOutsideCall, patch, type Work } from './work.ts';
 
@@ -65,6 +66,7 @@ function redirected(file: unknown, use: Use, isWrite: boolean, work: Work): unkn
   if (use === 'makeTemporary') return copies.newPath();
   // To make a folder that exists changes nothing.
   if (!isWrite || (use === 'makeFolder' && isFolder(path))) return copies.find(path) ?? file;
+  if (use === 'open') noteResource(work);
   // A write through a link would reach the real file.
   const copy = use === 'link' ? undefined : copies.forWriting(path);
   if (copy === undefined) throw noteOutsideCall(`the file system at ${path}`, work);

@@ -9,6 +9,7 @@ import http2 from 'node:http2';
 import { syncBuiltinESMExports } from 'node:module';
 import net from 'node:net';
 import { guardAddons } from './addons.ts';
+import { sleep } from './pause.ts';
 import { dropRepeatedPushes } from './pushes.ts';
 import { attributeBackgroundWrite, attributeCall, transport } from './strays.ts';
 import { guardThreads } from './threads.ts';
@@ -47,11 +48,12 @@ export function connectArguments(args: readonly unknown[]): {
 }
 
 /**
- * Fails the socket in the next tick, when the caller has added its listeners. They run outside the
- * repetition. Otherwise a client that reconnects from a listener would be refused for ever.
+ * Fails the socket a little later, when the caller has added its listeners. They run outside the
+ * repetition. Otherwise a client that reconnects from a listener would be refused for ever. The
+ * delay keeps such a client from blocking the event loop during a race.
  */
 function failSoon(socket: net.Socket, error: Error): void {
-  current.run(undefined, () => process.nextTick(() => socket.destroy(error)));
+  current.run(undefined, () => sleep(1).then(() => socket.destroy(error)));
 }
 
 function watchConnects(): void {

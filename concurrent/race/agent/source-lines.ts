@@ -96,12 +96,25 @@ export function requireNoBundle(): void {
   );
 }
 
+/**
+ * The lines of a stack without a test runner's source maps. They are slow to apply, and a package's
+ * map may name files that lie outside the package.
+ */
+function rawFrames(limit: number): readonly string[] {
+  const { prepareStackTrace } = Error;
+  Error.prepareStackTrace = (_, sites) => sites.map((site) => `at ${site}`);
+  try {
+    return capture(limit).stack as unknown as readonly string[];
+  } finally {
+    Error.prepareStackTrace = prepareStackTrace;
+  }
+}
+
 /** The stack's line for the caller of a patched function. See `isCalledByApplication`. */
-export const callerFrame = (agentFrames: number): string =>
-  allFramesOf(capture(agentFrames + 3)).at(-1) ?? '';
+export const callerFrame = (agentFrames: number): string => rawFrames(agentFrames + 4).at(-1) ?? '';
 
 /** The stack's lines for the callers of the running function, innermost first. */
-export const callerFrames = (): readonly string[] => allFramesOf(capture(framesMax));
+export const callerFrames = (): readonly string[] => rawFrames(framesMax);
 
 /** Whether the application's code is among the callers of the running function. */
 export const isApplicationOnStack = (): boolean =>

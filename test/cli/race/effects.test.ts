@@ -4,7 +4,7 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import mysql from 'mysql2/promise';
-import { describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, test, vi } from 'vitest';
 import {
   findServer,
   isInstalled,
@@ -25,6 +25,7 @@ import {
 } from './support.ts';
 
 const folder = workingFolder();
+afterEach(() => vi.unstubAllEnvs());
 
 /** Runs the fixture `schema` alone and raced, each on a new database, and compares their dumps. */
 async function expectEqualDumps(
@@ -126,6 +127,27 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
     };
     expect(JSON.parse(ran.stderr)).toEqual(wanted);
     expect(resultOf(ran).verdict).toBe('ok');
+  });
+
+  test('a job that a worker has moved elsewhere in memory is taken out there', async () => {
+    const ran = await race(folder, await newDatabase(), fixture('second-stage'), '--json');
+    expect(JSON.parse(ran.stderr)).toEqual({ polled: [2, 2, 2, 2], received: ['job'] });
+    expect(resultOf(ran).verdict).toBe('ok');
+  });
+
+  test('if such a job cannot be taken out, the run does not pass', async () => {
+    vi.stubEnv('AWAITED', '1');
+    const result = resultOf(
+      await race(folder, await newDatabase(), fixture('second-stage'), '--json'),
+    );
+    expect(result.verdict).toBe('unknown');
+    expect(result.problems).toEqual([expect.stringContaining('a background task has passed')]);
+  });
+
+  test('a logger that a repetition has loaded works later, and a client may reconnect', async () => {
+    const ran = await race(folder, await newDatabase(), fixture('rare-paths'), '--json');
+    expect(ran.stderr).toBe('end\n');
+    expect(outcomesOf(resultOf(ran))).toEqual({ 'POST /log': 'ok', 'POST /alert': 'skipped' });
   });
 
   test('a bundle with its driver and without a source map is not raced', async () => {

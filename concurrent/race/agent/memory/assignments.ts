@@ -1,14 +1,15 @@
 /** Logs an assignment that watched code is about to make. */
 import { types } from 'node:util';
 import { current, isRepeating } from '../work.ts';
-import { isPlainObject } from './collections.ts';
-import { noteHandOver } from './hand-over.ts';
+import { isPlain, isPlainObject } from './collections.ts';
+import { hasTakenJob, noteHandOver } from './hand-over.ts';
 import {
   type Change,
   changesOf,
   logOf,
   noteChange,
   noteOthersAssignment,
+  noteTakersChange,
   setOwner,
 } from './undo-log.ts';
 
@@ -86,7 +87,7 @@ function takesJobs(object: object, key: PropertyKey | undefined, accessor?: Acce
   if (key === undefined) return changes.length > 0;
   const value = accessor ? accessor.get() : Object.getOwnPropertyDescriptor(object, key)?.value;
   if (typeof value !== 'object' || value === null) return false;
-  return changesOf(value).length > 0 || changes.some((change) => change.key === key);
+  return changesOf(value).length > 0 || changes.some((one) => one.key === key && !one.isOfTaker);
 }
 
 /** Whether both read one variable. Each call of a function has its own, under the same name. */
@@ -99,13 +100,34 @@ function isSame({ get, set }: Accessor, other: Change['get']): boolean {
   return isMarked;
 }
 
+function hasGrown(before: unknown, now: unknown): boolean {
+  if (typeof now === 'number') return now > Number(before ?? 0);
+  if (typeof now === 'string') return now.startsWith(String(before ?? ''));
+  return isPatchable(now) && isPlain([before, now]);
+}
+
+/**
+ * Logs an assignment of a worker that has taken a repetition's job. Only data that has grown is put
+ * back. The worker's own state, such as whether it is busy, must move on with it.
+ */
+function noteGrowth(object: object, key: PropertyKey, accessor: Accessor | undefined): void {
+  const get = accessor?.get ?? ((): unknown => Reflect.get(object, key));
+  const before = get();
+  const putBack = accessor ? savedVariable(accessor) : savedProperty(object, key, false);
+  const undo: Undo = (isShared) => hasGrown(before, get()) && putBack(isShared);
+  noteTakersChange(logOf(object), { kind: 'assign', key, get: accessor?.get, undo });
+}
+
 export function noteAssignment([object, rawKey, accessor, isOuter = false]: Assignment): void {
   if (!isPatchable(object)) return;
   const key = keyIn(object, rawKey);
   const work = current.getStore();
   if (!work?.isRepetition) {
-    if (takesJobs(object, key, accessor)) noteHandOver();
-    return noteOthersAssignment(object, key, accessor && (({ get }) => isSame(accessor, get)));
+    const isTaking = takesJobs(object, key, accessor);
+    if (isTaking) noteHandOver();
+    noteOthersAssignment(object, key, accessor && (({ get }) => isSame(accessor, get)));
+    if (!isTaking && key !== undefined && hasTakenJob()) noteGrowth(object, key, accessor);
+    return;
   }
   const log = logOf(object);
   setOwner(log, 'watched');

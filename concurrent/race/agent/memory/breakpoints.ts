@@ -9,10 +9,12 @@ import { performance } from 'node:perf_hooks';
 import { askInspector } from '../../../control/ask-inspector.ts';
 import { sleep } from '../pause.ts';
 import { requireNoBundle } from '../source-lines.ts';
+import { pathOf } from '../source-maps.ts';
 import { current, isRepeating, type Method } from '../work.ts';
 import type { Target } from './assignment-sites.ts';
 import { type Assignment, noteAssignment, noteTree } from './assignments.ts';
 import { noteOuter } from './collections.ts';
+import { hasLateModules, noteLateModule } from './late-modules.ts';
 import { Hits } from './long-loops.ts';
 import {
   isOfSuite,
@@ -22,8 +24,14 @@ import {
   type Site,
   sitesOfScript,
 } from './scripts.ts';
-import { leaveToDatabase, noteFailure, noting } from './undo-log.ts';
-import { isCalledForDatabase, isLoadingModule } from './watched-code.ts';
+import { leaveToDatabase, noteFailure, noting, unnoted } from './undo-log.ts';
+import {
+  frameAt,
+  isCalledForDatabase,
+  isLoadingModule,
+  isWatched,
+  roleAt,
+} from './watched-code.ts';
 
 interface Breakpoint {
   readonly site: Site;
@@ -52,8 +60,6 @@ const hitInRace = new Set<Breakpoint>();
 /** Settles when the breakpoints of the last call are set. Two requests may be due at once. */
 let arming = Promise.resolve();
 let session: Session | undefined;
-/** Whether a repetition of this race has loaded a module that is watched. */
-let hasLoaded = false;
 
 const ask = <T>(method: string, parameters?: object): T =>
   askInspector(session!, method, parameters);
@@ -118,6 +124,13 @@ function evaluate(expression: Expression, site: Site, isForDatabase: boolean, of
   }
 }
 
+function hitsOf(breakpoint: Breakpoint): Hits {
+  if (!hits.has(breakpoint))
+    hits.set(breakpoint, new Hits(breakpoint.site.file, !hitInRace.has(breakpoint)));
+  hitInRace.add(breakpoint);
+  return hits.get(breakpoint)!;
+}
+
 /** The condition of every breakpoint. It returns whether the debugger must stop. */
 function onHit(index: number, expressions: readonly Expression[]): boolean {
   const breakpoint = breakpoints[index]!;
@@ -125,15 +138,13 @@ function onHit(index: number, expressions: readonly Expression[]): boolean {
   let mustStop = false;
   noting(() => {
     // A module stays loaded, so it must keep what it has set up.
-    if (hasLoaded && isLoadingModule()) return;
-    const ofSite = hits.get(breakpoint) ?? new Hits(site.file, !hitInRace.has(breakpoint));
-    hitInRace.add(breakpoint);
-    hits.set(breakpoint, ofSite);
+    if (hasLateModules() && isLoadingModule()) return;
     const isForDatabase = site.servesDatabase && isCalledForDatabase();
-    for (const expression of expressions) evaluate(expression, site, isForDatabase, ofSite);
+    for (const one of expressions) evaluate(one, site, isForDatabase, hitsOf(breakpoint));
     mustStop = !isForDatabase && expressions.length < site.targets.length;
-    if (ofSite.count()) remove(breakpoint);
   });
+  // A hit counts even if the agent has caused it, as by reading a stack through a source map.
+  unnoted(() => hitsOf(breakpoint).count() && remove(breakpoint));
   return mustStop;
 }
 
@@ -185,14 +196,13 @@ function add(site: Site): void {
   arm(breakpoints.at(-1)!);
 }
 
-/** A module that a repetition loads is watched at once, since that repetition is about to use it. */
+/** A module that a repetition loads is watched at once, since it is about to be used. */
 function onScript(script: Script, parser: string): void {
   if (!isOfSuite(script)) return;
   if (!isRepeating()) return noteScript(script);
   try {
-    const sites = current.run(undefined, () => sitesOfScript(script, parser, sourceOf));
-    hasLoaded ||= sites.length > 0;
-    sites.forEach(add);
+    current.run(undefined, () => sitesOfScript(script, parser, sourceOf)).forEach(add);
+    if (isWatched(roleAt(frameAt(script.url, 1, 1)))) noteLateModule(pathOf(script.url));
   } catch {
     noteFailure(`${script.url} cannot be watched`);
   }
@@ -228,7 +238,6 @@ export async function setBreakpoints(parser: string): Promise<void> {
   for (const breakpoint of removals.keys()) arm(breakpoint);
   removals.clear();
   hitInRace.clear();
-  hasLoaded = false;
   arming = arming.catch(() => {}).then(() => armNewSites(parser));
   return arming;
 }

@@ -3,14 +3,17 @@ import { EventEmitter } from 'node:events';
 import { types } from 'node:util';
 import { databaseSockets } from '../outside-calls.ts';
 import { current, type Method, type Work } from '../work.ts';
-import { noteHandOver } from './hand-over.ts';
+import { hasTakenJob, noteHandOver } from './hand-over.ts';
 import {
   type Change,
   changesOf,
+  growthOf,
   isShared,
   logOf,
   noteChange,
+  noteFailure,
   noteOthersCall,
+  noteTakersChange,
   noting,
   setOwner,
 } from './undo-log.ts';
@@ -27,6 +30,8 @@ type Describer = (collection: never, args: unknown[]) => Effect | undefined;
 const patched = new Map<object, () => void>();
 const plainDepthMax = 8;
 const layersMax = 3;
+/** The patched method, `noting`, `unnoted`, their action, and the function that logs the call. */
+const agentFrames = 5;
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
@@ -37,7 +42,7 @@ export function isPlainObject(value: object): boolean {
 }
 
 /** Whether a value is data, as in JSON. A package's other values may be its own resources. */
-function isPlain(value: unknown, depth = 0): boolean {
+export function isPlain(value: unknown, depth = 0): boolean {
   if (typeof value === 'function' || depth > plainDepthMax) return false;
   if (!isObject(value) || types.isDate(value) || ArrayBuffer.isView(value)) return true;
   if (!isPlainObject(value) && !Array.isArray(value)) return false;
@@ -131,20 +136,51 @@ function note(target: object, work: Work, effect: Effect | undefined): void {
     log.hasConnections = true;
   const mayBeUndone = effect.kind === 'take' ? log.isOuter : isShared(log);
   if (!mayBeUndone || log.owner !== undefined) return;
-  // This function, `noting`, its action and the patched method are on the stack.
-  const caller = callerKind(4);
+  const caller = callerKind(agentFrames);
   // The maps of packages are mostly indexes of caches, which must agree with other structures.
   const isLeftAlone = caller === 'package' && !(Array.isArray(target) && isPlain(effect.items));
   setOwner(log, isLeftAlone ? 'other' : caller);
 }
 
+/** A worker that waits leaves a function, a promise, or a record of functions. */
+const mayHoldJob = (value: unknown): boolean =>
+  isObject(value) &&
+  !types.isPromise(value) &&
+  !isConnection(value) &&
+  Object.values(value).some((field) => isObject(field) || typeof field === 'string');
+
+/**
+ * The change with which a worker may pass a job on. Plain data is taken out again. Anything else
+ * may be awaited, so it can only be reported. The worker's own records do not pile up as jobs do.
+ */
+function passingOn(collection: object, effect: Effect): Change | undefined {
+  if (isPlain(effect.items)) return effect;
+  function undo(): void {
+    if (growthOf(collection) > (logOf(collection).isOld ? 0 : 1))
+      noteFailure('a background task has passed the job of a repetition on to another queue');
+  }
+  return effect.items.some(mayHoldJob) ? { ...effect, undo } : undefined;
+}
+
+/** Whether a value is an array to which a repetition has added, or a record with such an array. */
+function isBatchOfJobs(value: unknown): boolean {
+  if (!isObject(value) || types.isProxy(value)) return false;
+  const fields = isPlainObject(value) ? Object.values(Object.getOwnPropertyDescriptors(value)) : [];
+  const parts = [value, ...fields.map((field) => field.value)];
+  return parts.some((part) => Array.isArray(part) && changesOf(part).length > 0);
+}
+
 function noteOthers(target: object, describe: () => Effect | undefined): void {
   const changes = changesOf(target);
-  const effect = changes.length > 0 ? describe() : undefined;
+  const effect = describe();
+  if (effect?.kind === 'add' && hasTakenJob() && isShared(logOf(target))) {
+    const change = passingOn(target, effect);
+    if (change && callerKind(agentFrames) === 'watched') noteTakersChange(logOf(target), change);
+  }
   if (effect?.kind === 'take') {
     const added = new Set(changes.flatMap(({ kind, items }) => (kind === 'add' ? items : [])));
-    // The frames are as many as in `note`.
-    if (effect.items.some((item) => added.has(item)) && callerKind(4) === 'watched') noteHandOver();
+    const hasJob = effect.items.some((item) => added.has(item) || isBatchOfJobs(item));
+    if (hasJob && callerKind(agentFrames) === 'watched') noteHandOver();
   }
   noteOthersCall(target);
 }

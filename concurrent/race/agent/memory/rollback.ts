@@ -6,10 +6,11 @@ import type http from 'node:http';
 import { ageObjects, prepareAging } from './age.ts';
 import { setBreakpoints, unwatchAssignments, watchAssignments } from './breakpoints.ts';
 import { unwatchCollections, watchCollections } from './collections.ts';
-import { hasHandedOver } from './hand-over.ts';
+import { hasHandedOver, watchPromises } from './hand-over.ts';
 import { guardHiddenState, unguardHiddenState } from './hidden-state.ts';
+import { unloadBrokenModules } from './late-modules.ts';
 import { bypassFakeTimers, clearTimers } from './timers.ts';
-import { undoChanges } from './undo-log.ts';
+import { noteFailure, undoChanges } from './undo-log.ts';
 
 let lastRun: number | undefined;
 
@@ -34,6 +35,7 @@ export function watchMemory(server: http.Server, run: number): void {
   const globals = globalsOf(server);
   watchAssignments(globals);
   watchCollections(globals);
+  watchPromises();
   guardHiddenState(globals);
   bypassFakeTimers(globals);
 }
@@ -47,6 +49,11 @@ export function rollBackMemory(onFailure: (reason: string) => void): boolean {
   unwatchAssignments();
   unwatchCollections();
   unguardHiddenState();
+  const lasting = unloadBrokenModules();
+  if (lasting !== undefined)
+    noteFailure(
+      `only a repetition has loaded ${lasting}, which may have opened a file or started an interval. Load it at the start`,
+    );
   const failure = undoChanges();
   if (failure !== undefined) onFailure(failure);
   return hasHandedOver();

@@ -5,6 +5,7 @@
  */
 import timers from 'node:timers';
 import { current, isRepeating, type Method, patch, type Work } from '../work.ts';
+import { noteResource } from './late-modules.ts';
 import { callerKind } from './watched-code.ts';
 
 /** The real functions, which are saved at the start because they are patched later. */
@@ -38,6 +39,7 @@ const isOfRepeatedApplication = (agentFrames: number): boolean =>
 /** Must be called by the patched `setTimeout` or `setInterval` itself. */
 export function noteTimer(timer: NodeJS.Timeout, kind: 'timeout' | 'interval'): void {
   if (!isOfRepeatedApplication(2)) return;
+  if (kind === 'interval') noteResource(current.getStore());
   // A timeout that replaces an equal one is a debounce or an idle limit, which may close a pool.
   const isReplacement = clearedLengths.get(current.getStore()!) === lengthOf(timer);
   (kind === 'interval' || isReplacement ? unawaited : timeouts).add(timer);

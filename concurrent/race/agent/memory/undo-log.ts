@@ -4,8 +4,10 @@
  * cache. So most changes of an object are undone only if it is *shared*: known to outlive a
  * request, as it does if it is older than the run, or if two repetitions change it.
  */
+import { types } from 'node:util';
 import type { Work } from '../work.ts';
 import { isOld } from './age.ts';
+import { hasTakenJob } from './hand-over.ts';
 import type { Owner } from './watched-code.ts';
 
 export interface Change {
@@ -17,6 +19,8 @@ export interface Change {
   readonly items?: readonly unknown[];
   /** Reads the variable or private field that is assigned. */
   readonly get?: (() => unknown) | undefined;
+  /** Whether a worker has made it, after it has taken a repetition's job. See hand-over.ts. */
+  readonly isOfTaker?: true;
   readonly undo: (isShared: boolean) => void;
 }
 
@@ -44,23 +48,28 @@ export interface Log {
 }
 
 let logs = new WeakMap<object, Log>();
-/** The collections that other code than a repetition has changed. */
-let changedByOthers = new WeakSet<object>();
+/** The collections that other code than a repetition has changed, each with its size before. */
+let changedByOthers = new WeakMap<object, number>();
 /** The logs that have an owner whose changes can be undone. */
 const due = new Set<Log>();
 let isNoting = false;
 /** Why some changes have not been logged. */
 let gap: string | undefined;
 
-/** Runs the action, unless it is called by another one, which uses the watched methods too. */
-export function noting(action: () => void): void {
-  if (isNoting) return;
+/** Runs an action of the agent, whose own changes are not logged. */
+export function unnoted(action: () => void): void {
+  const wasNoting = isNoting;
   isNoting = true;
   try {
     action();
   } finally {
-    isNoting = false;
+    isNoting = wasNoting;
   }
+}
+
+/** Runs the action, unless it is called by another one, which uses the watched methods too. */
+export function noting(action: () => void): void {
+  if (!isNoting) unnoted(action);
 }
 
 /** What repetitions have done to a value. */
@@ -70,6 +79,12 @@ export const changesOf = (value: unknown): readonly Change[] =>
 export function logOf(target: object): Log {
   if (!logs.has(target)) logs.set(target, { target, changes: [], isOld: isOld(target) });
   return logs.get(target)!;
+}
+
+/** Logs a change with which a worker may have passed a repetition's job on. */
+export function noteTakersChange(log: Log, change: Change): void {
+  log.changes.push({ ...change, isOfTaker: true });
+  setOwner(log, 'watched');
 }
 
 export function noteChange(log: Log, work: Work, change: Change | undefined): void {
@@ -107,13 +122,23 @@ export function noteOthersAssignment(
   const log = logs.get(target);
   const mayOverwrite = (change: Change): boolean =>
     change.kind === 'assign' &&
+    !(change.isOfTaker && hasTakenJob()) &&
     (key === undefined || (change.key ?? key) === key) &&
     isSamePlace(change);
   if (log !== undefined) log.changes = log.changes.filter((change) => !mayOverwrite(change));
 }
 
+function sizeOf(collection: object): number {
+  if (Array.isArray(collection)) return collection.length;
+  return types.isMap(collection) || types.isSet(collection) ? collection.size : 0;
+}
+
+/** By how many items a collection has grown since other code first changed it in this race. */
+export const growthOf = (collection: object): number =>
+  sizeOf(collection) - changedByOthers.get(collection)!;
+
 export function noteOthersCall(collection: object): void {
-  changedByOthers.add(collection);
+  if (!changedByOthers.has(collection)) changedByOthers.set(collection, sizeOf(collection));
   noteOthersAssignment(collection, 'length');
 }
 
@@ -155,6 +180,6 @@ export function undoChanges(): string | undefined {
   gap = undefined;
   due.clear();
   logs = new WeakMap();
-  changedByOthers = new WeakSet();
+  changedByOthers = new WeakMap();
   return failure;
 }

@@ -28,6 +28,14 @@ export const isCalledForDatabase = (): boolean =>
     .map(roleAt)
     .find((role) => role === 'service' || role === 'database') === 'database';
 
+/** Whether the nearest caller besides Node and the agent is watched, and serves the service. */
+export const isCalledByWatchedCode = (): boolean =>
+  isWatched(
+    callerFrames()
+      .map(roleAt)
+      .find((role) => role !== 'other') ?? 'other',
+  ) && !isCalledForDatabase();
+
 /** The functions in which Node, Jest and Vitest run the top level of a module. */
 const loaders = /\b(Module\._compile|ModuleJob\.run|_execModule|directRequest) \(/;
 

@@ -31,6 +31,8 @@ const lateMillis = 40;
 /** The wait after a crash, because the rest of the request may still be computing. */
 const crashMillis = 200;
 const statementsMax = 2000;
+/** The failures after which a request gives way, since it may retry until its rival has ended. */
+const retriesMax = 2;
 
 /** The surroundings that all runs of one race share. */
 export interface RaceContext {
@@ -181,7 +183,16 @@ export class Run {
     const allowed = schedule ? unfinished : unfinished.slice(0, 1);
     const candidates = allowed.filter(({ canStep }) => canStep);
     const scheduledSide = schedule?.[step] ?? schedule?.at(-1);
-    return candidates.find(({ side }) => side === scheduledSide) ?? candidates[0];
+    const scheduled = candidates.find(({ side }) => side === scheduledSide);
+    const isSpinning = scheduled !== undefined && this.#failuresOf(scheduled) >= retriesMax;
+    const rival = candidates.find((request) => request !== scheduled);
+    return (isSpinning ? rival : scheduled) ?? candidates[0];
+  }
+
+  /** The number of the request's statements that have failed since its rival's last statement. */
+  #failuresOf({ side }: RunRequest): number {
+    const own = this.#sent.slice(this.#sent.findLastIndex((sent) => sent.side !== side) + 1);
+    return own.filter(({ held }) => held.result?.startsWith('error')).length;
   }
 
   /** Releases the request's statements, up to the first one after which its rival may go. */

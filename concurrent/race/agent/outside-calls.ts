@@ -11,7 +11,7 @@ import net from 'node:net';
 import { guardAddons } from './addons.ts';
 import { sleep } from './pause.ts';
 import { dropRepeatedPushes } from './pushes.ts';
-import { attributeBackgroundWrite, attributeCall, transport } from './strays.ts';
+import { attributeCall, attributeSocketWrite, transport } from './strays.ts';
 import { guardThreads } from './threads.ts';
 import { current, isRepeating, type Method, noteOutsideCall, patch } from './work.ts';
 
@@ -89,7 +89,7 @@ function watchWrites(): void {
     const target = outsideTargetOf(this);
     const work = current.getStore();
     if (target === undefined || work === transport) return write.apply(this, args);
-    const refusal = noteOutsideCall(target, attributeBackgroundWrite(target) ?? work);
+    const refusal = noteOutsideCall(target, attributeSocketWrite(target, args[0]) ?? work);
     if (refusal === undefined) return write.apply(this, args);
     failSoon(this, refusal);
     return false;

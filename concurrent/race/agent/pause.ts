@@ -206,7 +206,9 @@ function patchPromiseTimers(): void {
     const isLimit = work && millis > awaitedUpToMillis && isPausableTimeout(millis, work);
     const due = suiteTime() + Number(millis);
     const slept = noteSleep(setTimeout, [millis, ...rest]);
-    return isLimit ? slept.then((value) => awaitSuiteTime(due).then(() => value)) : slept;
+    if (!isLimit) return slept;
+    // The last timeout fails if the signal has been aborted in the meantime.
+    return slept.then(() => awaitSuiteTime(due)).then(() => setTimeout(0, ...rest));
   });
 }
 

@@ -7,6 +7,8 @@
 import http from 'node:http';
 import https from 'node:https';
 import type { AddressInfo } from 'node:net';
+import { ofUnknownCause } from '../protocol.ts';
+import { hasHandedOver } from './memory/hand-over.ts';
 import { pollMillis, sleep } from './pause.ts';
 import { isApplicationOnStack } from './source-lines.ts';
 import { agentId, current, patch, registerWork, type Work } from './work.ts';
@@ -17,6 +19,8 @@ const queueMillis = 300;
 const marginMillis = 50;
 /** The limit on how often the end of a race waits for the workers. */
 const roundsMax = 10;
+/** The command with which SMTP begins a mail. */
+const mailStart = 'MAIL FROM:';
 
 /**
  * A stand-in for a request, under which HTTP clients use their sockets. http-calls.ts has already
@@ -79,7 +83,7 @@ export function attributeCall(target: string): Work | undefined {
   if (race !== undefined) return isServedAt(target, race.server) ? work : race.strays;
   for (const [suspect, server] of undelivered)
     if (suspect !== work && !isServedAt(target, server))
-      suspect.outside.add(`${target}, or a background task does`);
+      suspect.outside.add(target + ofUnknownCause);
   return work;
 }
 
@@ -93,6 +97,21 @@ export function attributeBackgroundWrite(target: string): Work | undefined {
   const mayMatter =
     lateCalls !== undefined || (!work && (race !== undefined || undelivered.size > 0));
   return mayMatter && isApplicationOnStack() ? attributeCall(target) : undefined;
+}
+
+/**
+ * As `attributeBackgroundWrite`, for a socket. A package's write counts too if it begins a mail, or
+ * if a repetition's job may have reached that package.
+ */
+export function attributeSocketWrite(target: string, data: unknown): Work | undefined {
+  const work = current.getStore();
+  const isInBackground = work === undefined || work.isAnswered;
+  const mayHaveJob = lateCalls !== undefined || (race !== undefined && hasHandedOver());
+  const start = Buffer.isBuffer(data) ? data.toString('latin1', 0, mailStart.length) : data;
+  const isMail = typeof start === 'string' && start.startsWith(mailStart);
+  return isInBackground && (mayHaveJob || isMail)
+    ? attributeCall(target)
+    : attributeBackgroundWrite(target);
 }
 
 /** Gives workers the time to take the jobs of the original request, before it is repeated. */

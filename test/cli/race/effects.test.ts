@@ -87,9 +87,15 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
     const cwd = join(folder, 'project');
     mkdirSync(cwd);
     const ran = await race(cwd, await newDatabase(), fixture('packages'), '--json');
-    const names = 'list ring compiled counter borrowed replies large pool wrapper total'.split(' ');
+    const names =
+      'list ring compiled counter borrowed replies large pool wrapper undeclared total'.split(' ');
     const counts = Object.fromEntries(names.map((name) => [name, 1]));
-    expect(JSON.parse(ran.stderr)).toEqual({ ...counts, alerts: [], isOrmLeftAlone: true });
+    expect(JSON.parse(ran.stderr)).toEqual({
+      ...counts,
+      alerts: [],
+      isAborted: false,
+      isOrmLeftAlone: true,
+    });
     expect(resultOf(ran).verdict).toBe('ok');
   });
 
@@ -148,6 +154,15 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
     const ran = await race(folder, await newDatabase(), fixture('rare-paths'), '--json');
     expect(ran.stderr).toBe('end\n');
     expect(outcomesOf(resultOf(ran))).toEqual({ 'POST /log': 'ok', 'POST /alert': 'skipped' });
+  });
+
+  test('a route that sends mail is not raced, even if a pool or a rate limit hides that', async () => {
+    const ran = await race(folder, await newDatabase(), fixture('delayed-mail'), '--json');
+    expect(ran.stderr).toBe('MAIL FROM:order;MAIL FROM:user;\n');
+    expect(outcomesOf(resultOf(ran))).toEqual({
+      'POST /order': 'skipped',
+      'POST /user': 'skipped',
+    });
   });
 
   test('a bundle with its driver and without a source map is not raced', async () => {

@@ -113,6 +113,18 @@ describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
     expect(ran.stdout).not.toMatch(/The command failed|hunt3r/);
   });
 
+  test('a request that retries until its rival has ended is no race', async () => {
+    const ran = await race(
+      folder,
+      await newDatabase(),
+      fixture('retries'),
+      '--json',
+      '--seconds',
+      '30',
+    );
+    expect(outcomesOf(resultOf(ran))).toEqual({ 'POST /take': 'ok' });
+  });
+
   test('puts the rows back after a statement that does not end', async () => {
     vi.stubEnv('STATEMENT', 'select pg_sleep(60)');
     onTestFinished(() => void vi.unstubAllEnvs());

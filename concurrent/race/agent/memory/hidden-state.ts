@@ -55,6 +55,13 @@ function guardsOf(globals: typeof globalThis): readonly Guard[] {
       methods: /^(add|sub|and|x?or|store|(compareE|e)xchange|notify)$/,
       subjectOf: ([array]) => Object(array).buffer,
     },
+    // The rollback puts the suite's controller back into its variable, as it does with a timer.
+    {
+      what: 'a signal',
+      owners: prototypesOf(AbortController),
+      methods: /^abort$/,
+      instead: () => {},
+    },
     { what, owners: inlets, methods: /^enqueue$/, instead: () => {} },
     { what, owners: writers, methods: /^write$/, instead: async () => {} },
     {

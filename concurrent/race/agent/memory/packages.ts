@@ -32,6 +32,7 @@ const tools = [
   /^(ajv|class-(transformer|validator)|graphql|joi|validator|yup|zod)$/,
   /^(bcryptjs|bluebird|core-js|date-fns|jsonwebtoken|luxon|moment)$/,
 ];
+const importedName = /\b(?:require|import|from)\s*\(?['"]((?:@[\w.-]+\/)?\w[\w.-]*)['"/]/g;
 const runtimeFields = ['dependencies', 'optionalDependencies'];
 
 /** The folders of the packages that each kind of code needs, directly or through others. */
@@ -66,14 +67,17 @@ function namesIn(folder: string, fields: readonly string[]): readonly string[] {
 const ancestorsOf = (folder: string): readonly string[] =>
   dirname(folder) === folder ? [folder] : [folder, ...ancestorsOf(dirname(folder))];
 
-/** The folders of those packages. A workspace's package is left out, as a part of the project. */
-function dependenciesOf(folder: string, fields: readonly string[]): readonly string[] {
+/** The folders of these packages, seen from a folder. A workspace's is a part of the project. */
+function foldersOf(names: readonly string[], folder: string): readonly string[] {
   const places = ancestorsOf(folder).map((above) => join(above, 'node_modules'));
-  return namesIn(folder, fields).flatMap((name) => {
+  return names.flatMap((name) => {
     const place = places.find((one) => fs.existsSync(join(one, name)));
     return (place && packageOf(pathOf(fs.realpathSync(join(place, name))))) ?? [];
   });
 }
+
+const dependenciesOf = (folder: string, fields: readonly string[]): readonly string[] =>
+  foldersOf(namesIn(folder, fields), folder);
 
 /** The role of a package that does not depend on which code needs it. */
 function fixedRoleOf(folder: string): User | undefined {
@@ -99,12 +103,20 @@ function noteProject(folder: string): void {
     needUnlessFixed(one, 'service');
 }
 
+/** A file may import a package that no manifest of the project names. */
+function noteOwnFile(file: string): void {
+  ancestorsOf(dirname(file)).forEach(noteProject);
+  const text = fs.existsSync(file) ? fs.readFileSync(file, 'utf8') : '';
+  const names = new Set([...text.matchAll(importedName)].map(([, name]) => name!));
+  for (const one of foldersOf([...names], dirname(file))) needUnlessFixed(one, 'service');
+}
+
 /** Must be called for all files that the process has loaded, before a role is asked for. */
 export function noteFile(file: string): void {
   if (notedFiles.has(file)) return;
   notedFiles.add(file);
   const folder = packageOf(file);
-  if (folder === undefined) return ancestorsOf(dirname(file)).forEach(noteProject);
+  if (folder === undefined) return noteOwnFile(file);
   const role = fixedRoleOf(folder);
   if (role !== undefined) need(folder, role);
 }

@@ -100,6 +100,9 @@ export function* newSites(parser: string, sourceOf: SourceOf): Generator<Site> {
   // This is a copy, because loading the parser adds a script.
   const loaded = [...newScripts];
   for (const [url] of loaded) noteFile(pathOf(url));
+  // V8 does not list a script that has no function left to call.
+  for (const file of Object.keys(nodeRequire.cache))
+    if (/\.[cm]?[jt]s$/.test(file)) noteFile(pathOf(file));
   for (const [url, scripts] of loaded) {
     for (const script of scripts) yield* sitesOfScript(script, parser, sourceOf);
     // Jest may have loaded the file again meanwhile.

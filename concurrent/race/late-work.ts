@@ -14,6 +14,7 @@ const quietMillis = 25;
 /** The rounds for which a worker's statement is awaited after the rollback. */
 const takerRounds = 6;
 const lateMillisMax = 2000;
+const lastStatementMillis = 200;
 
 export async function finishLateWork(context: RaceContext): Promise<void> {
   const { ask } = context;
@@ -59,6 +60,8 @@ async function finish(
     }
   } finally {
     traffic.claim = () => false;
+    // A worker may not survive the loss of its connection, so its last statement gets time to end.
+    await proxy.until(isIdle, lastStatementMillis);
     // These would keep the restore waiting for their locks.
     for (const link of links()) if (link.wire.isBusy || link.wire.isInTransaction) link.destroy();
   }

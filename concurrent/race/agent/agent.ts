@@ -19,12 +19,12 @@ import { catchCrashes } from './crashes.ts';
 import { redirectDatabase } from './database-sockets.ts';
 import { watchFiles } from './files.ts';
 import { recordHttpCalls } from './http-calls.ts';
-import { endHandOvers } from './memory/hand-over.ts';
+import { endHandOvers, isTakerBusy } from './memory/hand-over.ts';
 import { prepareRollback, rollBackMemory } from './memory/rollback.ts';
 import { guardStreams } from './memory/streams.ts';
 import { fireTimers } from './memory/timers.ts';
 import { watchOutsideCalls } from './outside-calls.ts';
-import { awaitTimersOf, patchTimers, setHeld, setPaused } from './pause.ts';
+import { awaitTimersOf, patchTimers, setHeld, setPaused, sleep } from './pause.ts';
 import { repeat } from './repeat.ts';
 import { recorded, watchRequests } from './requests.ts';
 import { adjustRunner } from './runners.ts';
@@ -36,6 +36,9 @@ import { current, type Work, works } from './work.ts';
  * Waits for one turn of the event loop. It is saved now, because a test's fake timers replace it.
  */
 const { setImmediate: turn } = timers;
+
+const takerWaitsMax = 20;
+const takerMillis = 10;
 
 function effectsOf({ httpCalls, outside, isRepetition, crash }: Work): Effects {
   const strays = isRepetition ? refusedStrays() : [];
@@ -66,8 +69,12 @@ const methodsFor = ({ parser }: Settings): AgentMethods => ({
   pause,
   prepareRollback: () => prepareRollback(parser),
   repeat,
-  fireTimers,
-  rollBackMemory: rollBack,
+  fireTimers: () => fireTimers() || isTakerBusy(),
+  async rollBackMemory() {
+    // A worker may have taken another job since the last call.
+    for (let count = 0; count < takerWaitsMax && isTakerBusy(); count++) await sleep(takerMillis);
+    return rollBack();
+  },
   async settle(id) {
     const work = works.get(id)!;
     await turn();

@@ -18,6 +18,7 @@ import net from 'node:net';
 import { performance } from 'node:perf_hooks';
 import timers from 'node:timers';
 import promises from 'node:timers/promises';
+import { noteWait } from './memory/hand-over.ts';
 import {
   isPending,
   noteSleep,
@@ -170,6 +171,7 @@ function patchedTimeout(setTimeout: Method): Method {
     const onTimeout = isPausableTimeout(millis, work) ? fireOrStartAnew : fire;
     const timer = setTimeout(onTimeout, delayArgument);
     noteTimer(timer, 'timeout');
+    noteWait(millis);
     if (kind === 'awaited') work!.awaitedTimers.push(timer);
     if (kind === 'poller') addPoller(timer, millis);
     return timer;
@@ -205,6 +207,7 @@ function patchPromiseTimers(): void {
     const work = current.getStore();
     const isLimit = work && millis > awaitedUpToMillis && isPausableTimeout(millis, work);
     const due = suiteTime() + Number(millis);
+    noteWait(Number(millis));
     const slept = noteSleep(setTimeout, [millis, ...rest]);
     if (!isLimit) return slept;
     // The last timeout fails if the signal has been aborted in the meantime.

@@ -137,7 +137,11 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
 
   test('a job that a worker has moved elsewhere in memory is taken out there', async () => {
     const ran = await race(folder, await newDatabase(), fixture('second-stage'), '--json');
-    expect(JSON.parse(ran.stderr)).toEqual({ polled: [2, 2, 2, 2], received: ['job'] });
+    expect(JSON.parse(ran.stderr)).toEqual({
+      polled: [2, 2, 2, 2],
+      received: ['job'],
+      sleepers: 1,
+    });
     expect(resultOf(ran).verdict).toBe('ok');
   });
 

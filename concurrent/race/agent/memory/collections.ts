@@ -3,7 +3,7 @@ import { EventEmitter } from 'node:events';
 import { types } from 'node:util';
 import { databaseSockets } from '../outside-calls.ts';
 import { current, type Method, type Work } from '../work.ts';
-import { hasTakenJob, noteHandOver } from './hand-over.ts';
+import { hasHandedOver, hasTakenJob, noteHandOver } from './hand-over.ts';
 import {
   type Change,
   changesOf,
@@ -60,6 +60,13 @@ function isConnection(value: unknown, depth = 0): boolean {
   return depth < layersMax && fields.some((one) => isLayer(one) && isConnection(one, depth + 1));
 }
 
+/** A function, or a record of nothing but functions, such as `{ resolve, reject }`. */
+function isWaiter(value: unknown): boolean {
+  const isRecord = isObject(value) && !types.isProxy(value) && isPlainObject(value);
+  const parts = isRecord ? Object.values(value) : [value];
+  return parts.length > 0 && parts.every((part) => typeof part === 'function');
+}
+
 function removeFrom(array: unknown[], items: readonly unknown[], isAtEnd: boolean): void {
   for (const item of items) {
     const at = isAtEnd ? array.lastIndexOf(item) : array.indexOf(item);
@@ -80,6 +87,8 @@ const splicing: Describer = (array: unknown[], [start = 0, count = array.length,
   const taken = array.slice(at, at + Math.max(0, Number(count)));
   function undo(): void {
     removeFrom(array, added, true);
+    // A worker that has been woken no longer waits there.
+    if (hasHandedOver() && taken.every(isWaiter)) return;
     for (const item of [...taken, ...array.splice(at)]) array.push(item);
   }
   return { kind: taken.length > 0 ? 'take' : 'add', items: [...taken, ...added], undo };
@@ -162,12 +171,11 @@ function passingOn(collection: object, effect: Effect): Change | undefined {
   return effect.items.some(mayHoldJob) ? { ...effect, undo } : undefined;
 }
 
-/** Whether a value is an array to which a repetition has added, or a record with such an array. */
-function isBatchOfJobs(value: unknown): boolean {
-  if (!isObject(value) || types.isProxy(value)) return false;
+/** The value if it is an array, or else the arrays in its fields if it is a record. */
+function batchesIn(value: unknown): readonly unknown[][] {
+  if (!isObject(value) || types.isProxy(value)) return [];
   const fields = isPlainObject(value) ? Object.values(Object.getOwnPropertyDescriptors(value)) : [];
-  const parts = [value, ...fields.map((field) => field.value)];
-  return parts.some((part) => Array.isArray(part) && changesOf(part).length > 0);
+  return [value, ...fields.map((field) => field.value)].filter(Array.isArray);
 }
 
 function noteOthers(target: object, describe: () => Effect | undefined): void {
@@ -177,9 +185,15 @@ function noteOthers(target: object, describe: () => Effect | undefined): void {
     const change = passingOn(target, effect);
     if (change && callerKind(agentFrames) === 'watched') noteTakersChange(logOf(target), change);
   }
+  const batches = effect?.items.flatMap(batchesIn) ?? [];
+  // A batch that a worker stores is new, but it outlives a request.
+  const storesBatch = effect?.kind === 'add' && batches.length > 0 && logOf(target).isOld;
+  if (storesBatch && callerKind(agentFrames) === 'watched') batches.forEach(noteOuter);
   if (effect?.kind === 'take') {
     const added = new Set(changes.flatMap(({ kind, items }) => (kind === 'add' ? items : [])));
-    const hasJob = effect.items.some((item) => added.has(item) || isBatchOfJobs(item));
+    const hasJob =
+      effect.items.some((item) => added.has(item)) ||
+      batches.some((one) => changesOf(one).length > 0);
     if (hasJob && callerKind(agentFrames) === 'watched') noteHandOver();
   }
   noteOthersCall(target);

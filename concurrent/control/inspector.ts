@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { askInspector } from './ask-inspector.ts';
 import { realProcess } from './real-process.ts';
 import { isOwnFile } from './source-line.ts';
+import { unwatched } from './watchdog.ts';
 
 /** Jest loads this module again for each test file, and all copies share one inspector. */
 const inspectorKey = Symbol.for('lockstep.concurrent.inspector');
@@ -98,8 +99,9 @@ export class Inspector {
     return result;
   }
 
+  /** In a large heap, one request may take longer than a turn may last. */
   ask<T>(method: string, parameters: object = {}): T {
-    return askInspector(this.#session, method, parameters);
+    return unwatched(() => askInspector(this.#session, method, parameters));
   }
 
   /** The text that V8 has compiled, which a test runner may have transformed. */

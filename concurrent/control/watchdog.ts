@@ -65,6 +65,17 @@ export function countTurn(): void {
   cells[turnCell]!++;
 }
 
+/** Runs work of Lockstep's own, whose time must not count as that of the turn around it. */
+export function unwatched<T>(action: () => T): T {
+  const limit = Atomics.exchange(cells, limitCell, 0);
+  try {
+    return action();
+  } finally {
+    countTurn();
+    cells[limitCell] = limit;
+  }
+}
+
 /** Watches turns until the returned function is called. `describe` gives the steps so far. */
 export function watchTurns(
   control: { outside(body: () => void): void },

@@ -116,3 +116,21 @@ test('in Bun the entry loads, and a check says that it needs Node', () => {
   );
   expect(stdout.match(/^lockstep\/concurrent needs Node/gm)).toHaveLength(2);
 });
+
+test("the time that Lockstep spends in the inspector does not count as a turn's", () => {
+  const { signal, stdout } = runScript(
+    "import { Session } from 'node:inspector';",
+    `import { checkConcurrent } from '${address('concurrent/concurrent.ts')}';`,
+    // In a large heap, this request takes many seconds.
+    'const { post } = Session.prototype;',
+    'Session.prototype.post = function (method, ...rest) {',
+    '  const { user } = process.cpuUsage();',
+    "  while (method === 'Runtime.queryObjects' && process.cpuUsage().user < user + 3e6);",
+    '  return post.call(this, method, ...rest);',
+    '};',
+    "const create = (env) => env.host('api', () => {}).then(() => ({ act() {} }));",
+    'const options = { create, calls: { act: {} }, runs: 1, timeoutMillis: 2000 };',
+    "await checkConcurrent(options).catch(() => {}); console.log('ended');",
+  );
+  expect([signal, stdout]).toEqual([null, expect.stringContaining('ended')]);
+});

@@ -7,6 +7,7 @@ import { expect, test } from 'vitest';
 import { changedFiles, forkPoint, testedPoint, upstreamPoint } from '../scripts/dev/ci/changes.ts';
 import { chooseProtocols } from '../scripts/dev/ci/choose-protocols.ts';
 import {
+  omittedIfSlow,
   omittedInFreshClone,
   slowSuites,
   untouchedSuites,
@@ -71,7 +72,7 @@ test('the slow suites name only paths that exist, and no test of the harness', (
   const paths = [...readTree().keys()];
   const starts = slowSuites
     .flatMap(({ tests, sources }) => [...tests, ...sources])
-    .concat(omittedInFreshClone);
+    .concat(omittedInFreshClone, omittedIfSlow);
   expect(starts.filter((start) => !paths.some((path) => path.startsWith(start)))).toEqual([]);
   const ofHarness = paths.filter((path) => path.startsWith('test/harness/'));
   const slow = slowSuites.flatMap(({ tests }) => tests);
@@ -142,10 +143,11 @@ test('where git cannot tell the change, CI says so and verifies every protocol',
     env: { ...process.env, BASE: '', GIT_DIR: temporaryFolder() },
     encoding: 'utf8',
   });
-  const [verified, , omitted, reason] = output.split('\n');
+  const [verified, , omitted, reason, ifSlow] = output.split('\n');
   expect(verified).toBe(protocolNames().join(','));
   expect(omitted).toBe(omittedInFreshClone.join(' '));
   expect(reason).toContain('cannot tell');
+  expect(ifSlow).toBe(omittedIfSlow.join(' '));
 });
 
 test('for npm test, it is what differs from the upstream branch, committed or not', () => {

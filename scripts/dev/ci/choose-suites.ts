@@ -114,6 +114,35 @@ export const omittedInFreshClone: readonly string[] = [
   'test/study/labs.test',
 ];
 
+/**
+ * The next slowest files. That run omits them too if verifying the protocols has shown that it
+ * would otherwise take about 40 minutes or more.
+ */
+export const omittedIfSlow: readonly string[] = [
+  'test/cli/automatic-mutants.test',
+  'test/cli/cluster/run.test',
+  'test/cli/fuzz-async.test',
+  'test/cli/new.test',
+  'test/cli/race/effects.test',
+  'test/cli/race/reports.test',
+  'test/cli/race/safety.test',
+  'test/cli/readme-tables.test',
+  'test/cli/supervisor.test',
+  'test/cli/verify/mutants-part.test',
+  'test/concurrent/databases.test',
+  'test/concurrent/examples.test',
+  'test/concurrent/fresh-modules.test',
+  'test/concurrent/guided.test',
+  'test/concurrent/mysql.test',
+  'test/concurrent/postgres.test',
+  'test/concurrent/real-node.test',
+  'test/harness/conformance/mutants/automatic/explore.test',
+  'test/harness/tla/parallel/same-outcome.test',
+  'test/models/tlc.test',
+  'test/package.test',
+  'test/study/site.test',
+];
+
 /** The dependencies, the configuration, and the helpers that many tests share. */
 const everything = /^(package(-lock)?\.json|vitest\.config\.ts|test\/(cli\/)?[\w-]+\.[jt]s)$/;
 

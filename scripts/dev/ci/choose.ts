@@ -1,12 +1,12 @@
 /**
- * Prints four lines for .ci/run: the protocols to verify, the sample for the other tests, the
- * beginnings of the paths of the tests to omit, and the reason for this choice. `BASE` names the
- * branch or commit to compare with.
+ * Prints five lines for .ci/run: the protocols to verify, the sample for the other tests, the
+ * beginnings of the paths of the tests to omit, the reason for this choice, and the tests to omit
+ * too if the run is slow. `BASE` names the branch or commit to compare with.
  */
 import { protocolNames, root } from '../../repository.ts';
 import { changedFiles, forkPoint, testedPoint } from './changes.ts';
 import { type Choice, chooseProtocols, sample } from './choose-protocols.ts';
-import { omittedInFreshClone, untouchedSuites } from './choose-suites.ts';
+import { omittedIfSlow, omittedInFreshClone, untouchedSuites } from './choose-suites.ts';
 import { ImportGraph } from './import-graph.ts';
 
 interface Plan extends Choice {
@@ -36,4 +36,6 @@ const { BASE } = process.env;
 const commit = BASE ? forkPoint(root, BASE) : testedPoint(root);
 const { verified, sampled, omitted, reason } =
   commit === undefined ? freshClone : planSince(commit);
-console.log([verified.join(','), sampled.join(','), omitted.join(' '), reason].join('\n'));
+const ifSlow = commit === undefined ? omittedIfSlow : [];
+const lines = [verified.join(','), sampled.join(','), omitted.join(' '), reason, ifSlow.join(' ')];
+console.log(lines.join('\n'));

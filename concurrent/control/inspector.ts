@@ -99,9 +99,8 @@ export class Inspector {
     return result;
   }
 
-  /** In a large heap, one request may take longer than a turn may last. */
   ask<T>(method: string, parameters: object = {}): T {
-    return unwatched(() => askInspector(this.#session, method, parameters));
+    return askInspector(this.#session, method, parameters);
   }
 
   /** The text that V8 has compiled, which a test runner may have transformed. */
@@ -182,7 +181,8 @@ export const isCoverageDeclined = (): boolean => realProcess.env.LOCKSTEP_COVERA
 /** Undefined if Node was built without an inspector, or if its permission model forbids it. */
 export function openInspector(): Inspector | undefined {
   try {
-    return Reflect.get(realProcess, inspectorKey) ?? new Inspector();
+    // In a large heap, the start takes longer than a turn may last.
+    return Reflect.get(realProcess, inspectorKey) ?? unwatched(() => new Inspector());
   } catch {
     return undefined;
   }

@@ -65,7 +65,10 @@ export function countTurn(): void {
   cells[turnCell]!++;
 }
 
-/** Runs work of Lockstep's own, whose time must not count as that of the turn around it. */
+/**
+ * Runs work of Lockstep's own, and then starts the turn's clock anew. The work must be done only
+ * once, or it would hide a loop that causes it.
+ */
 export function unwatched<T>(action: () => T): T {
   const limit = Atomics.exchange(cells, limitCell, 0);
   try {

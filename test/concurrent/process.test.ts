@@ -90,6 +90,7 @@ test('importing the entry leaves the class Date as it is', () => {
 
 test.runIf(isWhole).each([
   ['a synchronous loop', 'for (;;);'],
+  ['a loop that starts hosts', "for (let n = 0; ; n++) env.host('h' + n, () => {});"],
   ['a loop of microtasks', 'for (;;) await null;'],
 ])('%s ends the process with its line and the steps so far', (_, loop) => {
   const { stderr, signal } = runScript(
@@ -117,20 +118,27 @@ test('in Bun the entry loads, and a check says that it needs Node', () => {
   expect(stdout.match(/^lockstep\/concurrent needs Node/gm)).toHaveLength(2);
 });
 
-test("the time that Lockstep spends in the inspector does not count as a turn's", () => {
+test('a slow start of the inspector does not count as the time of a turn', () => {
   const { signal, stdout } = runScript(
     "import { Session } from 'node:inspector';",
     `import { checkConcurrent } from '${address('concurrent/concurrent.ts')}';`,
-    // In a large heap, this request takes many seconds.
+    // In a large heap, one request takes many seconds.
     'const { post } = Session.prototype;',
+    'let isInTurn = false, delays = 0;',
     'Session.prototype.post = function (method, ...rest) {',
     '  const { user } = process.cpuUsage();',
-    "  while (method === 'Runtime.queryObjects' && process.cpuUsage().user < user + 3e6);",
+    '  if (isInTurn && delays++ === 0) while (process.cpuUsage().user < user + 3e6);',
     '  return post.call(this, method, ...rest);',
     '};',
-    "const create = (env) => env.host('api', () => {}).then(() => ({ act() {} }));",
+    'async function create(env) {',
+    '  isInTurn = true;',
+    "  await env.host('api', () => {});",
+    '  isInTurn = false;',
+    '  return { act() {} };',
+    '}',
     'const options = { create, calls: { act: {} }, runs: 1, timeoutMillis: 2000 };',
-    "await checkConcurrent(options).catch(() => {}); console.log('ended');",
+    'const { verdict } = await checkConcurrent({ ...options, always: () => false });',
+    'console.log(verdict, delays > 0);',
   );
-  expect([signal, stdout]).toEqual([null, expect.stringContaining('ended')]);
+  expect([signal, stdout]).toEqual([null, 'violation true\n']);
 });

@@ -115,8 +115,8 @@ export const omittedInFreshClone: readonly string[] = [
 ];
 
 /**
- * The next slowest files. That run omits them too if verifying the protocols has shown that it
- * would otherwise take about 40 minutes or more.
+ * The next slowest files. That run omits them too if verifying the protocols was slow, since it may
+ * otherwise exceed 40 minutes.
  */
 export const omittedIfSlow: readonly string[] = [
   'test/cli/automatic-mutants.test',

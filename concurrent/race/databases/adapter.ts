@@ -28,6 +28,9 @@ export interface Divided {
   commit(): Statement;
 }
 
+/** Numbers of writes: by the OID of their table on PostgreSQL, and by status variable on MySQL. */
+export type Counts = ReadonlyMap<string, number>;
+
 /** Follows the protocol of one connection. It does no I/O. */
 export interface Wire {
   /** The server's number for the connection, or 0 until it is known. */
@@ -58,13 +61,11 @@ export interface Wire {
   setMuted?(database: string, isMuted: boolean): Buffer | undefined;
   /**
    * If it is necessary now, or before the `next` statement, returns bytes that ask the server how
-   * many rows of this database the connection has written. The client does not get the answer.
+   * much the connection has written to this database. The client does not get the answer.
    */
   flushCounts?(database: string, next?: Statement): Buffer | undefined;
-  /** Those numbers since the last call, by table, or undefined if they are not known. */
-  takeCounts?(database: string): ReadonlyMap<string, number> | undefined;
-  /** Whether the server has ever been asked to reset the counters of this connection. */
-  readonly wasReset?: boolean;
+  /** Those numbers since the last call, or undefined if they are not known. */
+  takeCounts?(database: string): Counts | undefined;
   /** Describes a stream of this database's changes that the connection reads, if it reads one. */
   changeStream?(database: string): string | undefined;
 }
@@ -98,13 +99,34 @@ export interface Connections {
   ask(question: (wire: Wire) => Buffer | undefined): Promise<void>;
 }
 
-/** Learns of other programs' writes from the server's counters. It is used inside `exclusively`. */
+/** What the repetitions have done since the last restore. */
+export interface OwnWork {
+  readonly statements: readonly {
+    readonly statement: Statement;
+    readonly link: { readonly wire: Wire };
+    readonly result?: string;
+  }[];
+  /** Whether they, or the routines that they may have called, can have run a TRUNCATE. */
+  readonly mayTruncate: boolean;
+  /** The tables that they may have written to. A foreign write to any other shows in its rows. */
+  readonly tables: readonly string[];
+}
+
+/** The tables that another program may have written to. */
+export interface Suspicion {
+  readonly tables: readonly string[];
+  /** Whether a write to one of them is certain. */
+  readonly isProven?: boolean;
+}
+
+/** Learns of other programs' writes from the server's counters, during one race. */
 export interface Witness {
-  /**
-   * The tables that another program may have written to since `restart`. The list is empty unless
-   * such a write is proven. `used` are the proxy's connections with a statement in that time.
-   */
-  suspectTables(used: readonly Wire[]): Promise<readonly string[]>;
+  begin?(): Promise<void>;
+  /** Called for all that the proxy forwards to the server, whatever its database. */
+  noteForwarded?(wire: Wire, statement: Statement): void;
+  /** Judges the time since the last restore. This and `restart` are used inside `exclusively`. */
+  suspicion(own: OwnWork): Promise<Suspicion>;
+  /** Called at the end of each restore. */
   restart(): Promise<void>;
 }
 

@@ -1,66 +1,197 @@
 /**
- * MySQL's Performance Schema counts the rows that are written to each table, and those that each
- * connection writes. Rows beyond those of the proxy's connections are another program's. Nothing is
- * proven if the user may not read the Performance Schema, or on MariaDB.
+ * Finds other programs' writes on MySQL and MariaDB, by subtracting the share of Lockstep's and the
+ * proxy's connections (see mysql-counts.ts) from the server's counters.
+ *
+ * MySQL's Performance Schema counts the rows that are written to each table, so a surplus there is
+ * a proof. Most users may not read it, and it omits TRUNCATE. But every user may read how many
+ * writing statements the whole server has run. A surplus there raises a doubt if a *visitor*, a
+ * client that has connected during the race, can have caused it, and no other database explains it.
  */
-import type { MysqlAdmin } from '../../services/databases/mysql-admin.ts';
-import type { Wire, Witness } from './adapter.ts';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { MysqlAdmin, Rows } from '../../services/databases/mysql-admin.ts';
+import type {
+  Connections,
+  Counts,
+  OwnWork,
+  Statement,
+  Suspicion,
+  Wire,
+  Witness,
+} from './adapter.ts';
+import {
+  addCounts,
+  rowCounters,
+  statementCounters,
+  statusQuery,
+  truncates,
+  unread,
+} from './mysql-counts.ts';
+import { type Looks, writesBetween } from './mysql-elsewhere.ts';
 
-/** The table `threads`, which has the connections' ids, cannot be read under LOCK TABLES. */
-const queriesFor = (ids: readonly number[]): string =>
-  `select object_name, count_write from performance_schema.table_io_waits_summary_by_table
-    where object_type = 'TABLE' and object_schema = database();
-  select thread_id, sum(variable_value) from performance_schema.status_by_thread
-    where variable_name in ('Handler_write', 'Handler_update', 'Handler_delete') group by 1;
-  select ${ids.map((id) => `ps_thread_id(${id})`)}`;
+/** A statement is counted when it begins, so its effect may need a moment to show. */
+const readingsMax = 5;
+const rereadMillis = 10;
 
-type Counts = ReadonlyMap<string | null, number>;
+const tablesQuery = `select object_name, count_write
+  from performance_schema.table_io_waits_summary_by_table
+  where object_type = 'TABLE' and object_schema = database()`;
 
-interface Counters {
-  readonly byTable: Counts;
-  readonly byThread: Counts;
-  /** The threads of the connections that were asked for. One that has closed has none. */
-  readonly threads: readonly (string | null)[];
+/** For each TRUNCATE since this time, whether it may have been one of this database. */
+const truncatesQuery = (since: string): string =>
+  `select schema_name <=> database() or instr(digest_text, database()) > 0
+  from performance_schema.events_statements_summary_by_digest
+  where last_seen >= '${since}' and digest_text like 'TRUNCATE %'`;
+
+/** `Connections` is the id of the newest connection. */
+const statusQueries = `select connection_id(), now(6); ${statusQuery('session', statementCounters)};
+  ${statusQuery('global', [...statementCounters, 'Connections', 'Aborted_connects', 'Threads_connected'])}`;
+
+const countsOf = (rows: Rows): Map<string, number> =>
+  new Map(rows.map(([name, count]) => [name!, Number(count)]));
+
+const sumOf = (counts: Counts, names: readonly string[]): number =>
+  names.reduce((sum, name) => sum + (counts.get(name) ?? 0), 0);
+
+interface Reading {
+  readonly adminId: string;
+  readonly time: string;
+  /** The server's status, less the writes of Lockstep's connection and all that the proxy has. */
+  readonly foreign: Counts;
+  /** The counts of the proxy's connections. */
+  readonly own: Counts;
+  /** Whether no statement of the proxy's was on its way, which only one side would have counted. */
+  readonly isSettled: boolean;
 }
 
-/** The growth of these counters together. It is NaN if one of them no longer exists. */
-const growthOf = (keys: readonly (string | null)[], start: Counts, now: Counts): number =>
-  keys.reduce((sum, key) => sum + now.get(key)! - (start.get(key) ?? 0), 0);
+const growthOf = (start: Counts, now: Counts, names: readonly string[]): number =>
+  sumOf(now, names) - sumOf(start, names);
 
 export class MysqlWitness implements Witness {
   readonly #admin: MysqlAdmin;
-  /** The counters at `restart`. */
-  #start: Counters | undefined;
-  #isAvailable = true;
+  readonly #connections: Connections;
+  readonly #lookElsewhere: () => Promise<Looks>;
+  /** The proxy's connections during this race, even the closed ones, and their counts. */
+  readonly #wires = new Set<Wire>();
+  readonly #own = new Map<string, number>();
+  /** The databases that those connections write to. Their changes explain no foreign write. */
+  readonly #ownDatabases = new Set<string>();
+  #hasPerformanceSchema = false;
+  /** The rows that were written to each table until `restart`. It is absent if a restore failed. */
+  #tables: Counts | undefined;
+  #first: Reading | undefined;
+  #last: Reading | undefined;
+  #looks: Looks = new Map();
+  #hadVisitor = false;
+  #hadDoubt = false;
 
-  constructor(admin: MysqlAdmin) {
+  constructor(admin: MysqlAdmin, connections: Connections, lookElsewhere: () => Promise<Looks>) {
     this.#admin = admin;
+    this.#connections = connections;
+    this.#lookElsewhere = lookElsewhere;
   }
 
-  async suspectTables(used: readonly Wire[]): Promise<readonly string[]> {
-    const start = this.#start;
-    this.#start = undefined;
-    if (start === undefined || used.length === 0 || used.some(({ wasReset }) => wasReset))
-      return [];
-    const now = await this.#read([...new Set(used.map(({ id }) => id))]);
-    if (now === undefined) return [];
-    const written = [...now.byTable.keys()].filter(
-      (name) => growthOf([name], start.byTable, now.byTable) > 0,
-    );
-    const own = growthOf(now.threads, start.byThread, now.byThread);
-    return growthOf(written, start.byTable, now.byTable) > own ? written.map(String) : [];
+  async begin(): Promise<void> {
+    // The list is empty if the Performance Schema is switched off, as it is on MariaDB.
+    this.#hasPerformanceSchema = (await this.#admin.rows(tablesQuery).catch(() => [])).length > 0;
+    this.#tables = undefined;
+    this.#looks = await this.#look();
+    this.#first = await this.#read();
+    this.#last = this.#first;
+  }
+
+  noteForwarded(wire: Wire, { database, mayWrite }: Statement): void {
+    this.#wires.add(wire);
+    if (mayWrite && database !== undefined) this.#ownDatabases.add(database);
+  }
+
+  async suspicion({ tables }: OwnWork): Promise<Suspicion> {
+    const start = this.#last!;
+    await this.#connections.ask((wire) => wire.flushCounts?.(this.#admin.database));
+    let now = await this.#read();
+    // The counts of Lockstep's earlier connection are gone.
+    if (now.adminId !== start.adminId) return this.begin().then(() => ({ tables: [] }));
+    const written = await this.#tablesWithSurplus(growthOf(start.own, now.own, rowCounters));
+    const isExact = growthOf(start.own, now.own, [unread]) === 0;
+    const names = written?.length === 0 || (written && isExact) ? [truncates] : statementCounters;
+    let looks = this.#looks;
+    let hasDoubt = false;
+    for (let count = 1; count <= readingsMax; count++) {
+      const surplus = growthOf(start.foreign, now.foreign, names);
+      if (surplus === 0 && now.isSettled && count === 1) break;
+      looks = await this.#look();
+      const before = now;
+      now = await this.#read();
+      const explained = await this.#writesElsewhere(start, looks, names);
+      hasDoubt =
+        this.#hasVisitor(start, now) && growthOf(start.foreign, now.foreign, names) > explained;
+      const isStill = now.isSettled && growthOf(before.foreign, now.foreign, names) === 0;
+      if (!hasDoubt && (isStill || looks.size === 0) && now.isSettled) break;
+      if (hasDoubt) await sleep(rereadMillis);
+    }
+    // A statement that was counted last time may have waited for the locks of that restore.
+    const isDoubtful = hasDoubt || this.#hadDoubt;
+    this.#hadVisitor ||= this.#hasVisitor(start, now);
+    this.#hadDoubt = hasDoubt;
+    this.#looks = looks;
+    this.#last = now;
+    if (isExact && written?.length) return { tables: written, isProven: true };
+    return { tables: isDoubtful ? tables : [] };
   }
 
   async restart(): Promise<void> {
-    this.#start = await this.#read([0]);
+    if (this.#hasPerformanceSchema) this.#tables = countsOf(await this.#admin.rows(tablesQuery));
   }
 
-  async #read(ids: readonly number[]): Promise<Counters | undefined> {
-    const results = this.#isAvailable && (await this.#admin.all(queriesFor(ids)).catch(() => {}));
-    this.#isAvailable = Boolean(results);
-    if (!results) return undefined;
-    const countsAt = (at: number): Counts =>
-      new Map(results[at]!.map(([key, count]) => [key!, Number(count)]));
-    return { byTable: countsAt(0), byThread: countsAt(1), threads: results[2]![0]! };
+  /** The tables that were written to, if they have got more rows than the proxy's connections'. */
+  async #tablesWithSurplus(ownRows: number): Promise<readonly string[] | undefined> {
+    const start = this.#tables;
+    this.#tables = undefined;
+    if (start === undefined) return this.#hasPerformanceSchema ? [] : undefined;
+    const now = countsOf(await this.#admin.rows(tablesQuery));
+    const written = [...now.keys()].filter((name) => growthOf(start, now, [name]) > 0);
+    return growthOf(start, now, written) > ownRows ? written : [];
+  }
+
+  /** The number of foreign statements that other databases account for. */
+  async #writesElsewhere(start: Reading, looks: Looks, names: readonly string[]): Promise<number> {
+    if (names === statementCounters) return writesBetween(this.#looks, looks, this.#ownDatabases);
+    const areHere = (await this.#admin.rows(truncatesQuery(start.time)).catch(() => [])).flat();
+    return areHere.length === 0 || areHere.includes('1') ? 0 : Infinity;
+  }
+
+  /** Whether a visitor has logged in between the readings, or was still there at the first. */
+  #hasVisitor({ foreign: start }: Reading, { foreign: now }: Reading): boolean {
+    const isNew = ({ id }: Wire): boolean =>
+      id > start.get('Connections')! && id <= now.get('Connections')!;
+    const known =
+      [...this.#wires].filter(isNew).length + growthOf(start, now, ['Aborted_connects']);
+    if (growthOf(start, now, ['Connections']) > known) return true;
+    return this.#hadVisitor && growthOf(this.#first!.foreign, start, ['Threads_connected']) > 0;
+  }
+
+  /** The Performance Schema makes this needless. */
+  async #look(): Promise<Looks> {
+    if (this.#hasPerformanceSchema) return this.#looks;
+    return this.#lookElsewhere().catch(() => this.#looks);
+  }
+
+  async #read(): Promise<Reading> {
+    const wasIdle = this.#connections.wires().every(({ isBusy }) => !isBusy);
+    const before = this.#takeOwn();
+    const [ids, session, global] = await this.#admin.all(statusQueries);
+    const own = this.#takeOwn();
+    const foreign = countsOf(global!);
+    addCounts(foreign, countsOf(session!), -1);
+    addCounts(foreign, own, -1);
+    addCounts(foreign, new Map([['Threads_connected', this.#connections.wires().length]]), -1);
+    const [adminId, time] = ids![0]!;
+    const isSettled = wasIdle && growthOf(before, own, statementCounters) === 0;
+    return { adminId: adminId!, time: time!, foreign, own, isSettled };
+  }
+
+  #takeOwn(): Counts {
+    for (const wire of this.#connections.wires()) this.#wires.add(wire);
+    for (const wire of this.#wires) addCounts(this.#own, wire.takeCounts!(this.#admin.database)!);
+    return new Map(this.#own);
   }
 }

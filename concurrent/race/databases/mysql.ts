@@ -32,6 +32,7 @@ import { mentions } from '../write.ts';
 import {
   type Adapter,
   type Consequence,
+  type Counts,
   type Divided,
   type Kept,
   type Statement,
@@ -39,7 +40,9 @@ import {
   withKept,
 } from './adapter.ts';
 import { asksAboutStatement, DelayedCommit, isDivisible, undividedRaces } from './mysql-commit.ts';
+import { WriteCounter } from './mysql-counts.ts';
 import { readDefinitions } from './mysql-definitions.ts';
+import { OtherDatabases } from './mysql-elsewhere.ts';
 import { MysqlWitness } from './mysql-witness.ts';
 import { schemaChangeOf } from './schema-changes.ts';
 
@@ -62,8 +65,8 @@ const sqlOfWrites = new WeakMap<Statement, string>();
 const noSuchDatabase = 1049;
 
 class MysqlWire implements Wire {
-  wasReset = false;
   readonly #protocol = new MysqlProtocol();
+  readonly #counter = new WriteCounter(this.#protocol);
   readonly #commands = new WeakMap<Statement, readonly Command[]>();
   readonly #fromClient = new Backlog();
   readonly #fromServer = new Backlog();
@@ -111,10 +114,18 @@ class MysqlWire implements Wire {
   }
 
   sent(statement: Statement): void {
-    for (const command of this.#commands.get(statement)!) {
-      this.#protocol.sent(command);
-      this.wasReset ||= command.isReset === true;
-    }
+    const commands = this.#commands.get(statement)!;
+    for (const command of commands) this.#protocol.sent(command);
+    this.#counter.sent(commands.at(-1)!, statement.text);
+  }
+
+  flushCounts(database: string, next?: Statement): Buffer | undefined {
+    if (this.isOpaque) return undefined;
+    return this.#counter.flush(database, next && this.#commands.get(next)!.at(-1));
+  }
+
+  takeCounts(): Counts {
+    return this.#counter.take();
   }
 
   divide(statement: Statement, original: readonly string[]): Divided | undefined {
@@ -131,19 +142,13 @@ class MysqlWire implements Wire {
 
   received(bytes: Buffer): Buffer {
     this.#fromServer.add(bytes);
-    // The generator updates the protocol's state only as it is consumed.
-    const packets = this.#protocol.received(this.#fromServer);
-    const delayed = this.#delayed;
-    if (delayed === undefined) {
-      Array.from(packets);
-      return bytes;
-    }
     const forClient: Buffer[] = [];
-    for (const [packet, command] of packets) {
-      const answer = delayed.take(packet, command);
+    for (const [packet, command] of this.#protocol.received(this.#fromServer)) {
+      if (this.#counter.received(packet, command)) continue;
+      const answer = this.#delayed ? this.#delayed.take(packet, command) : [packet];
       if (answer === undefined) continue;
       this.#delayed = undefined;
-      forClient.push(Buffer.concat(answer));
+      for (const part of answer) forClient.push(part);
     }
     return Buffer.concat(forClient);
   }
@@ -206,10 +211,12 @@ function keeping(state: MysqlState, now: MysqlState, kept: Kept): MysqlState {
   return { ...state, rows, checksums, counters: new Map([...state.counters, ...later]) };
 }
 
+const refuse = (error: Error): Promise<never> => Promise.reject(new Refusal(reasonOf(error)));
+
 export function mysqlAdapter(url: string): Adapter<MysqlState> {
   const rows = new MysqlRows(url);
   const { admin } = rows;
-  const refuse = (error: Error): Promise<never> => Promise.reject(new Refusal(reasonOf(error)));
+  const others = new OtherDatabases(url, admin.database);
   let catalogue: Catalogue = new Map();
   let isCatalogueCurrent = false;
   let definitions: Checksums = new Map();
@@ -231,10 +238,10 @@ export function mysqlAdapter(url: string): Adapter<MysqlState> {
       throw new Refusal(`a view, a trigger or a routine may write to the database ${linked}`);
     await rows.rehearse(state);
   };
-  const release = (): Promise<void> => {
+  const release = async (): Promise<void> => {
     rows.forgetSchema();
     isCatalogueCurrent = false;
-    return admin.close();
+    await Promise.all([admin.close(), others.close()]);
   };
   return {
     name: 'MySQL',
@@ -262,7 +269,7 @@ export function mysqlAdapter(url: string): Adapter<MysqlState> {
     racesInServer: async (texts) => undividedRaces(texts),
     sharing: {
       consequences: () => readConsequences(admin),
-      witness: () => new MysqlWitness(admin),
+      witness: (connections) => new MysqlWitness(admin, connections, () => others.look(catalogue)),
       terminate: (ids) => Promise.allSettled(ids.map((id) => admin.all(`kill ${id}`))),
       exclusively: (action) => rows.exclusively(action).catch(refuse),
       plainTables,

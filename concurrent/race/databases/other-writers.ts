@@ -3,7 +3,7 @@
  * meanwhile. Each restore locks the tables, and finds the rows that have changed since the last
  * one. The server does not say who has written a row, so all changed rows of a table are *kept* if
  * - another program is connected,
- * - the server's counters prove a write of another program (see `Witness`),
+ * - the server's counters show a write of another program that may be to it (see `Witness`),
  * - the table has changed since the last statement of a repetition, or
  * - the table has more changes than the statements since the last restore can have caused.
  * No restore of this race changes a kept row again.
@@ -25,6 +25,9 @@ import {
 
 /** SQL that may write to a table which it does not name. */
 const writesAnywhere = /\b(execute|cascade)\b|(^|; )(do|call)\b/i;
+
+/** SQL that may run a TRUNCATE. The body of DO is a value, which a statement's text omits. */
+const truncates = /\btruncate\b|(^|; )do\b/i;
 
 /** The SQL that the server may run because of these statements, without the statements. */
 function consequencesOf(texts: readonly string[], all: readonly Consequence[]): readonly string[] {
@@ -117,6 +120,7 @@ class Restorer {
     await this.#adapter.rehearse(state);
     this.#consequences = await this.#sharing.consequences();
     this.#proxy.onForward = (held) => this.#noteForwarded(held);
+    await this.#witness.begin?.();
     this.#suiteRows = state;
     this.#last = state;
   }
@@ -164,6 +168,7 @@ class Restorer {
     const { link, statement } = held;
     const { address, database } = this.#adapter;
     if (serverKey(link.adapter.address) !== serverKey(address)) return;
+    this.#witness.noteForwarded?.(link.wire, statement);
     const question = link.wire.flushCounts?.(database, statement);
     if (question !== undefined) link.inject(question);
     if (statement.text !== undefined && (statement.database ?? database) === database)
@@ -177,40 +182,50 @@ class Restorer {
     const afterRun = this.#afterRun?.count === own.length ? this.#afterRun.rows : undefined;
     this.#last = undefined;
     this.#afterRun = undefined;
-    const witnessed = await this.#witness.suspectTables(own.map(({ link }) => link.wire));
+    const writes = own.filter(({ statement }) => statement.mayWrite);
+    const texts = writes.map(({ statement }) => statement.text!);
+    const indirect = consequencesOf(texts, this.#consequences);
+    const mayBeOwn = this.#explainerOf(writes, indirect);
+    const { tables: suspects, isProven } = await this.#witness.suspicion({
+      statements: own,
+      mayTruncate: [...texts, ...indirect].some((sql) => truncates.test(sql)),
+      tables: Object.keys(this.#suiteRows!.tables).filter((table) => mayBeOwn(table, 1, 0)),
+    });
     // This holds even if no row differs, because a repetition may have overwritten the change.
-    if (witnessed.length > 0)
-      this.interference ??= `changed ${[...new Set(witnessed)].join(' or ')}`;
+    const change = suspects.length > 0 && `changed ${[...new Set(suspects)].join(' or ')}`;
+    if (change && isProven) this.interference ??= change;
     // The repetitions may have grown the database beyond what can be saved.
     const now = await this.#adapter.save().catch((error): undefined => {
-      if (this.interference !== undefined) throw error;
+      if (change || this.interference !== undefined) throw error;
     });
-    const mayBeOwn = this.#explainerOf(own.filter(({ statement }) => statement.mayWrite));
-    const isOwn: Explainer = (table, ...sizes) =>
-      !witnessed.includes(table) && mayBeOwn(table, ...sizes);
-    if (last && now) this.#keepChanges([last, now], isOwn, isAlone);
-    if (afterRun && now) this.#keepChanges([afterRun, now], () => false, isAlone);
+    const isSuspect = (table: string): boolean => !isAlone || suspects.includes(table);
+    if (last && now) this.#keepChanges([last, now], mayBeOwn, isSuspect);
+    if (afterRun && now) this.#keepChanges([afterRun, now], () => false, isSuspect);
     if (!isAlone) this.interference ??= 'connected';
+    if (change) this.interference ??= `may have ${change}`;
     return now;
   }
 
-  #keepChanges([earlier, now]: readonly [Saved, Saved], isOwn: Explainer, isAlone: boolean): void {
+  #keepChanges(
+    [earlier, now]: readonly [Saved, Saved],
+    isOwn: Explainer,
+    isSuspect: (table: string) => boolean,
+  ): void {
     const before = this.#sharing.plainTables(earlier);
     const after = this.#sharing.plainTables(now);
     for (const [table, rows] of changesBetween(before, after)) {
       // `rows` counts equal rows as one change.
       const growth = (after[table]?.length ?? 0) - (before[table]?.length ?? 0);
       if (!isOwn(table, rows.length, growth)) this.interference ??= `changed ${table}`;
-      else if (isAlone) continue;
+      else if (!isSuspect(table)) continue;
       const keys = this.#keptKeys.get(table) ?? new Set();
       for (const row of rows) keys.add(keyOf(row, now.keys?.get(table)));
       this.#keptKeys.set(table, keys);
     }
   }
 
-  #explainerOf(own: readonly Held[]): Explainer {
+  #explainerOf(own: readonly Held[], indirect: readonly string[]): Explainer {
     const texts = own.map(({ statement }) => statement.text!);
-    const indirect = consequencesOf(texts, this.#consequences);
     if ([...texts, ...indirect].some((sql) => writesAnywhere.test(sql))) return () => true;
     return (table, changes, growth) => {
       if (own.length > 0 && this.#unnamedTables.includes(table)) return true;

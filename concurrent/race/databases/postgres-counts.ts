@@ -12,10 +12,8 @@ import {
   typeOf,
 } from '../../services/databases/postgres-messages.ts';
 import { server } from '../../services/databases/postgres-protocol.ts';
+import type { Counts } from './adapter.ts';
 import { firstUserOid } from './postgres-checksums.ts';
-
-/** Numbers of written rows, by the OID of their table. */
-export type Counts = ReadonlyMap<string, number>;
 
 /** The server's PGSTAT_MIN_INTERVAL and PGSTAT_IDLE_INTERVAL, less a margin. */
 const busyMillis = 950;

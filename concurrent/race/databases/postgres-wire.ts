@@ -14,8 +14,8 @@ import {
 } from '../../services/databases/postgres-protocol.ts';
 import { Backlog } from '../../services/databases/server.ts';
 import { statementsOf, type Token, unquoted } from '../../services/databases/sql-text.ts';
-import type { Divided, Statement, Wire } from './adapter.ts';
-import { type Counts, RowCounter } from './postgres-counts.ts';
+import type { Counts, Divided, Statement, Wire } from './adapter.ts';
+import { RowCounter } from './postgres-counts.ts';
 
 /** The text of a statement, with `?` for each literal. A placeholder such as `$1` stays. */
 function withoutValues(tokens: readonly Token[]): string {

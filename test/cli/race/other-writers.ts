@@ -13,8 +13,10 @@ interface Client {
 }
 
 interface Server {
-  /** Whether the server counts the rows that are written to each table. */
-  readonly hasCounters: boolean;
+  /** Whether the user may read how many rows are written to each table. */
+  readonly hasProof: boolean;
+  /** SQL for a trigger that logs each update of `items` in the table `log`. */
+  readonly trigger: string;
   create(schema: string): Promise<string>;
   connect(database: string): Promise<Client>;
 }
@@ -23,15 +25,24 @@ const schema = `create table items (id int primary key, n int, code int unique);
   insert into items values (1, 0, 1), (2, 0, 2)`;
 const increment = 'update items set n = n + 1 where id = 1';
 
-export function testOtherWriters({ hasCounters, create, connect }: Server): void {
+export function testOtherWriters({ hasProof, trigger, create, connect }: Server): void {
+  const logged = `${schema}; create table log (n int); ${trigger}`;
+
   async function once(database: string, sql: string): Promise<unknown> {
     const client = await connect(database);
     return client.query(sql).finally(() => client.end());
   }
 
+  /** Runs the SQL on a new connection through the proxy, which then cuts that connection. */
+  async function dropAfter(sql: string, proxied: string, proxy: DatabaseProxy): Promise<void> {
+    await (await connect(proxied)).query(sql);
+    [...proxy.links].at(-1)!.destroy();
+    await sleep(50);
+  }
+
   /** Begins a race from the rows before the suite has inserted the item 3. */
-  async function begin(wrap = (adapter: Adapter) => adapter) {
-    const database = await create(schema);
+  async function begin(tables = schema, wrap = (adapter: Adapter) => adapter) {
+    const database = await create(tables);
     const plain = open(database);
     const start = await plain.save();
     await once(database, 'insert into items values (3, 0, 3)');
@@ -50,16 +61,61 @@ export function testOtherWriters({ hasCounters, create, connect }: Server): void
       const rows = await own.query('select id, n from items order by id');
       return (rows as { id: number; n: number }[]).map(({ id, n }) => `${id}:${n}`).join(' ');
     }
-    return { database, proxied, adapter, own, start, end };
+    return { database, proxied, proxy, adapter, own, start, end };
   }
 
-  test.runIf(hasCounters)("keeps another program's update of a repetition's row", async () => {
+  test("keeps another program's update of a repetition's row", async () => {
     const { database, adapter, own, end } = await begin();
     await own.query(increment);
     await once(database, 'update items set n = 50 where id = 1');
     await own.query(increment);
     expect(await end()).toBe('1:51 2:0 3:0');
-    expect(adapter.interference!()).toBe('changed items');
+    expect(adapter.interference!()).toBe(hasProof ? 'changed items' : 'may have changed items');
+  });
+
+  test("keeps another program's update although the service has closed a connection", async () => {
+    const { database, proxied, end } = await begin();
+    await once(database, 'update items set n = 50 where id = 1');
+    await once(proxied, increment);
+    expect(await end()).toBe('1:51 2:0 3:0');
+  });
+
+  test("keeps another program's update although the service has dropped a connection", async () => {
+    const { database, proxied, proxy, end } = await begin();
+    await once(database, 'update items set n = 50 where id = 1');
+    await dropAfter(increment, proxied, proxy);
+    expect(await end()).toBe('1:51 2:0 3:0');
+  });
+
+  test("keeps another program's update that has waited for a restore", async () => {
+    let write: (() => Promise<unknown>) | undefined;
+    let written: Promise<unknown> | undefined;
+    const { database, adapter, own, start, end } = await begin(schema, (plain) => ({
+      ...plain,
+      async clientPorts() {
+        const ports = await plain.clientPorts();
+        written ??= write?.();
+        await (write && sleep(50));
+        return ports;
+      },
+    }));
+    write = () => once(database, 'update items set n = 50 where id = 1');
+    await adapter.restore(start);
+    await written;
+    await own.query(increment);
+    expect(await end()).toBe('1:51 2:0 3:0');
+  });
+
+  test("keeps another program's TRUNCATE", async () => {
+    const { database, adapter, own, end } = await begin();
+    await own.query(increment);
+    await own.query(increment);
+    await own.query('delete from items where id = 2');
+    await own.query('insert into items values (4, 0, 4)');
+    await own.query('delete from items where id = 4');
+    await once(database, 'truncate items');
+    expect(await end()).toBe('3:0');
+    expect(adapter.interference!()).toMatch(/changed items$/);
   });
 
   test("keeps another program's update that follows a run", async () => {
@@ -84,7 +140,7 @@ export function testOtherWriters({ hasCounters, create, connect }: Server): void
   test("keeps another program's insert that comes while a restore is running", async () => {
     let write: (() => Promise<unknown>) | undefined;
     let written: Promise<unknown> | undefined;
-    const { database, adapter, own, start, end } = await begin((plain) => ({
+    const { database, adapter, own, start, end } = await begin(schema, (plain) => ({
       ...plain,
       async restore(state) {
         written ??= write?.();
@@ -117,5 +173,46 @@ export function testOtherWriters({ hasCounters, create, connect }: Server): void
     await once(proxied, increment);
     expect(await end()).toBe('1:0 2:0 3:0');
     expect(adapter.interference!()).toBeUndefined();
+  });
+
+  test("restores all rows despite a health check beside the service's own ways to write", async () => {
+    const { database, proxied, proxy, adapter, own, start, end } = await begin(logged);
+    for (const write of [
+      () => own.query(increment),
+      () => once(proxied, increment),
+      () => own.query('truncate items'),
+      () => own.query('create temporary table copy as select * from items'),
+      () => own.query(increment).then(() => own.query('update copy set n = 1')),
+      () => dropAfter('delete from items', proxied, proxy),
+    ]) {
+      await adapter.restore(start);
+      await write();
+      await once(database, 'select count(*) from information_schema.tables group by table_type');
+    }
+    expect(await end()).toBe('1:0 2:0 3:0');
+    expect(adapter.interference!()).toBeUndefined();
+  });
+
+  test('restores all rows despite a steady writer and a TRUNCATE elsewhere', async () => {
+    const elsewhere = await create(schema);
+    const steady = await connect(elsewhere);
+    onTestFinished(() => steady.end());
+    const { adapter, own, start, end } = await begin();
+    for (const client of [own, steady, steady, steady]) await client.query(increment);
+    await adapter.restore(start);
+    await own.query(increment);
+    await once(elsewhere, 'truncate items');
+    expect(await end()).toBe('1:0 2:0 3:0');
+    expect(adapter.interference!()).toBeUndefined();
+  });
+
+  test("keeps another program's update beside writes elsewhere, even the suite's", async () => {
+    const [elsewhere, ofWorker] = [await create(schema), await create(schema)];
+    const { database, proxied, own, end } = await begin();
+    await once(elsewhere, increment);
+    await once(ofWorker.replace(new URL(ofWorker).host, new URL(proxied).host), increment);
+    await once(database, 'update items set n = 50 where id = 1');
+    await own.query(increment);
+    expect(await end()).toBe('1:51 2:0 3:0');
   });
 }

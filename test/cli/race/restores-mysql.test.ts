@@ -1,5 +1,6 @@
 import mysql from 'mysql2/promise';
-import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { DatabaseProxy } from '../../../concurrent/race/proxy.ts';
 import { openMysql } from '../../../concurrent/services/databases/mysql.ts';
 import { findServer, startMariadb, startMysql } from '../../../scripts/dev/bench/databases.ts';
 import { serve, url } from '../../concurrent/servers.ts';
@@ -178,15 +179,48 @@ for (const [name, isPresent, start] of [
       expect(await lastingEffectOf(database, insert)).toMatch(/t, a table with a history/);
     });
 
-    testOtherWriters({
-      hasCounters: name === 'MySQL',
-      create: async (schema) => (await create(schema)).replace('owner', 'root'),
-      async connect(uri) {
-        const connection = await mysql.createConnection({ uri });
-        return {
-          query: async (text) => (await connection.query(text))[0],
-          end: () => connection.end(),
-        };
-      },
+    test.each([1, 0])('the proxy counts writes unnoticed, with autocommit = %i', async (mode) => {
+      const adapter = open(await create(logged));
+      const uri = url.replace(/mysql$/, adapter.database);
+      const proxy = new DatabaseProxy();
+      onTestFinished(() => proxy.close());
+      const { port } = await proxy.listen({ url: uri, adapter }, '');
+      const client = await mysql.createConnection({
+        uri: uri.replace(/:\d+\//, `:${port.slice('tcp '.length)}/`),
+      });
+      await client.query(`set autocommit = ${mode}`);
+      proxy.onForward = ({ link, statement }) =>
+        link.inject(link.wire.flushCounts!(adapter.database, statement) ?? Buffer.of());
+      await client.query('set transaction isolation level serializable');
+      await client.query('insert into t values ()');
+      expect((await client.query('select row_count() as n, last_insert_id() as id'))[0]).toEqual([
+        { n: 1, id: 2 },
+      ]);
+      await client.query('commit');
+      await client.changeUser({});
+      await client.execute('insert into t values (?)', [7]);
+      await client.query('commit');
+      const { ask, wires } = proxy.connectionsTo(adapter);
+      await ask((wire) => wire.flushCounts!(adapter.database));
+      expect(wires()[0]!.takeCounts!(adapter.database)!.get('Com_insert')).toBe(4);
+      expect(wires()[0]!.isInTransaction).toBe(false);
+      await client.end();
+    });
+
+    describe.each(['root', 'owner'])('as %s', (user) => {
+      beforeEach(trustingCreators);
+      testOtherWriters({
+        hasProof: name === 'MySQL' && user === 'root',
+        trigger: `create definer = ${user === 'root' ? 'current_user' : user} trigger note
+          after update on items for each row insert into log values (1)`,
+        create: async (schema) => (await create(schema)).replace('owner', user),
+        async connect(uri) {
+          const connection = (await mysql.createConnection({ uri })).on('error', () => {});
+          return {
+            query: async (text) => (await connection.query(text))[0],
+            end: () => connection.end(),
+          };
+        },
+      });
     });
   });

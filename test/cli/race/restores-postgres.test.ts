@@ -184,14 +184,17 @@ describe.runIf(isInstalled('postgres'))('PostgreSQL', () => {
   });
 
   testOtherWriters({
-    hasCounters: true,
+    hasProof: true,
+    trigger: `create function note() returns trigger language plpgsql
+        as 'begin insert into log values (1); return new; end';
+      create trigger note after update on items for each row execute function note()`,
     async create(schema) {
       const database = await newDatabase();
       await query(database, schema);
       return database;
     },
     async connect(database) {
-      const client = new pg.Client({ connectionString: database });
+      const client = new pg.Client({ connectionString: database }).on('error', () => {});
       await client.connect();
       return { query: async (sql) => (await client.query(sql)).rows, end: () => client.end() };
     },

@@ -146,6 +146,14 @@ describe.runIf(findServer('mongod'))('MongoDB', () => {
     expect(await simulate(() => directly(atomic, to))).toMatch(/^\[unknown].*"shop" without/);
   });
 
+  test('the database of a URL that names none is not taken for a test database', async () => {
+    const to = url.replace(/lockstep$/, '');
+    await directly((counter) => counter.insertOne({ n: 0 }), to);
+    await expect(simulate((env) => env.database(to, { reset }))).rejects.toThrow('1 document');
+    expect(await simulate(() => directly(atomic, to))).toMatch(/^\[unknown].*"test" without/);
+    expect(await directly((counter) => counter.findOne(), to)).toMatchObject({ n: 0 });
+  });
+
   test.runIf(isNightly).each([
     [false, 'violation'],
     [true, 'ok'],

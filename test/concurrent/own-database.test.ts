@@ -98,12 +98,16 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
     await expect(use('app_dev')).rejects.toThrow('10 rows');
   });
 
-  test('as many rows as the last check has left are refused if they are other rows', async () => {
-    await fill('notes', 0);
-    const seeded = { reset: `${reset}; insert into item values (1)` };
-    for (const _ of [1, 2]) expect(await use('notes', seeded)).toBe('[ok]');
-    await sql('notes', 'update item set n = 2');
-    await expect(use('notes')).rejects.toThrow('1 row');
+  test.each([
+    [1, '1 row'],
+    [150, 'more than 100 rows'],
+  ])('as many other rows as the last check has left are refused: %i', async (count, amount) => {
+    const name = `notes${count}`;
+    await fill(name, 0);
+    const seeded = { reset: `${reset}; insert into item select generate_series(1, ${count})` };
+    for (const _ of [1, 2]) expect(await use(name, seeded)).toBe('[ok]');
+    await sql(name, 'update item set n = 0 where n = 1');
+    await expect(use(name)).rejects.toThrow(amount);
   });
 
   test('dynamic SQL, dblink and DROP DATABASE do not reach another database', async () => {

@@ -40,10 +40,12 @@ class EarlyConnections {
   foreignTarget(socket: Socket, bytes: Buffer): string | undefined {
     const isNew = this.opened.has(socket);
     if (isNew && redisCommand.test(bytes.toString('latin1', 0, 64))) return 'a Redis database';
+    const databases = this.#databasesOf(socket, bytes);
+    const isMongodb = !this.#followers.has(socket);
     // A client of MongoDB from before the check may be one that the test wraps as real.
     const isForeign = (name: string): boolean =>
-      isNew || this.#followers.has(socket) ? !isNamedForTests(name) : isNamedForWork(name);
-    const foreign = this.#databasesOf(socket, bytes).find(isForeign);
+      isMongodb && !isNew ? isNamedForWork(name) : !isNamedForTests(name, isMongodb);
+    const foreign = databases.find(isForeign);
     return foreign === undefined ? undefined : showDatabase(foreign);
   }
 

@@ -34,8 +34,12 @@ const workWords = /\b(dev|development|prd|prod|production|stage$|staging|live)(d
 const wordsOf = (name: string): string => name.replace(/[_\d]|(?<=[a-z])(?=[A-Z])/g, ' ');
 
 export const isNamedForWork = (database: string): boolean => workWords.test(wordsOf(database));
-export const isNamedForTests = (database: string): boolean =>
-  testWords.test(wordsOf(database)) && !isNamedForWork(database);
+
+/** MongoDB's drivers use the database `test` if a URL names none, so real data often lives there. */
+export const isNamedForTests = (database: string, isMongodb = false): boolean =>
+  testWords.test(wordsOf(database)) &&
+  !isNamedForWork(database) &&
+  !(isMongodb && database === 'test');
 
 const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex');
 
@@ -93,7 +97,7 @@ export class Ownership {
       const { size, identity, objection } = await this.#inspect();
       if (objection === undefined) return await rm(this.#note, { force: true });
       await mkdir(dirname(this.#note), { recursive: true });
-      await writeFile(this.#note, `${size} ${await this.#digest(size)}\n${identity}`);
+      await writeFile(this.#note, `${size} ${await this.#digest()}\n${identity}`);
     } catch {}
   }
 
@@ -123,15 +127,15 @@ export class Ownership {
     const note = await readFile(this.#note, 'utf8').catch(() => '');
     const [, left = Number.NaN, digest, noted] = /^(\d+) ?(\w*)\n(.*)$/s.exec(note) ?? [];
     const hasSameSize = noted === identity && size === Number(left);
-    return hasSameSize && (digest === '' || digest === (await this.#digest(size)));
+    return hasSameSize && (digest === '' || digest === (await this.#digest()));
   }
 
   /**
-   * The hash of a small database's rows, because a few real rows can easily be as many as a check
-   * has left. It is empty if the user may not read them all.
+   * The hash of the rows, because real rows can be as many as a check has left. It is empty if the
+   * user may not read them all.
    */
-  async #digest(size: number): Promise<string> {
-    const tables = size > smallSizeMax ? undefined : await this.#server.tables().catch(() => {});
+  async #digest(): Promise<string> {
+    const tables = await this.#server.tables().catch(() => {});
     if (tables === undefined) return '';
     const rows = Object.entries(tables)
       .filter(([name]) => !migrationLogs.test(name))
@@ -140,18 +144,19 @@ export class Ownership {
   }
 
   async #inspect(): Promise<Inspection> {
-    const { database, address } = this.#server;
+    const { name, database, address } = this.#server;
     const { size, unit, clientPorts, identity, isMarked, linked } = await this.#server.usage();
     const isLarge = size > smallSizeMax;
     const isShared = hasOtherClient(address, clientPorts);
-    const isForTests = isNamedForTests(database) || (isMarked && !isNamedForWork(database));
+    const isForTests =
+      isNamedForTests(database, name === 'mongodb') || (isMarked && !isNamedForWork(database));
     const isWork = isForTests ? isLarge && isShared : size > 0;
     const amount = isLarge ? `more than ${smallSizeMax}` : size;
     const sign = isForTests
       ? ', and another program is connected'
       : ', and its name is not that of a test database';
     const objection = `it has ${amount} ${unit}${size === 1 ? '' : 's'}${sign}`;
-    const reached = linked?.find((name) => !isNamedForTests(name));
+    const reached = linked?.find((other) => !isNamedForTests(other));
     const found = { size, identity, isMarked, reached };
     return { ...found, objection: isWork ? objection : undefined };
   }

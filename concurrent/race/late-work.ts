@@ -23,7 +23,7 @@ export async function finishLateWork(context: RaceContext): Promise<void> {
   // A worker may take a job until the rollback, and then need a new connection for it.
   const hasHandedOver = await ask('rollBackMemory');
   let waits = hasHandedOver ? takerRounds : 0;
-  await finish(context, isRepeated, async () => waits-- > 0);
+  await finish(context, isRepeated, async () => (await ask('fireTakersTimers')) || waits-- > 0);
 }
 
 /** Must be called between runs, or waiting workers would use up the service's connections. */

@@ -308,12 +308,15 @@ export class Run {
       request.unreleased.length === 0 && busyLinksOf(proxy, [request]).length === 0;
   }
 
-  /** Waits for any statement, result or answer. Adoption is tried before the run is given up. */
+  /** Waits for any statement, result or answer. A silent request may be waiting for a worker. */
   async #awaitActivityOrFail(): Promise<void> {
-    const { proxy } = this.#context;
+    const { proxy, ask } = this.#context;
     if (await proxy.awaitActivity(adoptionMillis)) return;
+    // Anything that arrives while the agent is asked must end the wait too.
+    const activity = proxy.awaitActivity(silenceMillis - adoptionMillis);
+    if (await ask('wakeWorkers')) return;
     if (this.#claims.adoptFor(this.#claims.stepping)) return;
-    if (await proxy.awaitActivity(silenceMillis - adoptionMillis)) return;
+    if (await activity) return;
     throw new Refusal('a repetition gets no answer within 10 s');
   }
 

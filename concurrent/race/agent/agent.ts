@@ -19,12 +19,13 @@ import { catchCrashes } from './crashes.ts';
 import { redirectDatabase } from './database-sockets.ts';
 import { watchFiles } from './files.ts';
 import { recordHttpCalls } from './http-calls.ts';
-import { endHandOvers, isTakerBusy } from './memory/hand-over.ts';
-import { prepareRollback, rollBackMemory } from './memory/rollback.ts';
+import { hasHandedOver } from './memory/hand-over.ts';
+import { prepareRollback, rollBackMemory, unwatchMemory } from './memory/rollback.ts';
 import { guardStreams } from './memory/streams.ts';
-import { fireTimers } from './memory/timers.ts';
+import { fireTakersTimers, fireTimers } from './memory/timers.ts';
+import { wakeWorkers } from './memory/workers.ts';
 import { watchOutsideCalls } from './outside-calls.ts';
-import { awaitTimersOf, patchTimers, setHeld, setPaused, sleep } from './pause.ts';
+import { awaitTimersOf, patchTimers, setHeld, setPaused } from './pause.ts';
 import { repeat } from './repeat.ts';
 import { recorded, watchRequests } from './requests.ts';
 import { adjustRunner } from './runners.ts';
@@ -37,9 +38,6 @@ import { current, type Work, works } from './work.ts';
  */
 const { setImmediate: turn } = timers;
 
-const takerWaitsMax = 20;
-const takerMillis = 10;
-
 function effectsOf({ httpCalls, outside, isRepetition, crash }: Work): Effects {
   const strays = isRepetition ? refusedStrays() : [];
   const recordedHosts = [...new Set(httpCalls.map(({ host }) => host))];
@@ -49,18 +47,14 @@ function effectsOf({ httpCalls, outside, isRepetition, crash }: Work): Effects {
 /** Tells the command that some memory could not be put back. */
 let reportDamage: (reason: string) => void;
 
-const rollBack = (): boolean =>
-  rollBackMemory((reason) => {
-    cutOff();
-    reportDamage(reason);
-  });
+function noteRollback(failure: string | undefined): void {
+  if (failure === undefined) return;
+  cutOff();
+  reportDamage(failure);
+}
 
 function pause(isPaused: boolean): void {
-  if (!isPaused) {
-    // The race may have ended with an error, before its rollback.
-    rollBack();
-    endHandOvers();
-  }
+  if (!isPaused) noteRollback(unwatchMemory());
   setPaused(isPaused);
 }
 
@@ -69,12 +63,13 @@ const methodsFor = ({ parser }: Settings): AgentMethods => ({
   pause,
   prepareRollback: () => prepareRollback(parser),
   repeat,
-  fireTimers: () => fireTimers() || isTakerBusy(),
-  async rollBackMemory() {
-    // A worker may have taken another job since the last call.
-    for (let count = 0; count < takerWaitsMax && isTakerBusy(); count++) await sleep(takerMillis);
-    return rollBack();
+  wakeWorkers,
+  fireTimers,
+  rollBackMemory() {
+    noteRollback(rollBackMemory());
+    return hasHandedOver();
   },
+  fireTakersTimers,
   async settle(id) {
     const work = works.get(id)!;
     await turn();

@@ -12,21 +12,25 @@
  * | poller  | fires                  | starts anew, if it is pausable |
  * | limit   | its clock stands still | does not fire                  |
  * | plain   | fires                  | fires                          |
+ *
+ * A timer that fires by this table may still have to wait, if it is a worker's (memory/workers.ts).
  */
 import { syncBuiltinESMExports } from 'node:module';
 import net from 'node:net';
 import { performance } from 'node:perf_hooks';
 import timers from 'node:timers';
 import promises from 'node:timers/promises';
-import { noteWait } from './memory/hand-over.ts';
 import {
+  isOfTaker,
   isPending,
   noteSleep,
+  noteTakersTimer,
   noteTimer,
   protectTimersIn,
   restart,
   saveTimers,
 } from './memory/timers.ts';
+import { gateOf } from './memory/workers.ts';
 import { isCalledByApplication } from './source-lines.ts';
 import { current, type Method, patch, type Work } from './work.ts';
 
@@ -158,20 +162,19 @@ function patchedTimeout(setTimeout: Method): Method {
     const millis = Number(delayArgument);
     const work = current.getStore();
     if (typeof callback !== 'function') return setTimeout(callback, delayArgument, ...args);
-    const kind = classifyTimeout(millis, work);
+    const isTakers = isOfTaker(millis);
+    const kind = isTakers ? 'plain' : classifyTimeout(millis, work);
+    const isPausable = !isTakers && isPausableTimeout(millis, work);
+    const mustWait = gateOf({ millis, isTakers, isPeriodic: kind === 'poller' });
     function fire(this: NodeJS.Timeout): void {
+      if ((isPausable && isPaused) || mustWait()) return void this.refresh();
       if (mayBePoller(millis, work)) lastFired.set(millis, now());
       callback.apply(this, args);
     }
-    function fireOrStartAnew(this: NodeJS.Timeout): void {
-      if (isPaused) this.refresh();
-      else fire.call(this);
-    }
     if (kind === 'limit') return setStoppableTimeout(setTimeout, fire, millis);
-    const onTimeout = isPausableTimeout(millis, work) ? fireOrStartAnew : fire;
-    const timer = setTimeout(onTimeout, delayArgument);
+    const timer = setTimeout(fire, delayArgument);
     noteTimer(timer, 'timeout');
-    noteWait(millis);
+    if (isTakers) noteTakersTimer(timer);
     if (kind === 'awaited') work!.awaitedTimers.push(timer);
     if (kind === 'poller') addPoller(timer, millis);
     return timer;
@@ -184,18 +187,15 @@ function patchedInterval(setInterval: Method): Method {
     if (typeof callback !== 'function') return setInterval(callback, millis, ...args);
     const isPoller = millis <= pollMillisMax && isCalledByApplication(1);
     const isPausable = millis >= pausableFromMillis && !current.getStore()?.isRepetition;
+    const mustWait = gateOf({ millis, isPeriodic: true });
     function fireOrSkip(this: NodeJS.Timeout): void {
-      if (!isPausable || !isPaused) callback.apply(this, args);
+      if (!(isPausable && isPaused) && !mustWait()) callback.apply(this, args);
     }
     const timer = setInterval(fireOrSkip, millis, ...args);
     noteTimer(timer, 'interval');
     if (isPoller) addPoller(timer, Number(millis));
     return timer;
   };
-}
-
-async function awaitSuiteTime(due: number): Promise<void> {
-  while (due - suiteTime() > limitToleranceMillis) await sleep(recheckMillis);
 }
 
 /**
@@ -207,11 +207,14 @@ function patchPromiseTimers(): void {
     const work = current.getStore();
     const isLimit = work && millis > awaitedUpToMillis && isPausableTimeout(millis, work);
     const due = suiteTime() + Number(millis);
-    noteWait(Number(millis));
-    const slept = noteSleep(setTimeout, [millis, ...rest]);
-    if (!isLimit) return slept;
-    // The last timeout fails if the signal has been aborted in the meantime.
-    return slept.then(() => awaitSuiteTime(due)).then(() => setTimeout(0, ...rest));
+    const isTakers = isOfTaker(Number(millis));
+    const isStopped = gateOf({ millis, isTakers });
+    const mustWait = (): boolean =>
+      (isLimit && !isTakers && due - suiteTime() > limitToleranceMillis) || isStopped();
+    // Each further timeout fails if the signal has been aborted in the meantime.
+    const goOn = (value: unknown): unknown =>
+      mustWait() ? setTimeout(recheckMillis, ...rest).then(goOn) : value;
+    return noteSleep(setTimeout, [millis, ...rest], isTakers).then(goOn);
   });
 }
 

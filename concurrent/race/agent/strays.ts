@@ -9,6 +9,8 @@ import https from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { ofUnknownCause } from '../protocol.ts';
 import { hasHandedOver } from './memory/hand-over.ts';
+import { noteRefusal } from './memory/timers.ts';
+import { releaseWorkers, stopWorkers } from './memory/workers.ts';
 import { pollMillis, sleep } from './pause.ts';
 import { isApplicationOnStack } from './source-lines.ts';
 import { agentId, current, patch, registerWork, type Work } from './work.ts';
@@ -47,6 +49,7 @@ export const isRaceRunning = (): boolean => race !== undefined;
 export const refusedStrays = (): Iterable<string> => race?.strays.outside ?? [];
 
 export function beginRace(server: http.Server): void {
+  if (race === undefined) stopWorkers();
   race ??= { server, strays: registerWork(`${agentId}.r`, transport) };
   racedServer = server;
 }
@@ -80,7 +83,11 @@ export function attributeCall(target: string): Work | undefined {
   if (lateCalls !== undefined && !isServedAt(target, racedServer!)) return lateCalls;
   const hasOwner = work !== undefined && (work.isRepetition || !work.isAnswered);
   if (hasOwner) return work;
-  if (race !== undefined) return isServedAt(target, race.server) ? work : race.strays;
+  if (race !== undefined) {
+    if (isServedAt(target, race.server)) return work;
+    noteRefusal();
+    return race.strays;
+  }
   for (const [suspect, server] of undelivered)
     if (suspect !== work && !isServedAt(target, server))
       suspect.outside.add(target + ofUnknownCause);
@@ -131,6 +138,7 @@ export async function endRace(): Promise<void> {
     mayHaveJobs = refused!.size > 0;
   }
   race = undefined;
+  releaseWorkers('running');
 }
 
 export function watchServers(): void {

@@ -154,6 +154,30 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
     expect(result.problems).toEqual([expect.stringContaining('a background task has passed')]);
   });
 
+  test('a periodic worker gets no such job, unless a request waits for it', async () => {
+    vi.stubEnv('AWAITED', '1');
+    vi.stubEnv('UNWAITED', '1');
+    const ran = await race(folder, await newDatabase(), fixture('second-stage'), '--json');
+    expect(JSON.parse(ran.stderr).polled).toEqual([2, 2, 2, 2]);
+    expect(resultOf(ran).verdict).toBe('ok');
+  });
+
+  test('a worker that delivers its job seconds after it has taken it does so once', async () => {
+    const ran = await race(folder, await newDatabase(), fixture('slow-takers'), '--json');
+    const calls = ['/debounced', '/polled', '/serial', '/sleep', '/timeout'];
+    expect(JSON.parse(ran.stderr)).toEqual([...calls, 'stored', 'received']);
+    expect(resultOf(ran).verdict).toBe('ok');
+  });
+
+  test('if it retries for ever, it delivers no job twice, and the run does not pass', async () => {
+    vi.stubEnv('RETRY', '1');
+    const ran = await race(folder, await newDatabase(), fixture('slow-takers'), '--json');
+    const delivered = JSON.parse(ran.stderr);
+    expect(delivered).toEqual([...new Set(delivered)]);
+    expect(resultOf(ran).verdict).toBe('unknown');
+    expect(resultOf(ran).problems).toEqual([expect.stringContaining('keeps retrying')]);
+  });
+
   test('a logger that a repetition has loaded works later, and a client may reconnect', async () => {
     const ran = await race(folder, await newDatabase(), fixture('rare-paths'), '--json');
     expect(ran.stderr).toBe('end\n');

@@ -16,6 +16,8 @@ export type Target =
     }
   /** An outer collection or buffer that gets an item, or any collection that loses one. */
   | { readonly kind: 'collection'; readonly object: string }
+  /** A collection that gets an awaited value, from a method that was read before the wait. */
+  | { readonly kind: 'awaited'; readonly object: string; readonly method: string }
   /** An object in which a function such as lodash's `set` may change something at any depth. */
   | { readonly kind: 'tree'; readonly object: string }
   /** An array on which a function is called with `call` or `apply`, as a saved `splice` may be. */
@@ -24,6 +26,7 @@ export type Target =
   | { readonly kind: 'result'; readonly object: string };
 
 type Targets = readonly Target[];
+type Found = readonly [offset: number, target: Target];
 
 interface Scope {
   /** The parameters and variables of the function. */
@@ -96,6 +99,20 @@ function assignedBy(node: AnyNode): readonly AnyNode[] {
   return isDelete || node.type === 'UpdateExpression' ? targetsOf(node.argument) : [];
 }
 
+const hasAwait = (node: AnyNode): boolean =>
+  /^(Await|Yield)Expr/.test(node.type) || (!isFunction(node) && childrenOf(node).some(hasAwait));
+
+/** The offset is that of the method's name, where the debugger stops after the arguments. */
+function awaitedBy(node: AnyNode, source: string): readonly Found[] {
+  if (node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression') return [];
+  const { object, property } = node.callee;
+  const method = source.slice(property.start, property.end);
+  const isAdding = /^(push|unshift|set|add)$/.test(method) && isPure(object);
+  if (!isAdding || !node.arguments.some(hasAwait)) return [];
+  const collection = source.slice(object.start, object.end);
+  return [[property.start, { kind: 'awaited', object: collection, method }]];
+}
+
 /** Whether the debugger can stop each time before this child runs. */
 function isBreakable(child: AnyNode, parent: AnyNode): boolean {
   if (/Statement$|^VariableDeclaration$/.test(child.type)) return true;
@@ -106,7 +123,7 @@ function isBreakable(child: AnyNode, parent: AnyNode): boolean {
 
 /** The targets of each such statement, by the statement's offset in the source. */
 export function sitesOf(program: AnyNode, source: string): ReadonlyMap<number, Targets> {
-  const sites = new Map<number, Target[]>();
+  const sites = new Map<number, Targets>();
   const textOf = ({ start, end }: AnyNode): string => source.slice(start, end);
 
   function inObject(node: AnyNode, scope: Scope, member?: MemberExpression): Targets {
@@ -171,10 +188,9 @@ export function sitesOf(program: AnyNode, source: string): ReadonlyMap<number, T
 
   /** `scope` is undefined outside functions, where code runs only once. */
   function visit(node: AnyNode, offset: number, scope: Scope | undefined): void {
-    for (const target of scope ? targetsIn(node, scope) : []) {
-      if (!sites.has(offset)) sites.set(offset, []);
-      sites.get(offset)!.push(target);
-    }
+    const found = scope ? targetsIn(node, scope).map((target): Found => [offset, target]) : [];
+    for (const [at, target] of [...found, ...awaitedBy(node, source)])
+      sites.set(at, [...(sites.get(at) ?? []), target]);
     const isConstructor = node.type === 'MethodDefinition' && node.kind === 'constructor';
     for (const child of childrenOf(node)) {
       const childScope = isFunction(child) ? scopeOf(child, isConstructor) : scope;

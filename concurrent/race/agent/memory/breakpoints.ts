@@ -13,7 +13,7 @@ import { pathOf } from '../source-maps.ts';
 import { current, isRepeating, type Method } from '../work.ts';
 import type { Target } from './assignment-sites.ts';
 import { type Assignment, noteAssignment, noteTree } from './assignments.ts';
-import { noteOuter } from './collections.ts';
+import { noteAwaitedItem, noteOuter } from './collections.ts';
 import { hasLateModules, noteLateModule } from './late-modules.ts';
 import { Hits } from './long-loops.ts';
 import {
@@ -71,6 +71,8 @@ function expressionOf(target: Exclude<Target, { kind: 'result' }>): string {
   const accessorOf = (place: string): string =>
     `{ get: () => ${place}, set: (${value}) => { ${place} = ${value}; } }`;
   if (target.kind === 'collection') return `() => ${hookName}.onCollection(${target.object})`;
+  if (target.kind === 'awaited')
+    return `() => ${hookName}.onAwaited(${target.object}, '${target.method}')`;
   if (target.kind === 'tree') return `() => ${hookName}.onTree(${target.object})`;
   if (target.kind === 'borrowed')
     return `() => ${hookName}.onBorrowed(${target.method}, ${target.object})`;
@@ -176,6 +178,7 @@ const hook = Object.assign(onHit, {
     noteOuter(object);
     return ArrayBuffer.isView(object) ? [object, undefined] : undefined;
   },
+  onAwaited: noteAwaitedItem,
   onTree: noteTree,
   onBorrowed: ({ name }: Method, object: unknown): Assignment | undefined =>
     Array.isArray(object) && arrayChangers.test(name) ? [object, undefined] : undefined,

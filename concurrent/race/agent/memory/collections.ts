@@ -2,7 +2,7 @@
 import { EventEmitter } from 'node:events';
 import { types } from 'node:util';
 import { databaseSockets } from '../outside-calls.ts';
-import { current, type Method, type Work } from '../work.ts';
+import { current, isRepeating, type Method, type Work } from '../work.ts';
 import { hasHandedOver, hasTakenJob, noteHandOver } from './hand-over.ts';
 import {
   type Change,
@@ -16,6 +16,7 @@ import {
   noteTakersChange,
   noting,
   setOwner,
+  sizeOf,
 } from './undo-log.ts';
 import { callerKind } from './watched-code.ts';
 
@@ -34,6 +35,9 @@ const layersMax = 3;
 const agentFrames = 5;
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
+
+const isCollection = (value: unknown): value is unknown[] | Map<unknown, unknown> | Set<unknown> =>
+  Array.isArray(value) || types.isMap(value) || types.isSet(value);
 
 /** The prototype is not compared, because a test may run in a context with its own `Object`. */
 export function isPlainObject(value: object): boolean {
@@ -133,8 +137,23 @@ const listening: Describer = (emitter: EventEmitter, [event, listener]) => ({
 
 /** Must be called before watched code changes a collection that is likely to outlive a request. */
 export function noteOuter(object: object): void {
-  if (Array.isArray(object) || types.isMap(object) || types.isSet(object))
-    logOf(object).isOuter = true;
+  if (isCollection(object)) logOf(object).isOuter = true;
+}
+
+/**
+ * Must be called before a call such as `batch.push(await nextJob())`. A worker that has waited since
+ * before the race calls the method that is not patched, so its collection is cut back to this size.
+ */
+export function noteAwaitedItem(collection: unknown, method: string): undefined {
+  if (!isCollection(collection) || isRepeating() || !hasTakenJob()) return;
+  const size = sizeOf(collection);
+  const undo = (): void => {
+    if (Array.isArray(collection))
+      collection.splice(method === 'push' ? size : 0, collection.length - size);
+    else for (const key of [...collection.keys()].slice(size)) collection.delete(key);
+  };
+  const log = logOf(collection);
+  if (log.isOld) noteTakersChange(log, { kind: 'assign', key: 'length', undo });
 }
 
 function note(target: object, work: Work, effect: Effect | undefined): void {

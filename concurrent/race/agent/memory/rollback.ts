@@ -6,11 +6,12 @@ import type http from 'node:http';
 import { ageObjects, prepareAging } from './age.ts';
 import { setBreakpoints, unwatchAssignments, watchAssignments } from './breakpoints.ts';
 import { unwatchCollections, watchCollections } from './collections.ts';
-import { hasHandedOver, watchPromises } from './hand-over.ts';
+import { endHandOvers, watchPromises } from './hand-over.ts';
 import { guardHiddenState, unguardHiddenState } from './hidden-state.ts';
 import { unloadBrokenModules } from './late-modules.ts';
-import { bypassFakeTimers, clearTimers } from './timers.ts';
+import { bypassFakeTimers, clearTimers, forgetTakersTimers } from './timers.ts';
 import { noteFailure, undoChanges } from './undo-log.ts';
+import { releaseWorkers } from './workers.ts';
 
 let lastRun: number | undefined;
 
@@ -41,20 +42,28 @@ export function watchMemory(server: http.Server, run: number): void {
 }
 
 /**
- * Must be called before the suite goes on. Returns whether a worker has taken a job already. If
- * some memory cannot be put back, `onFailure` gets the reason.
+ * Undoes the changes so far, and lets the workers end the jobs that they hold. Returns why some
+ * memory cannot be put back, or undefined if all can.
  */
-export function rollBackMemory(onFailure: (reason: string) => void): boolean {
+export function rollBackMemory(): string | undefined {
   clearTimers();
-  unwatchAssignments();
-  unwatchCollections();
-  unguardHiddenState();
   const lasting = unloadBrokenModules();
   if (lasting !== undefined)
     noteFailure(
       `only a repetition has loaded ${lasting}, which may have opened a file or started an interval. Load it at the start`,
     );
-  const failure = undoChanges();
-  if (failure !== undefined) onFailure(failure);
-  return hasHandedOver();
+  releaseWorkers('draining');
+  return undoChanges();
+}
+
+/** As `rollBackMemory`, for the last time in a race. Must be called before the suite goes on. */
+export function unwatchMemory(): string | undefined {
+  unwatchAssignments();
+  unwatchCollections();
+  unguardHiddenState();
+  forgetTakersTimers();
+  const failure = rollBackMemory();
+  endHandOvers();
+  releaseWorkers('ending');
+  return failure;
 }

@@ -2,10 +2,13 @@
  * The timers that the application's code sets in repetitions. One that fired after the rollback
  * could leave a job in memory, so they all fire early, at the end of the race. Clearing them would
  * not do, because the code that waits for one may hold a lock or a place in a package's queue.
+ * The timers of a worker that has taken a repetition's job fire early too, and are never cleared.
  */
 import timers from 'node:timers';
 import { current, isRepeating, type Method, patch, type Work } from '../work.ts';
+import { hasTakenJob, passMarkOn } from './hand-over.ts';
 import { noteResource } from './late-modules.ts';
+import { noteFailure } from './undo-log.ts';
 import { callerKind } from './watched-code.ts';
 
 /** The real functions, which are saved at the start because they are patched later. */
@@ -16,6 +19,14 @@ const timeouts = new Set<NodeJS.Timeout>();
 const unawaited = new Set<NodeJS.Timeout>();
 /** For each repetition: the length of the timer that it has cleared last. */
 const clearedLengths = new WeakMap<Work, unknown>();
+
+const takersTimeouts = new Set<NodeJS.Timeout>();
+/** The length of the suite's timer that such a worker has cleared, until it sets an equal one. */
+let lengthClearedByTaker: unknown;
+/** How often those timers have fired early since a worker's call was last refused. */
+let roundsSinceRefusal = Infinity;
+/** A worker whose call was refused within so many rounds is taken to be retrying it. */
+const retryRounds = 5;
 
 /** The agent's timer functions, which a test may later replace with fake ones. */
 const ownTimers = new Map<string, Method>();
@@ -45,12 +56,44 @@ export function noteTimer(timer: NodeJS.Timeout, kind: 'timeout' | 'interval'): 
   (kind === 'interval' || isReplacement ? unawaited : timeouts).add(timer);
 }
 
+/**
+ * Whether a worker that may hold a repetition's job is setting a timeout. A debounce does not
+ * count, because the suite's own jobs wait for it. The patched function must call this directly.
+ */
+export function isOfTaker(millis: number): boolean {
+  if (isRepeating() || !hasTakenJob() || callerKind(2) !== 'watched') return false;
+  passMarkOn();
+  if (millis !== lengthClearedByTaker) return true;
+  lengthClearedByTaker = undefined;
+  return false;
+}
+
+export const noteTakersTimer = (timer: NodeJS.Timeout): void => void takersTimeouts.add(timer);
+
+/** Must be called when a race refuses a call that belongs to no request. */
+export function noteRefusal(): void {
+  if (hasTakenJob()) roundsSinceRefusal = 0;
+}
+
 /** As `noteTimer`, for the `setTimeout` of `node:timers/promises`. Returns the promise to await. */
-export function noteSleep(setTimeout: Method, args: unknown[]): Promise<unknown> {
-  if (!isOfRepeatedApplication(2)) return setTimeout(...args);
+export function noteSleep(
+  setTimeout: Method,
+  args: unknown[],
+  isTakers: boolean,
+): Promise<unknown> {
+  if (!isTakers && !isOfRepeatedApplication(2)) return setTimeout(...args);
   const [millis, value, options] = args;
-  const early = new Promise((resolve) => timeouts.add(realTimeout(resolve, Number(millis), value)));
-  return Promise.race([early, setTimeout(millis, value, { ...Object(options), ref: false })]);
+  return new Promise((resolve, reject) => {
+    const timer = realTimeout(resolve, Number(millis), value);
+    (isTakers ? takersTimeouts : timeouts).add(
+      Object(options).ref === false ? timer.unref() : timer,
+    );
+    // Node's own timeout fails if its signal is aborted.
+    setTimeout(millis, value, { ...Object(options), ref: false }).catch((error: unknown) => {
+      clearTimeout(timer);
+      reject(error);
+    });
+  });
 }
 
 /**
@@ -60,7 +103,12 @@ export function noteSleep(setTimeout: Method, args: unknown[]): Promise<unknown>
 export function protectTimersIn(object: object): void {
   for (const name of ['clearTimeout', 'clearInterval'])
     patch(object, name, (clear) => (timer) => {
-      if (Object(timer) !== timer || !isOfRepeatedApplication(1)) return clear(timer);
+      if (Object(timer) !== timer) return clear(timer);
+      if (!isOfRepeatedApplication(1)) {
+        const isOfSuite = isPending(timer) && !takersTimeouts.has(timer);
+        if (isOfSuite && hasTakenJob()) lengthClearedByTaker = lengthOf(timer);
+        return clear(timer);
+      }
       clearedLengths.set(current.getStore()!, lengthOf(timer));
       if (timeouts.has(timer) || unawaited.has(timer)) clear(timer);
     });
@@ -85,11 +133,28 @@ export function bypassFakeTimers(globals: object): void {
   bypasses.set(globals, ends);
 }
 
-/** Makes the pending timeouts fire at once. Returns whether there were any. */
-export function fireTimers(): boolean {
-  const pending = [...timeouts].filter(isPending);
+/** Makes the pending timeouts fire at once, the shortest first. Returns whether there were any. */
+function fire(timers: Iterable<NodeJS.Timeout>): boolean {
+  const pending = [...timers].filter(isPending);
+  pending.sort((one, other) => Number(lengthOf(one)) - Number(lengthOf(other)));
   for (const timer of pending) restart(timer, 1);
   return pending.length > 0;
+}
+
+export const fireTimers = (): boolean => fire(timeouts);
+
+export function fireTakersTimers(): boolean {
+  roundsSinceRefusal++;
+  return fire(takersTimeouts);
+}
+
+/** Must be called after the last `fireTakersTimers`. A worker that still sleeps is usually idle. */
+export function forgetTakersTimers(): void {
+  if (roundsSinceRefusal < retryRounds && [...takersTimeouts].some(isPending))
+    noteFailure('a background task keeps retrying the job of a repetition');
+  takersTimeouts.clear();
+  lengthClearedByTaker = undefined;
+  roundsSinceRefusal = Infinity;
 }
 
 export function clearTimers(): void {

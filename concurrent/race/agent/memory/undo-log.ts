@@ -57,11 +57,11 @@ let isNoting = false;
 let gap: string | undefined;
 
 /** Runs an action of the agent, whose own changes are not logged. */
-export function unnoted(action: () => void): void {
+export function unnoted<T>(action: () => T): T {
   const wasNoting = isNoting;
   isNoting = true;
   try {
-    action();
+    return action();
   } finally {
     isNoting = wasNoting;
   }
@@ -128,7 +128,7 @@ export function noteOthersAssignment(
   if (log !== undefined) log.changes = log.changes.filter((change) => !mayOverwrite(change));
 }
 
-function sizeOf(collection: object): number {
+export function sizeOf(collection: object): number {
   if (Array.isArray(collection)) return collection.length;
   return types.isMap(collection) || types.isSet(collection) ? collection.size : 0;
 }
@@ -176,7 +176,7 @@ function undoChangesOf(log: Log): string | undefined {
  * memory is not as it was, or undefined if all is.
  */
 export function undoChanges(): string | undefined {
-  const failure = [...due].map(undoChangesOf).find((one) => one !== undefined) ?? gap;
+  const failure = unnoted(() => [...due].map(undoChangesOf).find(Boolean)) ?? gap;
   gap = undefined;
   due.clear();
   logs = new WeakMap();

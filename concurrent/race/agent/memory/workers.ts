@@ -1,0 +1,66 @@
+/**
+ * Keeps the service's workers from the jobs of repetitions, since no rollback reaches a job that a
+ * worker holds in its own variables. From the first repetition on, a timer that watched code has
+ * set before must wait. So must the timer of a worker that has got a job anyway (see hand-over.ts).
+ */
+import { performance } from 'node:perf_hooks';
+import { callerFrame } from '../source-lines.ts';
+import { roleAt } from './watched-code.ts';
+
+/** The real function, which is saved at the start because a test may replace it. */
+const now = performance.now.bind(performance);
+/** A worker with a job may sleep this long, since it may be in the middle of a transaction. */
+const stepMillis = 20;
+
+/**
+ * - `stopped`: the timers wait.
+ * - `draining`: the queues have been rolled back, so a worker may end the job that it holds.
+ * - `ending`: periodic workers run again, while their calls are still refused.
+ * - `running`: no timer waits, because there is no race, or because a repetition needs a worker.
+ */
+let state: 'stopped' | 'draining' | 'ending' | 'running' = 'running';
+let stoppedAt = 0;
+/** Whether a timer has had to wait in this race. */
+let hasWaited = false;
+
+/** Must be called before the first repetition of a race. */
+export function stopWorkers(): void {
+  state = 'stopped';
+  stoppedAt = now();
+  hasWaited = false;
+}
+
+/** Moves on to a later state, unless the workers are running already. */
+export function releaseWorkers(next: typeof state): void {
+  if (state !== 'running') state = next;
+}
+
+/** Lets the workers run, because a repetition may be stuck without them. Returns whether any has. */
+export function wakeWorkers(): boolean {
+  if (state !== 'stopped' || !hasWaited) return false;
+  state = 'running';
+  return true;
+}
+
+interface Timer {
+  readonly millis: number;
+  readonly isPeriodic?: boolean;
+  /** Whether a worker has set it after it has taken a repetition's job. */
+  readonly isTakers?: boolean;
+}
+
+/**
+ * Returns a function that tells whether a new timer must wait when it is due. The patched function
+ * that sets the timer must call this directly.
+ */
+export function gateOf({ millis, isPeriodic, isTakers }: Timer): () => boolean {
+  const setAt = now();
+  const frame = callerFrame(2);
+  return () => {
+    if (state === 'running' || (state === 'ending' && isPeriodic)) return false;
+    const sleepsOnJob = state === 'stopped' && isTakers === true && millis > stepMillis;
+    const mustWait = (setAt < stoppedAt || sleepsOnJob) && roleAt(frame) === 'service';
+    hasWaited ||= mustWait;
+    return mustWait;
+  };
+}

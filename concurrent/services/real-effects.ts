@@ -3,7 +3,6 @@
  * `node:sqlite` on a file that may have somebody's data. Both write the real disk without
  * `node:fs`.
  */
-import { existsSync, realpathSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -14,7 +13,7 @@ import { sqliteAdvice } from './databases/sqlite.ts';
 import type { World } from './world.ts';
 
 /** Returns the world, if the running code belongs to a host. */
-type InHost = () => World | undefined;
+export type InHost = () => World | undefined;
 
 /** The part of `node:sqlite` that is used here. Node 20 has no such module. */
 interface Sqlite {
@@ -52,10 +51,14 @@ function loadSqlite(): Sqlite | undefined {
   }
 }
 
-/** The temporary files that were missing or empty when a check first saw them. */
+// The test runner may mock the module.
+const disk = realProcess.getBuiltinModule('node:fs');
+
+/** The temporary files that were missing or empty when they were first seen. */
 const scratchFiles = new Set<string>();
 
-function isScratch(file: string): boolean {
+export function isScratch(file: string): boolean {
+  const { existsSync, realpathSync, statSync } = disk;
   const path = resolve(file);
   const folder = dirname(path);
   if (!existsSync(folder)) return false;
@@ -64,10 +67,24 @@ function isScratch(file: string): boolean {
   return scratchFiles.has(path);
 }
 
-const isMemory = (file: string): boolean =>
+export const isMemory = (file: string): boolean =>
   /^(|:memory:|file::memory:.*|file:.*[?&]mode=memory.*)$/.test(file);
 /** Statements that open a further file. */
-const opensFile = /(^|;)\s*(attach\b(?!\s*(database)?\s*'(:memory:)?')|vacuum\b[^;]*\binto\b)/i;
+export const opensFile =
+  /(^|;)(\s|--.*\n|\/\*([^*]|\*(?!\/))*\*\/)*(attach\b(?!\s*(database)?\s*'(:memory:)?')|vacuum\b[^;]*\binto\b)/i;
+
+/** `file` is undefined if it is not known. */
+export function refuseSqlite(world: World, driver: string, file: string | undefined): Error {
+  if (file === undefined)
+    return world.refuse(
+      `${driver} with a further file, or with a handle that Lockstep did not see being opened,`,
+      "It was stopped, because it could change a real file. Import 'lockstep/concurrent/setup' first, and let the host itself open ':memory:' and no further file.",
+    );
+  return world.refuse(
+    `${driver} on the real file ${file}`,
+    `It was stopped. Let the host open ':memory:', a new file in the temporary folder, or the file as read-only. No race inside SQLite is found. ${sqliteAdvice}`,
+  );
+}
 
 /**
  * Must be called before the test's `create` opens a file, or that file is not known to have been
@@ -86,11 +103,7 @@ export function guardSqlite(control: Control, inHost: InHost): readonly (() => v
   const admit = (file: string | undefined): void => {
     const world = inHost();
     const isOwn = file === '' || (file !== undefined && control.outside(() => isScratch(file)));
-    if (world !== undefined && !isOwn)
-      throw world.refuse(
-        `node:sqlite ${file === undefined ? 'with a further file, or a statement from before the check,' : `on the real file ${file}`}`,
-        `It was stopped. Let the host open ':memory:', a new file in the temporary folder, or the file with readOnly: true. No race inside SQLite is found. ${sqliteAdvice}`,
-      );
+    if (world !== undefined && !isOwn) throw refuseSqlite(world, 'node:sqlite', file);
   };
   const guarded = new Proxy(DatabaseSync, {
     construct(real, args, target) {

@@ -4,9 +4,9 @@
  */
 import http2 from 'node:http2';
 import Module from 'node:module';
+import { watchAddons, watchCalls } from '../../control/native-calls.ts';
 import type { BlindSpot } from '../protocol.ts';
 import { routeOf } from './describe-request.ts';
-import { watchAddons, watchCalls } from './native-calls.ts';
 import { current, noteOutsideCall, patch, type Work } from './work.ts';
 
 const sqliteAdvice = 'The tests use SQLite, which is not supported. Run them on a database server.';

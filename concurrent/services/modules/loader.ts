@@ -165,13 +165,23 @@ export class Loader {
     const module = this.#newModule(path, parent);
     this.#required[path] = module;
     try {
-      this.#call(source, module);
+      this.#whileLoading(path, () => this.#call(source, module));
     } catch (error) {
       delete this.#required[path];
       throw error;
     }
     module.loaded = true;
     return module.exports;
+  }
+
+  #whileLoading<T>(path: string, body: () => T): T {
+    const { loading } = this.#world;
+    this.#world.loading = path;
+    try {
+      return body();
+    } finally {
+      this.#world.loading = loading;
+    }
   }
 
   #newModule(filename: string, parent?: NodeJS.Module): NodeJS.Module {
@@ -318,7 +328,7 @@ export class Loader {
     // TypeScript may name types.
     for (const [dependency, other] of isTypeScript(path) ? [] : linked.imported)
       this.#checkImport(path, dependency, other);
-    const result = generator.next();
+    const result = this.#whileLoading(path, () => generator.next());
     return 'then' in result ? result : undefined;
   }
 }

@@ -23,6 +23,7 @@ import { hasHandedOver } from './memory/hand-over.ts';
 import { prepareRollback, rollBackMemory, unwatchMemory } from './memory/rollback.ts';
 import { guardStreams } from './memory/streams.ts';
 import { fireTakersTimers, fireTimers } from './memory/timers.ts';
+import { watchWasm } from './memory/wasm.ts';
 import { wakeWorkers } from './memory/workers.ts';
 import { watchOutsideCalls } from './outside-calls.ts';
 import { awaitTimersOf, patchTimers, setHeld, setPaused } from './pause.ts';
@@ -98,6 +99,7 @@ function start(settings: Settings): void {
   watchBlindSpots((spot) => current.run(undefined, () => ask('blindSpot', spot).catch(() => {})));
   followChildren(settings);
   guardStreams();
+  watchWasm();
   watchOutsideCalls();
   redirectDatabase(settings);
   recordHttpCalls();

@@ -10,7 +10,7 @@ import type { AddressInfo } from 'node:net';
 import { ofUnknownCause } from '../protocol.ts';
 import { hasHandedOver } from './memory/hand-over.ts';
 import { noteRefusal } from './memory/timers.ts';
-import { releaseWorkers, stopWorkers } from './memory/workers.ts';
+import { releaseWorkers } from './memory/workers.ts';
 import { pollMillis, sleep } from './pause.ts';
 import { isApplicationOnStack } from './source-lines.ts';
 import { agentId, current, patch, registerWork, type Work } from './work.ts';
@@ -49,7 +49,6 @@ export const isRaceRunning = (): boolean => race !== undefined;
 export const refusedStrays = (): Iterable<string> => race?.strays.outside ?? [];
 
 export function beginRace(server: http.Server): void {
-  if (race === undefined) stopWorkers();
   race ??= { server, strays: registerWork(`${agentId}.r`, transport) };
   racedServer = server;
 }

@@ -70,15 +70,17 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
 
   test('a route is not raced if it changes memory that cannot be put back', async () => {
     const ran = await race(folder, await newDatabase(), fixture('hidden-state'), '--json');
-    expect(JSON.parse(ran.stderr)).toEqual([1, 1, 1, 1, 1, 1, 1, 1]);
+    expect(JSON.parse(ran.stderr)).toEqual(Array(11).fill(1));
     expect(resultOf(ran).pairs).toMatchObject([
       { name: 'POST /generator', reason: expect.stringContaining('a generator') },
+      { name: 'POST /iterator', reason: expect.stringContaining('an iterator') },
       { name: 'POST /hash', reason: expect.stringContaining('a hash') },
       { name: 'POST /atomics', reason: expect.stringContaining('a shared buffer') },
       { name: 'POST /form', reason: expect.stringContaining('a list of parameters') },
       { name: 'POST /addon', reason: expect.stringContaining('the native addon broker') },
       { name: 'POST /flush', reason: expect.stringContaining('the native addon broker') },
       { name: 'POST /streams', outcome: 'ok' },
+      { name: 'POST /wasm', outcome: 'ok' },
       { name: 'POST /own', outcome: 'ok' },
     ]);
   });

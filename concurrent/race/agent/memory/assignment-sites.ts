@@ -18,6 +18,10 @@ export type Target =
   | { readonly kind: 'collection'; readonly object: string }
   /** A collection that gets an awaited value, from a method that was read before the wait. */
   | { readonly kind: 'awaited'; readonly object: string; readonly method: string }
+  /** A field that may hold a buffer, which is written to. */
+  | { readonly kind: 'bytes'; readonly object: string }
+  /** An outer object whose method `next` is called. */
+  | { readonly kind: 'iterator'; readonly object: string }
   /** An object in which a function such as lodash's `set` may change something at any depth. */
   | { readonly kind: 'tree'; readonly object: string }
   /** An array on which a function is called with `call` or `apply`, as a saved `splice` may be. */
@@ -99,6 +103,17 @@ function assignedBy(node: AnyNode): readonly AnyNode[] {
   return isDelete || node.type === 'UpdateExpression' ? targetsOf(node.argument) : [];
 }
 
+/** The targets of a call of a method that may change a collection, a buffer or an iterator. */
+function inReceiver(object: string, method: string, scope: Scope): Targets {
+  const isOuter = isOuterIn(scope, object);
+  if (method === 'next') return isOuter ? [{ kind: 'iterator', object }] : [];
+  const isAdding = /^(push|unshift|set|add|write)$/.test(method) && isOuter;
+  const isTaking = /^(pop|shift|splice|delete|clear)$/.test(method);
+  if (isAdding || (isTaking && !scope.newObjects.has(object)))
+    return [{ kind: 'collection', object }];
+  return /^(set|write)$/.test(method) && object.includes('.') ? [{ kind: 'bytes', object }] : [];
+}
+
 const hasAwait = (node: AnyNode): boolean =>
   /^(Await|Yield)Expr/.test(node.type) || (!isFunction(node) && childrenOf(node).some(hasAwait));
 
@@ -153,11 +168,7 @@ export function sitesOf(program: AnyNode, source: string): ReadonlyMap<number, T
       }));
     if (textOf(property) === 'copy' && first !== undefined)
       return receiversIn(first).map((one) => ({ kind: 'collection', object: textOf(one) }));
-    const isAdding =
-      /^(push|unshift|set|add|write)$/.test(method) && isOuterIn(scope, textOf(object));
-    const isTaking = /^(pop|shift|splice|delete|clear)$/.test(method);
-    const mayMatter = isAdding || (isTaking && !scope.newObjects.has(textOf(object)));
-    return mayMatter ? [{ kind: 'collection', object: textOf(object) }] : [];
+    return inReceiver(textOf(object), method, scope);
   }
 
   function inCall(call: CallExpression, scope: Scope): Targets {

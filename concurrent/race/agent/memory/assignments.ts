@@ -37,9 +37,25 @@ const bytesMax = 16 << 20;
 const isPatchable = (value: unknown): value is object =>
   Object(value) === value && !types.isProxy(value);
 
+function isDetached(value: unknown): boolean {
+  const buffer = ArrayBuffer.isView(value) ? value.buffer : value;
+  try {
+    if (types.isArrayBuffer(buffer)) buffer.slice(0, 0);
+    return false;
+  } catch {
+    return true;
+  }
+}
+
+/** A view loses its bytes when a WebAssembly memory grows, so its replacement must stay. */
+const unlessDetached =
+  (value: unknown, undo: Undo): Undo =>
+  (isShared) =>
+    isDetached(value) || undo(isShared);
+
 function savedVariable({ get, set }: Accessor): Undo {
   const value = get();
-  return () => set(value);
+  return unlessDetached(value, () => set(value));
 }
 
 /**
@@ -50,14 +66,17 @@ function savedProperty(object: object, key: PropertyKey, isOuter: boolean): Undo
   if (!(key in object)) return (isShared) => isShared && Reflect.deleteProperty(object, key);
   const value = Reflect.get(object, key);
   const hasChanged = (): boolean => !Object.is(Reflect.get(object, key), value);
-  return (isShared) => (isShared || isOuter) && hasChanged() && Reflect.set(object, key, value);
+  return unlessDetached(
+    value,
+    (isShared) => (isShared || isOuter) && hasChanged() && Reflect.set(object, key, value),
+  );
 }
 
 /** The elements of a buffer or a typed array. A huge one holds data, not the links of a list. */
 function savedBytes({ buffer, byteOffset, byteLength }: ArrayBufferView): Undo {
   const bytes = new Uint8Array(buffer, byteOffset, byteLength > bytesMax ? 0 : byteLength);
   const before = bytes.slice();
-  return (isShared) => isShared && bytes.set(before);
+  return unlessDetached(bytes, (isShared) => isShared && bytes.set(before));
 }
 
 function savedProperties(object: object): Undo {

@@ -14,6 +14,7 @@ import { current, isRepeating, type Method } from '../work.ts';
 import type { Target } from './assignment-sites.ts';
 import { type Assignment, noteAssignment, noteTree } from './assignments.ts';
 import { noteAwaitedItem, noteOuter } from './collections.ts';
+import { guardIterator } from './hidden-state.ts';
 import { hasLateModules, noteLateModule } from './late-modules.ts';
 import { Hits } from './long-loops.ts';
 import {
@@ -70,14 +71,13 @@ function expressionOf(target: Exclude<Target, { kind: 'result' }>): string {
   const value = `${hookName}Value`;
   const accessorOf = (place: string): string =>
     `{ get: () => ${place}, set: (${value}) => { ${place} = ${value}; } }`;
-  if (target.kind === 'collection') return `() => ${hookName}.onCollection(${target.object})`;
   if (target.kind === 'awaited')
-    return `() => ${hookName}.onAwaited(${target.object}, '${target.method}')`;
-  if (target.kind === 'tree') return `() => ${hookName}.onTree(${target.object})`;
+    return `() => ${hookName}.awaited(${target.object}, '${target.method}')`;
   if (target.kind === 'borrowed')
-    return `() => ${hookName}.onBorrowed(${target.method}, ${target.object})`;
+    return `() => ${hookName}.borrowed(${target.method}, ${target.object})`;
   if (target.kind === 'property')
     return `() => [${target.object}, ${target.key}, undefined, ${target.isOuter}]`;
+  if (!('name' in target)) return `() => ${hookName}.${target.kind}(${target.object})`;
   const name = JSON.stringify(target.name);
   if (target.kind === 'variable')
     return `(${object}) => [${object}, ${name}, ${accessorOf(target.name)}]`;
@@ -165,22 +165,26 @@ function onPause({ hitBreakpoints = [], callFrames }: Debugger.PausedEventDataTy
       },
     );
     if (exceptionDetails !== undefined || result.objectId === undefined) continue;
-    const functionDeclaration = `function () { ${hookName}.onResult(this); }`;
+    const functionDeclaration = `function () { ${hookName}.result(this); }`;
     ask('Runtime.callFunctionOn', { objectId: result.objectId, functionDeclaration });
   }
   ask('Runtime.releaseObjectGroup', { objectGroup });
   ask('Debugger.resume');
 }
 
+/** The methods are named after the kinds of `Target`. */
 const hook = Object.assign(onHit, {
-  onResult: (object: unknown): void => noting(() => noteAssignment([object, undefined])),
-  onCollection(object: object): Assignment | undefined {
+  result: (object: unknown): void => noting(() => noteAssignment([object, undefined])),
+  bytes: (object: object): Assignment | undefined =>
+    ArrayBuffer.isView(object) ? [object, undefined] : undefined,
+  collection(object: object): Assignment | undefined {
     noteOuter(object);
-    return ArrayBuffer.isView(object) ? [object, undefined] : undefined;
+    return hook.bytes(object);
   },
-  onAwaited: noteAwaitedItem,
-  onTree: noteTree,
-  onBorrowed: ({ name }: Method, object: unknown): Assignment | undefined =>
+  awaited: noteAwaitedItem,
+  iterator: guardIterator,
+  tree: noteTree,
+  borrowed: ({ name }: Method, object: unknown): Assignment | undefined =>
     Array.isArray(object) && arrayChangers.test(name) ? [object, undefined] : undefined,
 });
 

@@ -3,6 +3,7 @@
  * may use one that it has made itself. Its call of an older one counts as an outside call.
  */
 import crypto from 'node:crypto';
+import { types } from 'node:util';
 import { current, isRepeating, type Method, noteOutsideCall } from '../work.ts';
 import { logOf, noting } from './undo-log.ts';
 import { callerKind } from './watched-code.ts';
@@ -17,7 +18,7 @@ interface Guard {
   readonly instead?: () => unknown;
 }
 
-/** The contexts that are guarded, each with the functions that put its methods back. */
+/** The contexts and iterators that are guarded, each with the functions that put its methods back. */
 const guarded = new Map<object, readonly (() => void)[]>();
 
 const prototypesOf = (...classes: readonly { prototype: object }[]): readonly object[] =>
@@ -80,7 +81,10 @@ function isOlder(subject: unknown): boolean {
   return isOld;
 }
 
-const guardedMethod = (method: Method, { what, subjectOf, instead }: Guard): Method =>
+const guardedMethod = (
+  method: Method,
+  { what, subjectOf, instead }: Omit<Guard, 'owners' | 'methods'>,
+): Method =>
   function (...args) {
     const isBarred =
       isRepeating() && isOlder(subjectOf ? subjectOf(args) : this) && callerKind(1) === 'watched';
@@ -101,6 +105,19 @@ export function guardHiddenState(globals: typeof globalThis): void {
         ends.push(() => Reflect.set(owner, name, method));
       }
   guarded.set(globals, ends);
+}
+
+/**
+ * Must be called before watched code calls the object's `next`. A built-in iterator gets a guard of
+ * its own, because a patch of its prototype would slow down every loop of the process for good.
+ */
+export function guardIterator(object: { next: Method }): undefined {
+  const isBuiltIn =
+    !types.isProxy(object) && / Iterator]$/.test(Object.prototype.toString.call(object));
+  if (!isBuiltIn || !isRepeating() || guarded.has(object) || !logOf(object).isOld) return;
+  const value = guardedMethod(object.next, { what: 'an iterator' });
+  Object.defineProperty(object, 'next', { value, configurable: true });
+  guarded.set(object, [() => Reflect.deleteProperty(object, 'next')]);
 }
 
 export function unguardHiddenState(): void {

@@ -11,8 +11,10 @@ import { guardHiddenState, unguardHiddenState } from './hidden-state.ts';
 import { unloadBrokenModules } from './late-modules.ts';
 import { bypassFakeTimers, clearTimers, forgetTakersTimers } from './timers.ts';
 import { noteFailure, undoChanges } from './undo-log.ts';
-import { releaseWorkers } from './workers.ts';
+import { restoreWasm, saveWasm } from './wasm.ts';
+import { releaseWorkers, stopWorkers } from './workers.ts';
 
+/** The number of the race's last run. It is undefined until the first one. */
 let lastRun: number | undefined;
 
 /** Jest runs the service in a context that has its own `Array`, `Map` and `Set`. */
@@ -31,6 +33,10 @@ export async function prepareRollback(parser: string): Promise<void> {
 
 /** Must be called before each repetition, with the number of its run. */
 export function watchMemory(server: http.Server, run: number): void {
+  if (lastRun === undefined) {
+    stopWorkers();
+    saveWasm();
+  }
   if (run !== lastRun) ageObjects();
   lastRun = run;
   const globals = globalsOf(server);
@@ -63,6 +69,8 @@ export function unwatchMemory(): string | undefined {
   unguardHiddenState();
   forgetTakersTimers();
   const failure = rollBackMemory();
+  restoreWasm();
+  lastRun = undefined;
   endHandOvers();
   releaseWorkers('ending');
   return failure;

@@ -1,0 +1,59 @@
+/** Saves the memory of the WebAssembly modules that watched code uses, and puts it back. */
+import { types } from 'node:util';
+import vm from 'node:vm';
+import { callerFrame } from '../source-lines.ts';
+import { patch } from '../work.ts';
+import { roleAt } from './watched-code.ts';
+
+interface Memory {
+  readonly buffer: ArrayBufferLike;
+}
+
+/** Each memory, with the line that has first read its bytes. */
+const memories = new Map<WeakRef<Memory>, string>();
+const known = new WeakSet<Memory>();
+const saved = new Map<Memory, Uint8Array>();
+/** The memory of this HTTP client mirrors its connections. */
+const ofHttpClient = /[\\/]node_modules[\\/]undici[\\/]/;
+
+function watchContext(context: vm.Context | undefined): void {
+  const code = 'globalThis.WebAssembly?.Memory.prototype';
+  const prototype = context ? vm.runInContext(code, context) : vm.runInThisContext(code);
+  const read = prototype && Object.getOwnPropertyDescriptor(prototype, 'buffer')?.get;
+  if (read === undefined) return;
+  function get(this: Memory): ArrayBufferLike {
+    const buffer = read.call(this);
+    // Another thread may be using a shared memory.
+    if (!known.has(this) && !types.isSharedArrayBuffer(buffer))
+      memories.set(new WeakRef(this), callerFrame(1));
+    known.add(this);
+    return buffer;
+  }
+  Object.defineProperty(prototype, 'buffer', { get });
+}
+
+/** Must be called at the start. Jest runs the service in a context with its own `WebAssembly`. */
+export function watchWasm(): void {
+  watchContext(undefined);
+  patch(vm, 'createContext', (createContext) => (...args) => {
+    const context = createContext(...args);
+    watchContext(context);
+    return context;
+  });
+}
+
+/** Must be called before the first repetition of a race. */
+export function saveWasm(): void {
+  for (const [reference, frame] of memories) {
+    const memory = reference.deref();
+    if (memory === undefined) memories.delete(reference);
+    else if (roleAt(frame) === 'service' && !ofHttpClient.test(frame))
+      saved.set(memory, new Uint8Array(memory.buffer).slice());
+  }
+}
+
+/** A memory cannot shrink, so what it has gained is cleared. */
+export function restoreWasm(): void {
+  for (const [{ buffer }, bytes] of saved) new Uint8Array(buffer).fill(0, bytes.length).set(bytes);
+  saved.clear();
+}

@@ -11,16 +11,18 @@ interface Memory {
 
 /** Each memory, with the line that has first read its bytes. */
 const memories = new Map<WeakRef<Memory>, string>();
-const known = new WeakSet<Memory>();
+/** The memories that have been seen, and the prototypes that are patched. */
+const known = new WeakSet<object>();
 const saved = new Map<Memory, Uint8Array>();
 /** The memory of this HTTP client mirrors its connections. */
 const ofHttpClient = /[\\/]node_modules[\\/]undici[\\/]/;
 
 function watchContext(context: vm.Context | undefined): void {
-  const code = 'globalThis.WebAssembly?.Memory.prototype';
+  const code = 'globalThis.WebAssembly?.Memory?.prototype';
   const prototype = context ? vm.runInContext(code, context) : vm.runInThisContext(code);
   const read = prototype && Object.getOwnPropertyDescriptor(prototype, 'buffer')?.get;
-  if (read === undefined) return;
+  if (read === undefined || known.has(prototype)) return;
+  known.add(prototype);
   function get(this: Memory): ArrayBufferLike {
     const buffer = read.call(this);
     // Another thread may be using a shared memory.

@@ -28,8 +28,12 @@ import {
 } from './mysql-counts.ts';
 import { type Looks, writesBetween } from './mysql-elsewhere.ts';
 
-/** A statement is counted when it begins, so its effect may need a moment to show. */
-const readingsMax = 5;
+/**
+ * The counters and the other databases cannot be read at one instant, and a statement is counted
+ * before its effect shows. So both are read again until they agree, and more often to end a doubt.
+ */
+const readingsMax = 3;
+const readingsInDoubtMax = 15;
 const rereadMillis = 10;
 
 const tablesQuery = `select object_name, count_write
@@ -94,9 +98,9 @@ export class MysqlWitness implements Witness {
     // The list is empty if the Performance Schema is switched off, as it is on MariaDB.
     this.#hasPerformanceSchema = (await this.#admin.rows(tablesQuery).catch(() => [])).length > 0;
     this.#tables = undefined;
-    this.#looks = await this.#look();
-    this.#first = await this.#read();
-    this.#last = this.#first;
+    this.#last = await this.#read();
+    for (let count = 1; count <= readingsMax; count++) if (await this.#readAgain()) break;
+    this.#first = this.#last;
   }
 
   noteForwarded(wire: Wire, { database, mayWrite }: Statement): void {
@@ -107,33 +111,18 @@ export class MysqlWitness implements Witness {
   async suspicion({ tables }: OwnWork): Promise<Suspicion> {
     const start = this.#last!;
     await this.#connections.ask((wire) => wire.flushCounts?.(this.#admin.database));
-    let now = await this.#read();
+    const now = await this.#read();
+    this.#last = now;
     // The counts of Lockstep's earlier connection are gone.
     if (now.adminId !== start.adminId) return this.begin().then(() => ({ tables: [] }));
     const written = await this.#tablesWithSurplus(growthOf(start.own, now.own, rowCounters));
     const isExact = growthOf(start.own, now.own, [unread]) === 0;
-    const names = written?.length === 0 || (written && isExact) ? [truncates] : statementCounters;
-    let looks = this.#looks;
-    let hasDoubt = false;
-    for (let count = 1; count <= readingsMax; count++) {
-      const surplus = growthOf(start.foreign, now.foreign, names);
-      if (surplus === 0 && now.isSettled && count === 1) break;
-      looks = await this.#look();
-      const before = now;
-      now = await this.#read();
-      const explained = await this.#writesElsewhere(start, looks, names);
-      hasDoubt =
-        this.#hasVisitor(start, now) && growthOf(start.foreign, now.foreign, names) > explained;
-      const isStill = now.isSettled && growthOf(before.foreign, now.foreign, names) === 0;
-      if (!hasDoubt && (isStill || looks.size === 0) && now.isSettled) break;
-      if (hasDoubt) await sleep(rereadMillis);
-    }
+    const hasRowCounts = written !== undefined && (isExact || written.length === 0);
+    const hasDoubt = await this.#raisesDoubt(start, hasRowCounts ? [truncates] : statementCounters);
     // A statement that was counted last time may have waited for the locks of that restore.
     const isDoubtful = hasDoubt || this.#hadDoubt;
-    this.#hadVisitor ||= this.#hasVisitor(start, now);
     this.#hadDoubt = hasDoubt;
-    this.#looks = looks;
-    this.#last = now;
+    this.#hadVisitor ||= this.#hasVisitor(start, this.#last);
     if (isExact && written?.length) return { tables: written, isProven: true };
     return { tables: isDoubtful ? tables : [] };
   }
@@ -152,9 +141,24 @@ export class MysqlWitness implements Witness {
     return growthOf(start, now, written) > ownRows ? written : [];
   }
 
+  /** Whether these counters have a surplus that a visitor may have caused in this database. */
+  async #raisesDoubt(start: Reading, names: readonly string[]): Promise<boolean> {
+    const surplus = (): number => growthOf(start.foreign, this.#last!.foreign, names);
+    if (surplus() === 0 && this.#last!.isSettled) return false;
+    const looks = this.#looks;
+    for (let count = 1; count <= readingsInDoubtMax; count++) {
+      const isStill = await this.#readAgain();
+      const isExplained = surplus() <= (await this.#writesElsewhere(start, looks, names));
+      if (isExplained && (this.#last!.isSettled || count >= readingsMax)) return false;
+      if (this.#hasVisitor(start, this.#last!)) await sleep(rereadMillis);
+      else if (isStill || count >= readingsMax) return false;
+    }
+    return true;
+  }
+
   /** The number of foreign statements that other databases account for. */
   async #writesElsewhere(start: Reading, looks: Looks, names: readonly string[]): Promise<number> {
-    if (names === statementCounters) return writesBetween(this.#looks, looks, this.#ownDatabases);
+    if (names === statementCounters) return writesBetween(looks, this.#looks, this.#ownDatabases);
     const areHere = (await this.#admin.rows(truncatesQuery(start.time)).catch(() => [])).flat();
     return areHere.length === 0 || areHere.includes('1') ? 0 : Infinity;
   }
@@ -169,10 +173,14 @@ export class MysqlWitness implements Witness {
     return this.#hadVisitor && growthOf(this.#first!.foreign, start, ['Threads_connected']) > 0;
   }
 
-  /** The Performance Schema makes this needless. */
-  async #look(): Promise<Looks> {
-    if (this.#hasPerformanceSchema) return this.#looks;
-    return this.#lookElsewhere().catch(() => this.#looks);
+  /** Reads the other databases and then the counters. Returns whether both fit the same moment. */
+  async #readAgain(): Promise<boolean> {
+    const before = this.#last!.foreign;
+    if (!this.#hasPerformanceSchema)
+      this.#looks = await this.#lookElsewhere().catch(() => this.#looks);
+    this.#last = await this.#read();
+    const isStill = growthOf(before, this.#last.foreign, statementCounters) === 0;
+    return this.#last.isSettled && (isStill || this.#looks.size === 0);
   }
 
   async #read(): Promise<Reading> {

@@ -1,7 +1,11 @@
 import mysql from 'mysql2/promise';
 import { beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { OtherDatabases } from '../../../concurrent/race/databases/mysql-elsewhere.ts';
+import { MysqlWitness } from '../../../concurrent/race/databases/mysql-witness.ts';
 import { DatabaseProxy } from '../../../concurrent/race/proxy.ts';
 import { openMysql } from '../../../concurrent/services/databases/mysql.ts';
+import { MysqlAdmin } from '../../../concurrent/services/databases/mysql-admin.ts';
+import { readCatalogue } from '../../../concurrent/services/databases/mysql-catalogue.ts';
 import { findServer, startMariadb, startMysql } from '../../../scripts/dev/bench/databases.ts';
 import { serve, url } from '../../concurrent/servers.ts';
 import { testOtherWriters } from './other-writers.ts';
@@ -205,6 +209,25 @@ for (const [name, isPresent, start] of [
       expect(wires()[0]!.takeCounts!(adapter.database)!.get('Com_insert')).toBe(4);
       expect(wires()[0]!.isInTransaction).toBe(false);
       await client.end();
+    });
+
+    test('a write elsewhere between two readings of the witness raises no doubt', async () => {
+      const [database, elsewhere] = [await create(twoTables), await create(twoTables)];
+      const admin = new MysqlAdmin(database);
+      const others = new OtherDatabases(database, admin.database);
+      onTestFinished(async () => void (await Promise.all([admin.close(), others.close()])));
+      const catalogue = await readCatalogue(admin);
+      const insert = () => sql(elsewhere, 'insert into changed values (1)');
+      let quietLook = 0;
+      let looks = 0;
+      const witness = new MysqlWitness(admin, { wires: () => [], ask: async () => {} }, () =>
+        others.look(catalogue).finally(() => quietLook > 0 && ++looks !== quietLook && insert()),
+      );
+      await witness.begin();
+      await insert();
+      quietLook = 7;
+      const own = { statements: [], tables: ['changed'], mayTruncate: false };
+      expect(await witness.suspicion(own)).toEqual({ tables: [] });
     });
 
     describe.each(['root', 'owner'])('as %s', (user) => {

@@ -7,6 +7,7 @@ import { inspect, types } from 'node:util';
 import { contentKey } from '../harness/consistency/plain.ts';
 import { truncated } from '../harness/lib/text.ts';
 import { printable } from '../harness/printable.ts';
+import { blurSecrets, hideSecrets } from './redaction.ts';
 
 export function isThenable(value: unknown): value is PromiseLike<unknown> {
   return typeof (value as PromiseLike<unknown> | undefined)?.then === 'function';
@@ -85,10 +86,12 @@ const charactersMax = 60;
 export function show(value: unknown): string {
   const text =
     typeof value === 'string'
-      ? JSON.stringify(value)
-      : types.isNativeError(value)
-        ? errorText(value)
-        : inspect(value, { breakLength: Infinity, compact: true, depth: 2 });
+      ? JSON.stringify(hideSecrets(value))
+      : hideSecrets(
+          types.isNativeError(value)
+            ? errorText(value)
+            : inspect(value, { breakLength: Infinity, compact: true, depth: 2 }),
+        );
   const line = printable(text.replace(/\s*\n\s*/g, ' '));
   return truncated(line, charactersMax);
 }
@@ -118,12 +121,13 @@ export function errorText(error: unknown): string {
 export function wordingOf(error: unknown): string {
   const { message = error } = Object(error);
   const [line = ''] = errorText(message).split('\n');
-  return printable(JSON.stringify(line.slice(0, 200).replace(/[\w-]*\d[\w-]*/g, 'N')));
+  const start = blurSecrets(line).slice(0, 200);
+  return printable(JSON.stringify(start.replace(/[\w-]*\d[\w-]*/g, 'N')));
 }
 
 /** A regular expression for the start of an error's text, with any numbers in it. */
 export function patternFor(text: string): RegExp {
-  const start = text.split('\n')[0]!.slice(0, 80);
+  const start = blurSecrets(text.split('\n')[0]!).slice(0, 80);
   return new RegExp(start.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/[\w-]*\d[\w-]*/g, '.+'));
 }
 

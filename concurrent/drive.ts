@@ -15,6 +15,7 @@ import { copy } from './data.ts';
 import { type Finding, uncaught, unknown, violation } from './finding.ts';
 import { loadTla } from './oracles/load-tla.ts';
 import type { Behaviours, Move } from './oracles/tla.ts';
+import { redacted } from './redaction.ts';
 import { defaultTimeoutMillis } from './run/run.ts';
 
 /** Connects one instance of the code to a specification. */
@@ -139,7 +140,7 @@ function tooManyRuns(runsMax: number): DriveOutcome {
 }
 
 function failedOutcome(finding: Finding, path: Path, runs: number): DriveOutcome {
-  const text = printableLines(`${describe(path)}\n\n${finding.explain()}`);
+  const text = printableLines(redacted(`${describe(path)}\n\n${finding.explain()}`));
   return finding.verdict === 'violation'
     ? { verdict: 'violation', runs, story: text }
     : { verdict: 'unknown', runs, ...withReason(finding.reasonCode, text) };
@@ -204,7 +205,7 @@ class DriveRun {
         this.#finding ??= uncaught(kind, error);
       },
     });
-    const stop = watchTurns(control, defaultTimeoutMillis, () => describe(path));
+    const stop = watchTurns(control, defaultTimeoutMillis, () => redacted(describe(path)));
     try {
       const driver = await this.#create(create);
       if (driver === undefined)

@@ -4,12 +4,12 @@ import { printable, printableLines } from '../harness/printable.ts';
 import { type ReasonCode, reasonLine } from '../harness/reasons.ts';
 import type { Gap } from './accounts.ts';
 import type { Doubt, Finding } from './finding.ts';
-import { redactKnown } from './race/secrets.ts';
+import { redacted, redactorOf } from './redaction.ts';
 import type { Recording, Row } from './run/recording.ts';
 import { toToken } from './search/token.ts';
 import type { Trial } from './search/trial.ts';
 import { describeVariation } from './search/variations.ts';
-import { table } from './table.ts';
+import { table, textsOf } from './table.ts';
 
 /** The result of a check. */
 export interface Result {
@@ -92,8 +92,14 @@ function relevantRows(recording: Recording, { kind, line }: Finding): readonly R
   return rows.slice(0, rowCountByLine.get(line) ?? rows.length);
 }
 
+/** The table and the paragraphs of a report, in which equal secrets have the same number. */
+function redactedParts(rows: readonly Row[], paragraphs: readonly string[]): readonly string[] {
+  const redact = redactorOf([...textsOf(rows), ...paragraphs]);
+  return [table(rows, redact), ...paragraphs.map(redact)];
+}
+
 const reportText = (paragraphs: readonly string[]): string =>
-  printableLines(paragraphs.map((text) => redactKnown(text)).join('\n\n'));
+  printableLines(paragraphs.join('\n\n'));
 
 export const replayAdvice = (token: string): string =>
   `To repeat this run, add the option\nreplay: '${token}'`;
@@ -106,27 +112,26 @@ export function reportViolation(
   const { program, recording } = trial;
   recording.printLogs();
   const token = toToken(program, recording);
-  const tableText = table(relevantRows(recording, finding));
   const advice = [...adviceFor(trial), describeVariation(trial) ?? [], ...notes].flat();
-  const paragraphs = [tableText, finding.explain(), ...advice, replayAdvice(token)];
+  const parts = redactedParts(relevantRows(recording, finding), [finding.explain(), ...advice]);
   return {
     verdict: 'violation',
-    story: reportText(paragraphs),
-    kind: finding.kind,
+    story: reportText([...parts, replayAdvice(token)]),
+    kind: redacted(finding.kind),
     token,
     calls: program.clients.flat().length,
     // The first line of the table is its header.
-    rows: tableText.split('\n').length - 1,
+    rows: parts[0]!.split('\n').length - 1,
   };
 }
 
 /** `trial` is the run that the reason is about, if there is one. Its own violation is shown too. */
 export function reportUnknown(reason: Doubt, trial?: Trial): Report {
   trial?.recording.printLogs();
-  const parts = [reason.explain()];
-  if (trial !== undefined && trial.recording.rows.length > 0)
-    parts.push(table(trial.recording.rows));
-  if (trial?.finding?.verdict === 'violation') parts.push(trial.finding.explain());
+  const rows = trial?.recording.rows ?? [];
+  const failure = trial?.finding?.verdict === 'violation' ? [trial.finding.explain()] : [];
+  const [tableText, cause, ...rest] = redactedParts(rows, [reason.explain(), ...failure]);
+  const parts = [cause!, ...(rows.length > 0 ? [tableText!] : []), ...rest];
   const { kind, reasonCode } = reason;
   const report = reportText([...parts, reasonLine(reasonCode)]);
   return { verdict: 'unknown', reasonCode, story: report, kind };
@@ -134,7 +139,7 @@ export function reportUnknown(reason: Doubt, trial?: Trial): Report {
 
 /** The first gap gives the result its code. */
 export function reportVacuous(gaps: readonly [Gap, ...Gap[]]): Report {
-  const texts = gaps.map(({ text }) => printable(text));
+  const texts = gaps.map(({ text }) => printable(redacted(text)));
   const reasons = [...new Set(gaps.map(({ reasonCode }) => reasonCode))].map(reasonLine);
   const report = [...texts, '', ...reasons].join('\n');
   return { verdict: 'vacuous', reasonCode: gaps[0].reasonCode, story: report };

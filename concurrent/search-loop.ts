@@ -9,6 +9,7 @@ import { Accounts, type Gap } from './accounts.ts';
 import { confirm } from './confirm.ts';
 import { type Doubt, unknown } from './finding.ts';
 import type { Test } from './options.ts';
+import { redacted } from './redaction.ts';
 import { type Result, reportUnknown, reportVacuous } from './result.ts';
 import type { Chooser, Program } from './run/events.ts';
 import { Budget } from './search/budget.ts';
@@ -307,7 +308,9 @@ export class SearchLoop {
     const isSlow = performance.now() - this.#startMillis > slowRunMillis * runs;
     if (isSlow && recording.hasOnlyFileHosts && this.#test.replay === undefined)
       console.error(
-        printableLines(`Run ${runs} fails, and is being confirmed:\n${finding!.explain()}`),
+        printableLines(
+          `Run ${runs} fails, and is being confirmed:\n${redacted(finding!.explain())}`,
+        ),
       );
   }
 
@@ -322,7 +325,7 @@ export class SearchLoop {
     return {
       verdict: 'ok',
       ...counts,
-      ...(remarks.length > 0 && { remarks: remarks.map(printable) }),
+      ...(remarks.length > 0 && { remarks: remarks.map(redacted).map(printable) }),
     };
   }
 

@@ -4,7 +4,7 @@
  */
 import { wrapText } from '../harness/lib/text.ts';
 import { printable } from '../harness/printable.ts';
-import { redactKnown } from './race/secrets.ts';
+import { redactorOf } from './redaction.ts';
 import type { Row } from './run/recording.ts';
 
 /** A longer table shows only its first and last rows. */
@@ -17,8 +17,14 @@ const textMax = 1000;
 /** The number of a client, counted from 0, or the name of a host. */
 type Column = number | string;
 
-export function table(allRows: readonly Row[]): string {
-  const rows = abridge(mergeGroups(allRows));
+export const textsOf = (rows: readonly Row[]): readonly string[] => rows.map(({ text }) => text());
+
+/** `redact` is that of the report, if the table is only a part of it. */
+export function table(allRows: readonly Row[], redact = redactorOf(textsOf(allRows))): string {
+  const rows = abridge(mergeGroups(allRows)).map((row) => ({
+    ...row,
+    text: () => redact(row.text()),
+  }));
   const columns = columnsOf(rows);
   // Each line has one more cell than there are columns, for the note.
   const header = [...columns.map(headingOf), ''];
@@ -65,7 +71,7 @@ function headingOf(column: Column): string {
 
 /** The cells of each line that a row takes. Only the first line has the note. */
 function linesOf(row: Row, columns: readonly Column[]): readonly (readonly string[])[] {
-  const text = row.column === undefined ? '' : printable(redactKnown(row.text()).slice(0, textMax));
+  const text = row.column === undefined ? '' : printable(row.text().slice(0, textMax));
   return wrapText(text, widthMax, { breakBefore: ' -> ', indent: '    ' }).map((line, index) => [
     ...columns.map((column) => (row.column === column ? line : '')),
     index === 0 ? printable(noteOf(row)) : '',

@@ -5,6 +5,7 @@
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { seededRandom } from '../../harness/lib/random.ts';
+import { readKnownSecrets } from '../redaction.ts';
 import { derivationSubstitutes, interceptComputations } from './computations.ts';
 import { areTimersReal, type Escape, watchEscapes } from './escapes.ts';
 import { active, aroundValue, interceptGlobals, type Lookup } from './globals.ts';
@@ -294,6 +295,7 @@ export class Control {
 /** Runs `body` with control of the process, and restores everything afterwards. */
 export async function withControl<T>(body: (control: Control) => Promise<T>): Promise<T> {
   const control = new Control();
+  readKnownSecrets();
   try {
     return await body(control);
   } finally {

@@ -30,6 +30,8 @@ export function showRow(line: string, rivals: readonly string[]): string {
     (differing.includes(key) ? 0 : 2) + Number(value.startsWith('{'));
   const shown = [...columns]
     .sort((one, other) => rank(one) - rank(other))
-    .map(([key, value]) => `${JSON.stringify(key)}:${excerpt(value, valueLengthMax)}`);
+    .map(([key, value]) =>
+      excerpt(`${JSON.stringify(key)}:${value}`, key.length + 3 + valueLengthMax),
+    );
   return excerpt(`${table} {${shown}}`, lengthMax);
 }

@@ -162,6 +162,8 @@ const concurrentLayers: readonly (readonly string[])[] = [
     'check-options.ts',
     'fault-tables.ts',
     'data.ts',
+    'redaction.ts',
+    'race/secrets.ts',
     'finding.ts',
   ],
   [

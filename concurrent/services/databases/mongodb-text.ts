@@ -1,19 +1,25 @@
 /** Describes MongoDB's commands and replies for a report. */
+import { hideSecrets, hideValue } from '../../redaction.ts';
 import type { Document } from './bson.ts';
 import { endsTransaction, listOf, type Message } from './mongodb-messages.ts';
 
-type Show = (value: unknown) => string;
+/** `name` is that of the field. */
+type Show = (value: unknown, name: string) => string;
 
-function written(value: unknown, show: Show): string {
-  if (Array.isArray(value)) return `[${value.map((one) => written(one, show)).join(', ')}]`;
-  if (typeof value !== 'object' || value === null) return show(value);
-  const fields = Object.entries(value).map(([key, one]) => `${key}: ${written(one, show)}`);
+function written(value: unknown, show: Show, name = ''): string {
+  if (Array.isArray(value)) return `[${value.map((one) => written(one, show, name)).join(', ')}]`;
+  if (typeof value !== 'object' || value === null) return show(value, name);
+  const fields = Object.entries(value).map(
+    // The value of an operator, such as `$in`, belongs to the field around it.
+    ([key, one]) => `${key}: ${written(one, show, key.startsWith('$') ? name : key)}`,
+  );
   return `{${fields.join(', ')}}`;
 }
 
-/** An ObjectId or a token is told from others by its end. */
-export function shownValue(value: unknown): string {
-  if (typeof value !== 'string') return String(value);
+/** An ObjectId or a long text is told from others by its end. */
+export function shownValue(given: unknown, name = ''): string {
+  if (typeof given !== 'string') return String(given);
+  const value = hideSecrets(hideValue(name, given));
   if (/^[\da-f]{24}$/.test(value)) return `..${value.slice(-6)}`;
   return `'${value.length > 26 ? `${value.slice(0, 17)}..${value.slice(-6)}` : value}'`;
 }

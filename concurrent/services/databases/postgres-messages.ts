@@ -2,7 +2,7 @@
  * The framing of PostgreSQL's messages.
  * https://www.postgresql.org/docs/current/protocol-message-formats.html
  */
-import { excerpt } from '../world.ts';
+import { excerpt, searchedBytes } from '../world.ts';
 import type { Backlog } from './server.ts';
 
 /** The body is in Latin-1, which keeps the bytes of any encoding. */
@@ -69,6 +69,16 @@ export function valuesOf(message: Buffer): readonly string[] {
   return Array.from({ length: message.readUInt16BE(start) }, () => {
     const length = message.readInt32BE(at);
     at += 4 + Math.max(length, 0);
-    return length < 0 ? 'null' : excerpt(message.subarray(at - length, at), 26);
+    return length < 0 ? 'null' : excerpt(message.subarray(at - length, at), searchedBytes);
+  });
+}
+
+/** The names of the columns in a RowDescription. 18 bytes follow each name. */
+export function columnNamesOf(message: Buffer): readonly string[] {
+  let at = 7;
+  return Array.from({ length: message.readUInt16BE(5) }, () => {
+    const [start, end] = [at, message.indexOf(0, at)];
+    at = end + 19;
+    return message.toString('utf8', start, end);
   });
 }

@@ -31,6 +31,7 @@ export const server = {
   backendKeyData: 'K',
   commandComplete: 'C',
   copyInResponse: 'G',
+  rowDescription: 'T',
   dataRow: 'D',
   error: 'E',
   notification: 'A',

@@ -3,6 +3,7 @@
  * virtual clock.
  */
 import { createHash } from 'node:crypto';
+import { hideValue } from '../../redaction.ts';
 import type { Address } from '../network.ts';
 import { excerpt } from '../world.ts';
 import type { Expiry } from './redis-expiry.ts';
@@ -47,6 +48,19 @@ export function flushAll({ named }: Pick<Run, 'named'>): readonly Word[] {
   const script =
     "for _, one in ipairs(ARGV) do redis.call('SELECT', one) redis.call('FLUSHDB') end return { ok = 'OK' }";
   return ['EVAL', script, 0, ...named];
+}
+
+/** The index of the key or the field whose value the argument `at` is, or else -1. */
+function nameIndexOf(command: string, at: number): number {
+  if (/^P?SETEX$/.test(command)) return at === 2 ? 0 : -1;
+  if (/^(GET)?SET(NX)?$/.test(command)) return at === 1 ? 0 : -1;
+  const valueParity = command.startsWith('H') ? 0 : 1;
+  return /^[HM]+SET(NX)?$/.test(command) && at % 2 === valueParity ? at - 1 : -1;
+}
+
+function shownWord(word: Buffer, name: Buffer | undefined, length?: number): string {
+  const hidden = hideValue(String(name ?? ''), String(word));
+  return excerpt(hidden === String(word) ? word : hidden, length);
 }
 
 export class RedisSession extends Session {
@@ -98,9 +112,8 @@ export class RedisSession extends Session {
   split(backlog: Backlog): readonly Request[] {
     return [...this.#requests.messages(backlog)].map(({ bytes, words }) => {
       const name = String(words[0]).toUpperCase();
-      const shown = words
-        .slice(name.startsWith('EVAL') ? 3 : 1, 12)
-        .map((word) => excerpt(word, 20));
+      const given = words.slice(name.startsWith('EVAL') ? 3 : 1, 12);
+      const shown = given.map((word, at) => shownWord(word, given[nameIndexOf(name, at)], 20));
       const text = excerpt([name, ...shown].join(' '));
       const start = async (): Promise<void> => {
         const setsIdleTime =
@@ -131,7 +144,7 @@ export class RedisSession extends Session {
       else
         this.result = message.words
           .slice(0, 12)
-          .map((word) => excerpt(word))
+          .map((word, at, all) => shownWord(word, at % 2 === 1 ? all[at - 1] : undefined))
           .join(' ');
       if (this.#hasScripts) {
         this.#run().strayedTo ??= stoppedScript.exec(message.bytes.toString('latin1'))?.[1];

@@ -3,6 +3,8 @@
  * grammar, and keeps the positions, so that everything which is not rewritten reaches the server
  * unchanged.
  */
+import { isSecretName } from '../../race/secrets.ts';
+import { hideLiteral, hideValue } from '../../redaction.ts';
 import { excerpt } from '../world.ts';
 
 export interface Token {
@@ -58,6 +60,69 @@ export function unquoted(
   return { prefix, quote, code: plain };
 }
 
+/** The words that end a value, unless they are inside its parentheses. */
+const afterValue = /^([,)]|where|and|or|from|on|returning|order|group|limit|for|then|join)$/;
+
+/** The index of the token after the value that begins at `from`. */
+function endOfValue(tokens: readonly Token[], from: number): number {
+  let at = from;
+  for (let depth = 0; at < tokens.length; at++) {
+    const { word } = tokens[at]!;
+    if (depth === 0 && afterValue.test(word)) break;
+    depth += Number(word === '(') - Number(word === ')');
+  }
+  return at;
+}
+
+/** The values that a statement inserts, assigns or compares, each with the name of its column. */
+function* namedValues(tokens: readonly Token[]): Generator<[string, readonly Token[]]> {
+  const nameAt = (at: number): string => tokens[at]?.text.replaceAll('"', '') ?? '';
+  let columns: string[] = [];
+  for (const [at, { word }] of tokens.entries()) {
+    if (/^(=|in|i?like)$/.test(word))
+      yield [nameAt(at - 1), tokens.slice(at + 1, endOfValue(tokens, at + 1))];
+    if (word === '(') columns = [];
+    if (word === ',' || word === ')') columns.push(nameAt(at - 1));
+    if (word !== 'values' || tokens[at - 1]?.word !== ')') continue;
+    for (let next = at; next === at || tokens[next]?.word === ','; next++) {
+      next++;
+      for (const column of columns) {
+        const end = endOfValue(tokens, next + 1);
+        yield [column, tokens.slice(next + 1, end)];
+        next = end;
+      }
+    }
+  }
+}
+
+/** Hides the values of columns that are named like secrets, and names the parameters' columns. */
+function withoutSecrets(sql: string): readonly [sql: string, columns: readonly string[]] {
+  const columns: string[] = [];
+  const edits = new Map<number, readonly [end: number, text: string]>();
+  for (const [name, value] of statementsOf(sql).flatMap((tokens) => [...namedValues(tokens)])) {
+    const literals = value.filter(({ text }) => text.startsWith("'"));
+    const parameters = value.filter((_, at) => value[at - 1]?.text === '$');
+    for (const { text } of parameters)
+      if (!isSecretName(columns[Number(text) - 1] ?? '')) columns[Number(text) - 1] = name;
+    // A number has no quotes, and neither has a parameter that was filled in for MySQL.
+    const isBare = literals.length + parameters.length === 0 && value.length > 0;
+    for (const { start, end } of isBare ? [{ ...value[0]!, end: value.at(-1)!.end }] : literals) {
+      const shown = hideLiteral(name, sql.slice(start, end));
+      if (shown !== sql.slice(start, end)) edits.set(start, [end, shown]);
+    }
+  }
+  const hidden = [...edits]
+    .sort(([one], [other]) => other - one)
+    .reduce((text, [start, [end, shown]]) => text.slice(0, start) + shown + text.slice(end), sql);
+  return [hidden, columns];
+}
+
+/** The parameters of a statement, or a row of its result. */
+export const shownValues = (values: readonly string[], columns: readonly string[]): string[] =>
+  values.map((value, at) =>
+    value === 'null' ? value : excerpt(hideValue(columns[at] ?? '', value), 26),
+  );
+
 const briefLength = 60;
 const lengthMax = 120;
 
@@ -73,12 +138,12 @@ const omissions: readonly (readonly [RegExp, string])[] = [
 
 /** A statement for the report. `values` are those of its parameters. */
 export function shortened(sql: string, values: readonly string[] = []): string {
+  const start = sql.slice(0, 10_000);
+  const [hidden, columns] = isSecretName(start) ? withoutSecrets(start) : [start, []];
+  const shown = shownValues(values, columns);
   const filled = (text: string): string =>
-    text.replace(/\$(\d+)/g, (name, at) => values[at - 1] ?? name);
-  let line = excerpt(
-    sql.slice(0, 10_000).replace(/('[^']*')|"(\w+)"|--.*/g, '$1$2'),
-    Infinity,
-  ).replace(/;$/, '');
+    text.replace(/\$(\d+)/g, (name, at) => shown[at - 1] ?? name);
+  let line = excerpt(hidden.replace(/('[^']*')|"(\w+)"|--.*/g, '$1$2'), Infinity).replace(/;$/, '');
   for (const [pattern, replacement] of omissions)
     if (filled(line).length > briefLength) line = line.replace(pattern, replacement);
   line = filled(line);

@@ -1,0 +1,140 @@
+/**
+ * Applies the rules of race/secrets.ts to the reports of checks. Most values of a check are
+ * generated, and explain the failure, so a name such as `token` hides only a value that could be a
+ * credential. Before a text is shortened, each secret in it is replaced by a marker of fixed
+ * length. A report then numbers its markers, so that equal secrets look equal, and others do not.
+ */
+import {
+  environmentSecrets,
+  isSecretName,
+  redactKnown,
+  withoutRandomText,
+} from './race/secrets.ts';
+
+/** A marker, or what is left of it in a text that was cut. */
+const marker = /\*\*\*#[\da-z]{0,4}/g;
+/** The markers of the secrets that were seen last, from the oldest. */
+const markers = new Map<string, string>();
+const markersMax = 10_000;
+let markerCount = 0;
+let knownSecrets: readonly string[] = [];
+
+/** Words of names that are as often those of fencing tokens, of keys of a cache or of errors. */
+const ambiguousWords = /token|key|code|hash|sess|sid|nonce|salt|signature|pass(?!w|phrase|$)/gi;
+const tokenName = /token|(api|access|private|signing|encryption).?key/i;
+/** A name with its sign, as in a URL, a header, JSON or SQL, and a list, a quotation or a word. */
+const namedValue =
+  /(?<![\w-])([\w-]+)(?:\\?["'] ?:|\\?["']?(?::(?= )| ?(?:=>|\|->|=))) ?(?=(\[[^\]]*|\\".*?(?:\\"|$)|"(?:[^"\\\n]|\\.)*"?|'(?:[^'\\\n]|\\.|'')*'?|`[^`\n]*`?|(?:Bearer |Basic |Token )?[^\s&;,"')}\]]+))/dg;
+const quotation = /^(\\?["'`])(.*?)(\1?)$/s;
+const quotationInList = /"(?:[^"\\]|\\.)*"?|'(?:[^'\\]|\\.)*'?/g;
+/** A word without quotes that is a keyword, a parameter, a column, a call or a pattern. */
+const expression =
+  /^(null|undefined|true|false|default|\$\d+|(.* )?\?( .*)?|[a-z]\w*\.[a-z_]+|\w+\(.*|([{<]|\.\+).*)$/is;
+/** A word, or a JWT with its dots. */
+const longWord = /\beyJ[\w-]{8,}\.[\w.-]+|[\w+-]{20,}/g;
+
+/** Must be called when a check begins, because a host has its own `process.env`. */
+export function readKnownSecrets(): void {
+  knownSecrets = environmentSecrets()
+    .filter(({ length }) => length >= 4)
+    .sort((first, second) => second.length - first.length);
+}
+
+function markerOf(secret: string): string {
+  const found =
+    markers.get(secret) ?? `***#${(markerCount++ % 36 ** 4).toString(36).padStart(4, '0')}`;
+  markers.delete(secret);
+  markers.set(secret, found);
+  if (markers.size > markersMax) markers.delete(markers.keys().next().value!);
+  return found;
+}
+
+/** Whether a word is a key or a digest, and not a UUID, an ObjectId, bytes or a function's name. */
+function isRandom(word: string): boolean {
+  if (/^(eyJ|[rs]k_(live|test)_|sk-|gh[oprsu]_|xox[a-z]-|glpat-)/.test(word)) return true;
+  return (word.match(/[a-z\d+]{20,}/gi) ?? []).some(
+    (run) =>
+      !/^(\d+|[\da-f]{20,24}|0x.*)$/.test(run) &&
+      withoutRandomText(run) !== run &&
+      run.replace(/[A-Z]?[a-z]{3,}/g, '').length > run.length / 3,
+  );
+}
+
+function isCredential(name: string, text: string): boolean {
+  // A value that was shortened has been judged before.
+  const [value = ''] = text.split('...');
+  if (!isSecretName(name) || name.endsWith('Error') || value.startsWith('***')) return false;
+  if (isSecretName(name.replace(ambiguousWords, ' '))) return value.length >= 3;
+  if (tokenName.test(name)) return value.length >= 6 && /\D/.test(value);
+  return (value.match(/[a-z\d]{8,}/gi) ?? []).some((run) => /\d\D|\D\d/.test(run));
+}
+
+/** The value of a field or a column, or its marker. */
+export const hideValue = (name: string, value: string): string =>
+  isCredential(name, value) ? markerOf(value) : value;
+
+/** The same for a value as a text writes it, with or without quotes. */
+export function hideLiteral(name: string, text: string): string {
+  if (text.startsWith('[')) return text.replace(quotationInList, (one) => hideLiteral(name, one));
+  const [, opening, value = '', closing] = quotation.exec(text) ?? [];
+  if (opening !== undefined) return opening + hideValue(name, value) + closing;
+  const [first = ''] = text.split(/[ +]/);
+  const isColumn = first === name || (/^[a-z]+(_[a-z]+)+$/.test(first) && isSecretName(first));
+  return isColumn || expression.test(text) ? text : hideValue(name, text);
+}
+
+function hideNamedValues(text: string): string {
+  let result = '';
+  let copiedUpTo = 0;
+  for (const { 0: head, 1: name, 2: value, indices } of text.matchAll(namedValue)) {
+    const [start, end] = indices![2]!;
+    // "Invalid token: expired" is a sentence.
+    const isProse = head === `${name}: ` && /^[a-z]+\.?$/.test(value!) && tokenName.test(name!);
+    const shown = start < copiedUpTo || isProse ? value : hideLiteral(name!, value!);
+    if (shown === value) continue;
+    result += text.slice(copiedUpTo, start) + shown;
+    copiedUpTo = end;
+  }
+  return result + text.slice(copiedUpTo);
+}
+
+/** Replaces each secret with its marker. */
+export function hideSecrets(text: string): string {
+  const unnamed = knownSecrets.reduce(
+    (rest, secret) => rest.replaceAll(secret, () => markerOf(secret)),
+    hideNamedValues(redactKnown(text, [])),
+  );
+  return unnamed.replace(longWord, (word) => (isRandom(word) ? markerOf(word) : word));
+}
+
+/** Replaces each secret with a digit, which a pattern for the text takes for any value. */
+export const blurSecrets = (text: string): string =>
+  hideSecrets(text).replace(marker, '0').replaceAll('***', '0');
+
+/**
+ * Returns the function that finishes each text of one report. A secret that has a name in one of
+ * the texts is also hidden in the others, unless it is short, or an ordinary word or number.
+ */
+export function redactorOf(texts: readonly string[]): (text: string) => string {
+  const used = new Set(texts.flatMap((text) => hideSecrets(text).match(marker) ?? []));
+  const secrets = [...markers]
+    .filter(([secret, found]) => used.has(found) && /^(?![a-z]+$|\d+$).{6}/s.test(secret))
+    .sort(([first], [second]) => second.length - first.length);
+  // `redactKnown` finds the forms of a secret that are quoted or cut.
+  const known = [...environmentSecrets(), ...secrets.flatMap(([one]) => (one[10] ? one : []))];
+  const numbers = new Map<string, number>();
+  const numbered = (found: string): string => {
+    if (!used.has(found)) return '***';
+    if (!numbers.has(found)) numbers.set(found, numbers.size + 1);
+    return `***${numbers.get(found)}`;
+  };
+  const hideWord = (text: string, [secret, found]: readonly [string, string]): string =>
+    text.includes(secret)
+      ? text.replace(new RegExp(`(?<!\\w)${secret.replace(/\W/g, '\\$&')}(?!\\w)`, 'g'), found)
+      : text;
+  return (text) =>
+    redactKnown(secrets.reduce(hideWord, hideSecrets(text)), known).replace(marker, numbered);
+}
+
+/** Finishes a text that stands alone. */
+export const redacted = (text: string): string => redactorOf([text])(text);

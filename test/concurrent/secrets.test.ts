@@ -1,0 +1,159 @@
+/** Reports end up in the logs of a build, so they show no credential, but still explain the bug. */
+import http from 'node:http';
+import { Redis } from 'ioredis';
+import pg from 'pg';
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { checkConcurrent, type Options } from '../../concurrent/concurrent.ts';
+import { showRow } from '../../concurrent/oracles/row-text.ts';
+import { described, shownValue } from '../../concurrent/services/databases/mongodb-text.ts';
+import { described as describedByMysql } from '../../concurrent/services/databases/mysql-text.ts';
+import { shortened } from '../../concurrent/services/databases/sql-text.ts';
+import { isInstalled, startPostgres, startRedis } from '../../scripts/dev/bench/databases.ts';
+import { serve, url } from './servers.ts';
+
+afterEach(() => vi.unstubAllEnvs());
+
+const apiKey = ['sk', 'live', 'FAKE51Hq8zXkP3vN7mRt2LwYc9'].join('_');
+const once = { calls: { go: {} }, clients: 1, callsMax: 1, runs: 3 };
+
+/** A test that passes each value to a dependency, and then fails. */
+const sending = (values: readonly unknown[], message = 'bug'): Options<object> => ({
+  create(env) {
+    const api = env.wrap('api', { send: async (_: unknown) => {} });
+    async function go(): Promise<void> {
+      for (const value of values) await api.send(value);
+      env.assert(false, message);
+    }
+    return { go };
+  },
+  ...once,
+});
+
+test('a report hides credentials before it shortens them, and its token repeats it', async () => {
+  const options = sending(
+    [
+      { password: 'hunter2FAKE' },
+      'hunter2FAKE',
+      { note: 'x'.repeat(30), key: apiKey },
+      `${'x '.repeat(20)}${apiKey}`,
+      JSON.stringify({ client_secret: 'a "FAKE" b' }),
+      { tokens: ['oneFAKE', 'twoFAKE'] },
+      new Map([['password', 'mapFAKE']]),
+    ],
+    'refused Authorization: Bearer headFAKE',
+  );
+  const { story, token, kind } = await checkConcurrent(options);
+  expect(`${story} ${kind}`).not.toMatch(/FAKE|sk_live/);
+  expect(story).toContain("send({ password: '***1' })");
+  expect((await checkConcurrent({ ...options, replay: token! })).story).toBe(story);
+});
+
+test('ordinary values stay visible, whatever their names are', async () => {
+  const texts = [
+    "{ token: 3, session: 's1', secret: null }",
+    "{ token: 'a', key: 'k1', password: 'b' }",
+    "{ token: 1893456000000, code: 'ECONNRESET' }",
+    "{ key: 'user:1234', passenger: 'alice', passed: 100 }",
+    "{ id: '1b9d6bcd-bbfd-4b2d-9b5d-ab8dfbbd4bed' }",
+    "{ id: '507f1f77bcf86cd799439011' }",
+  ];
+  const message = 'Invalid token: expired, in createOAuth2AuthorizationCode';
+  const values = texts.map((text) => Function(`return ${text}`)());
+  const { story } = await checkConcurrent(sending(values, message));
+  for (const text of [...texts, message]) expect(story).toContain(text);
+});
+
+test('hidden values have the same number exactly if they are equal', async () => {
+  const [first, second] = ['a', 'b'].map((end) => `${'FAKE'.repeat(30)}${end}`);
+  vi.stubEnv('API_TOKEN', 'envFAKE');
+  const values = [{ token: first }, { token: second }, { token: first }, 'envFAKE'];
+  const { story } = await checkConcurrent(sending(values, `got token=${second}`));
+  expect(story!.match(/\*\*\*\d*/g)!.join(' ')).toBe('***1 ***2 ***1 ***3 ***2 ***2');
+});
+
+test("a host's traffic is hidden too", async () => {
+  const { story } = await checkConcurrent({
+    async create(env) {
+      const answer = JSON.stringify({ id: 1, access_token: 'bodyFAKE'.repeat(9) });
+      await env.host('pay', () => http.createServer((_, reply) => reply.end(answer)).listen(80));
+      return { go: () => fetch('http://pay/c?token=urlFAKE77&n=2').then(() => env.assert(false)) };
+    },
+    ...once,
+  });
+  expect(story).toContain('GET /c?token=***1&n=2');
+  expect(story).not.toContain('FAKE');
+});
+
+test('the advice for an error has no credential, and still matches the error', async () => {
+  const error = new Error('refused password=wordFAKE for ann');
+  const create = () => ({ go: () => Promise.reject(error) });
+  const { story } = await checkConcurrent({ create, ...once });
+  expect(story).not.toContain('FAKE');
+  expect(String(error)).toMatch(new RegExp(/refusals: \/(.*)\//.exec(story!)![1]!));
+});
+
+test('a statement and a row hide the values of columns that are named like secrets', () => {
+  const long = `a FAKE, ${'and more '.repeat(20)}`;
+  const insert = { name: 'insert', body: { insert: 'u', documents: [{ n: 'ann', pwd: long }] } };
+  const texts = [
+    shortened('insert into public.users ("name", "password", n) values ($1, $2, 1)', ['ann', long]),
+    shortened("insert into u (password, name) values ('FAKE', 'bob'), (md5('FAKE'), 'ann')"),
+    shortened('update u set "password"=$2 where name = $1', ['ann', long]),
+    shortened("select 1 from u where name = 'ann' and u.api_key in ($1, $2)", ['1FAKE1', '2FAKE2']),
+    shortened('insert into u (a, b) values ($1, $2)', ['ann', apiKey]),
+    describedByMysql('insert into `u` (`name`, `password`) values (?, ?)', ['ann', 'a FAKE']),
+    describedByMysql('update u set password = ? where name = ?', ['a FAKE', 'ann']),
+    described(insert as never, shownValue),
+    showRow(`u ${JSON.stringify({ password: long, name: 'ann', about: long.slice(8) })}`, []),
+  ];
+  for (const text of texts) expect(text).toMatch(/^(?!.*FAKE).*ann/);
+  for (const sql of [
+    "update l set token = token + 1 where key = 'k1'",
+    'update u set password = excluded.password, secret = now()',
+    'insert into u (password, token) values (default, 3)',
+  ])
+    expect(shortened(sql)).toBe(sql);
+});
+
+describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
+  serve(startPostgres);
+  test('a result hides the columns that are named like secrets', async () => {
+    const { story } = await checkConcurrent({
+      async create(env) {
+        await env.database(url, {
+          reset: 'drop table if exists u; create table u (n text, password text)',
+        });
+        const pool = new pg.Pool({ connectionString: url });
+        async function go(): Promise<void> {
+          await pool.query('insert into u values ($1, reverse($2)) returning *', ['ann', 'EKAF']);
+          env.assert(false);
+        }
+        return { go };
+      },
+      ...once,
+    });
+    expect(story).toContain('(ann, ***1)');
+  });
+});
+
+describe.runIf(isInstalled('redis-server'))('Redis', () => {
+  serve(startRedis);
+  test('the value of a key or a field that is named like a secret is hidden', async () => {
+    const { story } = await checkConcurrent({
+      async create(env) {
+        await env.database(url, { reset: 'FLUSHDB; HSET old password oldFAKE' });
+        const redis = new Redis(url, { disableClientInfo: true });
+        async function go(): Promise<void> {
+          await redis.hset('u', 'name', 'ann', 'password', 'FAKE');
+          await redis.setex('otp:ann', 100, 'FAKE2');
+          await redis.set('token', 7, 'PX', 30_000);
+          await redis.hgetall('old');
+          env.assert(false);
+        }
+        return { go };
+      },
+      ...once,
+    });
+    expect(story).toMatch(/name ann password \*+1.*otp:ann 100 \*+2.*token 7 PX.*password \*+3/s);
+  });
+});

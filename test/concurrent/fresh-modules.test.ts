@@ -122,6 +122,57 @@ test('under node:test, a lock that an earlier check has left held is not a secon
   ]);
 });
 
+/** The hooks and the other tests log in both processes. `rest` ends the file. */
+const withHooks = (rest: string): string => `import * as runner from 'node:test';
+  const { after, afterEach, before, describe, test } = runner;
+  const say = (verdict) => () => log({ verdict });
+  before(say('before'));
+  after(say('after'));
+  test('earlier', () => check(() => {}).then(say('earlier')));
+  describe('other', () => {
+    before(say('other suite'));
+    test('shut?', say('namesake'));
+  });
+  describe('a (suite)', () => {
+    afterEach(say('afterEach'));
+    test('shut?', say('twin'));
+    test('shut?', async () => {
+      await new Promise(setImmediate);
+      await check(() => {});
+      log(await checkDoor());
+    });
+  });
+  ${rest}`;
+
+test.each([
+  ['and its teardown', '', ['before', 'afterEach', 'after'], ['after']],
+  [
+    'but no teardown that a later test must wait for',
+    `test('later', say('later'));`,
+    ['before', 'afterEach'],
+    ['later', 'after'],
+  ],
+])('under node:test, only the failing test runs again, %s', (_, rest, again, end) => {
+  const start = ['before', 'earlier', 'other suite', 'namesake', 'twin', 'afterEach'];
+  const results = run(withHooks(rest), ['--test', 'main.test.mjs']);
+  const verdicts = results.map(({ verdict }) => verdict);
+  // The failure is replayed twice: after shrinking, and as it was found.
+  expect(verdicts.join()).toMatch(
+    new RegExp(`^${start},(${again},){1,2}unknown,afterEach,${end}$`),
+  );
+  expect(summary(results[verdicts.indexOf('unknown')]!)).toEqual(inherited('door'));
+});
+
+test('under node:test, a test that the file awaits is replayed, and nothing after it', () => {
+  const program = `import { test } from 'node:test';
+    await test('earlier', () => log({ verdict: 'earlier' }));
+    await new Promise((resolve) => setTimeout(resolve, 20));
+    await test('shut?', () => checkDoor().then(log));
+    await test('later', () => {});
+    log({ verdict: 'end' });`;
+  expect(run(program).map(summary)).toEqual(['[earlier]', inherited('door'), '[end]']);
+});
+
 test('under Vitest, neither another test nor the global setup runs again', () => {
   const program = `import { describe, test } from 'vitest';
     test('other', () => log({ verdict: 'other' }));

@@ -1,6 +1,5 @@
 /** Sees the calls of modules in native code, for the guards of hosts and of `race`. */
 import { basename } from 'node:path';
-import { realProcess } from './real-process.ts';
 
 /** A call of a function, or a construction, which has no `self`. */
 interface NativeCall {
@@ -86,7 +85,10 @@ export function watchCalls(
 }
 
 /** `onLoad` gets each addon that the process loads, and may replace its exports. */
-export function watchAddons(onLoad: (file: string, module: { exports: unknown }) => void): void {
+export function watchAddons(
+  realProcess: NodeJS.Process,
+  onLoad: (file: string, module: { exports: unknown }) => void,
+): void {
   realProcess.dlopen = new Proxy(realProcess.dlopen, {
     apply(dlopen, self, args) {
       try {

@@ -93,7 +93,7 @@ function watchLoadedLibsql(): void {
 export function interceptAddons(): void {
   if (guardKey in realProcess) return;
   Object.defineProperty(realProcess, guardKey, { value: guard });
-  watchAddons(watchAddon);
+  watchAddons(realProcess, watchAddon);
   watchLoadedLibsql();
   for (const [file, module] of Object.entries(nodeRequire.cache))
     if (file.endsWith('.node')) watchAddon(file, module!);

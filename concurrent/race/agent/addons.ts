@@ -9,7 +9,7 @@ import { refuseWorkOfRace } from './threads.ts';
 const drivers = /node_modules[\\/]libpq[\\/]|query.engine[^\\/]*$/;
 
 export function guardAddons(): void {
-  watchAddons((file, module) => {
+  watchAddons(process, (file, module) => {
     if (isHarmless(file) || drivers.test(file)) return;
     const target = `the native addon ${packageNameOf(file)}`;
     module.exports = watchCalls(module.exports, () => void refuseWorkOfRace(target));

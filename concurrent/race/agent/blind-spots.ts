@@ -88,7 +88,7 @@ export function watchBlindSpots(onSpot: (spot: BlindSpot) => void): void {
 
 /** Reports the addons whose files match, as drivers in native code. */
 export function watchNativeDrivers(files: RegExp, target: string, text: string): void {
-  watchAddons((file, { exports }) => {
+  watchAddons(process, (file, { exports }) => {
     if (files.test(file)) reportNativeDriver(target, text, Object(exports));
   });
 }

@@ -22,16 +22,18 @@ let knownSecrets: readonly string[] = [];
 /** Words of names that are as often those of fencing tokens, of keys of a cache or of errors. */
 const ambiguousWords = /token|key|code|hash|sess|sid|nonce|salt|signature|pass(?!w|phrase|$)/gi;
 const tokenName = /token|(api|access|private|signing|encryption).?key/i;
-/** A name with its sign, as in a URL, a header, JSON or SQL, and a list, a quotation or a word. */
-const namedValue =
-  /(?<![\w-])([\w-]+)(?:\\?["'] ?:|\\?["']?(?::(?= )| ?(?:=>|\|->|=))) ?(?=(\[[^\]]*|\\".*?(?:\\"|$)|"(?:[^"\\\n]|\\.)*"?|'(?:[^'\\\n]|\\.|'')*'?|`[^`\n]*`?|(?:Bearer |Basic |Token )?[^\s&;,"')}\]]+))/dg;
+/** A name with its sign, as in a URL, a header, JSON or SQL. */
+const nameAndSign = /(?<![\w-])([\w-]+)(?:\\?["'] ?:|\\?["']?(?::(?= )| ?(?:=>|\|->|=))) ?/g;
+/** The value that follows: a list, a quotation or a word. */
+const valueAfterSign =
+  /\[[^\]]{0,9999}|\\".*?(?:\\"|$)|"(?:[^"\\\n]|\\.){0,9999}"?|'(?:[^'\\\n]|\\.|''){0,9999}'?|`[^`\n]*`?|(?:Bearer |Basic |Token )?[^\s&;,"')}\]]+/y;
 const quotation = /^(\\?["'`])(.*?)(\1?)$/s;
 const quotationInList = /"(?:[^"\\]|\\.)*"?|'(?:[^'\\]|\\.)*'?/g;
 /** A word without quotes that is a keyword, a parameter, a column, a call or a pattern. */
 const expression =
   /^(null|undefined|true|false|default|\$\d+|(.* )?\?( .*)?|[a-z]\w*\.[a-z_]+|\w+\(.*|([{<]|\.\+).*)$/is;
 /** A word, or a JWT with its dots. */
-const longWord = /\beyJ[\w-]{8,}\.[\w.-]+|[\w+-]{20,}/g;
+const longWord = /\beyJ[\w-]{8}[\w-]*\.[\w.-]+|[\w+-]{20}[\w+-]*/g;
 
 /** Must be called when a check begins, because a host has its own `process.env`. */
 export function readKnownSecrets(): void {
@@ -52,7 +54,7 @@ function markerOf(secret: string): string {
 /** Whether a word is a key or a digest, and not a UUID, an ObjectId, bytes or a function's name. */
 function isRandom(word: string): boolean {
   if (/^(eyJ|[rs]k_(live|test)_|sk-|gh[oprsu]_|xox[a-z]-|glpat-)/.test(word)) return true;
-  return (word.match(/[a-z\d+]{20,}/gi) ?? []).some(
+  return (word.slice(0, 9999).match(/[a-z\d+]{20,}/gi) ?? []).some(
     (run) =>
       !/^(\d+|[\da-f]{20,24}|0x.*)$/.test(run) &&
       withoutRandomText(run) !== run &&
@@ -66,7 +68,7 @@ function isCredential(name: string, text: string): boolean {
   if (!isSecretName(name) || name.endsWith('Error') || value.startsWith('***')) return false;
   if (isSecretName(name.replace(ambiguousWords, ' '))) return value.length >= 3;
   if (tokenName.test(name)) return value.length >= 6 && /\D/.test(value);
-  return (value.match(/[a-z\d]{8,}/gi) ?? []).some((run) => /\d\D|\D\d/.test(run));
+  return (value.match(/[a-z\d]{8}[a-z\d]*/gi) ?? []).some((run) => /\d\D|\D\d/.test(run));
 }
 
 /** The value of a field or a column, or its marker. */
@@ -86,14 +88,17 @@ export function hideLiteral(name: string, text: string): string {
 function hideNamedValues(text: string): string {
   let result = '';
   let copiedUpTo = 0;
-  for (const { 0: head, 1: name, 2: value, indices } of text.matchAll(namedValue)) {
-    const [start, end] = indices![2]!;
+  for (const { 0: head, 1: name = '', index } of text.matchAll(nameAndSign)) {
+    const start = index + head.length;
+    if (start < copiedUpTo || !isSecretName(name)) continue;
+    valueAfterSign.lastIndex = start;
+    const [value = ''] = valueAfterSign.exec(text) ?? [];
     // "Invalid token: expired" is a sentence.
-    const isProse = head === `${name}: ` && /^[a-z]+\.?$/.test(value!) && tokenName.test(name!);
-    const shown = start < copiedUpTo || isProse ? value : hideLiteral(name!, value!);
+    const isProse = head === `${name}: ` && /^[a-z]+\.?$/.test(value) && tokenName.test(name);
+    const shown = isProse ? value : hideLiteral(name, value);
     if (shown === value) continue;
     result += text.slice(copiedUpTo, start) + shown;
-    copiedUpTo = end;
+    copiedUpTo = start + value.length;
   }
   return result + text.slice(copiedUpTo);
 }

@@ -49,7 +49,8 @@ test('a host cannot open or change a real file through an addon of SQLite', asyn
   const { Database } = loadSqlite();
   const path = join(folder, 'app.db');
   writeFileSync(path, 'data');
-  const [real, memory] = [new Database(path), new Database(':memory:')];
+  const real = new Database(path);
+  const memory = new Database(':memory:');
   const statement = real.prepare('delete from job');
   reached = [];
   for (const main of [
@@ -69,7 +70,8 @@ test("the file of libsql's connection is known from the handle in `this`", async
     databaseOpen: (_: string) => ({}),
     databaseExecSync: (sql: string) => reached.push(sql),
   });
-  const [real, memory] = [databaseOpen('app.db'), databaseOpen(':memory:')];
+  const real = databaseOpen('app.db');
+  const memory = databaseOpen(':memory:');
   expect(await inHost(() => databaseExecSync.call(real, 'drop'))).toMatch(/real file app\.db/);
   expect(reached).toEqual([]);
   expect(await inHost(() => databaseExecSync.call(memory, 'drop'))).toBe('[ok]');
@@ -106,7 +108,8 @@ test('a host may call only an addon that is known to compute, and create may cal
 test('a package may set up its addon while a host imports it', async () => {
   const lmdb = join(folder, 'node_modules', 'lmdb');
   mkdirSync(lmdb, { recursive: true });
-  const [addon, server] = [join(lmdb, 'lmdb.node'), join(folder, 'server.cjs')];
+  const addon = join(lmdb, 'lmdb.node');
+  const server = join(folder, 'server.cjs');
   const { cache } = createRequire(import.meta.url);
   const exports = load('@lmdb/lmdb-linux-x64', { setUp() {}, open: () => reached.push('open') });
   cache[addon] = { exports, loaded: true } as NodeJS.Module;

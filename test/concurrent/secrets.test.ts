@@ -71,6 +71,11 @@ test('hidden values have the same number exactly if they are equal', async () =>
   expect(story!.match(/\*\*\*\d*/g)!.join(' ')).toBe('***1 ***2 ***1 ***3 ***2 ***2');
 });
 
+test('a very long value does not keep a report from being made', async () => {
+  const values = ['x'.repeat(20_000_000), `token="${'x'.repeat(20_000_000)}`];
+  expect((await checkConcurrent(sending(values))).story).toContain('send("xxx');
+});
+
 test("a host's traffic is hidden too", async () => {
   const { story } = await checkConcurrent({
     async create(env) {

@@ -77,7 +77,8 @@ export function valuesOf(message: Buffer): readonly string[] {
 export function columnNamesOf(message: Buffer): readonly string[] {
   let at = 7;
   return Array.from({ length: message.readUInt16BE(5) }, () => {
-    const [start, end] = [at, message.indexOf(0, at)];
+    const start = at;
+    const end = message.indexOf(0, start);
     at = end + 19;
     return message.toString('utf8', start, end);
   });

@@ -14,6 +14,8 @@ interface Look {
   readonly database: string;
   readonly rowCount: number;
   readonly writtenAt: string | null | undefined;
+  /** SQL that selects this table, if its last write is recent. */
+  readonly filter?: string;
   checksum?: string | null | undefined;
 }
 
@@ -43,25 +45,30 @@ export class OtherDatabases {
     outside.pathname = '/information_schema';
     this.#admin = new MysqlAdmin(outside.href, setup);
     this.#query = `select table_schema, table_name, table_rows, update_time,
-        update_time > now() - interval 3 second and data_length <= ${checksumBytesMax}
+        update_time > now() - interval 3 second, data_length <= ${checksumBytesMax}
       from information_schema.tables where table_type = 'BASE TABLE' and table_schema not in
         ('mysql', 'sys', 'information_schema', 'performance_schema', ${stringLiteral(database)})`;
   }
 
-  async look(catalogue: Catalogue): Promise<Looks> {
-    const looks = new Map<string, Look>();
+  /** With `earlier`, it reads only the row counts of its recent tables again, which is quick. */
+  async look(catalogue: Catalogue, earlier?: Looks): Promise<Looks> {
+    const looks = new Map(earlier);
     if (applicationDatabases(catalogue).length === 0) return looks;
-    const recent: string[] = [];
-    for (const [database, table, rows, writtenAt, isRecent] of await this.#admin.rows(
-      this.#query,
-    )) {
+    const queries = earlier
+      ? [...earlier.values()].flatMap(({ filter }) => (filter ? this.#query + filter : []))
+      : [this.#query];
+    const rows = queries.length > 0 ? (await this.#admin.all(queries.join(';'))).flat() : [];
+    const due: string[] = [];
+    for (const [database, table, rowCount, writtenAt, isRecent, isSmall] of rows) {
       const name = `${quoted(database!)}.${quoted(table!)}`;
-      looks.set(name, { database: database!, rowCount: Number(rows), writtenAt });
-      if (isRecent === '1') recent.push(name);
+      const filter = ` and table_schema = ${stringLiteral(database!)} and table_name = ${stringLiteral(table!)}`;
+      const look = { database: database!, writtenAt, ...(isRecent === '1' && { filter }) };
+      looks.set(name, { ...look, ...looks.get(name), rowCount: Number(rowCount) });
+      if (!earlier && isRecent === '1' && isSmall === '1') due.push(name);
     }
-    if (recent.length === 0) return looks;
-    const sums = await this.#admin.rows(`checksum table ${recent}`).catch(() => []);
-    for (const [at, name] of recent.entries()) looks.get(name)!.checksum = sums[at]?.[1];
+    if (due.length === 0) return looks;
+    const sums = await this.#admin.rows(`checksum table ${due}`).catch(() => []);
+    for (const [at, name] of due.entries()) looks.get(name)!.checksum = sums[at]?.[1];
     return looks;
   }
 

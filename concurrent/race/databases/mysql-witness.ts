@@ -33,7 +33,8 @@ import { type Looks, writesBetween } from './mysql-elsewhere.ts';
  * before its effect shows. So both are read again until they agree, and more often to end a doubt.
  */
 const readingsMax = 3;
-const readingsInDoubtMax = 15;
+const readingsInDoubtMax = 10;
+const recountsMax = 5;
 const rereadMillis = 10;
 
 const tablesQuery = `select object_name, count_write
@@ -56,6 +57,9 @@ const countsOf = (rows: Rows): Map<string, number> =>
 const sumOf = (counts: Counts, names: readonly string[]): number =>
   names.reduce((sum, name) => sum + (counts.get(name) ?? 0), 0);
 
+/** See `OtherDatabases.look`. */
+type LookElsewhere = (earlier?: Looks) => Promise<Looks>;
+
 interface Reading {
   readonly adminId: string;
   readonly time: string;
@@ -73,7 +77,7 @@ const growthOf = (start: Counts, now: Counts, names: readonly string[]): number 
 export class MysqlWitness implements Witness {
   readonly #admin: MysqlAdmin;
   readonly #connections: Connections;
-  readonly #lookElsewhere: () => Promise<Looks>;
+  readonly #lookElsewhere: LookElsewhere;
   /** The proxy's connections during this race, even the closed ones, and their counts. */
   readonly #wires = new Set<Wire>();
   readonly #own = new Map<string, number>();
@@ -88,7 +92,7 @@ export class MysqlWitness implements Witness {
   #hadVisitor = false;
   #hadDoubt = false;
 
-  constructor(admin: MysqlAdmin, connections: Connections, lookElsewhere: () => Promise<Looks>) {
+  constructor(admin: MysqlAdmin, connections: Connections, lookElsewhere: LookElsewhere) {
     this.#admin = admin;
     this.#connections = connections;
     this.#lookElsewhere = lookElsewhere;
@@ -175,12 +179,18 @@ export class MysqlWitness implements Witness {
 
   /** Reads the other databases and then the counters. Returns whether both fit the same moment. */
   async #readAgain(): Promise<boolean> {
-    const before = this.#last!.foreign;
-    if (!this.#hasPerformanceSchema)
-      this.#looks = await this.#lookElsewhere().catch(() => this.#looks);
-    this.#last = await this.#read();
-    const isStill = growthOf(before, this.#last.foreign, statementCounters) === 0;
-    return this.#last.isSettled && (isStill || this.#looks.size === 0);
+    const look = async (earlier?: Looks): Promise<void> => {
+      if (this.#hasPerformanceSchema) return;
+      this.#looks = await this.#lookElsewhere(earlier).catch(() => this.#looks);
+    };
+    for (let count = 0; count < recountsMax; count++) {
+      const before = this.#last!.foreign;
+      await look(count === 0 ? undefined : this.#looks);
+      this.#last = await this.#read();
+      if (this.#looks.size === 0 || growthOf(before, this.#last.foreign, statementCounters) === 0)
+        return this.#last.isSettled;
+    }
+    return false;
   }
 
   async #read(): Promise<Reading> {

@@ -269,7 +269,8 @@ export function mysqlAdapter(url: string): Adapter<MysqlState> {
     racesInServer: async (texts) => undividedRaces(texts),
     sharing: {
       consequences: () => readConsequences(admin),
-      witness: (connections) => new MysqlWitness(admin, connections, () => others.look(catalogue)),
+      witness: (connections) =>
+        new MysqlWitness(admin, connections, (earlier) => others.look(catalogue, earlier)),
       terminate: (ids) => Promise.allSettled(ids.map((id) => admin.all(`kill ${id}`))),
       exclusively: (action) => rows.exclusively(action).catch(refuse),
       plainTables,

@@ -207,7 +207,8 @@ export function testOtherWriters({ hasProof, trigger, create, connect }: Server)
   });
 
   test("keeps another program's update beside writes elsewhere, even the suite's", async () => {
-    const [elsewhere, ofWorker] = [await create(schema), await create(schema)];
+    const elsewhere = await create(schema);
+    const ofWorker = await create(schema);
     const { database, proxied, own, end } = await begin();
     await once(elsewhere, increment);
     await once(ofWorker.replace(new URL(ofWorker).host, new URL(proxied).host), increment);

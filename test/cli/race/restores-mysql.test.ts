@@ -211,21 +211,21 @@ for (const [name, isPresent, start] of [
       await client.end();
     });
 
-    test('a write elsewhere between two readings of the witness raises no doubt', async () => {
-      const [database, elsewhere] = [await create(twoTables), await create(twoTables)];
+    test('a write elsewhere during each slow reading of the witness raises no doubt', async () => {
+      const database = await create(twoTables);
+      const elsewhere = await create(twoTables);
       const admin = new MysqlAdmin(database);
       const others = new OtherDatabases(database, admin.database);
       onTestFinished(async () => void (await Promise.all([admin.close(), others.close()])));
       const catalogue = await readCatalogue(admin);
       const insert = () => sql(elsewhere, 'insert into changed values (1)');
-      let quietLook = 0;
-      let looks = 0;
-      const witness = new MysqlWitness(admin, { wires: () => [], ask: async () => {} }, () =>
-        others.look(catalogue).finally(() => quietLook > 0 && ++looks !== quietLook && insert()),
+      let isBusy = false;
+      const witness = new MysqlWitness(admin, { wires: () => [], ask: async () => {} }, (earlier) =>
+        others.look(catalogue, earlier).finally(() => isBusy && !earlier && insert()),
       );
       await witness.begin();
       await insert();
-      quietLook = 7;
+      isBusy = true;
       const own = { statements: [], tables: ['changed'], mayTruncate: false };
       expect(await witness.suspicion(own)).toEqual({ tables: [] });
     });

@@ -23,7 +23,11 @@ export async function finishLateWork(context: RaceContext): Promise<void> {
   // A worker may take a job until the rollback, and then need a new connection for it.
   const hasHandedOver = await ask('rollBackMemory');
   let waits = hasHandedOver ? takerRounds : 0;
-  await finish(context, isRepeated, async () => (await ask('fireTakersTimers')) || waits-- > 0);
+  await finish(
+    context,
+    isRepeated,
+    async () => (await ask('fireTakersTimers', 2 ** 31)) || waits-- > 0,
+  );
 }
 
 /** Must be called between runs, or waiting workers would use up the service's connections. */
@@ -36,7 +40,7 @@ async function finish(
   isRepeated: (owner: string) => boolean,
   startMore: () => Promise<boolean>,
 ): Promise<void> {
-  const { proxy, traffic } = context;
+  const { proxy, traffic, ask } = context;
   let count = 0;
   function claim(held: Held): boolean {
     if (!isRepeated(held.owner)) return false;
@@ -53,14 +57,20 @@ async function finish(
   try {
     traffic.deferred = traffic.deferred!.filter((held) => !claim(held));
     for (let round = 0; round < roundsMax && performance.now() < deadline; round++) {
-      if (!(await startMore()) && count === 0) break;
+      // A worker may be asleep in a transaction, and would not survive the loss of its connection.
+      const isAsleep = links().some(
+        ({ last, wire }) => isTaker(last!.owner) && wire.isInTransaction,
+      );
+      // The short timers go first, since a long one may lead another worker to an outside call.
+      if (isAsleep) await ask('fireTakersTimers', quietMillis * 2 ** round);
+      if (!(await startMore()) && !isAsleep && count === 0) break;
       count = 0;
       await proxy.until(isIdle, deadline - performance.now());
       await proxy.until(() => false, quietMillis);
     }
   } finally {
     traffic.claim = () => false;
-    // A worker may not survive the loss of its connection, so its last statement gets time to end.
+    // For the same reason, its last statement gets time to end.
     await proxy.until(isIdle, lastStatementMillis);
     // These would keep the restore waiting for their locks.
     for (const link of links()) if (link.wire.isBusy || link.wire.isInTransaction) link.destroy();

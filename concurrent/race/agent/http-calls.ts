@@ -1,9 +1,10 @@
 /** Records the responses to a request's own HTTP calls, and gives them to its repetitions. */
 import http from 'node:http';
+import { hasTakenJob } from './memory/hand-over.ts';
 import { memorySocket } from './memory-socket.ts';
 import { recordedRequests } from './outside-calls.ts';
 import { attributeCall, transport } from './strays.ts';
-import { current, type HttpCall, noteOutsideCall, patch, type Work } from './work.ts';
+import { current, type HttpCall, isRepeating, noteOutsideCall, patch, type Work } from './work.ts';
 
 const framingHeaders = /^(content-length|transfer-encoding|connection)$/i;
 const statusesWithoutBody = [204, 205, 304];
@@ -12,10 +13,18 @@ function newCall(method: string, host: string, path: string): HttpCall {
   return { host, target: `${method.toUpperCase()} ${host}${path.replace(/\?.*/s, '')}` };
 }
 
-/** Removes and returns the original's next response from this target. Each is replayed once. */
-function takeResponse(work: Work, { target }: HttpCall): HttpCall['response'] {
+type Answer = NonNullable<HttpCall['response']> | Error;
+
+/**
+ * Removes and returns the original's next response from this target, or else refuses the call. A
+ * worker with a repetition's job gets an empty success, because an error could end it for good.
+ */
+function answerOf(work: Work, { host, target }: HttpCall): Answer {
   const at = work.callsToReplay.findIndex((call) => call.target === target && call.response);
-  return at < 0 ? undefined : work.callsToReplay.splice(at, 1)[0]!.response;
+  if (at >= 0) return work.callsToReplay.splice(at, 1)[0]!.response!;
+  const refusal = noteOutsideCall(host, work)!;
+  if (isRepeating() || !hasTakenJob()) return refusal;
+  return { status: 200, headers: [['content-type', 'application/json']], body: Buffer.from('{}') };
 }
 
 /** Calls `onChunk` for each part of a stream's content, and with null at its end. */
@@ -61,13 +70,12 @@ function record(request: http.ClientRequest, call: HttpCall): void {
 
 /** Answers a repetition's call from the recording. A call without a recording fails. */
 function replay(request: http.ClientRequest, work: Work, call: HttpCall): void {
-  const response = takeResponse(work, call);
-  const error = response === undefined ? noteOutsideCall(call.host, work) : undefined;
+  const answer = answerOf(work, call);
   const socket = memorySocket();
   request.onSocket(socket);
   request.once('socket', () => {
-    if (response === undefined) return void socket.destroy(error);
-    const { status, headers, body } = response;
+    if (answer instanceof Error) return void socket.destroy(answer);
+    const { status, headers, body } = answer;
     socket.push(messageOf(`HTTP/1.1 ${status} ${http.STATUS_CODES[status]}`, headers, body));
   });
 }
@@ -103,10 +111,11 @@ function patchFetch(): void {
     if (!work || !url) return send();
     const call = newCall(method, url.host, url.pathname);
     if (work.isRepetition) {
-      const { status, headers, body } = takeResponse(work, call) ?? {};
-      if (status === undefined) throw noteOutsideCall(call.host, work);
+      const answer = answerOf(work, call);
+      if (answer instanceof Error) throw answer;
+      const { status, headers, body } = answer;
       const content = statusesWithoutBody.includes(status) ? null : body;
-      return new Response(content, { status, headers: headers! });
+      return new Response(content, { status, headers });
     }
     work.httpCalls.push(call);
     const response = await send();

@@ -35,7 +35,7 @@ const wordsOf = (name: string): string => name.replace(/[_\d]|(?<=[a-z])(?=[A-Z]
 
 export const isNamedForWork = (database: string): boolean => workWords.test(wordsOf(database));
 
-/** MongoDB's drivers use the database `test` if a URL names none, so real data often lives there. */
+/** A driver of MongoDB uses `test` if a URL names no database, so real data often lives there. */
 export const isNamedForTests = (database: string, isMongodb = false): boolean =>
   testWords.test(wordsOf(database)) &&
   !isNamedForWork(database) &&

@@ -166,8 +166,8 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
 
   test('a worker that delivers its job seconds after it has taken it does so once', async () => {
     const ran = await race(folder, await newDatabase(), fixture('slow-takers'), '--json');
-    const calls = ['/debounced', '/polled', '/serial', '/sleep', '/timeout'];
-    expect(JSON.parse(ran.stderr)).toEqual([...calls, 'stored', 'received']);
+    const calls = ['/debounced', '/later', '/polled', '/serial', '/sleep', '/timeout'];
+    expect(JSON.parse(ran.stderr)).toEqual([...calls, 'stored', 'received', { id: 1 }, { id: 2 }]);
     expect(resultOf(ran).verdict).toBe('ok');
   });
 

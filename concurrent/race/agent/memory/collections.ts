@@ -141,7 +141,7 @@ export function noteOuter(object: object): void {
 }
 
 /**
- * Must be called before a call such as `batch.push(await nextJob())`. A worker that has waited since
+ * Must be called before a call such as `batch.push(await nextJob())`. A worker that has waited from
  * before the race calls the method that is not patched, so its collection is cut back to this size.
  */
 export function noteAwaitedItem(collection: unknown, method: string): undefined {

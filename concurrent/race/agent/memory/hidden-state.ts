@@ -18,7 +18,7 @@ interface Guard {
   readonly instead?: () => unknown;
 }
 
-/** The contexts and iterators that are guarded, each with the functions that put its methods back. */
+/** The guarded contexts and iterators, each with the functions that put its methods back. */
 const guarded = new Map<object, readonly (() => void)[]>();
 
 const prototypesOf = (...classes: readonly { prototype: object }[]): readonly object[] =>

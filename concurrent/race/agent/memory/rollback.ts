@@ -47,10 +47,7 @@ export function watchMemory(server: http.Server, run: number): void {
   bypassFakeTimers(globals);
 }
 
-/**
- * Undoes the changes so far, and lets the workers end the jobs that they hold. Returns why some
- * memory cannot be put back, or undefined if all can.
- */
+/** Undoes the changes so far. Returns why some memory is not as it was, or undefined if all is. */
 export function rollBackMemory(): string | undefined {
   clearTimers();
   const lasting = unloadBrokenModules();
@@ -58,7 +55,6 @@ export function rollBackMemory(): string | undefined {
     noteFailure(
       `only a repetition has loaded ${lasting}, which may have opened a file or started an interval. Load it at the start`,
     );
-  releaseWorkers('draining');
   return undoChanges();
 }
 

@@ -10,6 +10,7 @@ import { hasTakenJob, passMarkOn } from './hand-over.ts';
 import { noteResource } from './late-modules.ts';
 import { noteFailure } from './undo-log.ts';
 import { callerKind } from './watched-code.ts';
+import { releaseTakers } from './workers.ts';
 
 /** The real functions, which are saved at the start because they are patched later. */
 const { clearTimeout, setTimeout: realTimeout } = timers;
@@ -143,9 +144,10 @@ function fire(timers: Iterable<NodeJS.Timeout>): boolean {
 
 export const fireTimers = (): boolean => fire(timeouts);
 
-export function fireTakersTimers(): boolean {
+export function fireTakersTimers(millisMax: number): boolean {
   roundsSinceRefusal++;
-  return fire(takersTimeouts);
+  releaseTakers(millisMax);
+  return fire([...takersTimeouts].filter((timer) => Number(lengthOf(timer)) <= millisMax));
 }
 
 /** Must be called after the last `fireTakersTimers`. A worker that still sleeps is usually idle. */

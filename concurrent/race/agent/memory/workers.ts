@@ -9,17 +9,16 @@ import { roleAt } from './watched-code.ts';
 
 /** The real function, which is saved at the start because a test may replace it. */
 const now = performance.now.bind(performance);
-/** A worker with a job may sleep this long, since it may be in the middle of a transaction. */
-const stepMillis = 20;
 
 /**
  * - `stopped`: the timers wait.
- * - `draining`: the queues have been rolled back, so a worker may end the job that it holds.
  * - `ending`: periodic workers run again, while their calls are still refused.
  * - `running`: no timer waits, because there is no race, or because a repetition needs a worker.
  */
-let state: 'stopped' | 'draining' | 'ending' | 'running' = 'running';
+let state: 'stopped' | 'ending' | 'running' = 'running';
 let stoppedAt = 0;
+/** The timers of workers with a job need not wait if they were set by then, and are this short. */
+let released = { at: 0, millisMax: 0 };
 /** Whether a timer has had to wait in this race. */
 let hasWaited = false;
 
@@ -35,7 +34,11 @@ export function releaseWorkers(next: typeof state): void {
   if (state !== 'running') state = next;
 }
 
-/** Lets the workers run, because a repetition may be stuck without them. Returns whether any has. */
+export function releaseTakers(millisMax: number): void {
+  released = { at: now(), millisMax };
+}
+
+/** Lets the workers run, since a repetition may need them. Returns whether any has been waiting. */
 export function wakeWorkers(): boolean {
   if (state !== 'stopped' || !hasWaited) return false;
   state = 'running';
@@ -58,7 +61,8 @@ export function gateOf({ millis, isPeriodic, isTakers }: Timer): () => boolean {
   const frame = callerFrame(2);
   return () => {
     if (state === 'running' || (state === 'ending' && isPeriodic)) return false;
-    const sleepsOnJob = state === 'stopped' && isTakers === true && millis > stepMillis;
+    const isReleased = setAt <= released.at && !(millis > released.millisMax);
+    const sleepsOnJob = state === 'stopped' && isTakers === true && !isReleased;
     const mustWait = (setAt < stoppedAt || sleepsOnJob) && roleAt(frame) === 'service';
     hasWaited ||= mustWait;
     return mustWait;

@@ -198,7 +198,9 @@ class Restorer {
     const now = await this.#adapter.save().catch((error): undefined => {
       if (change || this.interference !== undefined) throw error;
     });
-    const isSuspect = (table: string): boolean => !isAlone || suspects.includes(table);
+    // A doubt spares a table whose new rows are exactly those that the repetitions have inserted.
+    const isSuspect = (table: string, growth: number): boolean =>
+      !isAlone || (suspects.includes(table) && (isProven || mayBeOwn(table, growth + 1, growth)));
     if (last && now) this.#keepChanges([last, now], mayBeOwn, isSuspect);
     if (afterRun && now) this.#keepChanges([afterRun, now], () => false, isSuspect);
     if (!isAlone) this.interference ??= 'connected';
@@ -209,7 +211,7 @@ class Restorer {
   #keepChanges(
     [earlier, now]: readonly [Saved, Saved],
     isOwn: Explainer,
-    isSuspect: (table: string) => boolean,
+    isSuspect: (table: string, growth: number) => boolean,
   ): void {
     const before = this.#sharing.plainTables(earlier);
     const after = this.#sharing.plainTables(now);
@@ -217,7 +219,7 @@ class Restorer {
       // `rows` counts equal rows as one change.
       const growth = (after[table]?.length ?? 0) - (before[table]?.length ?? 0);
       if (!isOwn(table, rows.length, growth)) this.interference ??= `changed ${table}`;
-      else if (!isSuspect(table)) continue;
+      else if (!isSuspect(table, growth)) continue;
       const keys = this.#keptKeys.get(table) ?? new Set();
       for (const row of rows) keys.add(keyOf(row, now.keys?.get(table)));
       this.#keptKeys.set(table, keys);

@@ -108,6 +108,7 @@ test('a statement and a row hide the values of columns that are named like secre
     shortened('insert into u (a, b) values ($1, $2)', ['ann', apiKey]),
     describedByMysql('insert into `u` (`name`, `password`) values (?, ?)', ['ann', 'a FAKE']),
     describedByMysql('update u set password = ? where name = ?', ['a FAKE', 'ann']),
+    describedByMysql('insert into u (name, password) values (?, ?)', ['ann', 'one, FAKE']),
     described(insert as never, shownValue),
     showRow(`u ${JSON.stringify({ password: long, name: 'ann', about: long.slice(8) })}`, []),
   ];

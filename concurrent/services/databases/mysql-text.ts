@@ -56,7 +56,10 @@ function lineOf(sql: string, show: (token: Token) => string): string {
 /** A statement for the report. `values` are those of its parameters. */
 export function described(sql: string, values: readonly string[] = []): string {
   let next = 0;
-  return shortened(lineOf(sql, ({ text }) => (text === '?' ? (values[next++] ?? text) : text)));
+  const line = lineOf(sql, ({ text }) =>
+    text === '?' && next < values.length ? `$${++next}` : text,
+  );
+  return shortened(line, values);
 }
 
 /** The whole statement on one line, with `?` for each value. */

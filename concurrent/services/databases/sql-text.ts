@@ -104,7 +104,7 @@ function withoutSecrets(sql: string): readonly [sql: string, columns: readonly s
     const parameters = value.filter((_, at) => value[at - 1]?.text === '$');
     for (const { text } of parameters)
       if (!isSecretName(columns[Number(text) - 1] ?? '')) columns[Number(text) - 1] = name;
-    // A number has no quotes, and neither has a parameter that was filled in for MySQL.
+    // A number has no quotes.
     const isBare = literals.length + parameters.length === 0 && value.length > 0;
     for (const { start, end } of isBare ? [{ ...value[0]!, end: value.at(-1)!.end }] : literals) {
       const shown = hideLiteral(name, sql.slice(start, end));

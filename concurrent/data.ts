@@ -121,8 +121,7 @@ export function errorText(error: unknown): string {
 export function wordingOf(error: unknown): string {
   const { message = error } = Object(error);
   const [line = ''] = errorText(message).split('\n');
-  const start = blurSecrets(line).slice(0, 200);
-  return printable(JSON.stringify(start.replace(/[\w-]*\d[\w-]*/g, 'N')));
+  return printable(JSON.stringify(line.slice(0, 200).replace(/[\w-]*\d[\w-]*/g, 'N')));
 }
 
 /** A regular expression for the start of an error's text, with any numbers in it. */

@@ -19,8 +19,14 @@ const markersMax = 10_000;
 let markerCount = 0;
 let knownSecrets: readonly string[] = [];
 
-/** Words of names that are as often those of fencing tokens, of keys of a cache or of errors. */
-const ambiguousWords = /token|key|code|hash|sess|sid|nonce|salt|signature|pass(?!w|phrase|$)/gi;
+/** The results for recent texts, because the runs of a check show the same values many times. */
+const results = new Map<string, string>();
+const resultsMax = 1000;
+const rememberedLengthMax = 10_000;
+
+/** The names whose values are secrets however they look. `_` separates their words. */
+const passwordName =
+  /passw|passphrase|pwd|secret|credential|cookie|jwt|cv[vc]|card_?(num|no$)|credit_?card|social_?security|(^|_)((t?otp|pin|pw|ssn|pan|iban)(_|$)|(pass|auth|authorization)(_?(code|header))?$)/i;
 const tokenName = /token|(api|access|private|signing|encryption).?key/i;
 /** A name with its sign, as in a URL, a header, JSON or SQL. */
 const nameAndSign = /(?<![\w-])([\w-]+)(?:\\?["'] ?:|\\?["']?(?::(?= )| ?(?:=>|\|->|=))) ?/g;
@@ -37,6 +43,7 @@ const longWord = /\beyJ[\w-]{8}[\w-]*\.[\w.-]+|[\w+-]{20}[\w+-]*/g;
 
 /** Must be called when a check begins, because a host has its own `process.env`. */
 export function readKnownSecrets(): void {
+  results.clear();
   knownSecrets = environmentSecrets()
     .filter(({ length }) => length >= 4)
     .sort((first, second) => second.length - first.length);
@@ -66,9 +73,9 @@ function isCredential(name: string, text: string): boolean {
   // A value that was shortened has been judged before.
   const [value = ''] = text.split('...');
   if (!isSecretName(name) || name.endsWith('Error') || value.startsWith('***')) return false;
-  if (isSecretName(name.replace(ambiguousWords, ' '))) return value.length >= 3;
-  if (tokenName.test(name)) return value.length >= 6 && /\D/.test(value);
-  return (value.match(/[a-z\d]{8}[a-z\d]*/gi) ?? []).some((run) => /\d\D|\D\d/.test(run));
+  if (passwordName.test(name.replace(/(?<=[a-z])(?=[A-Z])|\W/g, '_'))) return value.length >= 3;
+  if (tokenName.test(name)) return value.length >= 6 && Number.isNaN(Number(value));
+  return (value.match(/[a-z\d]{8}[a-z\d]*/gi) ?? []).some((run) => /\d\D/.test(run));
 }
 
 /** The value of a field or a column, or its marker. */
@@ -105,6 +112,13 @@ function hideNamedValues(text: string): string {
 
 /** Replaces each secret with its marker. */
 export function hideSecrets(text: string): string {
+  if (text.length > rememberedLengthMax) return withMarkers(text);
+  if (results.size >= resultsMax) results.clear();
+  if (!results.has(text)) results.set(text, withMarkers(text));
+  return results.get(text)!;
+}
+
+function withMarkers(text: string): string {
   const unnamed = knownSecrets.reduce(
     (rest, secret) => rest.replaceAll(secret, () => markerOf(secret)),
     hideNamedValues(redactKnown(text, [])),

@@ -14,7 +14,7 @@ export type OnCall = (call: NativeCall) => ((result: unknown) => void) | undefin
 /** The packages whose addons only compute or profile. */
 const harmless = [
   /^(argon2|bcrypt|keccak|secp256k1|sodium-native|@node-rs\/.*)$/,
-  /^(bufferutil|utf-8-validate|re2|snappy|@mongodb-js\/zstd|@napi-rs\/snappy.*)$/,
+  /^(bufferutil|cpu-features|utf-8-validate|re2|snappy|@mongodb-js\/zstd|@napi-rs\/snappy.*)$/,
   /^@?(cbor|msgpackr)-extract|^(@(oxc-\w+|rolldown|rollup|swc|unrs)\/|@next\/swc|lightningcss)/,
   /^@(datadog|newrelic|sentry|sentry-internal)\//,
 ];

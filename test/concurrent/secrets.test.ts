@@ -4,6 +4,7 @@ import { Redis } from 'ioredis';
 import pg from 'pg';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { checkConcurrent, type Options } from '../../concurrent/concurrent.ts';
+import { wordingOf } from '../../concurrent/data.ts';
 import { showRow } from '../../concurrent/oracles/row-text.ts';
 import { described, shownValue } from '../../concurrent/services/databases/mongodb-text.ts';
 import { described as describedByMysql } from '../../concurrent/services/databases/mysql-text.ts';
@@ -54,10 +55,14 @@ test('ordinary values stay visible, whatever their names are', async () => {
     "{ token: 'a', key: 'k1', password: 'b' }",
     "{ token: 1893456000000, code: 'ECONNRESET' }",
     "{ key: 'user:1234', passenger: 'alice', passed: 100 }",
+    '{ tokens: 2.3333333, slotPrice: 120 }',
+    "{ authorizedAmount: 100, rootPath: '/a/b' }",
+    "{ authStatus: 'pending', key: 'customer1' }",
     "{ id: '1b9d6bcd-bbfd-4b2d-9b5d-ab8dfbbd4bed' }",
     "{ id: '507f1f77bcf86cd799439011' }",
   ];
-  const message = 'Invalid token: expired, in createOAuth2AuthorizationCode';
+  const message =
+    'Unauthorized: session over. Invalid token: expired, in createOAuth2AuthorizationCode';
   const values = texts.map((text) => Function(`return ${text}`)());
   const { story } = await checkConcurrent(sending(values, message));
   for (const text of [...texts, message]) expect(story).toContain(text);
@@ -69,6 +74,11 @@ test('hidden values have the same number exactly if they are equal', async () =>
   const values = [{ token: first }, { token: second }, { token: first }, 'envFAKE'];
   const { story } = await checkConcurrent(sending(values, `got token=${second}`));
   expect(story!.match(/\*\*\*\d*/g)!.join(' ')).toBe('***1 ***2 ***1 ***3 ***2 ***2');
+});
+
+test('two errors stay different although they differ only where a secret could be', () => {
+  const [first, second] = ['invalid', 'busy'].map((text) => new Error(`password: ${text}`));
+  expect(wordingOf(first)).not.toBe(wordingOf(second));
 });
 
 test('a very long value does not keep a report from being made', async () => {

@@ -38,6 +38,8 @@ const quotationInList = /"(?:[^"\\]|\\.)*"?|'(?:[^'\\]|\\.)*'?/g;
 /** A word without quotes that is a keyword, a parameter, a column, a call or a pattern. */
 const expression =
   /^(null|undefined|true|false|default|\$\d+|(.* )?\?( .*)?|[a-z]\w*\.[a-z_]+|\w+\(.*|([{<]|\.\+).*)$/is;
+/** A replay token looks like a key, but must stay whole. */
+const replayOption = /(\breplay: '[\w-]+')/;
 /** A word, or a JWT with its dots. */
 const longWord = /\beyJ[\w-]{8}[\w-]*\.[\w.-]+|[\w+-]{20}[\w+-]*/g;
 
@@ -151,8 +153,13 @@ export function redactorOf(texts: readonly string[]): (text: string) => string {
     text.includes(secret)
       ? text.replace(new RegExp(`(?<!\\w)${secret.replace(/\W/g, '\\$&')}(?!\\w)`, 'g'), found)
       : text;
-  return (text) =>
+  const redact = (text: string): string =>
     redactKnown(secrets.reduce(hideWord, hideSecrets(text)), known).replace(marker, numbered);
+  return (text) =>
+    text
+      .split(replayOption)
+      .map((part, at) => (at % 2 === 0 ? redact(part) : part))
+      .join('');
 }
 
 /** Finishes a text that stands alone. */

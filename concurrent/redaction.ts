@@ -23,6 +23,8 @@ let knownSecrets: readonly string[] = [];
 const results = new Map<string, string>();
 const resultsMax = 1000;
 const rememberedLengthMax = 10_000;
+/** A long text is searched in pieces, since a word of megabytes can overflow a pattern's stack. */
+const piece = /.{1,100000}/gs;
 
 /** The names whose values are secrets however they look. `_` separates their words. */
 const passwordName =
@@ -114,7 +116,7 @@ function hideNamedValues(text: string): string {
 
 /** Replaces each secret with its marker. */
 export function hideSecrets(text: string): string {
-  if (text.length > rememberedLengthMax) return withMarkers(text);
+  if (text.length > rememberedLengthMax) return text.replace(piece, withMarkers);
   if (results.size >= resultsMax) results.clear();
   if (!results.has(text)) results.set(text, withMarkers(text));
   return results.get(text)!;

@@ -55,7 +55,7 @@ test('a host cannot open or change a real file through an addon of SQLite', asyn
   reached = [];
   for (const main of [
     () => new Database(path),
-    () => new Database('new.db'),
+    () => new Database('/srv/new.db'),
     () => real.prepare('delete from job').run(),
     () => statement.run(),
     () => memory.prepare(`/* copy */ attach '${path}' as app`).run(),
@@ -70,9 +70,9 @@ test("the file of libsql's connection is known from the handle in `this`", async
     databaseOpen: (_: string) => ({}),
     databaseExecSync: (sql: string) => reached.push(sql),
   });
-  const real = databaseOpen('app.db');
+  const real = databaseOpen('/srv/app.db');
   const memory = databaseOpen(':memory:');
-  expect(await inHost(() => databaseExecSync.call(real, 'drop'))).toMatch(/real file app\.db/);
+  expect(await inHost(() => databaseExecSync.call(real, 'drop'))).toMatch(/real file \S*app\.db/);
   expect(reached).toEqual([]);
   expect(await inHost(() => databaseExecSync.call(memory, 'drop'))).toBe('[ok]');
 });

@@ -127,7 +127,7 @@ export class Ownership {
     const note = await readFile(this.#note, 'utf8').catch(() => '');
     const [, left = Number.NaN, digest, noted] = /^(\d+) ?(\w*)\n(.*)$/s.exec(note) ?? [];
     const hasSameSize = noted === identity && size === Number(left);
-    return hasSameSize && (digest === '' || digest === (await this.#digest()));
+    return hasSameSize && digest !== '' && digest === (await this.#digest());
   }
 
   /**

@@ -7,8 +7,13 @@
 import {
   environmentSecrets,
   isSecretName,
+  longWords,
+  looksRandom,
+  type Policy,
+  passwordName,
   redactKnown,
-  withoutRandomText,
+  tokenName,
+  withoutNamedValues,
 } from './race/secrets.ts';
 
 /** A marker, or what is left of it in a text that was cut. */
@@ -26,15 +31,6 @@ const rememberedLengthMax = 10_000;
 /** A long text is searched in pieces, since a word of megabytes can overflow a pattern's stack. */
 const piece = /.{1,100000}/gs;
 
-/** The names whose values are secrets however they look. `_` separates their words. */
-const passwordName =
-  /passw|passphrase|pwd|secret|credential|cookie|jwt|cv[vc]|card_?(num|no$)|credit_?card|social_?security|(^|_)((t?otp|pin|pw|ssn|pan|iban)(_|$)|(pass|auth|authorization)(_?(code|header))?$)/i;
-const tokenName = /token|(api|access|private|signing|encryption).?key/i;
-/** A name with its sign, as in a URL, a header, JSON or SQL. */
-const nameAndSign = /(?<![\w-])([\w-]+)(?:\\?["'] ?:|\\?["']?(?::(?= )| ?(?:=>|\|->|=))) ?/g;
-/** The value that follows: a list, a quotation or a word. */
-const valueAfterSign =
-  /\[[^\]]{0,9999}|\\".*?(?:\\"|$)|"(?:[^"\\\n]|\\.){0,9999}"?|'(?:[^'\\\n]|\\.|''){0,9999}'?|`[^`\n]*`?|(?:Bearer |Basic |Token )?[^\s&;,"')}\]]+/y;
 const quotation = /^(\\?["'`])(.*?)(\1?)$/s;
 const quotationInList = /"(?:[^"\\]|\\.)*"?|'(?:[^'\\]|\\.)*'?/g;
 /** A word without quotes that is a keyword, a parameter, a column, a call or a pattern. */
@@ -42,15 +38,12 @@ const expression =
   /^(null|undefined|true|false|default|\$\d+|(.* )?\?( .*)?|[a-z]\w*\.[a-z_]+|\w+\(.*|([{<]|\.\+).*)$/is;
 /** A replay token looks like a key, but must stay whole. */
 const replayOption = /(\breplay: '[\w-]+')/;
-/** A word, or a JWT with its dots. */
-const longWord = /\beyJ[\w-]{8}[\w-]*\.[\w.-]+|[\w+-]{20}[\w+-]*/g;
+const longWord = longWords('-_');
 
 /** Must be called when a check begins, because a host has its own `process.env`. */
 export function readKnownSecrets(): void {
   results.clear();
-  knownSecrets = environmentSecrets()
-    .filter(({ length }) => length >= 4)
-    .sort((first, second) => second.length - first.length);
+  knownSecrets = environmentSecrets().toSorted((first, second) => second.length - first.length);
 }
 
 function markerOf(secret: string): string {
@@ -64,11 +57,12 @@ function markerOf(secret: string): string {
 
 /** Whether a word is a key or a digest, and not a UUID, an ObjectId, bytes or a function's name. */
 function isRandom(word: string): boolean {
-  if (/^(eyJ|[rs]k_(live|test)_|sk-|gh[oprsu]_|xox[a-z]-|glpat-)/.test(word)) return true;
+  if (/^(eyJ(.{17}|.{8,}\..)|[rs]k_(live|test)_|sk-|gh[oprsu]_|xox[a-z]-|glpat-)/.test(word))
+    return true;
   return (word.slice(0, 9999).match(/[a-z\d+]{20,}/gi) ?? []).some(
     (run) =>
       !/^(\d+|[\da-f]{20,24}|0x.*)$/.test(run) &&
-      withoutRandomText(run) !== run &&
+      looksRandom(run) &&
       run.replace(/[A-Z]?[a-z]{3,}/g, '').length > run.length / 3,
   );
 }
@@ -96,23 +90,11 @@ export function hideLiteral(name: string, text: string): string {
   return isColumn || expression.test(text) ? text : hideValue(name, text);
 }
 
-function hideNamedValues(text: string): string {
-  let result = '';
-  let copiedUpTo = 0;
-  for (const { 0: head, 1: name = '', index } of text.matchAll(nameAndSign)) {
-    const start = index + head.length;
-    if (start < copiedUpTo || !isSecretName(name)) continue;
-    valueAfterSign.lastIndex = start;
-    const [value = ''] = valueAfterSign.exec(text) ?? [];
-    // "Invalid token: expired" is a sentence.
-    const isProse = head === `${name}: ` && /^[a-z]+\.?$/.test(value) && tokenName.test(name);
-    const shown = isProse ? value : hideLiteral(name, value);
-    if (shown === value) continue;
-    result += text.slice(copiedUpTo, start) + shown;
-    copiedUpTo = start + value.length;
-  }
-  return result + text.slice(copiedUpTo);
-}
+const onlyCredentials: Policy = ({ name, sign, value }) => {
+  // "Invalid token: expired" is a sentence, and `otp:ann` is a key of Redis.
+  const isProse = sign === ': ' && /^[a-z]+\.?$/.test(value) && tokenName.test(name);
+  return [isProse || sign === ':' ? value : hideLiteral(name, value)];
+};
 
 /** Replaces each secret with its marker. */
 export function hideSecrets(text: string): string {
@@ -125,7 +107,7 @@ export function hideSecrets(text: string): string {
 function withMarkers(text: string): string {
   const unnamed = knownSecrets.reduce(
     (rest, secret) => rest.replaceAll(secret, () => markerOf(secret)),
-    hideNamedValues(redactKnown(text, [])),
+    withoutNamedValues(redactKnown(text, []), onlyCredentials),
   );
   return unnamed.replace(longWord, (word) => (isRandom(word) ? markerOf(word) : word));
 }

@@ -1,8 +1,12 @@
 /** Keeps credentials out of reports, which end up in the logs and artifacts of a build. */
 
-/** The names of columns, fields and headers that suggest a secret. `author` does not count. */
-const secretName =
-  /token|secret|pass|pwd|cookie|auth(?!or(?!i[sz]))|session|credential|signature|jwt|otp|salt|hash|nonce|key|code|cv[vc]|card.?(number|num|no$)|credit.?card|social.?security|(^|[^a-z])(sid|sess|pin|pw|ssn|pan|iban)($|[^a-z])/i;
+/** The names whose values are secrets however they look. */
+export const passwordName =
+  /passw|passphrase|pwd|secret|credential|cookie|jwt|cv[vc]|card.?(num|no$)|credit.?card|social.?security|(^|[^a-z])((t?otp|pin|pw|ssn|pan|iban)($|[^a-z])|(pass|auth|authorization)(_?(code|header))?$)/i;
+export const tokenName = /token|(api|access|private|signing|encryption).?key/i;
+/** The other names of columns, fields and headers that suggest a secret. `author` does not. */
+const doubtfulName =
+  /pass|auth(?!or(?!i[sz]))|session|signature|otp|salt|hash|nonce|key|code|(^|[^a-z])(sid|sess)($|[^a-z])/i;
 /** Those of environment variables, which are fewer: `PWD` and `XDG_SESSION_TYPE` hold no secret. */
 const secretVariable =
   /(token|secret|password|passwd|passphrase|apikey)(_\w+)?$|(^|_)(pass|pw|key|credentials?|salt)$|_pwd$/i;
@@ -10,61 +14,74 @@ const secretVariable =
 const settingVariable = /_(file|path|dir|url|name|type|header|ttl|length|expir\w+)$/i;
 /** Values of such variables that protect nothing, and are ordinary words or numbers of a report. */
 const placeholder =
-  /^(\d{0,5}|true|false|none|null|test(ing)?|secret|pass(word)?|token|root|admin|user|postgres|mysql|redis|mongo|example)$/i;
+  /^(.{0,3}|\d{4,5}|true|false|none|null|test(ing)?|secret|pass(word)?|token|root|admin|user|postgres|mysql|redis|mongo|example)$/is;
 /** The shortest start of a secret that is hidden if a report has cut the rest off. */
 const startLengthMin = 6;
 /** The shortest known secret that is hidden. A shorter one, such as `1`, would hide other text. */
 const secretLengthMin = 4;
-/** Long runs of letters and digits: keys, digests, UUIDs and the parts of a JWT. */
-const randomText = /[\w+/=-]{20}[\w+/=-]*/g;
-/** The same in a command, whose paths and names of tests must stay. They consist of short words. */
-const randomWord = /\beyJ[\w.-]+|[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}|[A-Za-z\d+]{20,}/g;
+/** The pattern for a JWT, or for a long run of letters, digits and these signs, such as a key. */
+export const longWords = (signs: string): RegExp =>
+  new RegExp(`\\beyJ[${signs}\\w.+-]+|[${signs}A-Za-z\\d+]{20}[${signs}A-Za-z\\d+]*`, 'g');
+const randomText = longWords('-_/=');
+/** The paths and names of tests in a command must stay. They consist of short words. */
+const randomWord = RegExp(`[\\da-f]{8}(-[\\da-f]{4}){3}-[\\da-f]{12}|${longWords('').source}`, 'g');
 /** The password of a URL, which may itself contain `@` or `/`. */
 const urlPassword = /(:\/\/[^:/@\s]*:)\S{0,999}@/g;
-/** A name with its `=` or `:`, as in a URL, a connection string, a header or JSON inside a text. */
-const nameAndSign = /(?<![\w-])([\w-]+)\\?["']?(?:=|: ?)/g;
-/** The value that follows: a quoted text, the rest from a bracket on, or one word. */
+/** A name with its sign, as in a URL, a connection string, a header, JSON or SQL. */
+const nameAndSign = /(?<![\w-])([\w-]+)((?:\\?["'] ?)?: ?|\\?["']? ?(?:=>|\|->|=) ?)/g;
+/** The value that follows: a list, a quotation or a word. */
 const valueAfterSign =
-  /"(?:[^"\\]|\\.){0,999}"|'[^']*'|[{[].*|(?:Bearer |Basic |Token )?[^\s&;,}]+/sy;
+  /^(?:\[[^\]]{0,9999}|\\".*?(?:\\"|$)|"(?:[^"\\\n]|\\.){0,9999}"?|'(?:[^'\\\n]|\\.|''){0,9999}'?|`[^`\n]*`?|(?:Bearer |Basic |Token )?[^\s&;,"')}\]]*)/;
 /** A stored value in a server's error message, which an uncaught error of a driver repeats. */
 const quotedByServer =
   /(?<=Duplicate entry ).*(?= for key)|(?<=dup key: ).*|(?<=(?:syntax for|value for|literal|value)[\w ]{0,40}: )["'].*/gs;
 
-export const isSecretName = (name: string): boolean => secretName.test(name);
+export const isSecretName = (name: string): boolean =>
+  [passwordName, tokenName, doubtfulName].some((pattern) => pattern.test(name));
 
 export const withoutUrlPassword = (text: string): string => text.replace(urlPassword, '$1***@');
 
 /** Whether a long run of characters has a digit or many capitals, unlike an ordinary name. */
-const looksRandom = (run: string): boolean =>
+export const looksRandom = (run: string): boolean =>
   /\d/.test(run) || run.replace(/[^A-Z]/g, '').length >= 6;
 
 export const withoutRandomText = (text: string, pattern = randomText): string =>
   text.replace(pattern, (run) => (looksRandom(run) ? '***' : run));
 
-/** Hides each value whose name suggests a secret, as in `token=abc`. */
-function withoutNamedValues(text: string): string {
+type NamedValue = Readonly<Record<'name' | 'sign' | 'value' | 'after', string>>;
+/** Returns what a report shows of a value, and how many characters it leaves out after it. */
+export type Policy = (found: NamedValue) => readonly [shown: string, omitted?: number];
+
+/** Applies the policy to each value whose name suggests a secret, as in `token=abc`. */
+export function withoutNamedValues(text: string, policy: Policy): string {
   let result = '';
   let copiedUpTo = 0;
-  for (const { 0: head, 1: name, index } of text.matchAll(nameAndSign)) {
+  for (const { 0: head, 1: name = '', 2: sign = '', index } of text.matchAll(nameAndSign)) {
     const start = index + head.length;
-    valueAfterSign.lastIndex = start;
-    const isSecret = isSecretName(name!) && !name!.endsWith('Error');
-    const isInHiddenValue = index < copiedUpTo;
-    // A match moves `lastIndex` to the end of the value.
-    if (isInHiddenValue || !isSecret || !valueAfterSign.test(text)) continue;
-    result += `${text.slice(copiedUpTo, start)}***`;
-    copiedUpTo = valueAfterSign.lastIndex;
+    if (start < copiedUpTo || !isSecretName(name) || name.endsWith('Error')) continue;
+    const [value] = valueAfterSign.exec(text.slice(start))!;
+    const end = start + value.length;
+    const [shown, omitted = 0] = policy({ name, sign, value, after: text.slice(end) });
+    if (shown === value && omitted === 0) continue;
+    result += text.slice(copiedUpTo, start) + shown;
+    copiedUpTo = end + omitted;
   }
   return result + text.slice(copiedUpTo);
 }
 
+/** Hides a word to its end, and all that follows a bracket or a quotation that is not closed. */
+const everyValue: Policy = ({ sign, value, after }) => {
+  if (/^(["']).*(?<!\\)\1$/.test(value) && !/^\w/.test(after)) return ['***'];
+  const omitted = /^[{["']/.test(value) ? after.length : after.search(/[\s&;,}]|$/);
+  // In a shell, `KEY= npm test` sets an empty variable.
+  return sign === '= ' || value.length + omitted === 0 ? [value] : ['***', omitted];
+};
+
 /** The values of the environment variables that are named like secrets. */
 export function environmentSecrets(): readonly string[] {
-  return Object.entries(process.env).flatMap(([name, value = '']) =>
-    secretVariable.test(name) && !settingVariable.test(name) && !placeholder.test(value)
-      ? [value]
-      : [],
-  );
+  return Object.entries(process.env)
+    .filter(([name]) => secretVariable.test(name) && !settingVariable.test(name))
+    .flatMap(([, value = '']) => (placeholder.test(value) ? [] : [value]));
 }
 
 function withoutSecret(text: string, secret: string): string {
@@ -94,8 +111,8 @@ export function redactKnown(text: string, secrets = environmentSecrets()): strin
 
 /** Hides the given secrets, and everything else in the text that looks like a credential. */
 export function redact(text: string, secrets: readonly string[], random = randomText): string {
-  const withoutKnown = redactKnown(text, secrets);
-  return withoutRandomText(withoutNamedValues(withoutKnown.replace(quotedByServer, '***')), random);
+  const withoutKnown = redactKnown(text, secrets).replace(quotedByServer, '***');
+  return withoutRandomText(withoutNamedValues(withoutKnown, everyValue), random);
 }
 
 /** Whether the word after this flag is a secret. curl's `-u` takes `name:password`. */

@@ -18,6 +18,10 @@ test.each([
   ['https://a.example/?page=2&token=hunter2&x=1', 'https://a.example/?page=2&token=***&x=1'],
   ['Server=db;Password=hunter2;Port=1', 'Server=db;Password=***;Port=1'],
   ['{"user": "ann", "password": "hunter 2"}', '{"user": "ann", "password": ***}'],
+  ["set password = 'hunter 2', n = 1", 'set password = ***, n = 1'],
+  ['password=hun)ter]2 n=1', 'password=*** n=1'],
+  ['n=1 private_key="hunter\n2"', 'n=1 private_key=***'],
+  ['API_KEY= npm test', 'API_KEY= npm test'],
   ['Authorization: Bearer hunter2', 'Authorization: ***'],
   ['https://a.example:8080/ann', 'https://a.example:8080/ann'],
 ])('a row shows %j as %j', (text, shown) => {

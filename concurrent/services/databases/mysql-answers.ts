@@ -2,14 +2,16 @@
  * Reads the server's answer to one MySQL command, packet by packet. No packet says that it is the
  * last, so each kind of answer has a generator, which returns at its end.
  */
+import { isSecretName } from '../../race/secrets.ts';
 import {
   binaryValue,
   capabilities,
   Fields,
   isSet,
   payloadMax,
-  shownValue,
+  textValue,
 } from './mysql-packets.ts';
+import { shownValues } from './sql-text.ts';
 
 export type Reading = Generator<void, void, Buffer>;
 
@@ -21,15 +23,20 @@ export interface State {
   isLoggedIn: boolean;
 }
 
+interface Column {
+  readonly name: string;
+  readonly type: number;
+}
+
 export interface Prepared {
   readonly sql: string;
   id?: number;
   /** It has not been executed yet. */
   isNew: boolean;
   parameters: number;
-  /** The types of the parameters and of the columns, which are sent only if they change. */
+  /** The types of the parameters, and the columns, which are sent only if they change. */
   parameterTypes: readonly number[];
-  columnTypes: readonly number[];
+  columns: readonly Column[];
 }
 
 export interface Answer {
@@ -85,7 +92,7 @@ export class AnswerReader {
     statement.parameters = fields.integer(2);
     yield* this.#columns(statement.parameters);
     if (statement.parameters > 0 && this.#hasEof) yield;
-    statement.columnTypes = yield* this.#columns(columns);
+    statement.columns = yield* this.#columns(columns);
     if (columns > 0 && this.#hasEof) yield;
   }
 
@@ -101,14 +108,16 @@ export class AnswerReader {
     } while (this.answer.error === undefined && this.#state.status & moreResults);
   }
 
-  /** `types` are those of the columns, if the rows are binary. */
-  *rows(types?: readonly number[]): Reading {
+  *rows(columns: readonly Column[], isBinary: boolean): Reading {
     const { answer } = this;
+    const names = columns.map(({ name }) => name);
+    const types = isBinary ? columns.map(({ type }) => type) : undefined;
     for (answer.count = 0; ; answer.count++) {
       const packet = yield* this.#next();
       if (packet[0] === error || (packet[0] === eof && packet.length < payloadMax))
         return this.#noteEnd(packet);
-      if (answer.rows.length < shownRowsMax) answer.rows.push(valuesOf(packet, types).join(', '));
+      if (answer.rows.length < shownRowsMax)
+        answer.rows.push(shownValues(valuesOf(packet, types), names).join(', '));
     }
   }
 
@@ -118,23 +127,18 @@ export class AnswerReader {
 
   *#resultSet(header: Fields, statement: Prepared | undefined): Reading {
     const count = header.count();
-    if (!(this.#state.extended & cachedColumns) || header.isAtEnd || header.integer(1) !== 0) {
-      const types = yield* this.#columns(count);
-      if (statement !== undefined) statement.columnTypes = types;
-    }
+    const isCached = this.#state.extended & cachedColumns && !header.isAtEnd && !header.integer(1);
+    const columns = isCached ? (statement?.columns ?? []) : yield* this.#columns(count);
+    if (statement !== undefined) statement.columns = columns;
     if (this.#hasEof) this.#noteEnd(yield* this.#next());
     if (!this.#hasEof || !(this.#state.status & cursorExists))
-      yield* this.rows(statement?.columnTypes);
+      yield* this.rows(columns, statement !== undefined);
   }
 
-  /** The type and the flags are at a fixed distance from the end of a definition. */
-  *#columns(count: number): Generator<void, readonly number[], Buffer> {
-    const types: number[] = [];
-    while (types.length < count) {
-      const [type = 0, flags = 0] = (yield* this.#next()).subarray(-6);
-      types.push(type | (flags & 0x20 ? 0x8000 : 0));
-    }
-    return types;
+  *#columns(count: number): Generator<void, readonly Column[], Buffer> {
+    const columns: Column[] = [];
+    while (columns.length < count) columns.push(columnOf(yield* this.#next()));
+    return columns;
   }
 
   /** Skips MariaDB's progress reports. */
@@ -160,6 +164,16 @@ export class AnswerReader {
   }
 }
 
+/** An alias must not reveal a secret, so a column that is named like one keeps its own name. */
+function columnOf(definition: Buffer): Column {
+  const fields = new Fields(definition);
+  // The catalogue, the database and the table's two names come first.
+  const [alias = '', own = ''] = Array.from({ length: 6 }, () => String(fields.counted())).slice(4);
+  // The type and the flags are at a fixed distance from the end.
+  const [type = 0, flags = 0] = definition.subarray(-6);
+  return { name: isSecretName(own) ? own : alias, type: type | (flags & 0x20 ? 0x8000 : 0) };
+}
+
 function valuesOf(row: Buffer, types: readonly number[] | undefined): readonly string[] {
   const fields = new Fields(row, types ? 1 : 0);
   if (types !== undefined) {
@@ -167,6 +181,6 @@ function valuesOf(row: Buffer, types: readonly number[] | undefined): readonly s
     return types.map((type, at) => (isSet(nulls, at + 2) ? 'null' : binaryValue(fields, type)));
   }
   const values: string[] = [];
-  while (!fields.isAtEnd) values.push(shownValue(fields.counted()));
+  while (!fields.isAtEnd) values.push(textValue(fields.counted()));
   return values;
 }

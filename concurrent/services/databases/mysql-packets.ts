@@ -2,7 +2,7 @@
  * The packets of the client/server protocol of MySQL and MariaDB, and the values in them.
  * https://dev.mysql.com/doc/dev/mysql-server/latest/PAGE_PROTOCOL.html
  */
-import { excerpt } from '../world.ts';
+import { excerpt, searchedBytes } from '../world.ts';
 import type { Backlog } from './server.ts';
 
 export interface Packet {
@@ -135,8 +135,9 @@ const nullType = 6;
 const dateTypes = [7, 10, 12];
 const unsignedFlag = 0x8000;
 
-export const shownValue = (bytes: Buffer | undefined): string =>
-  bytes === undefined ? 'null' : excerpt(bytes, 26);
+/** A value is shortened later, when the name of its column tells whether it is a secret. */
+export const textValue = (bytes: Buffer | undefined): string =>
+  bytes === undefined ? 'null' : excerpt(bytes, searchedBytes);
 
 /** The next value of the binary protocol, for the report. `type` includes the flag for unsigned. */
 export function binaryValue(fields: Fields, type: number): string {
@@ -149,7 +150,7 @@ export function binaryValue(fields: Fields, type: number): string {
   if (kind === floatType) return String(padded(4).readFloatLE());
   if (kind === doubleType) return String(padded(8).readDoubleLE());
   if (kind === nullType) return 'null';
-  if (!dateTypes.includes(kind)) return shownValue(fields.counted());
+  if (!dateTypes.includes(kind)) return textValue(fields.counted());
   const date = new Fields(fields.counted() ?? Buffer.alloc(0));
   const [year, month, day, ...time] = [2, 1, 1, 1, 1, 1].map((length) =>
     String(date.integer(length)).padStart(2, '0'),

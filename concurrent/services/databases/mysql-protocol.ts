@@ -222,7 +222,7 @@ export class MysqlProtocol {
       isNew: true,
       parameters,
       parameterTypes: [],
-      columnTypes: [],
+      columns: [],
     };
     const prepared = this.#prepared.set(lastPrepared, statement);
     return {
@@ -236,7 +236,7 @@ export class MysqlProtocol {
   #execute(code: number, fields: Fields): Details {
     const statement = this.#prepared.get(fields.integer(4));
     if (statement === undefined) return { read: single };
-    if (code === codes.fetch) return { read: (reader) => reader.rows(statement.columnTypes) };
+    if (code === codes.fetch) return { read: (reader) => reader.rows(statement.columns, true) };
     const { sql, isNew: isSequel } = statement;
     const details: Details = { sql, isSequel, read: (reader) => reader.results(sql, statement) };
     statement.isNew = false;

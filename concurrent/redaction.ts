@@ -9,6 +9,7 @@ import {
   isSecretName,
   longWords,
   looksRandom,
+  nameAndSign,
   type Policy,
   passwordName,
   redactKnown,
@@ -22,6 +23,8 @@ const marker = /\*\*\*#[\da-z]{0,4}/g;
 const markers = new Map<string, string>();
 const markersMax = 10_000;
 let markerCount = 0;
+/** Whether a ULID among them has had only ordinary names. One without a name may be a session's. */
+const isOrdinaryUlid = new Map<string, boolean>();
 let knownSecrets: readonly string[] = [];
 
 /** The results for recent texts, because the runs of a check show the same values many times. */
@@ -29,7 +32,9 @@ const results = new Map<string, string>();
 const resultsMax = 1000;
 const rememberedLengthMax = 10_000;
 /** A long text is searched in pieces, since a word of megabytes can overflow a pattern's stack. */
-const piece = /.{1,100000}/gs;
+const pieceLength = 100_000;
+/** How far from the end of a piece a secret that spans it, or its name, is looked for. */
+const borderLength = 10_000;
 
 const quotation = /^(\\?["'`])(.*?)(\1?)$/s;
 const quotationInList = /"(?:[^"\\]|\\.)*"?|'(?:[^'\\]|\\.)*'?/g;
@@ -39,6 +44,14 @@ const expression =
 /** A replay token looks like a key, but must stay whole. */
 const replayOption = /(\breplay: '[\w-]+')/;
 const longWord = longWords('-_');
+/** A ULID begins with its time. The digits 0 and 1 do not occur in a key in Base32. */
+const ulid = /^0[0-3][\dA-HJKMNP-TV-Z]{24}$/;
+const namedUlid = new RegExp(`${nameAndSign.source}\\\\?["']?(?:Bearer )?(0\\w{25})\\b`, 'g');
+/** A name and a value that says who holds a lock. `token winter-27` could be a password. */
+const holder =
+  /(^|_)(lock|lease|fenc(e|ing)|owner)_?token [a-z]{1,12}([-_:]\d{1,3})+$|^\w+ (client|worker|node|owner|token)[-_:]?\d{1,3}$/i;
+/** A name and the start of a calculation, as in `tokens = capacity - used`. */
+const calculation = /^\w*[Tt]oken(s\w* \(*[a-z_]+|s? \(*[\d.]+) [-+*/] /;
 
 /** Must be called when a check begins, because a host has its own `process.env`. */
 export function readKnownSecrets(): void {
@@ -51,7 +64,9 @@ function markerOf(secret: string): string {
     markers.get(secret) ?? `***#${(markerCount++ % 36 ** 4).toString(36).padStart(4, '0')}`;
   markers.delete(secret);
   markers.set(secret, found);
-  if (markers.size > markersMax) markers.delete(markers.keys().next().value!);
+  if (markers.size <= markersMax) return found;
+  const [oldest = ''] = markers.keys();
+  for (const map of [markers, isOrdinaryUlid]) map.delete(oldest);
   return found;
 }
 
@@ -71,14 +86,20 @@ function isCredential(name: string, text: string): boolean {
   // A value that was shortened has been judged before.
   const [value = ''] = text.split('...');
   if (!isSecretName(name) || name.endsWith('Error') || value.startsWith('***')) return false;
-  if (passwordName.test(name.replace(/(?<=[a-z])(?=[A-Z])|\W/g, '_'))) return value.length >= 3;
-  if (tokenName.test(name)) return value.length >= 6 && Number.isNaN(Number(value));
+  const words = name.replace(/(?<=[a-z])(?=[A-Z])|\W/g, '_');
+  if (passwordName.test(words)) return value.length >= 3;
+  if (tokenName.test(name))
+    return value.length >= 6 && Number.isNaN(Number(value)) && !holder.test(`${words} ${value}`);
   return (value.match(/[a-z\d]{8}[a-z\d]*/gi) ?? []).some((run) => /\d\D/.test(run));
 }
 
 /** The value of a field or a column, or its marker. */
-export const hideValue = (name: string, value: string): string =>
-  isCredential(name, value) ? markerOf(value) : value;
+export function hideValue(name: string, value: string): string {
+  if (name === '' || !ulid.test(value)) return isCredential(name, value) ? markerOf(value) : value;
+  // Only the whole report tells whether a ULID may be shown.
+  isOrdinaryUlid.set(value, !isSecretName(name) && isOrdinaryUlid.get(value) !== false);
+  return markerOf(value);
+}
 
 /** The same for a value as a text writes it, with or without quotes. */
 export function hideLiteral(name: string, text: string): string {
@@ -87,24 +108,44 @@ export function hideLiteral(name: string, text: string): string {
   if (opening !== undefined) return opening + hideValue(name, value) + closing;
   const [first = ''] = text.split(/[ +]/);
   const isColumn = first === name || (/^[a-z]+(_[a-z]+)+$/.test(first) && isSecretName(first));
-  return isColumn || expression.test(text) ? text : hideValue(name, text);
+  const isExpression = expression.test(text) || calculation.test(`${name} ${text}`);
+  return isColumn || isExpression ? text : hideValue(name, text);
 }
 
-const onlyCredentials: Policy = ({ name, sign, value }) => {
+const onlyCredentials: Policy = ({ name, sign, value, after }) => {
   // "Invalid token: expired" is a sentence, and `otp:ann` is a key of Redis.
   const isProse = sign === ': ' && /^[a-z]+\.?$/.test(value) && tokenName.test(name);
-  return [isProse || sign === ':' ? value : hideLiteral(name, value)];
+  const isCalculation = calculation.test(`${name} ${value}${after.slice(0, 3)}`);
+  return [isProse || isCalculation || sign === ':' ? value : hideLiteral(name, value)];
 };
+
+/** Whether a cut at this place leaves each secret whole, and together with its name. */
+function maySplit(text: string, at: number): boolean {
+  const left = text.slice(at - borderLength, at);
+  const right = text.slice(at, at + borderLength);
+  return right === '' || withMarkers(left) + withMarkers(right) === withMarkers(left + right);
+}
+
+function* piecesOf(text: string): Generator<string> {
+  for (let start = 0; start < text.length; ) {
+    let end = start + pieceLength;
+    // A secret may be longer than a piece, so the attempts have a limit.
+    for (let left = 20; left > 0 && !maySplit(text, end); left--) end += 997;
+    yield text.slice(start, end);
+    start = end;
+  }
+}
 
 /** Replaces each secret with its marker. */
 export function hideSecrets(text: string): string {
-  if (text.length > rememberedLengthMax) return text.replace(piece, withMarkers);
+  if (text.length > rememberedLengthMax) return [...piecesOf(text)].map(withMarkers).join('');
   if (results.size >= resultsMax) results.clear();
   if (!results.has(text)) results.set(text, withMarkers(text));
   return results.get(text)!;
 }
 
 function withMarkers(text: string): string {
+  for (const [, name = '', , value = ''] of text.matchAll(namedUlid)) hideValue(name, value);
   const unnamed = knownSecrets.reduce(
     (rest, secret) => rest.replaceAll(secret, () => markerOf(secret)),
     withoutNamedValues(redactKnown(text, []), onlyCredentials),
@@ -116,6 +157,8 @@ function withMarkers(text: string): string {
 export const blurSecrets = (text: string): string =>
   hideSecrets(text).replace(marker, '0').replaceAll('***', '0');
 
+const isId = (value: string) => isOrdinaryUlid.get(value) && !knownSecrets.includes(value);
+
 /**
  * Returns the function that finishes each text of one report. A secret that has a name in one of
  * the texts is also hidden in the others, unless it is short, or an ordinary word or number.
@@ -125,11 +168,13 @@ export function redactorOf(texts: readonly string[]): (text: string) => string {
   const secrets = [...markers]
     .filter(([secret, found]) => used.has(found) && /^(?![a-z]+$|\d+$).{6}/s.test(secret))
     .sort(([first], [second]) => second.length - first.length);
+  const ids = new Map(secrets.flatMap(([one, found]) => (isId(one) ? [[found, one]] : [])));
   // `redactKnown` finds the forms of a secret that are quoted or cut.
   const known = [...environmentSecrets(), ...secrets.flatMap(([one]) => (one[10] ? one : []))];
   const numbers = new Map<string, number>();
   const numbered = (found: string): string => {
     if (!used.has(found)) return '***';
+    if (ids.has(found)) return ids.get(found)!;
     if (!numbers.has(found)) numbers.set(found, numbers.size + 1);
     return `***${numbers.get(found)}`;
   };

@@ -28,7 +28,7 @@ const randomWord = RegExp(`[\\da-f]{8}(-[\\da-f]{4}){3}-[\\da-f]{12}|${longWords
 /** The password of a URL, which may itself contain `@` or `/`. */
 const urlPassword = /(:\/\/[^:/@\s]*:)\S{0,999}@/g;
 /** A name with its sign, as in a URL, a connection string, a header, JSON or SQL. */
-const nameAndSign = /(?<![\w-])([\w-]+)((?:\\?["'] ?)?: ?|\\?["']? ?(?:=>|\|->|=) ?)/g;
+export const nameAndSign = /(?<![\w-])([\w-]+)((?:\\?["'] ?)?: ?|\\?["']? ?(?:=>|\|->|=) ?)/g;
 /** The value that follows: a list, a quotation or a word. */
 const valueAfterSign =
   /^(?:\[[^\]]{0,9999}|\\".*?(?:\\"|$)|"(?:[^"\\\n]|\\.){0,9999}"?|'(?:[^'\\\n]|\\.|''){0,9999}'?|`[^`\n]*`?|(?:Bearer |Basic |Token )?[^\s&;,"')}\]]*)/;

@@ -1,15 +1,24 @@
 /** Reports end up in the logs of a build, so they show no credential, but still explain the bug. */
+import { execFileSync } from 'node:child_process';
 import http from 'node:http';
 import { Redis } from 'ioredis';
+import mariadb from 'mariadb';
+import mysql from 'mysql2/promise';
 import pg from 'pg';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { checkConcurrent, type Options } from '../../concurrent/concurrent.ts';
 import { wordingOf } from '../../concurrent/data.ts';
 import { showRow } from '../../concurrent/oracles/row-text.ts';
+import { redacted } from '../../concurrent/redaction.ts';
 import { described, shownValue } from '../../concurrent/services/databases/mongodb-text.ts';
 import { described as describedByMysql } from '../../concurrent/services/databases/mysql-text.ts';
-import { shortened } from '../../concurrent/services/databases/sql-text.ts';
-import { isInstalled, startPostgres, startRedis } from '../../scripts/dev/bench/databases.ts';
+import { shortened, shownValues } from '../../concurrent/services/databases/sql-text.ts';
+import {
+  isInstalled,
+  mysqlServers,
+  startPostgres,
+  startRedis,
+} from '../../scripts/dev/bench/databases.ts';
 import { serve, url } from './servers.ts';
 
 afterEach(() => vi.unstubAllEnvs());
@@ -68,6 +77,38 @@ test('ordinary values stay visible, whatever their names are', async () => {
   for (const text of [...texts, message]) expect(story).toContain(text);
 });
 
+test('a token that names its holder stays visible, unlike one that could be a password', () => {
+  const visible = "{ lockToken: 'client-1', lease_token: 'pod:2:17', token: 'worker2' }";
+  expect(redacted(visible)).toBe(visible);
+  const hidden =
+    "token: 'winter-27', unlockToken: 'winter-28', lockToken: 'f81d4fae', pw: 'node-1'";
+  expect(redacted(hidden)).toBe(
+    "token: '***1', unlockToken: '***2', lockToken: '***3', pw: '***4'",
+  );
+});
+
+test('a ULID is visible only if it has an ordinary name, and no name of a secret', async () => {
+  const ulid = (end: string): string => `01ARZ3NDEKTSV4RRFFQ69G5FA${end}`;
+  const values = [ulid('A'), { id: ulid('A') }, ulid('B'), { id: ulid('C') }, { sid: ulid('C') }];
+  const { story } = await checkConcurrent(sending(values));
+  expect(story!.match(/01AR\w+|\*{3}\d/g)).toEqual([ulid('A'), ulid('A'), '***1', '***2', '***2']);
+  const row = shownValues([ulid('D'), ulid('E')], ['order_id', 'token']).join(' ');
+  expect(redacted(row)).toBe(`${ulid('D')} ***1`);
+  expect(redacted(`id=${ulid('F')}, Authorization: Bearer ${ulid('F')}`)).not.toContain('01AR');
+  // A key in Base32 can have the same length.
+  expect(redacted("id: 'JBSWY3DPEHPK3PXPJBSWY3DPEH'")).toBe("id: '***1'");
+});
+
+test('a calculation with tokens stays visible, unlike a token before a dash', () => {
+  for (const value of ['10 - used', 'capacity - used', '(capacity - used) * 2']) {
+    const sql = `update buckets set tokens = ${value} where id = 1`;
+    expect(redacted(shortened(sql))).toBe(sql);
+  }
+  expect(redacted('token = abcdefgh - expired, tokens=10-abcdef')).toBe(
+    'token = ***1 - expired, tokens=***2',
+  );
+});
+
 test('hidden values have the same number exactly if they are equal', async () => {
   const [first, second] = ['a', 'b'].map((end) => `${'FAKE'.repeat(30)}${end}`);
   vi.stubEnv('API_TOKEN', 'envFAKE');
@@ -81,10 +122,26 @@ test('two errors stay different although they differ only where a secret could b
   expect(wordingOf(first)).not.toBe(wordingOf(second));
 });
 
-test('a very long value does not keep a report from being made', async () => {
-  const values = ['x'.repeat(20_000_000), `token="${'x'.repeat(20_000_000)}`];
-  expect((await checkConcurrent(sending(values))).story).toContain('send("xxx');
+test('a very long value does not keep a report from being made', () => {
+  const address = (path: string): string => new URL(path, import.meta.url).href;
+  const script = `import { show } from '${address('../../concurrent/data.ts')}';
+    console.log(show('x'.repeat(10_000_000)), show('token=' + 'x'.repeat(10_000_000)));`;
+  // A long word overflows the stack only of a pattern that V8 has not optimized.
+  const flags = ['--no-regexp-optimization', '--import', address('../read-typescript.js')];
+  const output = execFileSync(process.execPath, [...flags, '--input-type=module', '-e', script]);
+  expect(String(output)).toMatch(/^"xxx.* "token=\*{3}/);
 });
+
+test.each([`password: 'a FAKE b FAKE'`, apiKey])(
+  'a long message hides %s where two of its pieces meet',
+  (secret) => {
+    for (let before = 1; before < secret.length; before += 3) {
+      const padding = ' '.repeat(100_000 - before);
+      const shown = redacted(`${padding}${secret} end`).trim();
+      expect(shown).toBe(redacted(`${secret} end`));
+    }
+  },
+);
 
 test("a host's traffic is hidden too", async () => {
   const { story } = await checkConcurrent({
@@ -151,6 +208,42 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
     expect(story).toContain('(ann, ***1)');
   });
 });
+
+for (const { name, isPresent, start } of mysqlServers)
+  describe.runIf(isPresent)(name, () => {
+    serve(async () => {
+      const server = await start();
+      const root = await mysql.createConnection(server.url);
+      await root.query('create database app_test').finally(() => root.end());
+      return { ...server, url: server.url.replace(/mysql$/, 'app_test') };
+    });
+    test('a result hides the columns that are named like secrets', async () => {
+      const long = 'FAKE '.repeat(9);
+      const { story } = await checkConcurrent({
+        async create(env) {
+          await env.database(url, {
+            reset: `drop table if exists u; create table u (n text, password text);
+              insert into u values ('a', '${long}1'), ('b', '${long}2')`,
+          });
+          async function go(): Promise<void> {
+            const connection = await mysql.createConnection(url);
+            await connection.query('select * from u');
+            await connection.execute('select n, password as p from u');
+            await connection.end();
+            // With this driver, MariaDB names the columns only when it prepares the statement.
+            const to = `${url.replace('mysql', 'mariadb')}?connectTimeout=0`;
+            const other = await mariadb.createConnection(to);
+            await other.execute('select * from u').finally(() => other.end());
+            env.assert(false);
+          }
+          return { go };
+        },
+        ...once,
+      });
+      expect(story).not.toContain('FAKE');
+      expect(story!.split('(a, ***1) (b, ***2)')).toHaveLength(4);
+    });
+  });
 
 describe.runIf(isInstalled('redis-server'))('Redis', () => {
   serve(startRedis);

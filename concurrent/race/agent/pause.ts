@@ -17,9 +17,9 @@
  */
 import { syncBuiltinESMExports } from 'node:module';
 import net from 'node:net';
-import { performance } from 'node:perf_hooks';
 import timers from 'node:timers';
 import promises from 'node:timers/promises';
+import { beginSleep, now } from './memory/sleeps.ts';
 import {
   isOfTaker,
   isPending,
@@ -32,7 +32,7 @@ import {
 } from './memory/timers.ts';
 import { gateOf } from './memory/workers.ts';
 import { isCalledByApplication } from './source-lines.ts';
-import { current, type Method, patch, type Work } from './work.ts';
+import { current, isRepeating, type Method, patch, type Work } from './work.ts';
 
 /** The shortest pausable timer. A shorter timer may drive a pool that a repetition needs. */
 const pausableFromMillis = 500;
@@ -51,9 +51,8 @@ const recheckMillis = 20;
 /** The length from which a timer overflows. Node then fires it at once. */
 const overflowMillis = 2 ** 31;
 
-/** The real functions, which are saved at the start because fake timers replace them. */
+/** The real function, which is saved at the start because fake timers replace it. */
 export const { setTimeout: sleep } = promises;
-const now = performance.now.bind(performance);
 /** The actions that wait for the end of the pause. */
 const waiting: (() => void)[] = [];
 /** The application's periodic timers, with their periods. */
@@ -165,7 +164,8 @@ function patchedTimeout(setTimeout: Method): Method {
     const isTakers = isOfTaker(millis);
     const kind = isTakers ? 'plain' : classifyTimeout(millis, work);
     const isPausable = !isTakers && isPausableTimeout(millis, work);
-    const mustWait = gateOf({ millis, isTakers, isPeriodic: kind === 'poller' });
+    const wait = beginSleep(isTakers);
+    const mustWait = gateOf(wait, millis, kind === 'poller');
     function fire(this: NodeJS.Timeout): void {
       if ((isPausable && isPaused) || mustWait()) return void this.refresh();
       if (mayBePoller(millis, work)) lastFired.set(millis, now());
@@ -174,7 +174,7 @@ function patchedTimeout(setTimeout: Method): Method {
     if (kind === 'limit') return setStoppableTimeout(setTimeout, fire, millis);
     const timer = setTimeout(fire, delayArgument);
     noteTimer(timer, 'timeout');
-    if (isTakers) noteTakersTimer(timer);
+    noteTakersTimer(timer, wait);
     if (kind === 'awaited') work!.awaitedTimers.push(timer);
     if (kind === 'poller') addPoller(timer, millis);
     return timer;
@@ -185,14 +185,16 @@ function patchedTimeout(setTimeout: Method): Method {
 function patchedInterval(setInterval: Method): Method {
   return (callback, millis, ...args) => {
     if (typeof callback !== 'function') return setInterval(callback, millis, ...args);
+    const wait = beginSleep(isOfTaker(millis));
     const isPoller = millis <= pollMillisMax && isCalledByApplication(1);
-    const isPausable = millis >= pausableFromMillis && !current.getStore()?.isRepetition;
-    const mustWait = gateOf({ millis, isPeriodic: true });
+    const isPausable = !wait.isTakers && millis >= pausableFromMillis && !isRepeating();
+    const mustWait = gateOf(wait, millis, true);
     function fireOrSkip(this: NodeJS.Timeout): void {
       if (!(isPausable && isPaused) && !mustWait()) callback.apply(this, args);
     }
     const timer = setInterval(fireOrSkip, millis, ...args);
     noteTimer(timer, 'interval');
+    noteTakersTimer(timer, wait);
     if (isPoller) addPoller(timer, Number(millis));
     return timer;
   };
@@ -207,14 +209,14 @@ function patchPromiseTimers(): void {
     const work = current.getStore();
     const isLimit = work && millis > awaitedUpToMillis && isPausableTimeout(millis, work);
     const due = suiteTime() + Number(millis);
-    const isTakers = isOfTaker(Number(millis));
-    const isStopped = gateOf({ millis, isTakers });
+    const wait = beginSleep(isOfTaker(Number(millis)));
+    const isStopped = gateOf(wait, millis);
     const mustWait = (): boolean =>
-      (isLimit && !isTakers && due - suiteTime() > limitToleranceMillis) || isStopped();
+      (isLimit && !wait.isTakers && due - suiteTime() > limitToleranceMillis) || isStopped();
     // Each further timeout fails if the signal has been aborted in the meantime.
     const goOn = (value: unknown): unknown =>
-      mustWait() ? setTimeout(recheckMillis, ...rest).then(goOn) : value;
-    return noteSleep(setTimeout, [millis, ...rest], isTakers).then(goOn);
+      mustWait() ? noteSleep(setTimeout, [recheckMillis, ...rest], wait).then(goOn) : value;
+    return noteSleep(setTimeout, [millis, ...rest], wait).then(goOn);
   });
 }
 

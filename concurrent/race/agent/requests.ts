@@ -12,6 +12,7 @@ import type { Remote } from '../rpc.ts';
 import { reportUnseenStatements } from './blind-spots.ts';
 import { mutationOf, type Routed, routeOf, secretsOf } from './describe-request.ts';
 import { pairsOf, tap } from './http-calls.ts';
+import { noteRequest } from './memory/sleeps.ts';
 import { afterPause } from './pause.ts';
 import { isPushedTo } from './pushes.ts';
 import { undelivered } from './strays.ts';
@@ -168,6 +169,7 @@ function observe(exchange: Exchange, ask: Remote<CommandMethods>, keepAlive: Kee
     keepAlive.until(ask('answered', work.id, answer)).then(deliver);
   }
 
+  noteRequest();
   undelivered.set(work, exchange.server);
   response.once('close', abandon);
   afterEnd(response, reportAnswer);

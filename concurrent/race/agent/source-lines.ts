@@ -113,6 +113,10 @@ function rawFrames(limit: number): readonly string[] {
 /** The stack's line for the caller of a patched function. See `isCalledByApplication`. */
 export const callerFrame = (agentFrames: number): string => rawFrames(agentFrames + 4).at(-1) ?? '';
 
+/** As `callerFrame`, with the lines of further callers. */
+export const nearestCallers = (agentFrames: number, count: number): readonly string[] =>
+  rawFrames(agentFrames + 3 + count).slice(agentFrames + 3);
+
 /** The stack's lines for the callers of the running function, innermost first. */
 export const callerFrames = (): readonly string[] => rawFrames(framesMax);
 

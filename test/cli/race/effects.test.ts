@@ -180,6 +180,27 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
     expect(resultOf(ran).problems).toEqual([expect.stringContaining('keeps retrying')]);
   });
 
+  test.each('dispatcher pool sleeper poller interval promises semaphore list'.split(' '))(
+    'if a worker (%s) waits with its job beyond the race, it is not sent, and the run does not pass',
+    async (worker) => {
+      vi.stubEnv('WORKERS', worker);
+      const ran = await race(folder, await newDatabase(), fixture('waiting-takers'), '--json');
+      const delivered = JSON.parse(ran.stderr);
+      expect(delivered).toEqual([...new Set(delivered)]);
+      expect(resultOf(ran).verdict).toBe('unknown');
+      expect(resultOf(ran).problems).toEqual([expect.stringContaining('keeps waiting')]);
+    },
+  );
+
+  test("idle workers may sleep, and a batch keeps the suite's own jobs", async () => {
+    vi.stubEnv('WORKERS', 'idle lazy chain spliced replaced emptied');
+    const alone = await node(folder, await newDatabase(), [fixture('waiting-takers')]);
+    const ran = await race(folder, await newDatabase(), fixture('waiting-takers'), '--json');
+    expect(JSON.parse(alone.stdout)).toHaveLength(6);
+    expect(ran.stderr).toBe(alone.stdout);
+    expect(resultOf(ran).verdict).toBe('ok');
+  });
+
   test('a logger that a repetition has loaded works later, and a client may reconnect', async () => {
     const ran = await race(folder, await newDatabase(), fixture('rare-paths'), '--json');
     expect(ran.stderr).toBe('end\n');

@@ -1,11 +1,13 @@
 /** Logs an assignment that watched code is about to make. */
 import { types } from 'node:util';
 import { current, isRepeating } from '../work.ts';
+import { noteLink } from './blocked-jobs.ts';
 import { isPlain, isPlainObject } from './collections.ts';
 import { hasTakenJob, noteHandOver } from './hand-over.ts';
 import {
   type Change,
   changesOf,
+  isShared,
   logOf,
   noteChange,
   noteOthersAssignment,
@@ -94,17 +96,30 @@ function savedProperties(object: object): Undo {
   };
 }
 
+function savedPlace(
+  object: object,
+  key: PropertyKey | undefined,
+  accessor: Accessor | undefined,
+  isOuter: boolean,
+): Undo {
+  if (accessor !== undefined) return savedVariable(accessor);
+  return key === undefined ? savedProperties(object) : savedProperty(object, key, isOuter);
+}
+
 /** An assignment to an array's index or length may change the other too. */
 function keyIn(object: object, key: unknown): PropertyKey | undefined {
   if (Array.isArray(object) || key === undefined || Object(key) === key) return undefined;
   return typeof key === 'symbol' ? key : String(key);
 }
 
+const valueAt = (object: object, key: PropertyKey, accessor?: Accessor): unknown =>
+  accessor ? accessor.get() : Object.getOwnPropertyDescriptor(object, key)?.value;
+
 /** Whether the assignment empties an array of repetitions' jobs, or replaces one that holds any. */
 function takesJobs(object: object, key: PropertyKey | undefined, accessor?: Accessor): boolean {
   const changes = changesOf(object);
   if (key === undefined) return changes.length > 0;
-  const value = accessor ? accessor.get() : Object.getOwnPropertyDescriptor(object, key)?.value;
+  const value = valueAt(object, key, accessor);
   if (typeof value !== 'object' || value === null) return false;
   return changesOf(value).length > 0 || changes.some((one) => one.key === key && !one.isOfTaker);
 }
@@ -132,9 +147,28 @@ function hasGrown(before: unknown, now: unknown): boolean {
 function noteGrowth(object: object, key: PropertyKey, accessor: Accessor | undefined): void {
   const get = accessor?.get ?? ((): unknown => Reflect.get(object, key));
   const before = get();
-  const putBack = accessor ? savedVariable(accessor) : savedProperty(object, key, false);
+  noteLink(object, get);
+  const putBack = savedPlace(object, key, accessor, false);
   const undo: Undo = (isShared) => hasGrown(before, get()) && putBack(isShared);
   noteTakersChange(logOf(object), { kind: 'assign', key, get: accessor?.get, undo });
+}
+
+/**
+ * Logs the assignment with which a worker empties or replaces a batch of plain data, since some of
+ * its jobs may be the suite's. Returns false for any other assignment.
+ */
+function noteTakenBatch(object: object, key?: PropertyKey, accessor?: Accessor): boolean {
+  const get = (): unknown => (key === undefined ? object : valueAt(object, key, accessor));
+  const batch = get();
+  if (!Array.isArray(batch) || !isPlain(batch)) return false;
+  const log = logOf(batch);
+  // Otherwise the batch would come back with the repetitions' jobs, or in two places.
+  if (log.isReplaced || (log.changes.length > 0 && !isShared(log))) return false;
+  if (key !== undefined) log.isReplaced = true;
+  const putBack = savedPlace(object, key, accessor, false);
+  const undo: Undo = (isShared) => Array.isArray(get()) && putBack(isShared);
+  noteTakersChange(logOf(object), { kind: 'assign', key, get: accessor?.get, undo });
+  return true;
 }
 
 export function noteAssignment([object, rawKey, accessor, isOuter = false]: Assignment): void {
@@ -144,6 +178,7 @@ export function noteAssignment([object, rawKey, accessor, isOuter = false]: Assi
   if (!work?.isRepetition) {
     const isTaking = takesJobs(object, key, accessor);
     if (isTaking) noteHandOver();
+    if (isTaking && noteTakenBatch(object, key, accessor)) return;
     noteOthersAssignment(object, key, accessor && (({ get }) => isSame(accessor, get)));
     if (!isTaking && key !== undefined && hasTakenJob()) noteGrowth(object, key, accessor);
     return;
@@ -152,10 +187,7 @@ export function noteAssignment([object, rawKey, accessor, isOuter = false]: Assi
   setOwner(log, 'watched');
   if (isOuter && key === undefined) log.isOuter = true;
   const isSaved = log.changes.some((change) => change.kind === 'assign' && !change.key);
-  const save = (): Undo => {
-    if (accessor !== undefined) return savedVariable(accessor);
-    return key === undefined ? savedProperties(object) : savedProperty(object, key, isOuter);
-  };
+  const save = (): Undo => savedPlace(object, key, accessor, isOuter);
   const isNeeded = key !== undefined || !isSaved;
   noteChange(
     log,

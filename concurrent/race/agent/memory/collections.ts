@@ -3,6 +3,7 @@ import { EventEmitter } from 'node:events';
 import { types } from 'node:util';
 import { databaseSockets } from '../outside-calls.ts';
 import { current, isRepeating, type Method, type Work } from '../work.ts';
+import { noteWaiters, noteWoken } from './blocked-jobs.ts';
 import { hasHandedOver, hasTakenJob, noteHandOver } from './hand-over.ts';
 import {
   type Change,
@@ -178,11 +179,13 @@ const mayHoldJob = (value: unknown): boolean =>
   Object.values(value).some((field) => isObject(field) || typeof field === 'string');
 
 /**
- * The change with which a worker may pass a job on. Plain data is taken out again. Anything else
- * may be awaited, so it can only be reported. The worker's own records do not pile up as jobs do.
+ * A worker with a repetition's job may pass it on, or take the suite's jobs too, as in one batch.
+ * Both are undone for plain data. Anything else that it adds may be awaited, so it can only be
+ * reported. The worker's own records do not pile up as jobs do.
  */
-function passingOn(collection: object, effect: Effect): Change | undefined {
+function takersChange(collection: object, effect: Effect): Change | undefined {
   if (isPlain(effect.items)) return effect;
+  if (effect.kind === 'take') return undefined;
   function undo(): void {
     if (growthOf(collection) > (logOf(collection).isOld ? 0 : 1))
       noteFailure('a background task has passed the job of a repetition on to another queue');
@@ -197,13 +200,10 @@ function batchesIn(value: unknown): readonly unknown[][] {
   return [value, ...fields.map((field) => field.value)].filter(Array.isArray);
 }
 
-function noteOthers(target: object, describe: () => Effect | undefined): void {
+function noteOthers(target: object, effect: Effect | undefined): void {
   const changes = changesOf(target);
-  const effect = describe();
-  if (effect?.kind === 'add' && hasTakenJob() && isShared(logOf(target))) {
-    const change = passingOn(target, effect);
-    if (change && callerKind(agentFrames) === 'watched') noteTakersChange(logOf(target), change);
-  }
+  const waiters = effect?.kind === 'add' && hasTakenJob() ? effect.items.filter(isWaiter) : [];
+  if (waiters.length > 0 && callerKind(agentFrames) === 'watched') noteWaiters(target, waiters);
   const batches = effect?.items.flatMap(batchesIn) ?? [];
   // A batch that a worker stores is new, but it outlives a request.
   const storesBatch = effect?.kind === 'add' && batches.length > 0 && logOf(target).isOld;
@@ -215,7 +215,11 @@ function noteOthers(target: object, describe: () => Effect | undefined): void {
       batches.some((one) => changesOf(one).length > 0);
     if (hasJob && callerKind(agentFrames) === 'watched') noteHandOver();
   }
-  noteOthersCall(target);
+  const isOfTaker = effect !== undefined && hasTakenJob() && isShared(logOf(target));
+  const change = isOfTaker ? takersChange(target, effect) : undefined;
+  const isLogged = change !== undefined && callerKind(agentFrames) === 'watched';
+  if (isLogged) noteTakersChange(logOf(target), change);
+  if (!isLogged || change !== effect) noteOthersCall(target);
 }
 
 function watch(prototype: object, describers: Record<string, Describer>): void {
@@ -228,8 +232,10 @@ function watch(prototype: object, describers: Record<string, Describer>): void {
     Reflect.set(prototype, name, function (this: object, ...args: unknown[]) {
       noting(() => {
         const work = current.getStore();
-        if (work?.isRepetition) note(this, work, describe(this as never, args));
-        else noteOthers(this, () => describe(this as never, args));
+        const effect = describe(this as never, args);
+        if (effect?.kind === 'take' && effect.items.some(isWaiter)) noteWoken(this);
+        if (work?.isRepetition) note(this, work, effect);
+        else noteOthers(this, effect);
       });
       return original.apply(this, args);
     });

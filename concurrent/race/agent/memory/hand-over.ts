@@ -14,6 +14,8 @@ const { setImmediate } = timers;
 /** Holds the number of the race in which the running task has taken a job. */
 const takers = new AsyncLocalStorage<number>();
 const promisesOfRepetitions = new WeakSet<object>();
+/** The promises that tasks with a job have derived from others, until they are settled. */
+let chained = new WeakSet<object>();
 let raceNumber = 0;
 let lastRaceWithTaker: number | undefined;
 /**
@@ -51,18 +53,23 @@ export function passMarkOn(): void {
 /** A repetition also hands a job over if it resolves a promise for which a worker waits. */
 export function watchPromises(): void {
   stopHooks ??= promiseHooks.createHook({
-    init(promise) {
-      if (isRepeating()) promisesOfRepetitions.add(promise);
-      else passMarkOn();
+    init(promise, parent) {
+      if (isRepeating()) return void promisesOfRepetitions.add(promise);
+      passMarkOn();
+      if (parent !== undefined && hasTakenJob()) chained.add(promise);
     },
     settled(promise) {
+      chained.delete(promise);
       const isOfOthers = isRepeating() && !promisesOfRepetitions.has(promise);
       if (isOfOthers && isCalledByWatchedCode()) beginTakingTurn();
     },
   }) as () => void;
 }
 
+export const isPendingInChain = (promise: object): boolean => chained.has(promise);
+
 export function endHandOvers(): void {
+  chained = new WeakSet();
   stopHooks?.();
   stopHooks = undefined;
   raceNumber++;

@@ -4,6 +4,7 @@
  */
 import type http from 'node:http';
 import { ageObjects, prepareAging } from './age.ts';
+import { hasBlockedJobs } from './blocked-jobs.ts';
 import { setBreakpoints, unwatchAssignments, watchAssignments } from './breakpoints.ts';
 import { unwatchCollections, watchCollections } from './collections.ts';
 import { endHandOvers, watchPromises } from './hand-over.ts';
@@ -63,7 +64,9 @@ export function unwatchMemory(): string | undefined {
   unwatchAssignments();
   unwatchCollections();
   unguardHiddenState();
-  forgetTakersTimers();
+  const sleepsWithJob = forgetTakersTimers();
+  if (hasBlockedJobs() || sleepsWithJob)
+    noteFailure('a background task keeps waiting with the job of a repetition');
   const failure = rollBackMemory();
   restoreWasm();
   lastRun = undefined;

@@ -8,6 +8,7 @@ import timers from 'node:timers';
 import { current, isRepeating, type Method, patch, type Work } from '../work.ts';
 import { hasTakenJob, passMarkOn } from './hand-over.ts';
 import { noteResource } from './late-modules.ts';
+import { areIdle, type Sleep } from './sleeps.ts';
 import { noteFailure } from './undo-log.ts';
 import { callerKind } from './watched-code.ts';
 import { releaseTakers } from './workers.ts';
@@ -21,7 +22,7 @@ const unawaited = new Set<NodeJS.Timeout>();
 /** For each repetition: the length of the timer that it has cleared last. */
 const clearedLengths = new WeakMap<Work, unknown>();
 
-const takersTimeouts = new Set<NodeJS.Timeout>();
+const takersTimeouts = new Map<NodeJS.Timeout, Sleep>();
 /** The length of the suite's timer that such a worker has cleared, until it sets an equal one. */
 let lengthClearedByTaker: unknown;
 /** How often those timers have fired early since a worker's call was last refused. */
@@ -58,7 +59,7 @@ export function noteTimer(timer: NodeJS.Timeout, kind: 'timeout' | 'interval'): 
 }
 
 /**
- * Whether a worker that may hold a repetition's job is setting a timeout. A debounce does not
+ * Whether a worker that may hold a repetition's job is setting a timer. A debounce does not
  * count, because the suite's own jobs wait for it. The patched function must call this directly.
  */
 export function isOfTaker(millis: number): boolean {
@@ -69,7 +70,9 @@ export function isOfTaker(millis: number): boolean {
   return false;
 }
 
-export const noteTakersTimer = (timer: NodeJS.Timeout): void => void takersTimeouts.add(timer);
+export function noteTakersTimer(timer: NodeJS.Timeout, sleep: Sleep): void {
+  if (sleep.isTakers) takersTimeouts.set(timer, sleep);
+}
 
 /** Must be called when a race refuses a call that belongs to no request. */
 export function noteRefusal(): void {
@@ -77,18 +80,14 @@ export function noteRefusal(): void {
 }
 
 /** As `noteTimer`, for the `setTimeout` of `node:timers/promises`. Returns the promise to await. */
-export function noteSleep(
-  setTimeout: Method,
-  args: unknown[],
-  isTakers: boolean,
-): Promise<unknown> {
-  if (!isTakers && !isOfRepeatedApplication(2)) return setTimeout(...args);
+export function noteSleep(setTimeout: Method, args: unknown[], sleep: Sleep): Promise<unknown> {
+  if (!sleep.isTakers && !isOfRepeatedApplication(2)) return setTimeout(...args);
   const [millis, value, options] = args;
   return new Promise((resolve, reject) => {
     const timer = realTimeout(resolve, Number(millis), value);
-    (isTakers ? takersTimeouts : timeouts).add(
-      Object(options).ref === false ? timer.unref() : timer,
-    );
+    if (Object(options).ref === false) timer.unref();
+    if (sleep.isTakers) noteTakersTimer(timer, sleep);
+    else timeouts.add(timer);
     // Node's own timeout fails if its signal is aborted.
     setTimeout(millis, value, { ...Object(options), ref: false }).catch((error: unknown) => {
       clearTimeout(timer);
@@ -147,16 +146,18 @@ export const fireTimers = (): boolean => fire(timeouts);
 export function fireTakersTimers(millisMax: number): boolean {
   roundsSinceRefusal++;
   releaseTakers(millisMax);
-  return fire([...takersTimeouts].filter((timer) => Number(lengthOf(timer)) <= millisMax));
+  return fire([...takersTimeouts.keys()].filter((timer) => Number(lengthOf(timer)) <= millisMax));
 }
 
-/** Must be called after the last `fireTakersTimers`. A worker that still sleeps is usually idle. */
-export function forgetTakersTimers(): void {
-  if (roundsSinceRefusal < retryRounds && [...takersTimeouts].some(isPending))
+/** Returns whether a worker sleeps with a job. Must be called after the last `fireTakersTimers`. */
+export function forgetTakersTimers(): boolean {
+  const sleeps = [...takersTimeouts].flatMap(([timer, sleep]) => (isPending(timer) ? sleep : []));
+  if (roundsSinceRefusal < retryRounds && sleeps.length > 0)
     noteFailure('a background task keeps retrying the job of a repetition');
   takersTimeouts.clear();
   lengthClearedByTaker = undefined;
   roundsSinceRefusal = Infinity;
+  return !areIdle(sleeps);
 }
 
 export function clearTimers(): void {

@@ -37,6 +37,8 @@ export interface Log {
   isOuter?: true;
   /** Whether it has been saved whole, with all that it leads to. */
   isInSavedTree?: true;
+  /** Whether it is a batch of jobs that a worker has replaced with another. */
+  isReplaced?: true;
   /** The file of a long loop that has probably changed more objects like this one, unwatched. */
   longLoop?: string;
   /** Whose code changes the object. Only a collection's methods can be called by other code. */

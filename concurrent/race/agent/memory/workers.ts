@@ -3,12 +3,8 @@
  * worker holds in its own variables. From the first repetition on, a timer that watched code has
  * set before must wait. So must the timer of a worker that has got a job anyway (see hand-over.ts).
  */
-import { performance } from 'node:perf_hooks';
-import { callerFrame } from '../source-lines.ts';
+import { isOlderThanRace, noteRaceBegin, now, type Sleep } from './sleeps.ts';
 import { roleAt } from './watched-code.ts';
-
-/** The real function, which is saved at the start because a test may replace it. */
-const now = performance.now.bind(performance);
 
 /**
  * - `stopped`: the timers wait.
@@ -16,7 +12,6 @@ const now = performance.now.bind(performance);
  * - `running`: no timer waits, because there is no race, or because a repetition needs a worker.
  */
 let state: 'stopped' | 'ending' | 'running' = 'running';
-let stoppedAt = 0;
 /** The timers of workers with a job need not wait if they were set by then, and are this short. */
 let released = { at: 0, millisMax: 0 };
 /** Whether a timer has had to wait in this race. */
@@ -25,7 +20,7 @@ let hasWaited = false;
 /** Must be called before the first repetition of a race. */
 export function stopWorkers(): void {
   state = 'stopped';
-  stoppedAt = now();
+  noteRaceBegin();
   hasWaited = false;
 }
 
@@ -45,26 +40,18 @@ export function wakeWorkers(): boolean {
   return true;
 }
 
-interface Timer {
-  readonly millis: number;
-  readonly isPeriodic?: boolean;
-  /** Whether a worker has set it after it has taken a repetition's job. */
-  readonly isTakers?: boolean;
-}
-
-/**
- * Returns a function that tells whether a new timer must wait when it is due. The patched function
- * that sets the timer must call this directly.
- */
-export function gateOf({ millis, isPeriodic, isTakers }: Timer): () => boolean {
-  const setAt = now();
-  const frame = callerFrame(2);
-  return () => {
+/** Returns a function that tells whether a timer must wait when it is due. */
+export function gateOf(sleep: Sleep, millis: number, isPeriodic = false): () => boolean {
+  function mustWait(): boolean {
     if (state === 'running' || (state === 'ending' && isPeriodic)) return false;
-    const isReleased = setAt <= released.at && !(millis > released.millisMax);
-    const sleepsOnJob = state === 'stopped' && isTakers === true && !isReleased;
-    const mustWait = (setAt < stoppedAt || sleepsOnJob) && roleAt(frame) === 'service';
-    hasWaited ||= mustWait;
-    return mustWait;
+    const isReleased = sleep.beganAt <= released.at && !(millis > released.millisMax);
+    const sleepsOnJob = state === 'stopped' && sleep.isTakers && !isReleased;
+    return (isOlderThanRace(sleep) || sleepsOnJob) && roleAt(sleep.callers[0] ?? '') === 'service';
+  }
+  return () => {
+    const waits = mustWait();
+    if (waits) hasWaited = true;
+    else sleep.endedAt = now();
+    return waits;
   };
 }

@@ -15,6 +15,7 @@ import {
   redactKnown,
   tokenName,
   withoutNamedValues,
+  wordsOf,
 } from './race/secrets.ts';
 
 /** A marker, or what is left of it in a text that was cut. */
@@ -86,7 +87,7 @@ function isCredential(name: string, text: string): boolean {
   // A value that was shortened has been judged before.
   const [value = ''] = text.split('...');
   if (!isSecretName(name) || name.endsWith('Error') || value.startsWith('***')) return false;
-  const words = name.replace(/(?<=[a-z])(?=[A-Z])|\W/g, '_');
+  const words = wordsOf(name);
   if (passwordName.test(words)) return value.length >= 3;
   if (tokenName.test(name))
     return value.length >= 6 && Number.isNaN(Number(value)) && !holder.test(`${words} ${value}`);

@@ -36,8 +36,13 @@ const valueAfterSign =
 const quotedByServer =
   /(?<=Duplicate entry ).*(?= for key)|(?<=dup key: ).*|(?<=(?:syntax for|value for|literal|value)[\w ]{0,40}: )["'].*/gs;
 
-export const isSecretName = (name: string): boolean =>
-  [passwordName, tokenName, doubtfulName].some((pattern) => pattern.test(name));
+/** Separates the words of a name such as `userPin` with `_`. */
+export const wordsOf = (name: string): string => name.replace(/(?<=[a-z])(?=[A-Z])|\W/g, '_');
+
+export function isSecretName(name: string): boolean {
+  const words = wordsOf(name);
+  return [passwordName, tokenName, doubtfulName].some((pattern) => pattern.test(words));
+}
 
 export const withoutUrlPassword = (text: string): string => text.replace(urlPassword, '$1***@');
 

@@ -44,6 +44,7 @@ test('a report hides credentials before it shortens them, and its token repeats 
     [
       { password: 'hunter2FAKE' },
       'hunter2FAKE',
+      { userPin: 'pinFAKE' },
       { note: 'x'.repeat(30), key: apiKey },
       `${'x '.repeat(20)}${apiKey}`,
       JSON.stringify({ client_secret: 'a "FAKE" b' }),

@@ -146,6 +146,20 @@ describe.runIf(findServer('mongod'))('MongoDB', () => {
     expect(await simulate(() => directly(atomic, to))).toMatch(/^\[unknown].*"shop" without/);
   });
 
+  test.each([
+    ['migrations', { name: 'init', state: 'up', createdAt: 1, __v: 0 }],
+    ['changelog', { fileName: 'init.js', appliedAt: 1 }],
+  ])("%s counts, unless all documents have a migration tool's fields", async (name, entry) => {
+    const to = url.replace(/lockstep$/, name);
+    const add = (one: object) =>
+      directly((_, client) => client.db().collection(name).insertOne(one), to);
+    const use = () => simulate((env) => env.database(to, { reset: {} }));
+    await add(entry);
+    expect(await use()).toBe('[ok]');
+    await add({ name: 'stork', route: 'Africa' });
+    await expect(use()).rejects.toThrow('2 documents');
+  });
+
   test('the database of a URL that names none is not taken for a test database', async () => {
     const to = url.replace(/lockstep$/, '');
     await directly((counter) => counter.insertOne({ n: 0 }), to);

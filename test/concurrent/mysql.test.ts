@@ -158,6 +158,24 @@ for (const { name: product, isPresent, start } of mysqlServers)
       expect(await sql('select * from item', work)).toHaveLength(1);
     });
 
+    test("a table named migrations counts, unless it has a migration tool's columns", async () => {
+      const use = async (name: string, columns: string) => {
+        await createDatabase(name, `create table migrations as select 1 id, ${columns}`);
+        return simulate((env) => env.database(urlOf(name), { reset: '' }));
+      };
+      expect(await use('laravel', "'init' migration, 1 batch")).toBe('[ok]');
+      await expect(use('birds', "'stork' name, 'Africa' route")).rejects.toThrow('1 row');
+    });
+
+    test.runIf(product === 'MariaDB')('the history of a versioned table counts', async () => {
+      await createDatabase(
+        'archive',
+        'create table c (n int) with system versioning; insert into c values (1); delete from c',
+      );
+      const use = (env: Env) => env.database(urlOf('archive'), { reset: 'drop table c' });
+      await expect(simulate(use)).rejects.toThrow('1 row');
+    });
+
     test.each([
       ['view', 'create view item as select * from view_live.item'],
       [

@@ -5,6 +5,8 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import pg from 'pg';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
@@ -108,6 +110,24 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
     for (const _ of [1, 2]) expect(await use(name, seeded)).toBe('[ok]');
     await sql(name, 'update item set n = 0 where n = 1');
     await expect(use(name)).rejects.toThrow(amount);
+  });
+
+  test('a note with the right number of rows but no hash admits nothing', async () => {
+    await fill('unhashed', 0);
+    expect(await use('unhashed', { reset: `${reset}; insert into item values (1)` })).toBe('[ok]');
+    const notes = join(process.env.XDG_CACHE_HOME!, 'lockstep/databases');
+    const note = join(notes, readdirSync(notes)[0]!);
+    writeFileSync(note, readFileSync(note, 'utf8').replace(/^1 \w+/, '1'));
+    await expect(use('unhashed')).rejects.toThrow('1 row');
+  });
+
+  test("a table named migrations counts, unless it has a migration tool's columns", async () => {
+    const table = (columns: string) => `create table migrations as select 1 id, ${columns}`;
+    await Promise.all([fill('birds', 0), fill('typeorm', 0)]);
+    await sql('typeorm', table("2 as timestamp, 'Init' as name"));
+    expect(await use('typeorm')).toBe('[ok]');
+    await sql('birds', table("'stork' species, 'Africa' route"));
+    await expect(use('birds')).rejects.toThrow('1 row');
   });
 
   test('dynamic SQL, dblink and DROP DATABASE do not reach another database', async () => {

@@ -4,22 +4,36 @@
  */
 import { randomBytes } from 'node:crypto';
 import { showAddress } from '../network.ts';
+import { isMigrationLog, mayBeMigrationLog } from './migration-logs.ts';
 import { MongoAdmin } from './mongodb-admin.ts';
 import { collectionsOf, markName, saveDocuments } from './mongodb-documents.ts';
 import { listOf } from './mongodb-messages.ts';
 import { MongoSession, type Run } from './mongodb-session.ts';
 import { conditionsOf, fixedFields, meetsNone } from './mongodb-upserts.ts';
-import { countedRowsMax, migrationLogs } from './ownership.ts';
+import { countedRowsMax } from './ownership.ts';
 import type { Server } from './server.ts';
 
-/** migrate-mongo lists what it has applied here. */
-const changeLogs = /^changelog(_lock)?$/;
+/** Lists the names of the fields that occur in a collection. */
+const fieldsPipeline = [
+  { $limit: countedRowsMax },
+  { $project: { field: { $objectToArray: '$$ROOT' } } },
+  { $unwind: '$field' },
+  { $group: { _id: '$field.k' } },
+];
+
+async function listsMigrations(admin: MongoAdmin, collection: string): Promise<boolean> {
+  // migrate-mongo uses `changelog`, which is as generic a name as `migrations`.
+  const name = collection.replace(/^changelog/, 'migrations');
+  if (!mayBeMigrationLog(name)) return false;
+  const fields = (await admin.db()).collection(collection).aggregate(fieldsPipeline);
+  return isMigrationLog(name, await fields.map(({ _id }) => String(_id)).toArray());
+}
 
 async function countDocuments(admin: MongoAdmin): Promise<number> {
   const db = await admin.db();
   let total = 0;
   for (const { name } of await collectionsOf(admin))
-    if (!migrationLogs.test(name) && !changeLogs.test(name) && total < countedRowsMax)
+    if (total < countedRowsMax && !(await listsMigrations(admin, name)))
       total += await db.collection(name).countDocuments({}, { limit: countedRowsMax });
   return total;
 }

@@ -77,13 +77,16 @@ function digestOf(column: Column): string {
   return `concat_ws(' ', ${digest}, ${size}, ${value} = cast(cast(${value} as char) as json))`;
 }
 
+/** The table in a FROM clause, with the past rows that a system-versioned table keeps. */
+export const withHistory = ({ name, isVersioned }: Table): string =>
+  quoted(name) + (isVersioned ? ' for system_time all' : '');
+
 /** The checksum begins with the number of rows, and does not depend on their order. */
-export function checksumQuery({ name, columns, isVersioned }: Table): string {
-  const digests = columns.filter(({ isVirtual }) => !isVirtual).map(digestOf);
+export function checksumQuery(table: Table): string {
+  const digests = table.columns.filter(({ isVirtual }) => !isVirtual).map(digestOf);
   const hash = `cast(conv(left(sha2(concat_ws(',', ${digests}), 256), 15), 16, 10) as unsigned)`;
-  const source = quoted(name) + (isVersioned ? ' for system_time all' : '');
   return `select concat(count(*), ' ', ifnull(sum(hash), 0))
-    from (select ${hash} as hash from ${source} limit ${savedRowsMax + 1}) t`;
+    from (select ${hash} as hash from ${withHistory(table)} limit ${savedRowsMax + 1}) t`;
 }
 
 export const emptyChecksum = '0 0';

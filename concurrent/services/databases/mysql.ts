@@ -2,14 +2,15 @@
  * A real MySQL or MariaDB server. Connections of Lockstep's own reset the data, and ask which
  * statements wait for locks.
  */
+import { holdsMigrationLog, isMigrationLog } from './migration-logs.ts';
 import { MysqlAdmin, quoted } from './mysql-admin.ts';
 import { linkedDatabases, markName, readCatalogue } from './mysql-catalogue.ts';
 import { MysqlRows, type SavedRows } from './mysql-rows.ts';
-import { tableFilter } from './mysql-schema.ts';
+import { readSchema } from './mysql-schema.ts';
 import { examine, MysqlSession, type Settings, timeSetting } from './mysql-session.ts';
 import type { Catalogue } from './mysql-text.ts';
-import { stringLiteral } from './mysql-values.ts';
-import { countedRowsMax, migrationLogs } from './ownership.ts';
+import { stringLiteral, withHistory } from './mysql-values.ts';
+import { countedRowsMax } from './ownership.ts';
 import { Refusal, type RunContext, realYears, type Server } from './server.ts';
 
 /**
@@ -31,21 +32,20 @@ async function writeMark(admin: MysqlAdmin): Promise<void> {
   await admin.all(`create procedure ${markName}() comment ${stringLiteral(identity)} do 0`);
 }
 
-function hasRealDates({ rows }: SavedRows): boolean {
+function hasRealDates({ rows, tables }: SavedRows): boolean {
   const date = new RegExp(`^${realYears()}-\\d\\d-\\d\\d`);
   return [...rows].some(
-    ([name, all]) => !migrationLogs.test(name) && all.flat().some((one) => date.test(`${one}`)),
+    ([name, all]) =>
+      !holdsMigrationLog(name, tables[name]!) && all.flat().some((one) => date.test(`${one}`)),
   );
 }
 
 async function countRows(admin: MysqlAdmin): Promise<number> {
-  const tables = await admin.rows(
-    `select table_name from information_schema.tables where ${tableFilter}`,
-  );
   let total = 0;
-  for (const name of tables.map(String)) {
-    if (migrationLogs.test(name) || total >= countedRowsMax) continue;
-    const query = `select count(*) from (select 1 from ${quoted(name)} limit ${countedRowsMax}) t`;
+  for (const table of (await readSchema(admin)).tables) {
+    const columns = table.columns.map(({ name }) => name);
+    if (isMigrationLog(table.name, columns) || total >= countedRowsMax) continue;
+    const query = `select count(*) from (select 1 from ${withHistory(table)} limit ${countedRowsMax}) t`;
     total += Number(await admin.rows(query));
   }
   return total;

@@ -16,6 +16,7 @@ import { contentKey } from '../../../harness/consistency/plain.ts';
 import { realProcess } from '../../control/real-process.ts';
 import { show } from '../../data.ts';
 import { type Address, showAddress } from '../network.ts';
+import { holdsMigrationLog } from './migration-logs.ts';
 import { type Server, showDatabase } from './server.ts';
 
 /** A database with more rows or keys than this is large. */
@@ -24,9 +25,6 @@ const smallSizeMax = 100;
 const closingMillis = 300;
 /** Counting stops here, so that a wrong URL does not scan a large database. */
 export const countedRowsMax = 1_000_000;
-/** The tables in which migration tools list what they have applied. */
-export const migrationLogs =
-  /(^|\.)"?(_*((knex|prisma|drizzle|kysely|schema|mikro_orm|typeorm)_|pg)?migrations?(_lock)?|flyway_schema_history|databasechangelog(lock)?|sequelizemeta)"?$/i;
 
 const testWords = /\b(tests?|testing|testdb|lockstep)\b/i;
 const workWords = /\b(dev|development|prd|prod|production|stage$|staging|live)(db|data)?\b/i;
@@ -138,7 +136,7 @@ export class Ownership {
     const tables = await this.#server.tables().catch(() => {});
     if (tables === undefined) return '';
     const rows = Object.entries(tables)
-      .filter(([name]) => !migrationLogs.test(name))
+      .filter(([name, all]) => !holdsMigrationLog(name, all))
       .flatMap(([name, all]) => all.map((row) => contentKey([name, row])));
     return hashOf(rows.sort().join());
   }

@@ -1,7 +1,8 @@
 /** Reads the user's tables of a PostgreSQL database, on Lockstep's own connection. */
 import type { Client } from 'pg';
 import { sequenceMark, type Tables } from '../../oracles/generated.ts';
-import { countedRowsMax, migrationLogs } from './ownership.ts';
+import { isMigrationLog } from './migration-logs.ts';
+import { countedRowsMax } from './ownership.ts';
 import { remoteSql } from './postgres-scope.ts';
 import { anyDatabase, Refusal, realYears } from './server.ts';
 import { schema } from './sql-time.ts';
@@ -11,6 +12,7 @@ interface Table {
   readonly name: string;
   /** The partitioned table of which it is a partition, or else its own name. */
   readonly root: string;
+  readonly columnNames: readonly string[];
   readonly isReadable: boolean;
   readonly estimate: number;
 }
@@ -21,6 +23,7 @@ const searchedRowsMax = 10_000;
 /** Without the tables of the system and of extensions. */
 export const relationsQuery = (kinds: string): string => `select c.oid::regclass::text as name,
     coalesce(pg_partition_root(c.oid), c.oid)::regclass::text as root,
+    array(select attname::text from pg_attribute where attrelid = c.oid and attnum > 0 and not attisdropped) as "columnNames",
     has_schema_privilege(n.oid, 'usage') and has_table_privilege(c.oid, 'select') and not row_security_active(c.oid) as "isReadable",
     greatest(reltuples, pg_stat_get_live_tuples(c.oid))::float8 as estimate
   from pg_class c join pg_namespace n on n.oid = relnamespace
@@ -44,8 +47,8 @@ const referencesQuery = `select conrelid::regclass::text as name,
 async function countIn(admin: Client, kinds: string): Promise<number> {
   const { rows } = await admin.query<Table>(relationsQuery(kinds));
   let total = 0;
-  for (const { name, isReadable, estimate } of rows) {
-    if (migrationLogs.test(name) || total >= countedRowsMax) continue;
+  for (const { name, columnNames, isReadable, estimate } of rows) {
+    if (isMigrationLog(name, columnNames) || total >= countedRowsMax) continue;
     const count = `select count(*)::int from (select from only ${name} limit ${countedRowsMax}) t`;
     // The server of a foreign table may be down, and a view may not be populated.
     const counted =
@@ -94,7 +97,9 @@ export async function hasRealDates(admin: Client): Promise<boolean> {
   const searches = [
     `select from pg_class where pg_get_expr(relpartbound, oid) ~ '${years}'`,
     ...rows
-      .filter(({ name, isReadable }) => isReadable && !migrationLogs.test(name))
+      .filter(
+        ({ name, columnNames, isReadable }) => isReadable && !isMigrationLog(name, columnNames),
+      )
       .map(
         ({ name }) =>
           `select from (select to_jsonb(t.*)::text as json from only ${name} t limit ${searchedRowsMax}) r where json ~ '${years}-\\d\\d-\\d\\d'`,

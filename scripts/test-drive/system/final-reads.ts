@@ -29,7 +29,7 @@ export interface FinalReads {
   readonly silent: readonly string[];
 }
 
-const pollMillis = 250;
+export const pollMillis = 250;
 /** A final read may be large, and a timeout proves nothing. */
 const timeoutMillisMin = 5_000;
 
@@ -84,14 +84,13 @@ function isSettled(
 }
 
 /** One new client for each entry node. */
-class Readers {
+export class Readers {
   readonly #options: FinalReadOptions;
   readonly #clients: readonly Client[];
   readonly #silent = new Set<string>();
 
-  constructor(options: FinalReadOptions) {
-    const { deployment, allowsStale, workload } = options;
-    const { entries } = deployment;
+  constructor(options: FinalReadOptions, entries = options.deployment.entries) {
+    const { allowsStale, workload } = options;
     // The convergence of a register is defined by two sessions that agree.
     const needsTwo = allowsStale && workload.object === 'kv' && entries.length === 1;
     const timeoutMillis = Math.max(options.timeoutMillis, timeoutMillisMin);
@@ -135,7 +134,7 @@ class Readers {
     while (!this.#silent.has(client.node) && !deployment.isOver) {
       const result = await client.call(input);
       if (result?.outcome === 'ok') return result;
-      if (performance.now() > deadline) this.#silent.add(client.node);
+      if (performance.now() >= deadline) this.#silent.add(client.node);
     }
     return undefined;
   }

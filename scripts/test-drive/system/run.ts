@@ -23,6 +23,7 @@ import {
 } from '../schedule.ts';
 import { Client, type ClientOptions } from './client.ts';
 import { Deployment, type DrivenSystem, type SystemFault } from './deployment.ts';
+import { guardedWorkload } from './earlier-data.ts';
 import { type FinalReads, readFinalState } from './final-reads.ts';
 import type { Workload } from './workloads.ts';
 
@@ -75,8 +76,12 @@ export async function runSystem(plan: Plan, onLoad: () => void = () => {}): Prom
   const schedule = new FaultSchedule();
   const run = async (): Promise<SystemRun> => {
     await deployment.open();
+    const workload =
+      plan.system.start === undefined
+        ? await guardedWorkload({ ...plan, deployment })
+        : plan.workload;
     onLoad();
-    return exercise(plan, deployment, schedule);
+    return exercise({ ...plan, workload }, deployment, schedule);
   };
   process.on('uncaughtException', onUncaught);
   try {

@@ -11,6 +11,7 @@ import type { Address } from '../services/network.ts';
 import type { Adapter, Connections } from './databases/adapter.ts';
 import { adapterFor } from './databases/adapters.ts';
 import { framesOf } from './frames.ts';
+import { History } from './history.ts';
 import { type Held, Link, type LinkCallbacks } from './link.ts';
 import { type Relay, serverKey } from './protocol.ts';
 
@@ -28,6 +29,7 @@ export interface Endpoint {
 
 export class DatabaseProxy {
   readonly links = new Set<Link>();
+  readonly history = new History(this.links);
   /** Called for each new statement. The callee must release the statement, now or later. */
   onStatement: (held: Held) => void = (held) => held.link.release(held);
   /** Set during a race. It is called just before a statement goes to a server. */
@@ -95,7 +97,10 @@ export class DatabaseProxy {
     const wire = this.#firstAdapters.get(key)!.wire();
     const callbacks: LinkCallbacks = {
       onStatement: (held) => this.onStatement(held),
-      onForward: (held) => this.onForward?.(held),
+      onForward: (held) => {
+        this.history.note(held);
+        this.onForward?.(held);
+      },
       onActivity: () => this.notify(),
       onClose: () => {
         this.links.delete(link);

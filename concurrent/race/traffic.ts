@@ -192,7 +192,8 @@ export class Traffic {
     request.adapter ??= adapter;
     if (request.adapter !== adapter)
       request.obstacle = `it writes to two databases, ${request.adapter.database} and ${database}`;
-    else if (this.savesRows) request.before ??= this.withDatabase(adapter, () => adapter.save());
+    else if (this.savesRows)
+      request.before ??= this.withDatabase(adapter, () => this.#proxy.history.save(adapter));
   }
 
   /**

@@ -133,9 +133,22 @@ export interface Witness {
 /** For each table that has kept rows: a test for those rows, or `all`. */
 export type Kept = ReadonlyMap<string, 'all' | ((row: unknown) => boolean)>;
 
+export const wholeTables = (names: Iterable<string>): Kept =>
+  new Map([...names].map((name) => [name, 'all']));
+
+/**
+ * For each table, texts that describe its definition. Each trigger has a text of its own, because
+ * a restore that has failed may leave a trigger missing.
+ */
+export type Definitions = ReadonlyMap<string, readonly string[]>;
+
 /** What other-writers.ts needs of an SQL database. */
 export interface Sharing<State> {
   consequences(): Promise<readonly Consequence[]>;
+  /** Asks the server, and not the schema that the adapter remembers. */
+  definitions(): Promise<Definitions>;
+  /** Makes the adapter read the schema anew when it next needs it. */
+  forgetSchema(): void;
   witness(connections: Connections): Witness;
   /** Ends these connections of the proxy on the server. See `Wire.id`. */
   terminate(ids: readonly number[]): Promise<unknown>;
@@ -143,8 +156,6 @@ export interface Sharing<State> {
   exclusively<T>(action: () => Promise<T>): Promise<T>;
   /** The state's rows without the rows to which they refer. `Kept` is about these. */
   plainTables(state: State): Tables;
-  /** A state whose restore leaves the kept rows as they are `now`. */
-  keeping(state: State, now: State, kept: Kept): State;
 }
 
 /** A table's rows in the form that a restore writes, and in the same order as plain data. */
@@ -197,6 +208,11 @@ export interface Adapter<State extends Saved = Saved> {
    */
   interference?(): string | undefined;
   readonly sharing?: Sharing<State>;
+  /**
+   * A state whose restore leaves the kept rows as they are `now`, and sets no sequence back.
+   * Without `sharing`, only whole tables are kept.
+   */
+  keeping(state: State, now: State, kept: Kept): State;
   /** Describes a stream of the database's changes that the server has open, if it has one. */
   changeStream?(): Promise<string | undefined>;
   /** Describes the races that these statements may have when they overlap inside the server. */

@@ -240,6 +240,12 @@ export function mongoAdapter(url: string): Adapter<SavedDocuments> {
       return command && `the schema (${command})`;
     },
     interference: () => restorer.changedByOthers && `changed ${restorer.changedByOthers}`,
+    keeping(state, now, kept) {
+      const current = [...kept.keys()].map(
+        (name) => [name, now.documents.get(name) ?? []] as const,
+      );
+      return { ...state, documents: new Map([...state.documents, ...current]) };
+    },
     // A server before version 4.2 does not list cursors. The wires still know those of the service.
     changeStream: async () =>
       streamAmong(await admin.tailedNamespaces().catch(() => []), admin.database),

@@ -58,7 +58,7 @@ const sumOf = (counts: Counts, names: readonly string[]): number =>
   names.reduce((sum, name) => sum + (counts.get(name) ?? 0), 0);
 
 /** See `OtherDatabases.look`. */
-type LookElsewhere = (earlier?: Looks) => Promise<Looks>;
+export type LookElsewhere = (earlier?: Looks) => Promise<Looks>;
 
 interface Reading {
   readonly adminId: string;

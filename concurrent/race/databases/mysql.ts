@@ -35,15 +35,16 @@ import {
   type Counts,
   type Divided,
   type Kept,
+  type Sharing,
   type Statement,
   type Wire,
   withKept,
 } from './adapter.ts';
 import { asksAboutStatement, DelayedCommit, isDivisible, undividedRaces } from './mysql-commit.ts';
 import { WriteCounter } from './mysql-counts.ts';
-import { readDefinitions } from './mysql-definitions.ts';
+import { readDefinitions, readTableDefinitions } from './mysql-definitions.ts';
 import { OtherDatabases } from './mysql-elsewhere.ts';
-import { MysqlWitness } from './mysql-witness.ts';
+import { type LookElsewhere, MysqlWitness } from './mysql-witness.ts';
 import { schemaChangeOf } from './schema-changes.ts';
 
 /** A write that names the database of its table, which need not be that of the connection. */
@@ -213,6 +214,19 @@ function keeping(state: MysqlState, now: MysqlState, kept: Kept): MysqlState {
 
 const refuse = (error: Error): Promise<never> => Promise.reject(new Refusal(reasonOf(error)));
 
+function sharingOf(rows: MysqlRows, lookElsewhere: LookElsewhere): Sharing<MysqlState> {
+  const { admin } = rows;
+  return {
+    consequences: () => readConsequences(admin),
+    definitions: () => readTableDefinitions(admin).catch(refuse),
+    forgetSchema: () => rows.forgetSchema(),
+    witness: (connections) => new MysqlWitness(admin, connections, lookElsewhere),
+    terminate: (ids) => Promise.allSettled(ids.map((id) => admin.all(`kill ${id}`))),
+    exclusively: (action) => rows.exclusively(action).catch(refuse),
+    plainTables,
+  };
+}
+
 export function mysqlAdapter(url: string): Adapter<MysqlState> {
   const rows = new MysqlRows(url);
   const { admin } = rows;
@@ -267,15 +281,8 @@ export function mysqlAdapter(url: string): Adapter<MysqlState> {
     lastingEffectOf: ({ text = '' }, original) =>
       schemaChangeOf(text.replace(/\bschema\b/gi, 'database').replace(/^do\b/i, ''), original),
     racesInServer: async (texts) => undividedRaces(texts),
-    sharing: {
-      consequences: () => readConsequences(admin),
-      witness: (connections) =>
-        new MysqlWitness(admin, connections, (earlier) => others.look(catalogue, earlier)),
-      terminate: (ids) => Promise.allSettled(ids.map((id) => admin.all(`kill ${id}`))),
-      exclusively: (action) => rows.exclusively(action).catch(refuse),
-      plainTables,
-      keeping,
-    },
+    sharing: sharingOf(rows, (earlier) => others.look(catalogue, earlier)),
+    keeping,
     rehearse: (state) => rehearse(state).catch(refuse),
     verify: (state) => verify(state).catch(refuse),
     restore: (state, marksSequences) => rows.restore(state, marksSequences).catch(refuse),

@@ -6,64 +6,29 @@
  * - the server's counters show a write of another program that may be to it (see `Witness`),
  * - the table has changed since the last statement of a repetition, or
  * - the table has more changes than the statements since the last restore can have caused.
- * No restore of this race changes a kept row again.
+ * No restore of this race changes a kept row again. A table whose definition has changed is kept
+ * whole, because the saved rows may lack some of its columns.
  */
+import { Refusal } from '../../services/databases/server.ts';
 import { findBypass, whileLeaving } from '../guard.ts';
 import type { Held } from '../link.ts';
 import { serverKey } from '../protocol.ts';
 import type { DatabaseProxy } from '../proxy.ts';
-import { changesBetween, isPlainInsert, mentions, type Write } from '../write.ts';
+import { changesBetween, mentions, type Write } from '../write.ts';
 import {
   type Adapter,
   type Consequence,
+  type Definitions,
   type Kept,
-  rowCountOf,
   type Saved,
   type Sharing,
   type Witness,
+  wholeTables,
 } from './adapter.ts';
-
-/** SQL that may write to a table which it does not name. */
-const writesAnywhere = /\b(execute|cascade)\b|(^|; )(do|call)\b/i;
+import { OwnChanges, reportOf } from './own-changes.ts';
 
 /** SQL that may run a TRUNCATE. The body of DO is a value, which a statement's text omits. */
 const truncates = /\btruncate\b|(^|; )do\b/i;
-
-/** The SQL that the server may run because of these statements, without the statements. */
-function consequencesOf(texts: readonly string[], all: readonly Consequence[]): readonly string[] {
-  const reached = new Set(texts);
-  const caused = new Set<string>();
-  for (const text of reached)
-    for (const { cause, sql } of all) {
-      if (cause !== '' && !mentions(text, cause)) continue;
-      reached.add(sql);
-      caused.add(sql);
-    }
-  return [...caused];
-}
-
-/** The most that statements have done to a table. */
-interface Limits {
-  growth: number;
-  shrinkage: number;
-  /** The rows that were added or removed. A changed row is both. */
-  changes: number;
-}
-
-function limitsOf(statements: readonly Held[]): Limits {
-  const limits = { growth: 0, shrinkage: 0, changes: 0 };
-  for (const { statement, result } of statements) {
-    const { text = '' } = statement;
-    const verb = /^(insert|update|delete)\b[^;]*$/i.exec(text)?.[1]?.toLowerCase();
-    const count = result?.startsWith('error') ? 0 : rowCountOf(result);
-    if (verb === undefined || count === undefined)
-      return { growth: Infinity, shrinkage: Infinity, changes: Infinity };
-    if (verb === 'insert') limits.growth += count;
-    if (verb === 'delete') limits.shrinkage += count;
-    limits.changes += verb === 'delete' || isPlainInsert(text) ? count : 2 * count;
-  }
-  return limits;
-}
 
 /** The tables that a request has changed without naming them, as through a hidden trigger. */
 const unnamedTablesOf = ({ changes, texts }: Write): readonly string[] =>
@@ -73,9 +38,6 @@ const unnamedTablesOf = ({ changes, texts }: Write): readonly string[] =>
 function keyOf(row: unknown, columns: readonly string[] = []): string {
   return JSON.stringify(columns.length === 0 ? row : columns.map((name) => Object(row)[name]));
 }
-
-const wholeTables = (names: Iterable<string>): Kept =>
-  new Map([...names].map((name) => [name, 'all']));
 
 /** Whether the repetitions can have caused so many changes of a table, and this growth. */
 type Explainer = (table: string, changes: number, growth: number) => boolean;
@@ -98,12 +60,16 @@ class Restorer {
   readonly #unnamedTables: readonly string[];
   /** The keys of the kept rows, by table. */
   readonly #keptKeys = new Map<string, Set<string>>();
+  /** The tables that were created, altered or dropped during this race. */
+  readonly #altered = new Set<string>();
+  /** The definitions that go with the schema which the adapter remembers. */
+  #definitions: Definitions | undefined;
   /** The statements for this database since the last restore. */
   readonly #forwarded: Held[] = [];
   #consequences: readonly Consequence[] = [];
   /** The rows that the suite has left. */
   #suiteRows: Saved | undefined;
-  /** The rows after the last restore. They are not known if that restore has failed. */
+  /** The rows after the last restore. They may not be known if that restore has failed. */
   #last: Saved | undefined;
   /** The rows at the end of a run, and the number of statements that had gone by then. */
   #afterRun: { readonly rows: Saved; readonly count: number } | undefined;
@@ -126,6 +92,7 @@ class Restorer {
   }
 
   async save(): Promise<Saved> {
+    this.#definitions ??= await this.#sharing.definitions();
     const count = this.#forwarded.length;
     const rows = await this.#adapter.save();
     this.#afterRun = { rows, count };
@@ -138,6 +105,8 @@ class Restorer {
     return whileLeaving(async (isLast) => {
       await this.#endAbandonedStatements();
       const restored = await this.#sharing.exclusively(async () => {
+        // The next round locks the tables of the new schema.
+        if ((await this.#noteAltered()) && !isLast) return undefined;
         const isAlone = (await findBypass(this.#adapter, this.#proxy)) === undefined;
         if (!isAlone && !isLast && this.interference === undefined) return undefined;
         const now = await this.#compare(isAlone);
@@ -151,6 +120,32 @@ class Restorer {
       this.#last = restored?.rows ?? this.#last;
       return restored !== undefined;
     });
+  }
+
+  /** Restores the state once more, and throws unless the database has the checksums of the state. */
+  async verify(state: Saved): Promise<void> {
+    await this.restore(state, false, async (target) => {
+      if (this.#altered.size === 0) return this.#adapter.verify(target);
+      throw new Refusal(
+        `the definition of ${[...this.#altered].join(' and ')} changed during the race, so Lockstep left the rows there as it found them, even those of the race`,
+      );
+    });
+  }
+
+  /** Notes the tables whose definitions have changed since the last call. Returns whether any has. */
+  async #noteAltered(): Promise<boolean> {
+    const earlier = this.#definitions!;
+    const now = await this.#sharing.definitions();
+    const isSame = (name: string) =>
+      now.get(name)?.every((text) => earlier.get(name)?.includes(text));
+    const altered = [...earlier.keys(), ...now.keys()].filter((name) => !isSame(name));
+    if (altered.length === 0) return false;
+    this.#definitions = now;
+    this.#sharing.forgetSchema();
+    for (const name of altered) this.#altered.add(name);
+    // A routine that a repetition has called may have done it, too.
+    this.interference ??= `may have changed the definition of ${altered[0]}`;
+    return true;
   }
 
   /**
@@ -183,12 +178,13 @@ class Restorer {
     this.#last = undefined;
     this.#afterRun = undefined;
     const writes = own.filter(({ statement }) => statement.mayWrite);
-    const texts = writes.map(({ statement }) => statement.text!);
-    const indirect = consequencesOf(texts, this.#consequences);
-    const mayBeOwn = this.#explainerOf(writes, indirect);
+    const ownChanges = new OwnChanges(writes.map(reportOf), this.#consequences);
+    const mayBeOwn: Explainer = (table, changes, growth) =>
+      (writes.length > 0 && this.#unnamedTables.includes(table)) ||
+      ownChanges.explains(table, changes, growth);
     const { tables: suspects, isProven } = await this.#witness.suspicion({
       statements: own,
-      mayTruncate: [...texts, ...indirect].some((sql) => truncates.test(sql)),
+      mayTruncate: ownChanges.sql.some((sql) => truncates.test(sql)),
       tables: Object.keys(this.#suiteRows!.tables).filter((table) => mayBeOwn(table, 1, 0)),
     });
     // This holds even if no row differs, because a repetition may have overwritten the change.
@@ -226,19 +222,12 @@ class Restorer {
     }
   }
 
-  #explainerOf(own: readonly Held[], indirect: readonly string[]): Explainer {
-    const texts = own.map(({ statement }) => statement.text!);
-    if ([...texts, ...indirect].some((sql) => writesAnywhere.test(sql))) return () => true;
-    return (table, changes, growth) => {
-      if (own.length > 0 && this.#unnamedTables.includes(table)) return true;
-      if (indirect.some((sql) => mentions(sql, table))) return true;
-      const limits = limitsOf(own.filter((_, at) => mentions(texts[at]!, table)));
-      return changes <= limits.changes && growth <= limits.growth && -growth <= limits.shrinkage;
-    };
-  }
-
   async #restoreAll(state: Saved, now: Saved | undefined, marks?: boolean): Promise<Restored> {
-    await this.#adapter.restore(state, marks);
+    await this.#adapter.restore(state, marks).catch(async (error) => {
+      // A kept table may refer to a row that the state lacks. The next restore must still compare.
+      this.#last = await this.#adapter.save().catch(() => undefined);
+      throw error;
+    });
     // The rows of an older schema may have other column names now.
     const hasSameSchema = now && this.#adapter.lastingEffect?.(state, now) === undefined;
     return { target: state, rows: hasSameSchema ? state : await this.#adapter.save() };
@@ -256,10 +245,11 @@ class Restorer {
         (row) => keys.has(keyOf(row, now.keys?.get(table))),
       ]),
     );
-    const attempt = async (kept: Kept): Promise<Restored> => {
-      await this.#adapter.restore(this.#sharing.keeping(this.#suiteRows!, now, kept));
+    const attempt = async (others: Kept): Promise<Restored> => {
+      const kept = new Map([...others, ...wholeTables(this.#altered)]);
+      await this.#adapter.restore(this.#adapter.keeping(this.#suiteRows!, now, kept));
       const rows = await this.#adapter.save();
-      const target = this.#sharing.keeping(this.#suiteRows!, rows, wholeTables(kept.keys()));
+      const target = this.#adapter.keeping(this.#suiteRows!, rows, wholeTables(kept.keys()));
       return { target, rows };
     };
     return attempt(keptRows)
@@ -289,6 +279,6 @@ export function keepingOthersWrites(
         if (restorer.interference === undefined) await adapter.reorder!(state).catch(() => {});
       });
     },
-    verify: (state) => restorer.restore(state, false, (target) => adapter.verify(target)),
+    verify: (state) => restorer.verify(state),
   };
 }

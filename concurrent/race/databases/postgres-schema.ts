@@ -3,7 +3,8 @@ import type { Client } from 'pg';
 import { sequenceMark } from '../../oracles/generated.ts';
 import { relationsQuery, tablesQuery } from '../../services/databases/postgres-tables.ts';
 import { Refusal } from '../../services/databases/server.ts';
-import { readRemainder } from './postgres-checksums.ts';
+import type { Definitions } from './adapter.ts';
+import { firstUserOid, readRemainder } from './postgres-checksums.ts';
 import { linkedNames, linksQuery } from './postgres-links.ts';
 
 interface Table {
@@ -94,6 +95,24 @@ const sequencesQuery = `select name, ${sequenceMark} between min_value and max_v
   from pg_sequences join pg_namespace n on nspname = schemaname
     join pg_class c on (relnamespace, relname) = (n.oid, sequencename), format('%I.%I', schemaname, sequencename) name
   where schemaname !~ '^pg_' and c.oid not in (select objid from pg_depend where deptype = 'e')`;
+
+/** A restore adds a NOT VALID constraint again, so constraints are listed by name, not by OID. */
+const definitionsQuery = `select root, array_agg(concat_ws(' ', id,
+    array(select (attname, atttypid, atttypmod, attnotnull, attgenerated)::text from pg_attribute
+      where attrelid = id and attnum > 0 order by attnum),
+    array(select conname from pg_constraint where conrelid = id order by 1),
+    array(select indexrelid from pg_index where indrelid = id order by 1),
+    array(select (tgname, tgenabled)::text from pg_trigger where tgrelid = id and not tgisinternal order by 1),
+    array(select rulename from pg_rewrite where ev_class = id order by 1))) as texts
+  from (select c.oid, coalesce(pg_partition_root(c.oid), c.oid)::regclass::text from pg_class c
+    where relkind = 'r' and relpersistence <> 't' and c.oid >= ${firstUserOid}) t (id, root)
+  group by root`;
+
+/** This is much faster than `readSchema`, so each restore can afford it. */
+export async function readTableDefinitions(admin: Client): Promise<Definitions> {
+  const { rows } = await admin.query(definitionsQuery);
+  return new Map(rows.map(({ root, texts }) => [root, texts]));
+}
 
 export async function readSchema(admin: Client): Promise<Schema> {
   const queries = [

@@ -14,7 +14,7 @@ import {
   type PostgresState,
   reasonOf,
 } from './postgres-rows.ts';
-import type { Schema } from './postgres-schema.ts';
+import { readTableDefinitions, type Schema } from './postgres-schema.ts';
 import { PostgresWire } from './postgres-wire.ts';
 import { PostgresWitness } from './postgres-witness.ts';
 import { schemaChangeOf } from './schema-changes.ts';
@@ -76,14 +76,14 @@ function sharingOf(
   admin: () => Promise<pg.Client>,
   withRows: <T>(use: (rows: PostgresRows) => Promise<T>) => Promise<T>,
   database: string,
-): Sharing<PostgresState> {
+): Omit<Sharing<PostgresState>, 'forgetSchema'> {
   return {
     consequences: async () => (await (await admin()).query(consequencesQuery)).rows,
+    definitions: async () => readTableDefinitions(await admin()),
     witness: (connections) => new PostgresWitness(admin, connections, database),
     terminate: async (ids) => (await admin()).query(terminateQuery, [ids]),
     exclusively: (action) => withRows((rows) => rows.exclusively(action)),
     plainTables: ({ tables }) => tables,
-    keeping,
   };
 }
 
@@ -108,10 +108,11 @@ export function postgresAdapter(url: string): Adapter<PostgresState> {
       throw new Refusal(reasonOf(error));
     });
   };
+  const forgetSchema = (): undefined => (reader = undefined);
   const release = async (): Promise<void> => {
     const open = connection;
     connection = undefined;
-    reader = undefined;
+    forgetSchema();
     await open?.then((client) => client.end()).catch(() => {});
   };
   return {
@@ -139,7 +140,8 @@ export function postgresAdapter(url: string): Adapter<PostgresState> {
     lastingEffect,
     lastingEffectOf: ({ text = '' }, original) =>
       otherRowsWrittenBy(text, schema) ?? schemaChangeOf(text, original),
-    sharing: sharingOf(admin, withRows, database),
+    sharing: { ...sharingOf(admin, withRows, database), forgetSchema },
+    keeping,
     async changeStream() {
       const [slot] = (await (await admin()).query(slotsQuery)).rows;
       return slot && `the replication slot ${slot.slot_name}`;
@@ -148,8 +150,7 @@ export function postgresAdapter(url: string): Adapter<PostgresState> {
     restore: (state, marks = false) => withRows((rows) => rows.restore(state, marks)),
     reorder: (state) => withRows((rows) => rows.reorder(state)),
     verify(state) {
-      // A new reader reads the schema anew, so that a changed definition is noticed.
-      reader = undefined;
+      forgetSchema();
       return withRows((rows) => rows.verify(state));
     },
     reconnect: () => release().then(admin),

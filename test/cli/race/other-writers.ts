@@ -41,19 +41,24 @@ export function testOtherWriters({ hasProof, trigger, create, connect }: Server)
   }
 
   /** Begins a race from the rows before the suite has inserted the item 3. */
-  async function begin(tables = schema, wrap = (adapter: Adapter) => adapter) {
+  async function begin(
+    tables = schema,
+    wrap = (adapter: Adapter) => adapter,
+    insert = 'insert into items values (3, 0, 3)',
+  ) {
     const database = await create(tables);
     const plain = open(database);
-    const start = await plain.save();
-    await once(database, 'insert into items values (3, 0, 3)');
     const proxy = new DatabaseProxy();
+    const before = await proxy.history.save(plain);
     const { port } = await proxy.listen({ url: database, adapter: plain }, '');
     const proxied = database.replace(/:\d+\//, `:${port.slice('tcp '.length)}/`);
     const own = await connect(proxied);
     onTestFinished(() => own.end().finally(() => proxy.close()));
+    await own.query(insert);
     const adapter = keepingOthersWrites(wrap(plain), proxy, []);
     const suiteRows = await adapter.save();
     await adapter.rehearse(suiteRows);
+    const start = await proxy.history.startFrom(adapter, before, suiteRows);
     await adapter.restore(start);
     /** Returns `id:n` of each item. */
     async function end(): Promise<string> {
@@ -160,6 +165,31 @@ export function testOtherWriters({ hasProof, trigger, create, connect }: Server)
     const { database, end } = await begin();
     await once(database, 'insert into items values (9, 9, 3)');
     expect(await end()).toBe('1:0 2:0 9:9');
+  });
+
+  test('does not give another program the id of a row that the suite has inserted', async () => {
+    const tables = 'create table items (id serial primary key, n int)';
+    const { database, end } = await begin(tables, undefined, 'insert into items (n) values (7)');
+    await once(database, 'insert into items (n) values (8)');
+    expect(await end()).toBe('1:7 2:8');
+  });
+
+  test.each([
+    ['a new column', 'alter table items add z int default 7', 'items'],
+    [
+      'a new table',
+      'create table notes (id int, z int, foreign key (id) references items (id) on delete cascade)',
+      'notes',
+    ],
+  ])('keeps the values that another program writes to %s', async (_, definition, table) => {
+    const { database, adapter, own, end } = await begin(logged);
+    await own.query(increment);
+    await once(database, definition);
+    if (table === 'notes') await once(database, 'insert into notes values (1, 0), (2, 0)');
+    await once(database, `update ${table} set z = 42`);
+    await expect(end()).rejects.toThrow(`the definition of ${table} changed during the race`);
+    expect(await own.query(`select z from ${table} where id < 3`)).toEqual([{ z: 42 }, { z: 42 }]);
+    expect(adapter.interference!()).toBe(`may have changed the definition of ${table}`);
   });
 
   test('restores all rows despite a reader, a writer elsewhere and a closed connection', async () => {

@@ -15,6 +15,7 @@ import {
   query,
   race,
   resultOf,
+  testEarlierWriter,
   workingFolder,
 } from './support.ts';
 
@@ -86,6 +87,8 @@ describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
   test('keeps the rows that another program inserts during a race', async () => {
     await expectOthersRowsKept(folder, await newDatabase());
   });
+
+  testEarlierWriter(folder, newDatabase);
 
   test('is vacuous while another program is connected', async () => {
     const database = await newDatabase();

@@ -11,6 +11,7 @@ import {
   outcomesOf,
   race,
   resultOf,
+  testEarlierWriter,
   workingFolder,
 } from './support.ts';
 
@@ -121,6 +122,8 @@ for (const { name: server, isPresent, start } of mysqlServers)
       await expectOthersRowsKept(folder, await newDatabase('other_test'));
     });
 
+    testEarlierWriter(folder, newDatabase);
+
     test('needs no URL', async () => {
       const database = (await newDatabase('found_test')).replace('owner', 'app:secret');
       await sql(`create user app identified by 'secret';
@@ -157,6 +160,8 @@ describe.runIf(findServer('mongod'))('lockstep race on MongoDB', () => {
     });
     expect(result.command.exitCode).toBe(0);
   });
+
+  testEarlierWriter(folder, async (name) => `${url}_${name}`);
 
   describe('with upserts', () => {
     let result: ReturnType<typeof resultOf>;

@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import pg from 'pg';
-import { afterAll, expect } from 'vitest';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { temporary, temporaryFolder } from '../../../scripts/command/evidence.ts';
 import { removeOwned } from '../../../scripts/command/owned-path.ts';
 import type { RaceResult } from '../../../scripts/race/race-result.ts';
@@ -69,6 +69,30 @@ export async function expectOthersRowsKept(cwd: string, database: string): Promi
   expect(ran.stderr).toContain('[{"counts":"1 1 1 2 2"}]');
   expect(resultOf(ran).problems).toContainEqual(expect.stringMatching(/^Another program changed/));
   expect(resultOf(ran).problems.join()).not.toContain('could not be put back');
+}
+
+/** The tests of a program that writes during a request of the suite, and again in its race. */
+export function testEarlierWriter(cwd: string, create: (name: string) => Promise<string>): void {
+  test.each([
+    ['notes', /^another program (may have )?changed .*notes/, 'skipped'],
+    ['counters', /^counters has more changes than the suite's statements have reported/, 'ok'],
+  ])(
+    "a race does not take back another program's earlier write to %s",
+    async (table, reason, later) => {
+      vi.stubEnv('TABLE', table);
+      onTestFinished(() => void vi.unstubAllEnvs());
+      const ran = await race(
+        cwd,
+        await create(`${table}_test`),
+        fixture('earlier-writer'),
+        '--json',
+      );
+      expect(ran.stderr).toContain('The other program has counted to 2.');
+      expect(resultOf(ran).pairs[0]!.reason).toMatch(reason);
+      // Nothing is raced after another program has written during a race.
+      expect(outcomesOf(resultOf(ran))['POST /later']).toBe(later);
+    },
+  );
 }
 
 export const outcomesOf = ({ pairs }: RaceResult): Record<string, string> =>

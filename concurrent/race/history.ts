@@ -64,7 +64,8 @@ export class History {
     const consequences = (await adapter.sharing?.consequences()) ?? [];
     const own = new OwnChanges(this.#reportsSince(earlier, adapter), consequences);
     const plainTables = (state: Saved) => adapter.sharing?.plainTables(state) ?? state.tables;
-    const [before, after] = [plainTables(earlier), plainTables(now)];
+    const before = plainTables(earlier);
+    const after = plainTables(now);
     const kept: string[] = [];
     for (const [table, rows] of changesBetween(before, after)) {
       const growth = (after[table]?.length ?? 0) - (before[table]?.length ?? 0);

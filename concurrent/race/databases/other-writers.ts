@@ -122,7 +122,7 @@ class Restorer {
     });
   }
 
-  /** Restores the state once more, and throws unless the database has the checksums of the state. */
+  /** Restores the state once more, and throws unless the database then has its checksums. */
   async verify(state: Saved): Promise<void> {
     await this.restore(state, false, async (target) => {
       if (this.#altered.size === 0) return this.#adapter.verify(target);
@@ -132,7 +132,7 @@ class Restorer {
     });
   }
 
-  /** Notes the tables whose definitions have changed since the last call. Returns whether any has. */
+  /** Notes the tables that were altered since the last call. Returns whether there are any. */
   async #noteAltered(): Promise<boolean> {
     const earlier = this.#definitions!;
     const now = await this.#sharing.definitions();

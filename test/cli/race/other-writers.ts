@@ -192,6 +192,16 @@ export function testOtherWriters({ hasProof, trigger, create, connect }: Server)
     expect(adapter.interference!()).toBe(`may have changed the definition of ${table}`);
   });
 
+  test("takes back the suite's own transaction that was open when the rows were saved", async () => {
+    const { adapter, proxy, own } = await begin();
+    await own.query('begin');
+    await own.query(increment);
+    const before = await proxy.history.save(adapter);
+    await own.query('commit');
+    const start = await proxy.history.startFrom(adapter, before, await adapter.save());
+    expect(start.tables).toEqual(before.tables);
+  });
+
   test('restores all rows despite a reader, a writer elsewhere and a closed connection', async () => {
     const elsewhere = await create(schema);
     const { database, proxied, adapter, own, start, end } = await begin();

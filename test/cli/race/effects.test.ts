@@ -184,9 +184,11 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
     'if a worker (%s) waits with its job beyond the race, it is not sent, and the run does not pass',
     async (worker) => {
       vi.stubEnv('WORKERS', worker);
+      const alone = await node(folder, await newDatabase(), [fixture('waiting-takers')]);
       const ran = await race(folder, await newDatabase(), fixture('waiting-takers'), '--json');
       const delivered = JSON.parse(ran.stderr);
       expect(delivered).toEqual([...new Set(delivered)]);
+      expect(JSON.parse(alone.stdout)).toEqual(expect.arrayContaining(delivered));
       expect(resultOf(ran).verdict).toBe('unknown');
       expect(resultOf(ran).problems).toEqual([expect.stringContaining('keeps waiting')]);
     },

@@ -52,6 +52,14 @@ describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
     expect(result.command.exitCode).toBe(0);
   });
 
+  test('finds a race on a table that a request reads through its parent or a view', async () => {
+    const ran = await race(folder, await newDatabase(), fixture('unnamed-reads'), '--json');
+    expect(outcomesOf(resultOf(ran))).toEqual({
+      'POST /parent': 'violation',
+      'POST /view': 'violation',
+    });
+  });
+
   test('does not compare in which partition a row lies', async () => {
     const ran = await race(folder, await newDatabase(), fixture('partitions'), '--json');
     expect(outcomesOf(resultOf(ran))).toEqual({ 'POST /log': 'ok' });

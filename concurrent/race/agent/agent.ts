@@ -20,7 +20,12 @@ import { redirectDatabase } from './database-sockets.ts';
 import { watchFiles } from './files.ts';
 import { recordHttpCalls } from './http-calls.ts';
 import { hasHandedOver } from './memory/hand-over.ts';
-import { prepareRollback, rollBackMemory, unwatchMemory } from './memory/rollback.ts';
+import {
+  prepareRollback,
+  rollBackMemory,
+  unwatchMemory,
+  watchLateWork,
+} from './memory/rollback.ts';
 import { guardStreams } from './memory/streams.ts';
 import { fireTakersTimers, fireTimers } from './memory/timers.ts';
 import { watchWasm } from './memory/wasm.ts';
@@ -31,7 +36,7 @@ import { repeat } from './repeat.ts';
 import { recorded, watchRequests } from './requests.ts';
 import { adjustRunner } from './runners.ts';
 import { lastPlaces } from './source-lines.ts';
-import { awaitWorkers, cutOff, endRace, refusedStrays, watchServers } from './strays.ts';
+import { awaitWorkers, endRace, refusedStrays, watchServers } from './strays.ts';
 import { current, type Work, works } from './work.ts';
 
 /**
@@ -45,17 +50,8 @@ function effectsOf({ httpCalls, outside, isRepetition, crash }: Work): Effects {
   return { outside: [...new Set([...outside, ...strays])], recorded: recordedHosts, crash };
 }
 
-/** Tells the command that some memory could not be put back. */
-let reportDamage: (reason: string) => void;
-
-function noteRollback(failure: string | undefined): void {
-  if (failure === undefined) return;
-  cutOff();
-  reportDamage(failure);
-}
-
 function pause(isPaused: boolean): void {
-  if (!isPaused) noteRollback(unwatchMemory());
+  if (!isPaused) unwatchMemory();
   setPaused(isPaused);
 }
 
@@ -67,7 +63,7 @@ const methodsFor = ({ parser }: Settings): AgentMethods => ({
   wakeWorkers,
   fireTimers,
   rollBackMemory() {
-    noteRollback(rollBackMemory());
+    rollBackMemory();
     return hasHandedOver();
   },
   fireTakersTimers,
@@ -95,7 +91,9 @@ function start(settings: Settings): void {
     void endRace();
   });
   const ask = connectMethods<CommandMethods>(socket, methodsFor(settings));
-  reportDamage = (reason) => void ask('memoryDamaged', reason).catch(() => {});
+  watchLateWork(
+    (reason) => void current.run(undefined, () => ask('memoryDamaged', reason).catch(() => {})),
+  );
   watchBlindSpots((spot) => current.run(undefined, () => ask('blindSpot', spot).catch(() => {})));
   followChildren(settings);
   guardStreams();

@@ -100,15 +100,17 @@ export function requireNoBundle(): void {
  * The lines of a stack without a test runner's source maps. They are slow to apply, and a package's
  * map may name files that lie outside the package.
  */
-function rawFrames(limit: number): readonly string[] {
+function rawFramesOf(error: Error): readonly string[] {
   const { prepareStackTrace } = Error;
   Error.prepareStackTrace = (_, sites) => sites.map((site) => `at ${site}`);
   try {
-    return capture(limit).stack as unknown as readonly string[];
+    return error.stack as unknown as readonly string[];
   } finally {
     Error.prepareStackTrace = prepareStackTrace;
   }
 }
+
+const rawFrames = (limit: number): readonly string[] => rawFramesOf(capture(limit));
 
 /** The stack's line for the caller of a patched function. See `isCalledByApplication`. */
 export const callerFrame = (agentFrames: number): string => rawFrames(agentFrames + 4).at(-1) ?? '';
@@ -116,6 +118,12 @@ export const callerFrame = (agentFrames: number): string => rawFrames(agentFrame
 /** As `callerFrame`, with the lines of further callers. */
 export const nearestCallers = (agentFrames: number, count: number): readonly string[] =>
   rawFrames(agentFrames + 3 + count).slice(agentFrames + 3);
+
+/** As `nearestCallers`, but leaves most of the work until the lines are needed. */
+export function saveCallers(agentFrames: number, count: number): () => readonly string[] {
+  const error = capture(agentFrames + 2 + count);
+  return () => rawFramesOf(error).slice(agentFrames + 2);
+}
 
 /** The stack's lines for the callers of the running function, innermost first. */
 export const callerFrames = (): readonly string[] => rawFrames(framesMax);

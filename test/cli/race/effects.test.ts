@@ -180,7 +180,8 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
     expect(resultOf(ran).problems).toEqual([expect.stringContaining('keeps retrying')]);
   });
 
-  test.each('dispatcher pool sleeper poller interval promises semaphore list'.split(' '))(
+  const sleepers = 'dispatcher pool sleeper poller interval spinner';
+  test.each(`${sleepers} gate serial target emitter map copy promises semaphore list`.split(' '))(
     'if a worker (%s) waits with its job beyond the race, it is not sent, and the run does not pass',
     async (worker) => {
       vi.stubEnv('WORKERS', worker);
@@ -194,11 +195,23 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
     },
   );
 
-  test("idle workers may sleep, and a batch keeps the suite's own jobs", async () => {
-    vi.stubEnv('WORKERS', 'idle lazy chain spliced replaced emptied');
+  test.each([
+    [
+      "idle workers may sleep, and a batch keeps the suite's own jobs",
+      'idle lazy chain spliced replaced emptied',
+      6,
+    ],
+    [
+      'idle workers may await a signal or listen once, and get the next job',
+      'stoppable signal listener',
+      4,
+    ],
+    ['a job that reaches a queue late is sent once', 'stream late event', 6],
+  ])('%s', async (_, workers, calls) => {
+    vi.stubEnv('WORKERS', workers);
     const alone = await node(folder, await newDatabase(), [fixture('waiting-takers')]);
     const ran = await race(folder, await newDatabase(), fixture('waiting-takers'), '--json');
-    expect(JSON.parse(alone.stdout)).toHaveLength(6);
+    expect(JSON.parse(alone.stdout)).toHaveLength(calls);
     expect(ran.stderr).toBe(alone.stdout);
     expect(resultOf(ran).verdict).toBe('ok');
   });

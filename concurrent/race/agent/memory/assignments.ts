@@ -147,7 +147,7 @@ function hasGrown(before: unknown, now: unknown): boolean {
 function noteGrowth(object: object, key: PropertyKey, accessor: Accessor | undefined): void {
   const get = accessor?.get ?? ((): unknown => Reflect.get(object, key));
   const before = get();
-  noteLink(object, get);
+  noteLink(object, accessor === undefined && !(key in object), get);
   const putBack = savedPlace(object, key, accessor, false);
   const undo: Undo = (isShared) => hasGrown(before, get()) && putBack(isShared);
   noteTakersChange(logOf(object), { kind: 'assign', key, get: accessor?.get, undo });
@@ -188,11 +188,12 @@ export function noteAssignment([object, rawKey, accessor, isOuter = false]: Assi
   if (isOuter && key === undefined) log.isOuter = true;
   const isSaved = log.changes.some((change) => change.kind === 'assign' && !change.key);
   const save = (): Undo => savedPlace(object, key, accessor, isOuter);
+  const before = key === undefined ? undefined : valueAt(object, key, accessor);
   const isNeeded = key !== undefined || !isSaved;
   noteChange(
     log,
     work,
-    isNeeded ? { kind: 'assign', key, get: accessor?.get, undo: save() } : undefined,
+    isNeeded ? { kind: 'assign', key, before, get: accessor?.get, undo: save() } : undefined,
   );
 }
 

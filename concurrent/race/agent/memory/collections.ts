@@ -1,5 +1,5 @@
 /** Logs what repetitions add to arrays, maps, sets and event emitters, and what they take out. */
-import { EventEmitter } from 'node:events';
+import { EventEmitter, getEventListeners } from 'node:events';
 import { types } from 'node:util';
 import { databaseSockets } from '../outside-calls.ts';
 import { current, isRepeating, type Method, type Work } from '../work.ts';
@@ -24,6 +24,8 @@ import { callerKind } from './watched-code.ts';
 /** What a call is about to do. */
 interface Effect extends Change {
   readonly items: readonly unknown[];
+  /** The event, if the items are listeners. */
+  readonly event?: unknown;
 }
 
 type Describer = (collection: never, args: unknown[]) => Effect | undefined;
@@ -130,11 +132,30 @@ function takingFromSet(set: Set<unknown>, values: readonly unknown[]): Effect {
   return { kind: 'take', items, undo: () => items.map((value) => set.add(value)) };
 }
 
-const listening: Describer = (emitter: EventEmitter, [event, listener]) => ({
-  kind: 'add',
-  items: [listener],
-  undo: () => emitter.removeListener(event as string, listener as Method),
-});
+/** `remover` names the method that undoes the call. `once` calls `on`, so it is logged twice. */
+const listening =
+  (remover: string): Describer =>
+  (emitter: EventEmitter, args) => {
+    const [event, listener] = args as [string, Method];
+    const count = (): number =>
+      getEventListeners(emitter, event).filter((one) => one === listener).length;
+    const before = count();
+    const undo = (): unknown =>
+      count() > before && Reflect.get(emitter, remover).apply(emitter, args);
+    return { kind: 'add', items: [listener], event, undo };
+  };
+
+/** A listener of `once` removes itself when it is called. Its wrapper has it in `listener`. */
+const unlistening: Describer = (emitter: EventEmitter, args) => {
+  const [event, given] = args as [string, Method];
+  const listeners = emitter.rawListeners(event) as (Method & { listener?: Method })[];
+  const found = listeners.findLast((one) => one === given || one.listener === given);
+  const undo = (): unknown =>
+    emitter[found!.listener ? 'once' : 'on'](event, found!.listener ?? given);
+  return found && { kind: 'take', items: [found], event, undo };
+};
+
+const dispatching: Describer = (target, [event]) => void noteWoken(target, Object(event).type);
 
 /** Must be called before watched code changes a collection that is likely to outlive a request. */
 export function noteOuter(object: object): void {
@@ -203,12 +224,13 @@ function batchesIn(value: unknown): readonly unknown[][] {
 function noteOthers(target: object, effect: Effect | undefined): void {
   const changes = changesOf(target);
   const waiters = effect?.kind === 'add' && hasTakenJob() ? effect.items.filter(isWaiter) : [];
-  if (waiters.length > 0 && callerKind(agentFrames) === 'watched') noteWaiters(target, waiters);
+  if (waiters.length > 0 && callerKind(agentFrames) === 'watched')
+    noteWaiters(target, waiters, effect!.event);
   const batches = effect?.items.flatMap(batchesIn) ?? [];
   // A batch that a worker stores is new, but it outlives a request.
   const storesBatch = effect?.kind === 'add' && batches.length > 0 && logOf(target).isOld;
   if (storesBatch && callerKind(agentFrames) === 'watched') batches.forEach(noteOuter);
-  if (effect?.kind === 'take') {
+  if (effect?.kind === 'take' && effect.event === undefined) {
     const added = new Set(changes.flatMap(({ kind, items }) => (kind === 'add' ? items : [])));
     const hasJob =
       effect.items.some((item) => added.has(item)) ||
@@ -233,7 +255,7 @@ function watch(prototype: object, describers: Record<string, Describer>): void {
       noting(() => {
         const work = current.getStore();
         const effect = describe(this as never, args);
-        if (effect?.kind === 'take' && effect.items.some(isWaiter)) noteWoken(this);
+        if (effect?.kind === 'take' && effect.items.some(isWaiter)) noteWoken(this, effect.event);
         if (work?.isRepetition) note(this, work, effect);
         else noteOthers(this, effect);
       });
@@ -263,7 +285,16 @@ export function watchCollections(globals: typeof globalThis): void {
     delete: takingFromSet,
     clear: (set: Set<unknown>) => takingFromSet(set, [...set]),
   });
-  watch(EventEmitter.prototype, { on: listening, addListener: listening, once: listening });
+  const adders = ['on', 'addListener', 'once', 'prependListener', 'prependOnceListener'];
+  watch(EventEmitter.prototype, {
+    ...Object.fromEntries(adders.map((name) => [name, listening('removeListener')])),
+    off: unlistening,
+    removeListener: unlistening,
+  });
+  watch(EventTarget.prototype, {
+    addEventListener: listening('removeEventListener'),
+    dispatchEvent: dispatching,
+  });
 }
 
 export function unwatchCollections(): void {

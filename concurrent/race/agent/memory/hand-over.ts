@@ -5,6 +5,7 @@
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import timers from 'node:timers';
+import { types } from 'node:util';
 import { promiseHooks } from 'node:v8';
 import { current, isRepeating } from '../work.ts';
 import { isCalledByWatchedCode } from './watched-code.ts';
@@ -14,8 +15,7 @@ const { setImmediate } = timers;
 /** Holds the number of the race in which the running task has taken a job. */
 const takers = new AsyncLocalStorage<number>();
 const promisesOfRepetitions = new WeakSet<object>();
-/** The promises that tasks with a job have derived from others, until they are settled. */
-let chained = new WeakSet<object>();
+let signalled = new WeakSet<object>();
 let raceNumber = 0;
 let lastRaceWithTaker: number | undefined;
 /**
@@ -24,8 +24,10 @@ let lastRaceWithTaker: number | undefined;
  */
 let isTakingTurn = false;
 let stopHooks: (() => void) | undefined;
+let onHandOver: (() => void) | undefined;
 
 function beginTakingTurn(): void {
+  onHandOver?.();
   lastRaceWithTaker = raceNumber;
   if (!isTakingTurn) setImmediate(() => (isTakingTurn = false));
   isTakingTurn = true;
@@ -51,25 +53,33 @@ export function passMarkOn(): void {
 }
 
 /** A repetition also hands a job over if it resolves a promise for which a worker waits. */
-export function watchPromises(): void {
+export function watchHandOvers(listener?: () => void): void {
+  onHandOver = listener;
   stopHooks ??= promiseHooks.createHook({
-    init(promise, parent) {
-      if (isRepeating()) return void promisesOfRepetitions.add(promise);
-      passMarkOn();
-      if (parent !== undefined && hasTakenJob()) chained.add(promise);
+    init(promise) {
+      if (isRepeating()) promisesOfRepetitions.add(promise);
+      else passMarkOn();
     },
     settled(promise) {
-      chained.delete(promise);
       const isOfOthers = isRepeating() && !promisesOfRepetitions.has(promise);
-      if (isOfOthers && isCalledByWatchedCode()) beginTakingTurn();
+      if (!isOfOthers || !isCalledByWatchedCode()) return;
+      signalled.add(promise);
+      beginTakingTurn();
     },
   }) as () => void;
 }
 
-export const isPendingInChain = (promise: object): boolean => chained.has(promise);
+/** Whether the value is a promise that a repetition has resolved for others, or only wraps one. */
+export function isSpentSignal(value: unknown): boolean {
+  if (Object(value) !== value || types.isProxy(value) || ArrayBuffer.isView(value)) return false;
+  if (types.isPromise(value)) return signalled.has(value);
+  const fields = Object.values(Object.getOwnPropertyDescriptors(value)).map((one) => one.value);
+  const objects = fields.filter((field) => typeof field === 'object' && field !== null);
+  return objects.length === 1 && signalled.has(objects[0]);
+}
 
 export function endHandOvers(): void {
-  chained = new WeakSet();
+  signalled = new WeakSet();
   stopHooks?.();
   stopHooks = undefined;
   raceNumber++;

@@ -3,20 +3,65 @@
  * could be sent at any later time and in any way, and nothing would tell it from one of the suite.
  */
 import type http from 'node:http';
+import timers from 'node:timers';
+import { cutOff } from '../strays.ts';
+import { current } from '../work.ts';
 import { ageObjects, prepareAging } from './age.ts';
 import { hasBlockedJobs } from './blocked-jobs.ts';
 import { setBreakpoints, unwatchAssignments, watchAssignments } from './breakpoints.ts';
 import { unwatchCollections, watchCollections } from './collections.ts';
-import { endHandOvers, watchPromises } from './hand-over.ts';
+import { endHandOvers, watchHandOvers } from './hand-over.ts';
 import { guardHiddenState, unguardHiddenState } from './hidden-state.ts';
 import { unloadBrokenModules } from './late-modules.ts';
 import { bypassFakeTimers, clearTimers, forgetTakersTimers } from './timers.ts';
 import { noteFailure, undoChanges } from './undo-log.ts';
+import { markWaitsWithJobs, watchWaits } from './waits.ts';
 import { restoreWasm, saveWasm } from './wasm.ts';
 import { releaseWorkers, stopWorkers } from './workers.ts';
 
+/** The real function, which is saved at the start because a test may replace it. */
+const { setImmediate } = timers;
+const waitingFailure = 'a background task keeps waiting with the job of a repetition';
+
 /** The number of the race's last run. It is undefined until the first one. */
 let lastRun: number | undefined;
+/** The globals of the service that was raced last. */
+let globals: typeof globalThis;
+let isWatching = false;
+/** Tells the command that some memory could not be put back. */
+let reportDamage: (reason: string) => void;
+
+function fail(reason: string): void {
+  cutOff();
+  reportDamage(reason);
+}
+
+function watch(onHandOver?: () => void): void {
+  isWatching = true;
+  watchAssignments(globals);
+  watchCollections(globals);
+  watchHandOvers(onHandOver);
+  guardHiddenState(globals);
+  bypassFakeTimers(globals);
+}
+
+/** Watches the rest of this turn of the event loop, and then rolls it back. */
+function watchLateRepetition(): void {
+  prepareAging();
+  ageObjects();
+  watch(() => fail('a repetition has given a job to a background task after its race'));
+  current.run(undefined, () => setImmediate(() => lastRun ?? unwatchMemory()));
+}
+
+/** Must be called at the start. */
+export function watchLateWork(report: typeof reportDamage): void {
+  reportDamage = report;
+  watchWaits({
+    isWatching: () => isWatching,
+    onLateRepetition: watchLateRepetition,
+    onLateJob: () => fail(waitingFailure),
+  });
+}
 
 /** Jest runs the service in a context that has its own `Array`, `Map` and `Set`. */
 function globalsOf(server: http.Server): typeof globalThis {
@@ -40,37 +85,34 @@ export function watchMemory(server: http.Server, run: number): void {
   }
   if (run !== lastRun) ageObjects();
   lastRun = run;
-  const globals = globalsOf(server);
-  watchAssignments(globals);
-  watchCollections(globals);
-  watchPromises();
-  guardHiddenState(globals);
-  bypassFakeTimers(globals);
+  globals = globalsOf(server);
+  watch();
 }
 
-/** Undoes the changes so far. Returns why some memory is not as it was, or undefined if all is. */
-export function rollBackMemory(): string | undefined {
+/** Undoes the changes so far. */
+export function rollBackMemory(): void {
   clearTimers();
   const lasting = unloadBrokenModules();
   if (lasting !== undefined)
     noteFailure(
       `only a repetition has loaded ${lasting}, which may have opened a file or started an interval. Load it at the start`,
     );
-  return undoChanges();
+  const failure = undoChanges();
+  if (failure !== undefined) fail(failure);
 }
 
 /** As `rollBackMemory`, for the last time in a race. Must be called before the suite goes on. */
-export function unwatchMemory(): string | undefined {
+export function unwatchMemory(): void {
+  isWatching = false;
   unwatchAssignments();
   unwatchCollections();
   unguardHiddenState();
   const sleepsWithJob = forgetTakersTimers();
-  if (hasBlockedJobs() || sleepsWithJob)
-    noteFailure('a background task keeps waiting with the job of a repetition');
-  const failure = rollBackMemory();
+  if (hasBlockedJobs() || sleepsWithJob) noteFailure(waitingFailure);
+  markWaitsWithJobs();
+  rollBackMemory();
   restoreWasm();
   lastRun = undefined;
   endHandOvers();
   releaseWorkers('ending');
-  return failure;
 }

@@ -35,17 +35,22 @@ export function noteRequest(): void {
   hasHadRequest = true;
 }
 
+export const isBeforeFirstRequest = (): boolean => !hasHadRequest;
+
 export function noteRaceBegin(): void {
   raceBeganAt = now();
 }
 
-export const isOlderThanRace = ({ beganAt }: Sleep): boolean => beganAt < raceBeganAt;
+export const isOlderThanRace = ({ beganAt }: Pick<Sleep, 'beganAt'>): boolean =>
+  beganAt < raceBeganAt;
 
-/** The positions of the calls. The name of a function depends on how it was called. */
+/** A stack's line without the name of the function, which depends on how that was called. */
+export const positionOf = (frame: string): string => frame.replace(/^at (.*? \()?|\)$/g, '');
+
 function placeOf({ callers }: Sleep): string {
   const end = callers.findIndex((frame) => frameOfRuntime.test(frame));
   const own = end < 0 ? callers : callers.slice(0, end);
-  return own.map((frame) => `${frame.replace(/^at (.*? \()?|\)$/g, '')}\n`).join('');
+  return own.map((frame) => `${positionOf(frame)}\n`).join('');
 }
 
 /** The patched function that sets the timer must call this directly. */

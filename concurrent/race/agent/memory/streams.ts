@@ -7,6 +7,7 @@ import { Duplex, Readable, Writable } from 'node:stream';
 import { isApplicationOnStack } from '../source-lines.ts';
 import { isRaceRunning } from '../strays.ts';
 import { dropWrite, isRepeating, type Method, patch } from '../work.ts';
+import { hasTakenJob } from './hand-over.ts';
 import { callerKind } from './watched-code.ts';
 
 /** The streams and other emitters that were made during races. They belong to one request. */
@@ -29,7 +30,9 @@ function dropInOlderStreams(prototype: object, name: string, isOfAnyCode = false
     (add) =>
       function (...args) {
         const isDropped =
-          isRepeating() && !newEmitters.has(this) && (isOfAnyCode || callerKind(1) === 'watched');
+          (isRepeating() || hasTakenJob()) &&
+          !newEmitters.has(this) &&
+          (isOfAnyCode || callerKind(1) === 'watched');
         return isDropped ? dropWrite(args) : add.apply(this, args);
       },
   );

@@ -7,7 +7,7 @@
 import { types } from 'node:util';
 import type { Work } from '../work.ts';
 import { isOld } from './age.ts';
-import { hasTakenJob } from './hand-over.ts';
+import { hasHandedOver, hasTakenJob, isSpentSignal } from './hand-over.ts';
 import type { Owner } from './watched-code.ts';
 
 export interface Change {
@@ -15,6 +15,8 @@ export interface Change {
   readonly kind: 'assign' | 'add' | 'take';
   /** What is assigned. It is undefined if any property may be. */
   readonly key?: PropertyKey | undefined;
+  /** The value that a repetition replaces. */
+  readonly before?: unknown;
   /** The values that a method adds or takes. */
   readonly items?: readonly unknown[];
   /** Reads the variable or private field that is assigned. */
@@ -148,10 +150,24 @@ export function noteOthersCall(collection: object): void {
 export const isShared = ({ isChangedTwice, isOld, isOuter, owner }: Log): boolean =>
   isChangedTwice ?? isOuter ?? (isOld && owner !== 'package');
 
+/**
+ * The keys that held a signal with which a repetition has woken a worker, or its `resolve`. The
+ * worker waits for the signal that has replaced it, and would spin on the old one.
+ */
+function keysOfSignals({ changes }: Log): ReadonlySet<unknown> {
+  if (!hasHandedOver() || !changes.some(({ before }) => isSpentSignal(before))) return new Set();
+  const isOfSignal = ({ before }: Change): boolean => isSpentSignal(before) || isResolver(before);
+  return new Set(changes.filter(isOfSignal).map(({ key }) => key));
+}
+
+const isResolver = (value: unknown): boolean =>
+  typeof value === 'function' && String(value) === 'function () { [native code] }' && !value.name;
+
 function changesToUndo(log: Log): readonly Change[] {
   const { target, owner, hasConnections, keysOfDatabase } = log;
   if (keysOfDatabase?.has(undefined)) return [];
-  const changes = log.changes.filter(({ key }) => !keysOfDatabase?.has(key));
+  const kept = keysOfSignals(log);
+  const changes = log.changes.filter(({ key }) => !keysOfDatabase?.has(key) && !kept.has(key));
   const isTakenFrom = changes.some(({ kind }) => kind === 'take');
   // A pool would lose its new connections, and a package may count what it takes.
   const isPool = isTakenFrom && (hasConnections || owner === 'package');

@@ -192,6 +192,11 @@ export interface Adapter<State extends Saved = Saved> {
   areWaiting(ids: readonly number[]): Promise<boolean>;
   /** Reads all committed rows and the sequences. The schema is read anew after each `release`. */
   save(): Promise<State>;
+  /**
+   * The names through which a statement may read a table that it does not name, such as those of
+   * views. Their definitions are not followed, because they may be hidden or use dynamic SQL.
+   */
+  indirectNames(): Promise<readonly string[]>;
   /** The databases that a statement names, as far as the last `save` knew them. */
   namedDatabases?(statement: Statement): readonly string[];
   /** Describes a difference between two states that `restore` cannot undo, if there is one. */

@@ -29,6 +29,12 @@ import { WriteLog } from './mongodb-writes.ts';
 const onlyReads =
   /^(find|getMore|count|distinct|aggregate|killCursors|list\w+|(coll|db)Stats|explain)$/;
 
+/**
+ * The stages that read another collection, whose name is a value and so is not in the statement's
+ * text. A `getMore` may continue such a stage.
+ */
+const indirectReads = ['$lookup', '$graphLookup', '$unionWith', 'getMore'];
+
 /** A command that changes the catalogue or the server, in the text of its statement. */
 const definitionCommand =
   /^(?:start transaction; )?(?:[^{[]*\.)?((?:create|drop|grant|revoke)\w*|collMod|convertToCapped|renameCollection|update(?:User|Role))(?: |$)/;
@@ -228,6 +234,10 @@ export function mongoAdapter(url: string): Adapter<SavedDocuments> {
     clientPorts: async () => [],
     areWaiting: (ids) => admin.areWaiting(ids),
     save: () => save().catch(refuse),
+    async indirectNames() {
+      const views = (await admin.db()).listCollections({ type: 'view' }, { nameOnly: true });
+      return [...indirectReads, ...(await views.toArray()).map(({ name }) => name)];
+    },
     namedDatabases: (statement) =>
       databasesByStatement.get(statement)?.filter((name) => name !== '*') ?? [],
     lastingEffect(before, { definitions }) {

@@ -192,6 +192,10 @@ async function readConsequences(admin: MysqlAdmin): Promise<readonly Consequence
   return [...called, ...triggers!, ...views!, ...keys!];
 }
 
+/** The views of every database. A statement that calls a stored function counts as a write. */
+const indirectNamesQuery = `select table_name from information_schema.views
+  where table_schema not in ('mysql', 'sys')`;
+
 const plainTables = ({ schema, rows }: MysqlState): Tables =>
   Object.fromEntries(schema.tables.map((one) => [one.name, plainRowsOf(one, rows.get(one.name)!)]));
 
@@ -274,6 +278,7 @@ export function mysqlAdapter(url: string): Adapter<MysqlState> {
     clientPorts: () => admin.clientPorts(),
     areWaiting: (ids) => admin.areWaiting(ids),
     save: () => save().catch(refuse),
+    indirectNames: async () => (await admin.all(indirectNamesQuery))[0]!.map(([name]) => name!),
     namedDatabases: (statement) => namedDatabases(sqlOfWrites.get(statement) ?? '', catalogue),
     lastingEffect: (before, after) =>
       lastingEffect(before, after) ?? lasting(differing(before.definitions, after.definitions)[0]),

@@ -50,10 +50,7 @@ export function reportOf({ statement: { text = '' }, result }: Held): Report {
 }
 
 /** The SQL that the server may run because of these statements, without the statements. */
-export function consequencesOf(
-  texts: readonly string[],
-  all: readonly Consequence[],
-): readonly string[] {
+function consequencesOf(texts: readonly string[], all: readonly Consequence[]): readonly string[] {
   const reached = new Set(texts);
   const caused = new Set<string>();
   for (const text of reached)

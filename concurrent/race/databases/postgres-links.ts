@@ -1,4 +1,5 @@
 /** What else a PostgreSQL server may run because of a statement, and where that may lead. */
+import type { Client } from 'pg';
 import { mentions } from '../write.ts';
 import type { Consequence } from './adapter.ts';
 import { firstUserOid } from './postgres-checksums.ts';
@@ -17,6 +18,20 @@ const ofRoutines = (cause: string): string =>
 
 /** Any statement counts as a cause of each routine, since even a column's default may call one. */
 export const consequencesQuery = `${ofRoutines("''")} union all ${ofTables}`;
+
+/**
+ * The views, foreign tables, parents, partitions, tables with row-level security, routines, and
+ * operators that are not written in C.
+ */
+const indirectNamesQuery = `select relname as name from pg_class where oid >= ${firstUserOid}
+    and (relkind in ('v', 'f') or relhassubclass or relispartition or relrowsecurity)
+  union select proname from pg_proc where oid >= ${firstUserOid}
+  union select oprname from pg_operator join pg_proc p on p.oid = oprcode
+    where p.oid >= ${firstUserOid} and probin is null
+      and prolang <> (select oid from pg_language where lanname = 'internal')`;
+
+export const readIndirectNames = async (admin: Client): Promise<readonly string[]> =>
+  (await admin.query(indirectNamesQuery)).rows.map(({ name }) => name);
 
 /** Here a routine's cause is its name, which a trigger uses. It is empty without any link. */
 export const linksQuery = `select * from (${ofRoutines('proname::text')} union all ${ofTables}

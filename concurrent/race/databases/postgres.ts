@@ -6,7 +6,7 @@ import { openPostgres } from '../../services/databases/postgres.ts';
 import { Refusal } from '../../services/databases/server.ts';
 import { mentions } from '../write.ts';
 import { type Adapter, type Kept, type Sharing, withKept } from './adapter.ts';
-import { callsDblink, consequencesQuery } from './postgres-links.ts';
+import { callsDblink, consequencesQuery, readIndirectNames } from './postgres-links.ts';
 import {
   lastingEffect,
   Memory,
@@ -87,6 +87,12 @@ function sharingOf(
   };
 }
 
+async function connect(client: pg.Client): Promise<pg.Client> {
+  await client.connect();
+  await client.query(settings);
+  return client;
+}
+
 export function postgresAdapter(url: string): Adapter<PostgresState> {
   const { Client }: typeof pg = driverModules('pg', 'PostgreSQL')('pg');
   const newClient = (): pg.Client => new Client({ connectionString: url }).on('error', () => {});
@@ -95,13 +101,7 @@ export function postgresAdapter(url: string): Adapter<PostgresState> {
   let reader: Promise<PostgresRows> | undefined;
   const memory = new Memory();
   let schema: Schema | undefined;
-  const connect = async (): Promise<pg.Client> => {
-    const client = newClient();
-    await client.connect();
-    await client.query(settings);
-    return client;
-  };
-  const admin = (): Promise<pg.Client> => (connection ??= connect());
+  const admin = (): Promise<pg.Client> => (connection ??= connect(newClient()));
   const withRows = <T>(use: (rows: PostgresRows) => Promise<T>): Promise<T> => {
     reader ??= admin().then((client) => PostgresRows.open(client, memory));
     return reader.then(use).catch((error) => {
@@ -136,6 +136,7 @@ export function postgresAdapter(url: string): Adapter<PostgresState> {
       ({ schema } = state);
       return state;
     },
+    indirectNames: () => admin().then(readIndirectNames),
     namedDatabases: ({ text = '' }) => databasesBehind(text, schema),
     lastingEffect,
     lastingEffectOf: ({ text = '' }, original) =>

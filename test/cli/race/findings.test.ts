@@ -52,11 +52,21 @@ describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
     expect(result.command.exitCode).toBe(0);
   });
 
-  test('finds a race on a table that a request reads through its parent or a view', async () => {
+  test('finds a race on a table that a request reads without naming it', async () => {
     const ran = await race(folder, await newDatabase(), fixture('unnamed-reads'), '--json');
     expect(outcomesOf(resultOf(ran))).toEqual({
       'POST /parent': 'violation',
+      'POST /partition': 'violation',
       'POST /view': 'violation',
+      'POST /sql': 'violation',
+      'POST /atomic': 'violation',
+      'POST /dynamic': 'violation',
+      'POST /called': 'violation',
+      'POST /field': 'violation',
+      'POST /operator': 'violation',
+      'POST /policy': 'violation',
+      'POST /indexed': 'ok',
+      'POST /locked': 'ok',
     });
   });
 

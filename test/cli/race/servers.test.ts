@@ -108,6 +108,20 @@ for (const { name: server, isPresent, start } of mysqlServers)
       expect(result.command.exitCode).toBe(0);
     });
 
+    test('finds a race on a table that a request reads without naming it', async () => {
+      const database = await newDatabase('unnamed_test');
+      await sql('set global log_bin_trust_function_creators = 1');
+      const ran = await race(folder, database, fixture('mysql-unnamed-reads'), '--json');
+      expect(outcomesOf(resultOf(ran))).toEqual({
+        'POST /view': 'violation',
+        'POST /stored': 'violation',
+        'POST /called': 'violation',
+        'POST /elsewhere': 'violation',
+        'POST /indexed': 'ok',
+        'POST /locked': 'ok',
+      });
+    });
+
     test("does not take a repetition's indirect writes for another program's", async () => {
       const ran = await race(
         folder,
@@ -159,6 +173,19 @@ describe.runIf(findServer('mongod'))('lockstep race on MongoDB', () => {
       advice: expect.stringContaining('findOneAndDelete'),
     });
     expect(result.command.exitCode).toBe(0);
+  });
+
+  test('finds a race on a collection that a request reads without naming it', async () => {
+    const database = `${url}_unnamed_test`;
+    const ran = await race(folder, database, fixture('mongodb-unnamed-reads'), '--json');
+    expect(outcomesOf(resultOf(ran))).toEqual({
+      'POST /view': 'violation',
+      'POST /lookup': 'violation',
+      'POST /graph': 'violation',
+      'POST /union': 'violation',
+      'POST /cursor': 'violation',
+      'POST /indexed': 'ok',
+    });
   });
 
   testEarlierWriter(folder, async (name) => `${url}_${name}`);

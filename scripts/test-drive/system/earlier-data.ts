@@ -25,7 +25,9 @@ const hint =
   'A system without `start` must have none of the data that the workload uses. Let its `setup` remove earlier data.';
 
 function earlierData({ input, output }: Operation, consequence: string): CommandError {
-  const reply = `${JSON.stringify(input)} returned ${contentKey(output).slice(0, 200)}`;
+  // The message has the only copy of an element that was removed.
+  const lengthMax = (input as SystemInput).type === 'dequeue' ? Infinity : 200;
+  const reply = `${JSON.stringify(input)} returned ${contentKey(output).slice(0, lengthMax)}`;
   const message = `the system is not in the workload's initial state: ${reply}. ${consequence}`;
   return new CommandError(exitCodes.usage, message, hint);
 }

@@ -68,8 +68,8 @@ test('a key that cannot be read during the run is not written', async () => {
 });
 
 test('a queue that setup has not emptied is refused after one dequeue', async () => {
-  const { stderr, requests } = await run('queue', '5', 'setup() {},');
-  expect(stderr).toMatch(/returned 5.*removed/);
+  const { stderr, requests } = await run('queue', "'5'.repeat(300)", 'setup() {},');
+  expect(stderr).toMatch(/returned "5{300}".*removed/);
   expect(requests).toBe('{"type":"dequeue"}\n');
 });
 

@@ -8,7 +8,7 @@ import { saveCallers } from '../source-lines.ts';
 import { isRepeating } from '../work.ts';
 import { hasTakenJob } from './hand-over.ts';
 import { isBeforeFirstRequest, isOlderThanRace, now, positionOf } from './sleeps.ts';
-import { roleAt } from './watched-code.ts';
+import { isWatched, roleAt } from './watched-code.ts';
 
 interface Wait {
   readonly callers: () => readonly string[];
@@ -40,12 +40,12 @@ const leftEarly: Wait[] = [];
 const leftInRace: Wait[] = [];
 
 /**
- * The position of the wait, or undefined if it is not in the service's code. Neither is a wait of
+ * The position of the wait, or undefined if it is not in watched code. Neither is a wait of
  * `Promise.race`, which may stay behind in a signal to stop.
  */
 function placeOf({ callers }: Wait): string | undefined {
   const frame = callers().find((one) => !frameOfHook.test(one)) ?? '';
-  return roleAt(frame) === 'service' ? positionOf(frame) : undefined;
+  return isWatched(roleAt(frame)) ? positionOf(frame) : undefined;
 }
 
 function take(promise: object): Wait | undefined {

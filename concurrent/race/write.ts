@@ -1,7 +1,7 @@
 /** A request of the suite that has changed rows, and which other such requests it may race with. */
 import type { Tables } from '../oracles/generated.ts';
 import { isValue } from './agent/describe-request.ts';
-import type { Adapter, Saved } from './databases/adapter.ts';
+import type { Adapter, Indirection, Saved } from './databases/adapter.ts';
 import { type Answer, agentOf } from './protocol.ts';
 
 /** The rows that were added or removed, by table. A changed row is both. */
@@ -15,6 +15,8 @@ export interface Write extends Answer {
   readonly changes: Changes;
   /** The texts of the request's statements. */
   readonly texts: readonly string[];
+  /** The SQL that those statements may run through views, routines and the like. */
+  readonly indirectSql: readonly string[];
   /**
    * A key made of the route, the status and the kinds of statements that write. It is equal for
    * requests that took the same way through the application.
@@ -54,10 +56,40 @@ export function changesBetween(before: Tables, after: Tables): Changes {
   return changes;
 }
 
+/** Unlike a table's name, an operator may directly follow a word. */
+const operator = /^[-+*/<>=~!@#%^&|`?]+$/;
+
 /** Whether a statement has the table's name as a word, with or without its schema and quotes. */
 export function mentions(text: string, table: string): boolean {
+  if (operator.test(table)) return text.includes(table);
   const name = table.replace(/^.*\.|["`]/g, '').replace(/[^\w]/g, '\\$&');
   return new RegExp(`(?<!\\w)${name}(?!\\w)`, 'i').test(text);
+}
+
+/** Dynamic or hidden SQL, which may use any table. A statement's text omits the body of DO. */
+const unknownSql = /\bexecute\b|(^|; )do\b/i;
+/** Separates a routine's declarations from its body, and an insert's target from its source. */
+const partBoundary = /\bbegin\b|(\binsert\s+into\s+[^\s(]+)/i;
+const usesTables = /\b(from|join|insert|(?<!or )replace|update|merge|truncate|table|execute)\b/i;
+
+/**
+ * Follows the definitions that the statements lead to, and returns the parts that may use tables.
+ * An insert's target is a part of its own, so that an audit trigger counts as a plain insert.
+ */
+export function indirectSqlOf(
+  texts: readonly string[],
+  changes: Changes,
+  all: readonly Indirection[],
+): readonly string[] {
+  const triggers = all.filter(({ name, isOnChange }) => isOnChange && changes.has(name));
+  const reached = new Set([...texts, ...triggers.map(({ sql }) => sql)]);
+  for (const text of reached)
+    for (const { name, sql, isOnChange } of all)
+      if (!isOnChange && !reached.has(sql) && mentions(text, name)) reached.add(sql);
+  return [...reached]
+    .filter((sql) => !texts.includes(sql))
+    .flatMap((sql) => sql.split(partBoundary))
+    .filter((part = '') => usesTables.test(part));
 }
 
 /** The usual words in the names of columns that end in "id", and are no ids. */
@@ -92,31 +124,39 @@ function idsOf({ changes, before }: Write): ReadonlySet<string> {
   );
 }
 
-/** Whether one of the statements mentions a table that the write has changed. */
+/** Whether one of the statements may use a table that the write has changed. */
 function touchesTablesOf(texts: readonly string[], { changes }: Write): boolean {
-  return [...changes.keys()].some((table) => texts.some((text) => mentions(text, table)));
+  const tables = [...changes.keys()];
+  return texts.some((text) => unknownSql.test(text) || tables.some((one) => mentions(text, one)));
 }
 
 export function isPlainInsert(text: string): boolean {
   return /^(\S+\.)?insert\b/i.test(text) && !/\b(select|update)\b/i.test(text);
 }
 
-/** Whether the request does more than append to a table that the other request has changed. */
-function dependsOn(request: Write, other: Write): boolean {
-  return touchesTablesOf(
-    request.texts.filter((text) => !isPlainInsert(text)),
-    other,
-  );
-}
-
 /**
  * Two requests may conflict if each uses a table that the other changes. Requests that only append
  * to the same table, such as an audit log, do not affect each other.
  */
-function mayConflict(first: Write, second: Write): boolean {
-  const shareTables = touchesTablesOf(first.texts, second) && touchesTablesOf(second.texts, first);
+function mayConflict(
+  first: Write,
+  second: Write,
+  sqlOf: (write: Write) => readonly string[],
+): boolean {
+  const uses = (request: Write, other: Write): boolean => touchesTablesOf(sqlOf(request), other);
+  const dependsOn = (request: Write, other: Write): boolean =>
+    touchesTablesOf(
+      sqlOf(request).filter((text) => !isPlainInsert(text)),
+      other,
+    );
+  const shareTables = uses(first, second) && uses(second, first);
   return shareTables && (dependsOn(first, second) || dependsOn(second, first));
 }
+
+const allSqlOf = ({ texts, indirectSql }: Write): readonly string[] => [...texts, ...indirectSql];
+
+const knownSqlOf = (write: Write): readonly string[] =>
+  allSqlOf(write).filter((sql) => !unknownSql.test(sql));
 
 /** The number of leading segments of two paths, up to the last id that their routes share. */
 function segmentsUpToSharedId(earlier: Write, later: Write): number {
@@ -146,19 +186,25 @@ function retargeted(earlier: Write, later: Write): string | undefined {
   return path === earlierSegments.join('/') ? undefined : path + query;
 }
 
-/** The earlier writes that may concern the same rows, the latest first. */
+/**
+ * The earlier writes that may concern the same rows, the latest first. Only the first few are
+ * raced, so a write that conflicts only through unknown SQL comes after all others.
+ */
 export function partnersOf(write: Write, earlier: readonly Write[]): readonly Member[] {
   const ids = idsOf(write);
+  const rankOf = (partner: Member): number =>
+    mayConflict(partner.write, write, knownSqlOf) ? 0 : 1;
   return earlier
     .filter(
       (candidate) =>
         agentOf(candidate.id) === agentOf(write.id) && candidate.adapter === write.adapter,
     )
-    .filter((candidate) => mayConflict(candidate, write))
+    .filter((candidate) => mayConflict(candidate, write, allSqlOf))
     .flatMap((candidate): Member[] => {
       const path = retargeted(candidate, write);
       const sharesIds = [...idsOf(candidate)].some((id) => ids.has(id));
       return path !== undefined || sharesIds ? [{ write: candidate, path }] : [];
     })
-    .reverse();
+    .reverse()
+    .sort((one, other) => rankOf(one) - rankOf(other));
 }

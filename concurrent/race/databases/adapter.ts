@@ -92,6 +92,15 @@ export interface Consequence {
   readonly sql: string;
 }
 
+/** A name through which a statement may use tables that it does not name, such as a view's. */
+export interface Indirection {
+  readonly name: string;
+  /** The definition, as SQL. A definition that Lockstep cannot read is `execute`. */
+  readonly sql: string;
+  /** Whether the SQL runs only when the table `name` changes, as a trigger does. */
+  readonly isOnChange?: boolean;
+}
+
 /** The proxy's connections to one server. */
 export interface Connections {
   wires(): readonly Wire[];
@@ -192,11 +201,7 @@ export interface Adapter<State extends Saved = Saved> {
   areWaiting(ids: readonly number[]): Promise<boolean>;
   /** Reads all committed rows and the sequences. The schema is read anew after each `release`. */
   save(): Promise<State>;
-  /**
-   * The names through which a statement may read a table that it does not name, such as those of
-   * views. Their definitions are not followed, because they may be hidden or use dynamic SQL.
-   */
-  indirectNames(): Promise<readonly string[]>;
+  indirections(): Promise<readonly Indirection[]>;
   /** The databases that a statement names, as far as the last `save` knew them. */
   namedDatabases?(statement: Statement): readonly string[];
   /** Describes a difference between two states that `restore` cannot undo, if there is one. */

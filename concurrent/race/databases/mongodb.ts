@@ -29,11 +29,16 @@ import { WriteLog } from './mongodb-writes.ts';
 const onlyReads =
   /^(find|getMore|count|distinct|aggregate|killCursors|list\w+|(coll|db)Stats|explain)$/;
 
-/**
- * The stages that read another collection, whose name is a value and so is not in the statement's
- * text. A `getMore` may continue such a stage.
- */
-const indirectReads = ['$lookup', '$graphLookup', '$unionWith', 'getMore'];
+/** The collections that the stages of a pipeline read, at any depth. */
+function joinedBy(pipeline: unknown): readonly string[] {
+  if (typeof pipeline !== 'object' || pipeline === null) return [];
+  const { $lookup, $graphLookup, $unionWith } = Object(pipeline);
+  const name = ($lookup ?? $graphLookup)?.from ?? $unionWith?.coll ?? $unionWith;
+  return [
+    ...(typeof name === 'string' ? [name] : []),
+    ...Object.values(pipeline).flatMap(joinedBy),
+  ];
+}
 
 /** A command that changes the catalogue or the server, in the text of its statement. */
 const definitionCommand =
@@ -74,7 +79,11 @@ interface ServerState {
   readonly writes: WriteLog;
 }
 
-const textOf = (command: Message): string => described(command, () => '?');
+/** The name of a joined collection is a value, but the text must name it. */
+function textOf(command: Message): string {
+  const joined = joinedBy(command.body.pipeline);
+  return described(command, (value) => joined.find((name) => name === value) ?? '?');
+}
 
 /** By `serverKey`. The adapter of a database must know what any connection has sent to it. */
 const servers = new Map<string, ServerState>();
@@ -234,9 +243,16 @@ export function mongoAdapter(url: string): Adapter<SavedDocuments> {
     clientPorts: async () => [],
     areWaiting: (ids) => admin.areWaiting(ids),
     save: () => save().catch(refuse),
-    async indirectNames() {
-      const views = (await admin.db()).listCollections({ type: 'view' }, { nameOnly: true });
-      return [...indirectReads, ...(await views.toArray()).map(({ name }) => name)];
+    async indirections() {
+      const views = await (await admin.db())
+        .listCollections({ type: 'view' }, { nameOnly: false })
+        .toArray();
+      const definitions = views.map(({ name, options }) => ({
+        name,
+        sql: `from ${[options?.viewOn, ...joinedBy(options?.pipeline)]}`,
+      }));
+      // A `getMore` may continue a join, whose collections the request's `aggregate` has named.
+      return [...definitions, { name: 'getMore', sql: '' }];
     },
     namedDatabases: (statement) =>
       databasesByStatement.get(statement)?.filter((name) => name !== '*') ?? [],

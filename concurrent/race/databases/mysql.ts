@@ -34,6 +34,7 @@ import {
   type Consequence,
   type Counts,
   type Divided,
+  type Indirection,
   type Kept,
   type Sharing,
   type Statement,
@@ -192,9 +193,20 @@ async function readConsequences(admin: MysqlAdmin): Promise<readonly Consequence
   return [...called, ...triggers!, ...views!, ...keys!];
 }
 
-/** The views of every database. A statement that calls a stored function counts as a write. */
-const indirectNamesQuery = `select table_name from information_schema.views
-  where table_schema not in ('mysql', 'sys')`;
+/** The views and routines of every database, and the triggers of this database. */
+const indirectionsQuery = `select table_name, view_definition from information_schema.views
+    where table_schema not in ('mysql', 'sys');
+  select routine_name, routine_definition from information_schema.routines
+    where routine_schema not in ('mysql', 'sys');
+  select event_object_table, action_statement from information_schema.triggers
+    where trigger_schema = database()`;
+
+async function readIndirections(admin: MysqlAdmin): Promise<readonly Indirection[]> {
+  const [views, routines, triggers] = (await admin.all(indirectionsQuery)).map((rows) =>
+    rows.map(([name, sql]) => ({ name: name!, sql: sql || 'execute' })),
+  );
+  return [...views!, ...routines!, ...triggers!.map((one) => ({ ...one, isOnChange: true }))];
+}
 
 const plainTables = ({ schema, rows }: MysqlState): Tables =>
   Object.fromEntries(schema.tables.map((one) => [one.name, plainRowsOf(one, rows.get(one.name)!)]));
@@ -278,7 +290,7 @@ export function mysqlAdapter(url: string): Adapter<MysqlState> {
     clientPorts: () => admin.clientPorts(),
     areWaiting: (ids) => admin.areWaiting(ids),
     save: () => save().catch(refuse),
-    indirectNames: async () => (await admin.all(indirectNamesQuery))[0]!.map(([name]) => name!),
+    indirections: () => readIndirections(admin),
     namedDatabases: (statement) => namedDatabases(sqlOfWrites.get(statement) ?? '', catalogue),
     lastingEffect: (before, after) =>
       lastingEffect(before, after) ?? lasting(differing(before.definitions, after.definitions)[0]),

@@ -1,7 +1,7 @@
 /** What else a PostgreSQL server may run because of a statement, and where that may lead. */
 import type { Client } from 'pg';
 import { mentions } from '../write.ts';
-import type { Consequence } from './adapter.ts';
+import type { Consequence, Indirection } from './adapter.ts';
 import { firstUserOid } from './postgres-checksums.ts';
 
 export const callsDblink = (sql: string): boolean => /\bdblink\w*"? ?\(/i.test(sql);
@@ -20,18 +20,39 @@ const ofRoutines = (cause: string): string =>
 export const consequencesQuery = `${ofRoutines("''")} union all ${ofTables}`;
 
 /**
- * The views, foreign tables, parents, partitions, tables with row-level security, routines, and
- * operators that are not written in C.
+ * The views and rules, foreign tables, parents, partitions, policies, routines, operators that are
+ * not written in C, and the functions of triggers, constraints and defaults. The rows of a
+ * partition are listed under its root.
  */
-const indirectNamesQuery = `select relname as name from pg_class where oid >= ${firstUserOid}
-    and (relkind in ('v', 'f') or relhassubclass or relispartition or relrowsecurity)
-  union select proname from pg_proc where oid >= ${firstUserOid}
-  union select oprname from pg_operator join pg_proc p on p.oid = oprcode
+const indirectionsQuery = `select relname::text as name, pg_get_ruledef(r.oid) as sql,
+      false as "isOnChange"
+    from pg_rewrite r join pg_class c on c.oid = ev_class
+    where c.oid >= ${firstUserOid} and relkind <> 'm'
+  union select ftrelid::regclass::text, concat('from ', ftoptions), false from pg_foreign_table
+  union select inhparent::regclass::text, 'from ' || inhrelid::regclass, false
+    from pg_inherits where pg_partition_root(inhrelid) is null
+  union select relname, 'from ' || pg_partition_root(oid), false from pg_class where relispartition
+  union select polrelid::regclass::text,
+    concat_ws(' ', pg_get_expr(polqual, polrelid), pg_get_expr(polwithcheck, polrelid)), false
+    from pg_policy
+  union select proname, case
+      when prokind = 'a' then (select concat_ws(' ', aggtransfn, aggfinalfn) from pg_aggregate
+        where aggfnoid = p.oid)
+      when lanname in ('sql', 'plpgsql') then pg_get_functiondef(p.oid)
+      when lanname in ('c', 'internal') then '' else 'execute' end, false
+    from pg_proc p join pg_language l on l.oid = prolang where p.oid >= ${firstUserOid}
+  union select oprname, proname, false from pg_operator join pg_proc p on p.oid = oprcode
     where p.oid >= ${firstUserOid} and probin is null
-      and prolang <> (select oid from pg_language where lanname = 'internal')`;
+      and prolang <> (select oid from pg_language where lanname = 'internal')
+  union select coalesce(pg_partition_root(id), id)::text, refobjid::regproc::text, relkind <> 'v'
+    from (select tableoid, oid, tgrelid::regclass from pg_trigger
+      union all select tableoid, oid, conrelid from pg_constraint
+      union all select tableoid, oid, adrelid from pg_attrdef) callers (classid, objid, id)
+    join pg_depend using (classid, objid) join pg_class c on c.oid = id
+    where refclassid = 'pg_proc'::regclass`;
 
-export const readIndirectNames = async (admin: Client): Promise<readonly string[]> =>
-  (await admin.query(indirectNamesQuery)).rows.map(({ name }) => name);
+export const readIndirections = async (admin: Client): Promise<readonly Indirection[]> =>
+  (await admin.query(indirectionsQuery)).rows;
 
 /** Here a routine's cause is its name, which a trigger uses. It is empty without any link. */
 export const linksQuery = `select * from (${ofRoutines('proname::text')} union all ${ofTables}

@@ -6,7 +6,7 @@ import { openPostgres } from '../../services/databases/postgres.ts';
 import { Refusal } from '../../services/databases/server.ts';
 import { mentions } from '../write.ts';
 import { type Adapter, type Kept, type Sharing, withKept } from './adapter.ts';
-import { callsDblink, consequencesQuery, readIndirectNames } from './postgres-links.ts';
+import { callsDblink, consequencesQuery, readIndirections } from './postgres-links.ts';
 import {
   lastingEffect,
   Memory,
@@ -136,7 +136,7 @@ export function postgresAdapter(url: string): Adapter<PostgresState> {
       ({ schema } = state);
       return state;
     },
-    indirectNames: () => admin().then(readIndirectNames),
+    indirections: () => admin().then(readIndirections),
     namedDatabases: ({ text = '' }) => databasesBehind(text, schema),
     lastingEffect,
     lastingEffectOf: ({ text = '' }, original) =>

@@ -70,6 +70,24 @@ describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
     });
   });
 
+  test('pairs only the routes that conflict through tables which they do not name', async () => {
+    const expected = {
+      'POST /guests + POST /hosts': 'violation',
+      'POST /gifts + POST /sales': 'violation',
+      'POST /lefts + POST /rights': 'ok',
+    };
+    const unrelated = ['POST /hosts + POST /sales', 'POST /gifts + POST /lefts'];
+    const flags = [...Object.keys(expected), ...unrelated].flatMap((name) => ['--only', name]);
+    const ran = await race(
+      folder,
+      await newDatabase(),
+      fixture('unnamed-pairs'),
+      '--json',
+      ...flags,
+    );
+    expect(outcomesOf(resultOf(ran))).toEqual(expected);
+  });
+
   test('does not compare in which partition a row lies', async () => {
     const ran = await race(folder, await newDatabase(), fixture('partitions'), '--json');
     expect(outcomesOf(resultOf(ran))).toEqual({ 'POST /log': 'ok' });

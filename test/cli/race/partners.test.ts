@@ -10,6 +10,7 @@ function writeOf(route: string, rows: readonly object[], key: readonly string[])
     before: { tables: {}, keys: new Map([['orders', key]]) },
     changes: new Map([['orders', rows]]),
     texts: ['update orders set n = ?'],
+    indirectSql: [],
   };
   return write as Write;
 }
@@ -48,4 +49,16 @@ test('the first column stands in for a missing key', () => {
 test('an id that is a document is compared by its content', () => {
   const rows = (day: number) => [{ _id: { day } }];
   expect([1, 2].map((day) => arePartners(rows(1), rows(day), []))).toEqual([true, false]);
+});
+
+test('dynamic SQL may use any table, but known conflicts come first', () => {
+  const dynamic = (route: string, table: string): Write => ({
+    ...writeOf(route, [], []),
+    changes: new Map([[table, [{ id: 1 }]]]),
+    texts: [`update ${table} set n = ?`],
+    indirectSql: ['execute'],
+  });
+  const earlier = [dynamic('cancel', 'orders'), dynamic('rename', 'users')];
+  const partners = partnersOf(dynamic('pay', 'orders'), earlier);
+  expect(partners.map(({ write }) => write.path)).toEqual(['/cancel', '/rename']);
 });

@@ -118,6 +118,9 @@ for (const { name: server, isPresent, start } of mysqlServers)
         'POST /called': 'violation',
         'POST /elsewhere': 'violation',
         'POST /indexed': 'ok',
+        'POST /left': 'ok',
+        'POST /right': 'ok',
+        'POST /left + POST /right': 'violation',
         'POST /locked': 'ok',
       });
     });
@@ -185,6 +188,9 @@ describe.runIf(findServer('mongod'))('lockstep race on MongoDB', () => {
       'POST /union': 'violation',
       'POST /cursor': 'violation',
       'POST /indexed': 'ok',
+      'POST /left': 'ok',
+      'POST /right': 'ok',
+      'POST /left + POST /right': 'violation',
     });
   });
 

@@ -15,11 +15,13 @@ import {
 import { connectMethods } from '../rpc.ts';
 import { watchBlindSpots } from './blind-spots.ts';
 import { followChildren } from './children.ts';
+import { inEachContext } from './contexts.ts';
 import { catchCrashes } from './crashes.ts';
 import { redirectDatabase } from './database-sockets.ts';
 import { watchFiles } from './files.ts';
 import { recordHttpCalls } from './http-calls.ts';
 import { hasHandedOver } from './memory/hand-over.ts';
+import { wrapOnceListeners, wrapResolvers } from './memory/resolvers.ts';
 import {
   prepareRollback,
   rollBackMemory,
@@ -97,7 +99,9 @@ function start(settings: Settings): void {
   watchBlindSpots((spot) => current.run(undefined, () => ask('blindSpot', spot).catch(() => {})));
   followChildren(settings);
   guardStreams();
-  watchWasm();
+  inEachContext(watchWasm);
+  inEachContext(wrapResolvers);
+  wrapOnceListeners();
   watchOutsideCalls();
   redirectDatabase(settings);
   recordHttpCalls();

@@ -36,6 +36,6 @@ export function wrappingHelper(frames: readonly string[]): string | undefined {
   return frames.find((frame, at) => {
     const callee = frames[at - 1] ?? '';
     if (/at adopt \(/.test(frame)) return promiseConstructor.test(callee);
-    return /at (asyncGeneratorStep|step) \(/.test(frame) && /\.resolve \(<anonymous>/.test(callee);
+    return /at (asyncGeneratorStep|step) \(/.test(frame) && /[. ]resolve\]? \(/.test(callee);
   });
 }

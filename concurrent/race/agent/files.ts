@@ -104,8 +104,10 @@ function adopt<Opened>(opened: Opened, work: Work | undefined): Opened {
   if (typeof opened !== 'object' || opened === null) return opened;
   for (const name of writesOfHandle.split(' '))
     patch(opened, name, (write) => async (...args) => {
-      if (!isDropped(opened)) return write.apply(opened, args);
-      return { bytesWritten: byteCountOf(args), buffer: args[0] };
+      if (isDropped(opened)) return { bytesWritten: byteCountOf(args), buffer: args[0] };
+      // This throws if the write is refused.
+      argumentsFor([opened], ['write']);
+      return write.apply(opened, args);
     });
   return opened;
 }

@@ -100,3 +100,13 @@ export function patch(object: object, name: string, replace: (original: Method) 
   const { prototype: _, ...properties } = Object.getOwnPropertyDescriptors(original);
   Reflect.set(object, name, Object.defineProperties(replace(original), properties));
 }
+
+/** A stand-in that has the methods of the object, apart from this one. */
+export const withMethod = <Target extends object>(
+  object: Target,
+  name: string,
+  method: Method,
+): Target =>
+  new Proxy(object, {
+    get: (_, key) => (key === name ? method : Object(object)[key]?.bind?.(object)),
+  });

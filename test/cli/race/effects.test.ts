@@ -165,6 +165,7 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
   });
 
   test('a worker that delivers its job seconds after it has taken it does so once', async () => {
+    vi.stubEnv('TAKERS', '1');
     const ran = await race(folder, await newDatabase(), fixture('slow-takers'), '--json');
     const calls = ['/debounced', '/later', '/polled', '/serial', '/sleep', '/timeout'];
     expect(JSON.parse(ran.stderr)).toEqual([...calls, 'stored', 'received', { id: 1 }, { id: 2 }]);
@@ -172,6 +173,7 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
   });
 
   test('if it retries for ever, it delivers no job twice, and the run does not pass', async () => {
+    vi.stubEnv('TAKERS', '1');
     vi.stubEnv('RETRY', '1');
     const ran = await race(folder, await newDatabase(), fixture('slow-takers'), '--json');
     const delivered = JSON.parse(ran.stderr);
@@ -181,9 +183,11 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
   });
 
   const sleepers = 'dispatcher pool sleeper poller interval spinner';
-  test.each(`${sleepers} gate serial target emitter map copy promises semaphore list`.split(' '))(
+  const blocked = `${sleepers} gate serial target emitter map copy promises semaphore list`;
+  test.each(blocked.split(' '))(
     'if a worker (%s) waits with its job beyond the race, it is not sent, and the run does not pass',
     async (worker) => {
+      vi.stubEnv('TAKERS', '1');
       vi.stubEnv('WORKERS', worker);
       const alone = await node(folder, await newDatabase(), [fixture('waiting-takers')]);
       const ran = await race(folder, await newDatabase(), fixture('waiting-takers'), '--json');
@@ -197,23 +201,35 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
 
   test.each([
     [
+      'a worker that awaits its jobs gets none of a repetition',
+      `${blocked} local once events`,
+      '',
+      30,
+    ],
+    ['it is woken if a request waits for it', 'actor signal', '', 2],
+    [
       "idle workers may sleep, and a batch keeps the suite's own jobs",
       'idle lazy chain spliced replaced emptied',
+      '1',
       6,
     ],
-    [
-      'idle workers may await a signal or listen once, and get the next job',
-      'stoppable signal listener',
-      4,
-    ],
-    ['a job that reaches a queue late is sent once', 'stream late event', 6],
-  ])('%s', async (_, workers, calls) => {
+    ['idle workers may await a signal to stop, or listen once', 'stoppable listener', '1', 3],
+    ['a job that reaches a queue late is sent once', 'stream late event', '1', 6],
+  ])('%s', async (_, workers, takers, calls) => {
+    vi.stubEnv('TAKERS', takers);
     vi.stubEnv('WORKERS', workers);
     const alone = await node(folder, await newDatabase(), [fixture('waiting-takers')]);
     const ran = await race(folder, await newDatabase(), fixture('waiting-takers'), '--json');
     expect(JSON.parse(alone.stdout)).toHaveLength(calls);
     expect(ran.stderr).toBe(alone.stdout);
     expect(resultOf(ran).verdict).toBe('ok');
+  });
+
+  test('promises behave as they do without Lockstep', async () => {
+    const alone = await node(folder, await newDatabase(), [fixture('promises')]);
+    const ran = await race(folder, await newDatabase(), fixture('promises'), '--json');
+    expect(alone.stdout).toContain('SyntaxError');
+    expect(ran.stderr).toBe(alone.stdout);
   });
 
   test('a logger that a repetition has loaded works later, and a client may reconnect', async () => {

@@ -19,7 +19,7 @@ import {
   setOwner,
   sizeOf,
 } from './undo-log.ts';
-import { callerKind } from './watched-code.ts';
+import { callerKind, isCalledByWatchedCode } from './watched-code.ts';
 
 /** What a call is about to do. */
 interface Effect extends Change {
@@ -184,6 +184,9 @@ function note(target: object, work: Work, effect: Effect | undefined): void {
   noteChange(log, work, effect);
   if (log.owner !== 'package' && effect.items.some((item) => isConnection(item)))
     log.hasConnections = true;
+  // The listener of a worker that is kept from waking must stay.
+  const isCalledOnce = effect.kind === 'take' && Object.hasOwn(Object(effect.items[0]), 'listener');
+  if (isCalledOnce && log.isOld && isCalledByWatchedCode()) setOwner(log, 'watched');
   const mayBeUndone = effect.kind === 'take' ? log.isOuter : isShared(log);
   if (!mayBeUndone || log.owner !== undefined) return;
   const caller = callerKind(agentFrames);

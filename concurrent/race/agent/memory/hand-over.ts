@@ -16,6 +16,8 @@ const { setImmediate } = timers;
 const takers = new AsyncLocalStorage<number>();
 const promisesOfRepetitions = new WeakSet<object>();
 let signalled = new WeakSet<object>();
+/** The calls with which repetitions would have woken workers. See resolvers.ts. */
+const wakeUps: (() => void)[] = [];
 let raceNumber = 0;
 let lastRaceWithTaker: number | undefined;
 /**
@@ -29,8 +31,28 @@ let onHandOver: (() => void) | undefined;
 function beginTakingTurn(): void {
   onHandOver?.();
   lastRaceWithTaker = raceNumber;
+  // From now on, the rollback no longer puts a worker's `resolve` back.
+  for (const wake of wakeUps.splice(0)) wake();
   if (!isTakingTurn) setImmediate(() => (isTakingTurn = false));
   isTakingTurn = true;
+}
+
+export function deferWakeUp(promise: object | undefined, settle: () => void): void {
+  wakeUps.push(() => {
+    if (promise !== undefined) signalled.add(promise);
+    settle();
+  });
+}
+
+/** Returns whether there were any. */
+export function runWakeUps(): boolean {
+  if (wakeUps.length === 0) return false;
+  beginTakingTurn();
+  return true;
+}
+
+export function dropWakeUps(): void {
+  wakeUps.length = 0;
 }
 
 /** Must be called by the task that takes the job. */

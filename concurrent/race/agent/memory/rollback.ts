@@ -10,7 +10,7 @@ import { ageObjects, prepareAging } from './age.ts';
 import { hasBlockedJobs } from './blocked-jobs.ts';
 import { setBreakpoints, unwatchAssignments, watchAssignments } from './breakpoints.ts';
 import { unwatchCollections, watchCollections } from './collections.ts';
-import { endHandOvers, watchHandOvers } from './hand-over.ts';
+import { dropWakeUps, endHandOvers, watchHandOvers } from './hand-over.ts';
 import { guardHiddenState, unguardHiddenState } from './hidden-state.ts';
 import { unloadBrokenModules } from './late-modules.ts';
 import { bypassFakeTimers, clearTimers, forgetTakersTimers } from './timers.ts';
@@ -92,6 +92,7 @@ export function watchMemory(server: http.Server, run: number): void {
 /** Undoes the changes so far. */
 export function rollBackMemory(): void {
   clearTimers();
+  dropWakeUps();
   const lasting = unloadBrokenModules();
   if (lasting !== undefined)
     noteFailure(

@@ -24,7 +24,7 @@ export interface Sleep {
 
 /** Enough to see the caller of a function such as `sleep`, behind `new Promise`. */
 const callersMax = 5;
-const frameOfRuntime = /^at async |[( ]node:|\/race-agent\.cjs/;
+const frameOfRuntime = /^at async |[( ]node:|^(?!at new Promise ).*\/race-agent\.cjs/;
 const lastSleeps = new AsyncLocalStorage<Sleep>();
 /** The places at which tasks have slept before the first request. */
 const earlyPlaces = new Set<string>();

@@ -6,7 +6,7 @@ import events from 'node:events';
 import { Duplex, Readable, Writable } from 'node:stream';
 import { isApplicationOnStack } from '../source-lines.ts';
 import { isRaceRunning } from '../strays.ts';
-import { dropWrite, isRepeating, type Method, patch } from '../work.ts';
+import { dropWrite, isRepeating, type Method, patch, withMethod } from '../work.ts';
 import { hasTakenJob } from './hand-over.ts';
 import { callerKind } from './watched-code.ts';
 
@@ -62,9 +62,7 @@ function withoutRepetitions(emitter: events): events {
       { listener },
     );
   const on: Method = (event, listener) => emitter.on(event, filtered(listener));
-  return new Proxy(emitter, {
-    get: (_, name) => (name === 'on' ? on : Reflect.get(emitter, name)?.bind?.(emitter)),
-  });
+  return withMethod(emitter, 'on', on);
 }
 
 export function guardStreams(): void {

@@ -8,6 +8,7 @@ import { types } from 'node:util';
 import type { Work } from '../work.ts';
 import { isOld } from './age.ts';
 import { hasHandedOver, hasTakenJob, isSpentSignal } from './hand-over.ts';
+import { isResolver } from './resolvers.ts';
 import type { Owner } from './watched-code.ts';
 
 export interface Change {
@@ -159,9 +160,6 @@ function keysOfSignals({ changes }: Log): ReadonlySet<unknown> {
   const isOfSignal = ({ before }: Change): boolean => isSpentSignal(before) || isResolver(before);
   return new Set(changes.filter(isOfSignal).map(({ key }) => key));
 }
-
-const isResolver = (value: unknown): boolean =>
-  typeof value === 'function' && String(value) === 'function () { [native code] }' && !value.name;
 
 function changesToUndo(log: Log): readonly Change[] {
   const { target, owner, hasConnections, keysOfDatabase } = log;

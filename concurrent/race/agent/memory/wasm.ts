@@ -1,8 +1,6 @@
 /** Saves the memory of the WebAssembly modules that watched code uses, and puts it back. */
 import { types } from 'node:util';
-import vm from 'node:vm';
 import { callerFrame } from '../source-lines.ts';
-import { patch } from '../work.ts';
 import { roleAt } from './watched-code.ts';
 
 interface Memory {
@@ -17,9 +15,9 @@ const saved = new Map<Memory, Uint8Array>();
 /** The memory of this HTTP client mirrors its connections. */
 const ofHttpClient = /[\\/]node_modules[\\/]undici[\\/]/;
 
-function watchContext(context: vm.Context | undefined): void {
-  const code = 'globalThis.WebAssembly?.Memory?.prototype';
-  const prototype = context ? vm.runInContext(code, context) : vm.runInThisContext(code);
+/** Must be called before any code runs in the context. */
+export function watchWasm(globals: object): void {
+  const prototype = Reflect.get(globals, 'WebAssembly')?.Memory?.prototype;
   const read = prototype && Object.getOwnPropertyDescriptor(prototype, 'buffer')?.get;
   if (read === undefined || known.has(prototype)) return;
   known.add(prototype);
@@ -32,16 +30,6 @@ function watchContext(context: vm.Context | undefined): void {
     return buffer;
   }
   Object.defineProperty(prototype, 'buffer', { get });
-}
-
-/** Must be called at the start. Jest runs the service in a context with its own `WebAssembly`. */
-export function watchWasm(): void {
-  watchContext(undefined);
-  patch(vm, 'createContext', (createContext) => (...args) => {
-    const context = createContext(...args);
-    watchContext(context);
-    return context;
-  });
 }
 
 /** Must be called before the first repetition of a race. */

@@ -2,7 +2,9 @@
  * Keeps the service's workers from the jobs of repetitions, since no rollback reaches a job that a
  * worker holds in its own variables. From the first repetition on, a timer that watched code has
  * set before must wait. So must the timer of a worker that has got a job anyway (see hand-over.ts).
+ * resolvers.ts does the same for a worker that awaits its jobs.
  */
+import { runWakeUps } from './hand-over.ts';
 import { isOlderThanRace, noteRaceBegin, now, type Sleep } from './sleeps.ts';
 import { roleAt } from './watched-code.ts';
 
@@ -24,6 +26,8 @@ export function stopWorkers(): void {
   hasWaited = false;
 }
 
+export const areStopped = (): boolean => state === 'stopped';
+
 /** Moves on to a later state, unless the workers are running already. */
 export function releaseWorkers(next: typeof state): void {
   if (state !== 'running') state = next;
@@ -35,7 +39,7 @@ export function releaseTakers(millisMax: number): void {
 
 /** Lets the workers run, since a repetition may need them. Returns whether any has been waiting. */
 export function wakeWorkers(): boolean {
-  if (state !== 'stopped' || !hasWaited) return false;
+  if (state !== 'stopped' || !(runWakeUps() || hasWaited)) return false;
   state = 'running';
   return true;
 }

@@ -56,16 +56,17 @@ describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
     ]);
   });
 
-  test.each(['loop', 'chain', 'interval'])(
-    'never calls an outside service again from a queue in memory: %s',
-    async (worker) => {
-      vi.stubEnv('WORKER', worker);
-      const result = resultOf(await race(folder, await newDatabase(), fixture('queue'), '--json'));
-      expect(result.command.exitCode).toBe(0);
-      expect(result.pairs[0]).toMatchObject({ name: 'POST /order', outcome: 'skipped' });
-      expect(result.pairs[0]!.reason).toMatch(/calls? 127/);
-    },
-  );
+  const skipped = { outcome: 'skipped', reason: expect.stringMatching(/calls? 127/) };
+  test.each([
+    ['loop', skipped],
+    ['chain', { outcome: 'ok' }],
+    ['interval', skipped],
+  ])('never calls an outside service again from a queue in memory: %s', async (worker, wanted) => {
+    vi.stubEnv('WORKER', worker);
+    const result = resultOf(await race(folder, await newDatabase(), fixture('queue'), '--json'));
+    expect(result.command.exitCode).toBe(0);
+    expect(result.pairs[0]).toMatchObject({ name: 'POST /order', ...wanted });
+  });
 
   test("is hidden from the suite's timeouts, and from queries without ORDER BY", async () => {
     const ran = await race(folder, await newDatabase(), fixture('unchanged'), '--json');

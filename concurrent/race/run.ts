@@ -316,6 +316,7 @@ export class Run {
     const activity = proxy.awaitActivity(silenceMillis - adoptionMillis);
     if (await ask('wakeWorkers')) return;
     if (this.#claims.adoptFor(this.#claims.stepping)) return;
+    if (await ask('runLastWakeUp')) return;
     if (await activity) return;
     throw new Refusal('a repetition gets no answer within 10 s');
   }

@@ -20,7 +20,7 @@ import { catchCrashes } from './crashes.ts';
 import { redirectDatabase } from './database-sockets.ts';
 import { watchFiles } from './files.ts';
 import { recordHttpCalls } from './http-calls.ts';
-import { hasHandedOver } from './memory/hand-over.ts';
+import { hasHandedOver, runLastWakeUp } from './memory/hand-over.ts';
 import { wrapOnceListeners, wrapResolvers } from './memory/resolvers.ts';
 import {
   prepareRollback,
@@ -63,6 +63,7 @@ const methodsFor = ({ parser }: Settings): AgentMethods => ({
   prepareRollback: () => prepareRollback(parser),
   repeat,
   wakeWorkers,
+  runLastWakeUp,
   fireTimers,
   rollBackMemory() {
     rollBackMemory();

@@ -138,6 +138,7 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
   });
 
   test('a job that a worker has moved elsewhere in memory is taken out there', async () => {
+    vi.stubEnv('TAKERS', '1');
     const ran = await race(folder, await newDatabase(), fixture('second-stage'), '--json');
     expect(JSON.parse(ran.stderr)).toEqual({
       polled: [2, 2, 2, 2],
@@ -206,7 +207,8 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
       '',
       30,
     ],
-    ['it is woken if a request waits for it', 'actor signal', '', 2],
+    ['only the worker for which a request waits is woken', 'local once actor signal', '', 4],
+    ['a woken worker may replace its signal', 'signalled', '', 1],
     [
       "idle workers may sleep, and a batch keeps the suite's own jobs",
       'idle lazy chain spliced replaced emptied',

@@ -4,7 +4,7 @@ import { types } from 'node:util';
 import { databaseSockets } from '../outside-calls.ts';
 import { current, isRepeating, type Method, type Work } from '../work.ts';
 import { noteWaiters, noteWoken } from './blocked-jobs.ts';
-import { hasHandedOver, hasTakenJob, noteHandOver } from './hand-over.ts';
+import { hasHandedOver, hasTakenJob, noteHandOver, noteTakenWaiter } from './hand-over.ts';
 import {
   type Change,
   changesOf,
@@ -92,10 +92,11 @@ const addingToArray =
 const splicing: Describer = (array: unknown[], [start = 0, count = array.length, ...added]) => {
   const at = Number(start) < 0 ? Math.max(0, array.length + Number(start)) : Number(start);
   const taken = array.slice(at, at + Math.max(0, Number(count)));
+  const waiter = taken.length > 0 && taken.every(isWaiter) ? noteTakenWaiter() : undefined;
   function undo(): void {
     removeFrom(array, added, true);
     // A worker that has been woken no longer waits there.
-    if (hasHandedOver() && taken.every(isWaiter)) return;
+    if (hasHandedOver() && waiter?.isAsleep === false) return;
     for (const item of [...taken, ...array.splice(at)]) array.push(item);
   }
   return { kind: taken.length > 0 ? 'take' : 'add', items: [...taken, ...added], undo };

@@ -8,7 +8,13 @@ import timers from 'node:timers';
 import { types } from 'node:util';
 import { promiseHooks } from 'node:v8';
 import { current, isRepeating } from '../work.ts';
-import { isCalledByWatchedCode } from './watched-code.ts';
+import { isCalledByBluebird, isCalledByWatchedCode } from './watched-code.ts';
+
+/** The callback of a worker that a repetition has taken from a collection. */
+interface Waiter {
+  /** Whether the repetition's call has been kept from waking the worker. */
+  isAsleep: boolean;
+}
 
 /** The real function, which is saved at the start because a test may replace it. */
 const { setImmediate } = timers;
@@ -18,6 +24,7 @@ const promisesOfRepetitions = new WeakSet<object>();
 let signalled = new WeakSet<object>();
 /** The calls with which repetitions would have woken workers. See resolvers.ts. */
 const wakeUps: (() => void)[] = [];
+let lastWaiter: Waiter | undefined;
 let raceNumber = 0;
 let lastRaceWithTaker: number | undefined;
 /**
@@ -31,24 +38,33 @@ let onHandOver: (() => void) | undefined;
 function beginTakingTurn(): void {
   onHandOver?.();
   lastRaceWithTaker = raceNumber;
-  // From now on, the rollback no longer puts a worker's `resolve` back.
-  for (const wake of wakeUps.splice(0)) wake();
+  lastWaiter = undefined;
   if (!isTakingTurn) setImmediate(() => (isTakingTurn = false));
   isTakingTurn = true;
 }
 
+/** Must be called when a waiter leaves its collection. It is usually called next. */
+export function noteTakenWaiter(): Waiter {
+  lastWaiter = { isAsleep: false };
+  return lastWaiter;
+}
+
 export function deferWakeUp(promise: object | undefined, settle: () => void): void {
+  const waiter = lastWaiter ?? { isAsleep: true };
+  waiter.isAsleep = true;
   wakeUps.push(() => {
+    waiter.isAsleep = false;
     if (promise !== undefined) signalled.add(promise);
+    beginTakingTurn();
     settle();
   });
 }
 
-/** Returns whether there were any. */
-export function runWakeUps(): boolean {
-  if (wakeUps.length === 0) return false;
-  beginTakingTurn();
-  return true;
+/** A request that waits for a worker has called that one last. Returns whether there was any. */
+export function runLastWakeUp(): boolean {
+  const wake = wakeUps.pop();
+  wake?.();
+  return wake !== undefined;
 }
 
 export function dropWakeUps(): void {
@@ -60,6 +76,8 @@ export function noteHandOver(): void {
   beginTakingTurn();
   takers.enterWith(raceNumber);
 }
+
+export const isWatchingHandOvers = (): boolean => stopHooks !== undefined;
 
 export const hasHandedOver = (): boolean => lastRaceWithTaker === raceNumber;
 
@@ -84,7 +102,7 @@ export function watchHandOvers(listener?: () => void): void {
     },
     settled(promise) {
       const isOfOthers = isRepeating() && !promisesOfRepetitions.has(promise);
-      if (!isOfOthers || !isCalledByWatchedCode()) return;
+      if (!isOfOthers || !(isCalledByWatchedCode() || isCalledByBluebird())) return;
       signalled.add(promise);
       beginTakingTurn();
     },

@@ -22,8 +22,8 @@ const databasePackages = [
   /^([@.]?prisma|@mikro-orm|@sequelize|@slonik)(\/|$)/,
 ];
 /**
- * Web frameworks, test runners, compilers and large libraries that only compute. They hold no jobs,
- * and watching them takes time.
+ * Web frameworks, test runners, compilers, large libraries that only compute, and those that follow
+ * a context through callbacks. They hold no jobs, and watching them takes time.
  */
 const tools = [
   /^(express|fastify|koa|next|@hapi\/hapi|@nestjs\/core)$/,
@@ -31,6 +31,7 @@ const tools = [
   /^(acorn|ts-jest|ts-node|tsx|typescript|@swc\/core|@babel\/(?!runtime).*)$/,
   /^(ajv|class-(transformer|validator)|graphql|joi|validator|yup|zod)$/,
   /^(bcryptjs|bluebird|core-js|date-fns|jsonwebtoken|luxon|moment)$/,
+  /^(cls-hooked|continuation-local-storage|zone\.js|@opentelemetry\/context-async-hooks)$/,
 ];
 const importedName = /\b(?:require|import|from)\s*\(?['"]((?:@[\w.-]+\/)?\w[\w.-]*)['"/]/g;
 const runtimeFields = ['dependencies', 'optionalDependencies'];

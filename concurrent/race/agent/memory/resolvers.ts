@@ -5,28 +5,30 @@
  */
 import events from 'node:events';
 import { isRepeating, type Method, patch, withMethod } from '../work.ts';
-import { deferWakeUp, hasHandedOver } from './hand-over.ts';
+import { deferWakeUp, isWatchingHandOvers } from './hand-over.ts';
 import { isOlderThanRace, now } from './sleeps.ts';
 import { isCalledByWatchedCode } from './watched-code.ts';
-import { areStopped } from './workers.ts';
 
-const resolvers = new WeakSet<object>();
+const usedResolvers = new WeakSet<object>();
 const patched = new WeakSet<object>();
 
-export const isResolver = (value: unknown): boolean => resolvers.has(value as object);
+export const isUsedResolver = (value: unknown): boolean => usedResolvers.has(value as object);
 
 function deferring(promise: object | undefined, settlers: readonly Method[]): readonly Method[] {
   const made = { beganAt: now() };
   let isSettled = false;
   return settlers.map((settle) => {
     function resolver(...values: unknown[]): void {
-      const isWakeUp = !isSettled && isRepeating() && areStopped() && isOlderThanRace(made);
-      if (isWakeUp && !hasHandedOver() && isCalledByWatchedCode())
-        return deferWakeUp(promise, () => resolver(...values));
+      const isWakeUp = !isSettled && isRepeating() && isOlderThanRace(made);
+      if (isWakeUp && isWatchingHandOvers() && isCalledByWatchedCode())
+        deferWakeUp(promise, () => run(values));
+      else run(values);
+    }
+    function run(values: readonly unknown[]): void {
       isSettled = true;
+      if (isWatchingHandOvers()) usedResolvers.add(resolver);
       settle(...values);
     }
-    resolvers.add(resolver);
     return resolver;
   });
 }
@@ -35,7 +37,7 @@ export function wrapResolvers(globals: typeof globalThis): void {
   const Native = globals.Promise;
   if (patched.has(Native)) return;
   // This calls the executor itself, so that a stack has one line `new Promise`, as it usually does.
-  const Wrapper: Method = function (executor) {
+  function construct(executor: unknown): object {
     const target = new.target === (Wrapper as unknown) ? Native : new.target;
     if (typeof executor !== 'function') return Reflect.construct(Native, [executor], target);
     let settlers: readonly Method[] = [];
@@ -47,7 +49,9 @@ export function wrapResolvers(globals: typeof globalThis): void {
       reject!(error);
     }
     return promise;
-  };
+  }
+  // A proxy's `toString` is that of a built-in function.
+  const Wrapper = new Proxy(construct, {});
   Object.defineProperties(Wrapper, Object.getOwnPropertyDescriptors(Native));
   Object.setPrototypeOf(Wrapper, Object.getPrototypeOf(Native));
   // `Promise.resolve` returns a promise as it is only if `this` is that promise's constructor.

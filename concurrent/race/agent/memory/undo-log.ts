@@ -8,7 +8,7 @@ import { types } from 'node:util';
 import type { Work } from '../work.ts';
 import { isOld } from './age.ts';
 import { hasHandedOver, hasTakenJob, isSpentSignal } from './hand-over.ts';
-import { isResolver } from './resolvers.ts';
+import { isUsedResolver } from './resolvers.ts';
 import type { Owner } from './watched-code.ts';
 
 export interface Change {
@@ -157,7 +157,8 @@ export const isShared = ({ isChangedTwice, isOld, isOuter, owner }: Log): boolea
  */
 function keysOfSignals({ changes }: Log): ReadonlySet<unknown> {
   if (!hasHandedOver() || !changes.some(({ before }) => isSpentSignal(before))) return new Set();
-  const isOfSignal = ({ before }: Change): boolean => isSpentSignal(before) || isResolver(before);
+  const isOfSignal = ({ before }: Change): boolean =>
+    isSpentSignal(before) || isUsedResolver(before);
   return new Set(changes.filter(isOfSignal).map(({ key }) => key));
 }
 

@@ -36,6 +36,10 @@ export const isCalledByWatchedCode = (): boolean =>
       .find((role) => role !== 'other') ?? 'other',
   ) && !isCalledForDatabase();
 
+/** Its promises call their listeners later, when the code that has resolved them has returned. */
+export const isCalledByBluebird = (): boolean =>
+  callerFrames().some((frame) => packageOf(fileOf(frame))?.endsWith('/bluebird'));
+
 /** The functions in which Node, Jest and Vitest run the top level of a module. */
 const loaders = /\b(Module\._compile|ModuleJob\.run|_execModule|directRequest) \(/;
 

@@ -4,7 +4,6 @@
  * set before must wait. So must the timer of a worker that has got a job anyway (see hand-over.ts).
  * resolvers.ts does the same for a worker that awaits its jobs.
  */
-import { runWakeUps } from './hand-over.ts';
 import { isOlderThanRace, noteRaceBegin, now, type Sleep } from './sleeps.ts';
 import { roleAt } from './watched-code.ts';
 
@@ -26,8 +25,6 @@ export function stopWorkers(): void {
   hasWaited = false;
 }
 
-export const areStopped = (): boolean => state === 'stopped';
-
 /** Moves on to a later state, unless the workers are running already. */
 export function releaseWorkers(next: typeof state): void {
   if (state !== 'running') state = next;
@@ -39,7 +36,7 @@ export function releaseTakers(millisMax: number): void {
 
 /** Lets the workers run, since a repetition may need them. Returns whether any has been waiting. */
 export function wakeWorkers(): boolean {
-  if (state !== 'stopped' || !(runWakeUps() || hasWaited)) return false;
+  if (state !== 'stopped' || !hasWaited) return false;
   state = 'running';
   return true;
 }

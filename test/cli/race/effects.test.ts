@@ -184,8 +184,8 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
   });
 
   const sleepers = 'dispatcher pool sleeper poller interval spinner';
-  const blocked = `${sleepers} gate serial target emitter map copy promises semaphore list`;
-  test.each(blocked.split(' '))(
+  const blocked = `${sleepers} gate serial target emitter map copy promises semaphore list local`;
+  test.each(`${blocked} relayed`.split(' '))(
     'if a worker (%s) waits with its job beyond the race, it is not sent, and the run does not pass',
     async (worker) => {
       vi.stubEnv('TAKERS', '1');
@@ -201,12 +201,7 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
   );
 
   test.each([
-    [
-      'a worker that awaits its jobs gets none of a repetition',
-      `${blocked} local once events`,
-      '',
-      30,
-    ],
+    ['a worker that awaits its jobs gets none of a repetition', `${blocked} once events`, '', 30],
     ['only the worker for which a request waits is woken', 'local once actor signal', '', 4],
     ['a woken worker may replace its signal', 'signalled', '', 1],
     [
@@ -215,7 +210,12 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
       '1',
       6,
     ],
-    ['idle workers may await a signal to stop, or listen once', 'stoppable listener', '1', 3],
+    [
+      'idle workers may await a signal to stop, listen once, or keep local state',
+      'stoppable listener tidy',
+      '1',
+      5,
+    ],
     ['a job that reaches a queue late is sent once', 'stream late event', '1', 6],
   ])('%s', async (_, workers, takers, calls) => {
     vi.stubEnv('TAKERS', takers);

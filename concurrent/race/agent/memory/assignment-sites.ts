@@ -1,9 +1,11 @@
 /** Finds the statements of a script that may assign to something which outlives their function. */
 import type { AnyNode, CallExpression, MemberExpression } from 'acorn';
 import { childrenOf, declaredBy, targetsOf } from '../../../services/modules/syntax.ts';
+import { type BatchTarget, batchesOf, hasAwait, isFunction, isWaitingLoop } from './batch-sites.ts';
 
 /** What a statement assigns to. `object` and `key` are the texts of expressions. */
 export type Target =
+  | BatchTarget
   | { readonly kind: 'variable'; readonly name: string }
   | { readonly kind: 'private'; readonly object: string; readonly name: string }
   | {
@@ -37,6 +39,9 @@ interface Scope {
   readonly names: ReadonlySet<string>;
   /** The expressions, such as a constant's name, whose object the function itself has made. */
   readonly newObjects: ReadonlySet<string>;
+  readonly isAsync: boolean;
+  /** The function's innermost loop around the code that has an `await`. */
+  readonly loop?: AnyNode;
 }
 
 /** The counters of Istanbul, which it adds to every statement. */
@@ -58,8 +63,6 @@ const treeChangers: readonly (readonly [name: RegExp, argumentsMin: number])[] =
 const calleeLengthMax = 40;
 const readers = /(hasOwn|hop|toStr|slice|concat|indexOf|Enumerable)\w*$/i;
 
-const isFunction = (node: AnyNode): boolean => node.type.includes('Function');
-
 function scopeOf(code: AnyNode, isConstructor: boolean): Scope {
   const names = new Set<string>(Object(code).params.flatMap(declaredBy));
   const newObjects = new Set(isConstructor ? ['this'] : []);
@@ -73,7 +76,7 @@ function scopeOf(code: AnyNode, isConstructor: boolean): Scope {
     if (!isFunction(node)) childrenOf(node).forEach(visit);
   }
   childrenOf(code).forEach(visit);
-  return { names, newObjects };
+  return { names, newObjects, isAsync: Object(code).async };
 }
 
 const isOuterIn = ({ names, newObjects }: Scope, object: string): boolean => {
@@ -113,9 +116,6 @@ function inReceiver(object: string, method: string, scope: Scope): Targets {
     return [{ kind: 'collection', object }];
   return /^(set|write)$/.test(method) && object.includes('.') ? [{ kind: 'bytes', object }] : [];
 }
-
-const hasAwait = (node: AnyNode): boolean =>
-  /^(Await|Yield)Expr/.test(node.type) || (!isFunction(node) && childrenOf(node).some(hasAwait));
 
 /** The offset is that of the method's name, where the debugger stops after the arguments. */
 function awaitedBy(node: AnyNode, source: string): readonly Found[] {
@@ -199,12 +199,14 @@ export function sitesOf(program: AnyNode, source: string): ReadonlyMap<number, T
 
   /** `scope` is undefined outside functions, where code runs only once. */
   function visit(node: AnyNode, offset: number, scope: Scope | undefined): void {
-    const found = scope ? targetsIn(node, scope).map((target): Found => [offset, target]) : [];
+    const all = scope ? [...targetsIn(node, scope), ...batchesOf(node, scope, source, offset)] : [];
+    const found = all.map((target): Found => [offset, target]);
     for (const [at, target] of [...found, ...awaitedBy(node, source)])
       sites.set(at, [...(sites.get(at) ?? []), target]);
     const isConstructor = node.type === 'MethodDefinition' && node.kind === 'constructor';
+    const inner = scope?.isAsync && isWaitingLoop(node) ? { ...scope, loop: node } : scope;
     for (const child of childrenOf(node)) {
-      const childScope = isFunction(child) ? scopeOf(child, isConstructor) : scope;
+      const childScope = isFunction(child) ? scopeOf(child, isConstructor) : inner;
       visit(child, isBreakable(child, node) ? child.start : offset, childScope);
     }
   }

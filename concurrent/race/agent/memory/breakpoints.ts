@@ -13,9 +13,11 @@ import { pathOf } from '../source-maps.ts';
 import { current, isRepeating, type Method } from '../work.ts';
 import type { Target } from './assignment-sites.ts';
 import { type Assignment, noteAssignment, noteTree } from './assignments.ts';
+import type { BatchTarget } from './batch-sites.ts';
 import { noteAwaitedItem, noteOuter } from './collections.ts';
 import { guardIterator } from './hidden-state.ts';
 import { hasLateModules, noteLateModule } from './late-modules.ts';
+import { noteBatch } from './local-batches.ts';
 import { Hits } from './long-loops.ts';
 import {
   isOfSuite,
@@ -66,11 +68,17 @@ const ask = <T>(method: string, parameters?: object): T =>
   askInspector(session!, method, parameters);
 
 /** An expression for the `Assignment`. Its own variables must hide none of the application's. */
-function expressionOf(target: Exclude<Target, { kind: 'result' }>): string {
+function expressionOf(
+  target: Exclude<Target, { kind: 'result' }>,
+  index: number,
+  at: number,
+): string {
   const object = `${hookName}Object`;
   const value = `${hookName}Value`;
   const accessorOf = (place: string): string =>
     `{ get: () => ${place}, set: (${value}) => { ${place} = ${value}; } }`;
+  if (target.kind === 'batch')
+    return `() => ${hookName}.batch(${index}, ${at}, ${target.variable})`;
   if (target.kind === 'awaited')
     return `() => ${hookName}.awaited(${target.object}, '${target.method}')`;
   if (target.kind === 'borrowed')
@@ -89,7 +97,9 @@ function arm(breakpoint: Breakpoint): void {
   const { site, index, id } = breakpoint;
   if (id !== undefined) return;
   const { location, targets } = site;
-  const expressions = targets.flatMap((one) => (one.kind === 'result' ? [] : expressionOf(one)));
+  const expressions = targets.flatMap((one, at) =>
+    one.kind === 'result' ? [] : expressionOf(one, index, at),
+  );
   const condition = `${hookName}(${index}, [${expressions}])`;
   try {
     const { breakpointId } = ask<Debugger.SetBreakpointReturnType>('Debugger.setBreakpoint', {
@@ -180,6 +190,10 @@ const hook = Object.assign(onHit, {
   collection(object: object): Assignment | undefined {
     noteOuter(object);
     return hook.bytes(object);
+  },
+  batch(index: number, at: number, value: unknown): undefined {
+    const { site } = breakpoints[index]!;
+    noteBatch(site, site.targets[at] as BatchTarget, value);
   },
   awaited: noteAwaitedItem,
   iterator: guardIterator,

@@ -8,7 +8,7 @@ import timers from 'node:timers';
 import { types } from 'node:util';
 import { promiseHooks } from 'node:v8';
 import { current, isRepeating } from '../work.ts';
-import { isCalledByBluebird, isCalledByWatchedCode } from './watched-code.ts';
+import { isCalledByPromiseLibrary, isCalledByWatchedCode } from './watched-code.ts';
 
 /** The callback of a worker that a repetition has taken from a collection. */
 interface Waiter {
@@ -21,6 +21,7 @@ const { setImmediate } = timers;
 /** Holds the number of the race in which the running task has taken a job. */
 const takers = new AsyncLocalStorage<number>();
 const promisesOfRepetitions = new WeakSet<object>();
+let promisesOfTakers = new WeakSet<object>();
 let signalled = new WeakSet<object>();
 /** The calls with which repetitions would have woken workers. See resolvers.ts. */
 const wakeUps: (() => void)[] = [];
@@ -92,18 +93,21 @@ export function passMarkOn(): void {
   if (mayHaveAwaitedJob()) takers.enterWith(raceNumber);
 }
 
-/** A repetition also hands a job over if it resolves a promise for which a worker waits. */
+/** A job also changes hands if its holder resolves a promise for which another worker waits. */
 export function watchHandOvers(listener?: () => void): void {
   onHandOver = listener;
   stopHooks ??= promiseHooks.createHook({
     init(promise) {
       if (isRepeating()) promisesOfRepetitions.add(promise);
-      else passMarkOn();
+      else if (hasTakenJob()) promisesOfTakers.add(promise);
+      passMarkOn();
     },
     settled(promise) {
-      const isOfOthers = isRepeating() && !promisesOfRepetitions.has(promise);
-      if (!isOfOthers || !(isCalledByWatchedCode() || isCalledByBluebird())) return;
-      signalled.add(promise);
+      const isOfOthers =
+        !promisesOfRepetitions.has(promise) &&
+        (isRepeating() || (hasTakenJob() && !promisesOfTakers.has(promise)));
+      if (!isOfOthers || !(isCalledByWatchedCode() || isCalledByPromiseLibrary())) return;
+      if (isRepeating()) signalled.add(promise);
       beginTakingTurn();
     },
   }) as () => void;
@@ -120,6 +124,7 @@ export function isSpentSignal(value: unknown): boolean {
 
 export function endHandOvers(): void {
   signalled = new WeakSet();
+  promisesOfTakers = new WeakSet();
   stopHooks?.();
   stopHooks = undefined;
   raceNumber++;

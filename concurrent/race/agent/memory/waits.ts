@@ -7,6 +7,7 @@ import { promiseHooks } from 'node:v8';
 import { saveCallers } from '../source-lines.ts';
 import { isRepeating } from '../work.ts';
 import { hasTakenJob } from './hand-over.ts';
+import { takeLoopsWithJobs } from './local-batches.ts';
 import { isBeforeFirstRequest, isOlderThanRace, now, positionOf } from './sleeps.ts';
 import { isWatched, roleAt } from './watched-code.ts';
 
@@ -99,9 +100,11 @@ function byPlace(all: Iterable<Wait>): ReadonlyMap<string, readonly Wait[]> {
 /** Marks the waits of the workers that are not idle. Must be called at the end of a race. */
 export function markWaitsWithJobs(): void {
   const idle = takersWaits.size > 0 ? [byPlace(leftEarly), byPlace(leftInRace)] : [];
-  for (const [place, group] of byPlace(takersWaits))
-    if (idle.every((left) => group.length > (left.get(place)?.length ?? 0)))
-      for (const wait of group) wait.holdsJob = true;
+  const isInLoopWithJobs = takeLoopsWithJobs();
+  for (const [place, group] of byPlace(takersWaits)) {
+    const isIdle = idle.some((left) => group.length <= (left.get(place)?.length ?? 0));
+    if (!isIdle || isInLoopWithJobs(`at ${place}`)) for (const wait of group) wait.holdsJob = true;
+  }
   takersWaits.clear();
   leftInRace.length = 0;
 }

@@ -36,9 +36,11 @@ export const isCalledByWatchedCode = (): boolean =>
       .find((role) => role !== 'other') ?? 'other',
   ) && !isCalledForDatabase();
 
-/** Its promises call their listeners later, when the code that has resolved them has returned. */
-export const isCalledByBluebird = (): boolean =>
-  callerFrames().some((frame) => packageOf(fileOf(frame))?.endsWith('/bluebird'));
+/** Such a promise calls its listeners later, when the code that has resolved it has returned. */
+export const isCalledByPromiseLibrary = (): boolean =>
+  callerFrames().some((frame) =>
+    /\/(bluebird|core-js|zone\.js)$/.test(packageOf(fileOf(frame)) ?? ''),
+  );
 
 /** The functions in which Node, Jest and Vitest run the top level of a module. */
 const loaders = /\b(Module\._compile|ModuleJob\.run|_execModule|directRequest) \(/;

@@ -1,7 +1,8 @@
 /** No effect of a repetition outlives its race. Each group is skipped without its server. */
 import { execFileSync } from 'node:child_process';
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 import mysql from 'mysql2/promise';
 import { afterEach, describe, expect, test, vi } from 'vitest';
@@ -257,6 +258,16 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
     const ran = await race(folder, await newDatabase(), outfile, '--json');
     expect(new Set(Object.values(JSON.parse(ran.stderr)))).toEqual(new Set([1]));
     expect(resultOf(ran).pairs).toMatchObject([{ reason: expect.stringContaining('source map') }]);
+  });
+
+  test('a service that loads zone.js is not raced', async () => {
+    const script = join(folder, 'zone.mjs');
+    const suite = pathToFileURL(fixture('second-stage'));
+    writeFileSync(script, `globalThis.__zone_symbol__Promise = Promise; await import('${suite}');`);
+    const { pairs } = resultOf(await race(folder, await newDatabase(), script, '--json'));
+    expect(pairs).toMatchObject([
+      { outcome: 'skipped', reason: expect.stringContaining('zone.js') },
+    ]);
   });
 
   test('the files are those that the suite leaves alone', async () => {

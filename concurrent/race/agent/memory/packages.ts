@@ -31,7 +31,7 @@ const tools = [
   /^(acorn|ts-jest|ts-node|tsx|typescript|@swc\/core|@babel\/(?!runtime).*)$/,
   /^(ajv|class-(transformer|validator)|graphql|joi|validator|yup|zod)$/,
   /^(bcryptjs|bluebird|core-js|date-fns|jsonwebtoken|luxon|moment)$/,
-  /^(cls-hooked|continuation-local-storage|zone\.js|@opentelemetry\/context-async-hooks)$/,
+  /^(cls-hooked|continuation-local-storage|@opentelemetry\/context-async-hooks)$/,
 ];
 const importedName = /\b(?:require|import|from)\s*\(?['"]((?:@[\w.-]+\/)?\w[\w.-]*)['"/]/g;
 const runtimeFields = ['dependencies', 'optionalDependencies'];

@@ -73,6 +73,11 @@ function globalsOf(server: http.Server): typeof globalThis {
 
 /** Must be called before each race. `parser` is the path of acorn. */
 export async function prepareRollback(parser: string): Promise<void> {
+  // Its promises call the listeners of all requests from one loop, outside of their contexts.
+  if ('__zone_symbol__Promise' in globalThis)
+    throw new Error(
+      'zone.js hides which request has started a background task. Leave it out of the tests',
+    );
   await setBreakpoints(parser);
   prepareAging();
 }

@@ -38,9 +38,7 @@ export const isCalledByWatchedCode = (): boolean =>
 
 /** Such a promise calls its listeners later, when the code that has resolved it has returned. */
 export const isCalledByPromiseLibrary = (): boolean =>
-  callerFrames().some((frame) =>
-    /\/(bluebird|core-js|zone\.js)$/.test(packageOf(fileOf(frame)) ?? ''),
-  );
+  callerFrames().some((frame) => /\/(bluebird|core-js)$/.test(packageOf(fileOf(frame)) ?? ''));
 
 /** The functions in which Node, Jest and Vitest run the top level of a module. */
 const loaders = /\b(Module\._compile|ModuleJob\.run|_execModule|directRequest) \(/;

@@ -35,7 +35,8 @@ function deferring(promise: object | undefined, settlers: readonly Method[]): re
 
 export function wrapResolvers(globals: typeof globalThis): void {
   const Native = globals.Promise;
-  if (patched.has(Native)) return;
+  // A context may be given another `Promise`, or none.
+  if (patched.has(Native) || !String(Native).includes('[native code]')) return;
   // This calls the executor itself, so that a stack has one line `new Promise`, as it usually does.
   function construct(executor: unknown): object {
     const target = new.target === (Wrapper as unknown) ? Native : new.target;

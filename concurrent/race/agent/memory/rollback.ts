@@ -27,7 +27,6 @@ const waitingFailure = 'a background task keeps waiting with the job of a repeti
 let lastRun: number | undefined;
 /** The globals of the service that was raced last. */
 let globals: typeof globalThis;
-let isWatching = false;
 /** Tells the command that some memory could not be put back. */
 let reportDamage: (reason: string) => void;
 
@@ -37,7 +36,6 @@ function fail(reason: string): void {
 }
 
 function watch(onHandOver?: () => void): void {
-  isWatching = true;
   watchAssignments(globals);
   watchCollections(globals);
   watchHandOvers(onHandOver);
@@ -57,7 +55,6 @@ function watchLateRepetition(): void {
 export function watchLateWork(report: typeof reportDamage): void {
   reportDamage = report;
   watchWaits({
-    isWatching: () => isWatching,
     onLateRepetition: watchLateRepetition,
     onLateJob: () => fail(waitingFailure),
   });
@@ -109,7 +106,6 @@ export function rollBackMemory(): void {
 
 /** As `rollBackMemory`, for the last time in a race. Must be called before the suite goes on. */
 export function unwatchMemory(): void {
-  isWatching = false;
   unwatchAssignments();
   unwatchCollections();
   unguardHiddenState();

@@ -6,7 +6,7 @@
 import { promiseHooks } from 'node:v8';
 import { saveCallers } from '../source-lines.ts';
 import { isRepeating } from '../work.ts';
-import { hasTakenJob } from './hand-over.ts';
+import { hasTakenJob, isWatchingHandOvers } from './hand-over.ts';
 import { takeLoopsWithJobs } from './local-batches.ts';
 import { isBeforeFirstRequest, isOlderThanRace, now, positionOf } from './sleeps.ts';
 import { isWatched, roleAt } from './watched-code.ts';
@@ -21,8 +21,6 @@ interface Wait {
 }
 
 export interface WaitListener {
-  /** Whether the memory is being watched. */
-  isWatching(): boolean;
   /** Called before the service's code goes on with a repetition, while no memory is watched. */
   onLateRepetition(): void;
   /** Called before a worker goes on with a job from an earlier race. */
@@ -75,7 +73,7 @@ export function watchWaits(listener: WaitListener): void {
       if (wait === undefined) return;
       if (wait.holdsJob) listener.onLateJob();
       if (wait.isEarly && !isBeforeFirstRequest()) leftEarly.push(wait);
-      if (listener.isWatching()) {
+      if (isWatchingHandOvers()) {
         if (isOlderThanRace(wait)) leftInRace.push(wait);
       } else if (wait.isOfRepetition && placeOf(wait)) listener.onLateRepetition();
     },
@@ -88,11 +86,9 @@ function byPlace(all: Iterable<Wait>): ReadonlyMap<string, readonly Wait[]> {
   const groups = new Map<string, Wait[]>();
   for (const wait of all) {
     const place = placeOf(wait);
-    if (place !== undefined)
-      groups
-        .set(place, groups.get(place) ?? [])
-        .get(place)!
-        .push(wait);
+    if (place === undefined) continue;
+    if (!groups.has(place)) groups.set(place, []);
+    groups.get(place)!.push(wait);
   }
   return groups;
 }

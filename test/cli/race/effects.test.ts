@@ -217,7 +217,7 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
       '1',
       5,
     ],
-    ['a job that reaches a queue late is sent once', 'stream late event', '1', 6],
+    ['a job that reaches a queue late is sent once', 'stream late file event', '1', 8],
   ])('%s', async (_, workers, takers, calls) => {
     vi.stubEnv('TAKERS', takers);
     vi.stubEnv('WORKERS', workers);

@@ -2,15 +2,16 @@
  * Undoes what repetitions have changed in the application's memory. A job that they left there
  * could be sent at any later time and in any way, and nothing would tell it from one of the suite.
  */
+import { createHook, executionAsyncResource } from 'node:async_hooks';
 import type http from 'node:http';
 import timers from 'node:timers';
 import { cutOff } from '../strays.ts';
-import { current } from '../work.ts';
+import { current, isRepeating } from '../work.ts';
 import { ageObjects, prepareAging } from './age.ts';
 import { hasBlockedJobs } from './blocked-jobs.ts';
 import { setBreakpoints, unwatchAssignments, watchAssignments } from './breakpoints.ts';
 import { unwatchCollections, watchCollections } from './collections.ts';
-import { dropWakeUps, endHandOvers, watchHandOvers } from './hand-over.ts';
+import { dropWakeUps, endHandOvers, isWatchingHandOvers, watchHandOvers } from './hand-over.ts';
 import { guardHiddenState, unguardHiddenState } from './hidden-state.ts';
 import { unloadBrokenModules } from './late-modules.ts';
 import { bypassFakeTimers, clearTimers, forgetTakersTimers } from './timers.ts';
@@ -22,6 +23,9 @@ import { releaseWorkers, stopWorkers } from './workers.ts';
 /** The real function, which is saved at the start because a test may replace it. */
 const { setImmediate } = timers;
 const waitingFailure = 'a background task keeps waiting with the job of a repetition';
+/** Node's operations that end by themselves, such as reading a file. A connection outlives them. */
+const operationTypes = /REQ|^(ZLIB|Immediate)$/;
+const operations = new WeakSet<object>();
 
 /** The number of the race's last run. It is undefined until the first one. */
 let lastRun: number | undefined;
@@ -50,6 +54,16 @@ function watchLateRepetition(): void {
   watch(() => fail('a repetition has given a job to a background task after its race'));
   current.run(undefined, () => setImmediate(() => lastRun ?? unwatchMemory()));
 }
+
+/** Sees a repetition go on through a callback, as waits.ts does for a promise. */
+const callbackHook = createHook({
+  init(_id, type, _trigger, resource) {
+    if (isRepeating() && operationTypes.test(type)) operations.add(resource);
+  },
+  before() {
+    if (!isWatchingHandOvers() && operations.has(executionAsyncResource())) watchLateRepetition();
+  },
+});
 
 /** Must be called at the start. */
 export function watchLateWork(report: typeof reportDamage): void {
@@ -84,6 +98,7 @@ export function watchMemory(server: http.Server, run: number): void {
   if (lastRun === undefined) {
     stopWorkers();
     saveWasm();
+    callbackHook.enable();
   }
   if (run !== lastRun) ageObjects();
   lastRun = run;

@@ -228,6 +228,14 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
     expect(resultOf(ran).verdict).toBe('ok');
   });
 
+  test('a woken worker writes no job of a repetition through a file handle', async () => {
+    vi.stubEnv('TAKERS', '1');
+    vi.stubEnv('WORKERS', 'handle');
+    const ran = await race(folder, await newDatabase(), fixture('waiting-takers'), '--json');
+    expect(ran.stderr).not.toContain('first');
+    expect(ran.stderr).toContain('lines:second;');
+  });
+
   test('promises behave as they do without Lockstep', async () => {
     const alone = await node(folder, await newDatabase(), [fixture('promises')]);
     const ran = await race(folder, await newDatabase(), fixture('promises'), '--json');

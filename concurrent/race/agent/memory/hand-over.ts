@@ -61,7 +61,10 @@ export function deferWakeUp(promise: object | undefined, settle: () => void): vo
   });
 }
 
-/** A request that waits for a worker has called that one last. Returns whether there was any. */
+/**
+ * Runs the most recent deferred wake-up, because a request that needs a worker starts to wait right
+ * after it has tried to wake that worker. Returns false if no wake-up is deferred.
+ */
 export function runLastWakeUp(): boolean {
   const wake = wakeUps.pop();
   wake?.();

@@ -316,6 +316,9 @@ export class Run {
     const activity = proxy.awaitActivity(silenceMillis - adoptionMillis);
     if (await ask('wakeWorkers')) return;
     if (this.#claims.adoptFor(this.#claims.stepping)) return;
+    // The request may only be slow, so it first gets as much time again as its original took.
+    const { millis } = this.#claims.stepping.member.write;
+    if (await Promise.race([activity, proxy.awaitActivity(millis)])) return;
     if (await ask('runLastWakeUp')) return;
     if (await activity) return;
     throw new Refusal('a repetition gets no answer within 10 s');

@@ -12,7 +12,7 @@ import type { Remote } from '../rpc.ts';
 import { reportUnseenStatements } from './blind-spots.ts';
 import { mutationOf, type Routed, routeOf, secretsOf } from './describe-request.ts';
 import { pairsOf, tap } from './http-calls.ts';
-import { noteRequest } from './memory/sleeps.ts';
+import { noteRequest, now } from './memory/sleeps.ts';
 import { afterPause } from './pause.ts';
 import { isPushedTo } from './pushes.ts';
 import { undelivered } from './strays.ts';
@@ -162,6 +162,7 @@ function observe(exchange: Exchange, ask: Remote<CommandMethods>, keepAlive: Kee
       status: response.statusCode,
       route: routeOf(method, url, arrival.routed) + mutationOf(content),
       path: url,
+      millis: now() - arrivedAt,
       secrets: secretsOf(request, url, content),
       obstacle: isBodyTooLong() ? 'its body has more than 10 MB' : undefined,
     };
@@ -169,6 +170,7 @@ function observe(exchange: Exchange, ask: Remote<CommandMethods>, keepAlive: Kee
     keepAlive.until(ask('answered', work.id, answer)).then(deliver);
   }
 
+  const arrivedAt = now();
   noteRequest();
   undelivered.set(work, exchange.server);
   response.once('close', abandon);

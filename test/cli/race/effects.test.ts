@@ -204,6 +204,7 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
   test.each([
     ['a worker that awaits its jobs gets none of a repetition', `${blocked} once events`, '', 30],
     ['only the worker for which a request waits is woken', 'local once actor signal', '', 4],
+    ['a request that is only slow wakes no worker', 'local slow', '', 1],
     ['a woken worker may replace its signal', 'signalled', '', 1],
     [
       "idle workers may sleep, and a batch keeps the suite's own jobs",

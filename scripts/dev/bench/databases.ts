@@ -88,6 +88,8 @@ export function startMariadb(...flags: readonly string[]): Promise<Database> {
   const settings = (folder: string): readonly string[] => [
     '--no-defaults',
     `--datadir=${folder}/data`,
+    // A server that starts deletes all temporary tables in this folder, even another server's.
+    `--tmpdir=${folder}`,
     '--innodb-log-file-size=4M',
     '--innodb-flush-log-at-trx-commit=0',
     '--debug-no-sync',
@@ -120,6 +122,7 @@ export function startMysql(): Promise<Database> {
     findServer('mysqld')!,
     '--no-defaults',
     `--datadir=${folder}/data`,
+    `--tmpdir=${folder}`,
     '--innodb-flush-log-at-trx-commit=0',
     '--sync-binlog=0',
     // Another user could not run a server that is installed in root's cache folder.

@@ -185,8 +185,8 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
   });
 
   const sleepers = 'dispatcher pool sleeper poller interval spinner';
-  const blocked = `${sleepers} gate serial target emitter map copy promises semaphore list local`;
-  test.each(`${blocked} relayed`.split(' '))(
+  const blocked = `${sleepers} gate serial target emitter map copy promises semaphore list`;
+  test.each(blocked.split(' '))(
     'if a worker (%s) waits with its job beyond the race, it is not sent, and the run does not pass',
     async (worker) => {
       vi.stubEnv('TAKERS', '1');
@@ -202,9 +202,15 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
   );
 
   test.each([
-    ['a worker that awaits its jobs gets none of a repetition', `${blocked} once events`, '', 30],
+    [
+      'a worker that awaits its jobs gets none of a repetition',
+      `${blocked} local once events`,
+      '',
+      30,
+    ],
     ['only the worker for which a request waits is woken', 'local once actor signal', '', 4],
     ['a request that is only slow wakes no worker', 'local slow', '', 1],
+    ['a batch in a local variable is put back', 'local relayed', '1', 2],
     ['a woken worker may replace its signal', 'signalled', '', 1],
     [
       "idle workers may sleep, and a batch keeps the suite's own jobs",

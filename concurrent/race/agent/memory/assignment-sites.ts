@@ -1,11 +1,19 @@
 /** Finds the statements of a script that may assign to something which outlives their function. */
 import type { AnyNode, CallExpression, MemberExpression } from 'acorn';
-import { childrenOf, declaredBy, targetsOf } from '../../../services/modules/syntax.ts';
-import { type BatchTarget, batchesOf, hasAwait, isFunction, isWaitingLoop } from './batch-sites.ts';
+import { childrenOf, declaredBy } from '../../../services/modules/syntax.ts';
+import { type Carried, carriedIn, type LocalTarget } from './local-sites.ts';
+import {
+  assignedBy,
+  hasAwait,
+  isBreakable,
+  isFunction,
+  isWaitingLoop,
+  nodesIn,
+} from './statements.ts';
 
 /** What a statement assigns to. `object` and `key` are the texts of expressions. */
 export type Target =
-  | BatchTarget
+  | LocalTarget
   | { readonly kind: 'variable'; readonly name: string }
   | { readonly kind: 'private'; readonly object: string; readonly name: string }
   | {
@@ -20,6 +28,8 @@ export type Target =
   | { readonly kind: 'collection'; readonly object: string }
   /** A collection that gets an awaited value, from a method that was read before the wait. */
   | { readonly kind: 'awaited'; readonly object: string; readonly method: string }
+  /** An array that is read at a position which the function moves, as in `jobs[next++]`. */
+  | { readonly kind: 'cursor'; readonly object: string }
   /** A field that may hold a buffer, which is written to. */
   | { readonly kind: 'bytes'; readonly object: string }
   /** An outer object whose method `next` is called. */
@@ -39,9 +49,12 @@ interface Scope {
   readonly names: ReadonlySet<string>;
   /** The expressions, such as a constant's name, whose object the function itself has made. */
   readonly newObjects: ReadonlySet<string>;
-  readonly isAsync: boolean;
-  /** The function's innermost loop around the code that has an `await`. */
-  readonly loop?: AnyNode;
+  /** The expressions to which the function assigns. */
+  readonly assigned: ReadonlySet<string>;
+  /** Undefined unless the function is async. */
+  readonly carried: Carried | undefined;
+  /** Whether the code is in a loop with an `await`, whose variables may outlive a request. */
+  readonly isInWaitingLoop?: true;
 }
 
 /** The counters of Istanbul, which it adds to every statement. */
@@ -63,20 +76,21 @@ const treeChangers: readonly (readonly [name: RegExp, argumentsMin: number])[] =
 const calleeLengthMax = 40;
 const readers = /(hasOwn|hop|toStr|slice|concat|indexOf|Enumerable)\w*$/i;
 
-function scopeOf(code: AnyNode, isConstructor: boolean): Scope {
+function scopeOf(code: AnyNode, isConstructor: boolean, source: string): Scope {
   const names = new Set<string>(Object(code).params.flatMap(declaredBy));
   const newObjects = new Set(isConstructor ? ['this'] : []);
-  function visit(node: AnyNode): void {
+  const assigned = new Set<string>();
+  for (const node of nodesIn(code)) {
+    for (const { start, end } of assignedBy(node)) assigned.add(source.slice(start, end));
     if (node.type === 'VariableDeclaration')
       for (const { id, init } of node.declarations) {
         for (const name of declaredBy(id)) names.add(name);
         const isNew = /^(Object|Array|New)Expression$/.test(init?.type ?? '');
         if (isNew && node.kind === 'const' && id.type === 'Identifier') newObjects.add(id.name);
       }
-    if (!isFunction(node)) childrenOf(node).forEach(visit);
   }
-  childrenOf(code).forEach(visit);
-  return { names, newObjects, isAsync: Object(code).async };
+  const carried = Object(code).async ? carriedIn(code, source) : undefined;
+  return { names, newObjects, assigned, carried };
 }
 
 const isOuterIn = ({ names, newObjects }: Scope, object: string): boolean => {
@@ -97,13 +111,6 @@ function receiversIn(node: AnyNode): readonly AnyNode[] {
   const isPlace =
     node.type === 'Identifier' ? node.name !== 'undefined' : node.type === 'MemberExpression';
   return isPlace && isPure(node) ? [node] : [];
-}
-
-/** The variables and properties that the node itself assigns to, or deletes. */
-function assignedBy(node: AnyNode): readonly AnyNode[] {
-  if (node.type === 'AssignmentExpression') return targetsOf(node.left);
-  const isDelete = node.type === 'UnaryExpression' && node.operator === 'delete';
-  return isDelete || node.type === 'UpdateExpression' ? targetsOf(node.argument) : [];
 }
 
 /** The targets of a call of a method that may change a collection, a buffer or an iterator. */
@@ -128,22 +135,27 @@ function awaitedBy(node: AnyNode, source: string): readonly Found[] {
   return [[property.start, { kind: 'awaited', object: collection, method }]];
 }
 
-/** Whether the debugger can stop each time before this child runs. */
-function isBreakable(child: AnyNode, parent: AnyNode): boolean {
-  if (/Statement$|^VariableDeclaration$/.test(child.type)) return true;
-  const { body, test, update } = Object(parent);
-  if (parent.type === 'ArrowFunctionExpression') return child === body;
-  return /^(For|While|DoWhile)Statement$/.test(parent.type) && (child === test || child === update);
+/** The array that the node reads at a cursor, which outlives the function's call or its wait. */
+function cursorsIn(node: AnyNode, scope: Scope, source: string): Targets {
+  const { callee, arguments: args, computed, property } = Object(node);
+  const isSlice = /^(slice|at)$/.test(callee?.property?.name);
+  const array: AnyNode | undefined = (isSlice ? callee : node).object;
+  const position: AnyNode | undefined = isSlice ? args[0] : computed && property;
+  if (!array || !position || !isPure(array)) return [];
+  const isCursor = (text: string): boolean =>
+    scope.assigned.has(text) && (scope.isInWaitingLoop ?? isOuterIn(scope, text));
+  const hasCursor = nodesIn(position).some(({ start, end }) => isCursor(source.slice(start, end)));
+  return hasCursor ? [{ kind: 'cursor', object: source.slice(array.start, array.end) }] : [];
 }
 
-/** The targets of each such statement, by the statement's offset in the source. */
-export function sitesOf(program: AnyNode, source: string): ReadonlyMap<number, Targets> {
-  const sites = new Map<number, Targets>();
+/** Returns a function that finds what a node itself assigns to, without its children. */
+function targetFinderFor(source: string): (node: AnyNode, scope: Scope) => Targets {
   const textOf = ({ start, end }: AnyNode): string => source.slice(start, end);
 
   function inObject(node: AnyNode, scope: Scope, member?: MemberExpression): Targets {
     const object = textOf(node);
-    if (scope.newObjects.has(object) || coverageCounter.test(object)) return [];
+    const isOwn = scope.newObjects.has(object) && !scope.isInWaitingLoop;
+    if (isOwn || coverageCounter.test(object)) return [];
     if (!isPure(node)) return [{ kind: 'result', object }];
     if (member === undefined) return [{ kind: 'property', object, key: undefined }];
     const { property, computed } = member;
@@ -193,20 +205,31 @@ export function sitesOf(program: AnyNode, source: string): ReadonlyMap<number, T
     return assignedBy(node).flatMap((target) => {
       if (target.type === 'MemberExpression') return inObject(target.object, scope, target);
       const name = textOf(target);
-      return scope.names.has(name) ? [] : [{ kind: 'variable', name }];
+      const isCaptured = scope.isInWaitingLoop && scope.carried!.captured.includes(name);
+      return scope.names.has(name) && !isCaptured ? [] : [{ kind: 'variable', name }];
     });
   }
 
+  return targetsIn;
+}
+
+/** The targets of each such statement, by the statement's offset in the source. */
+export function sitesOf(program: AnyNode, source: string): ReadonlyMap<number, Targets> {
+  const sites = new Map<number, Targets>();
+  const targetsIn = targetFinderFor(source);
+
   /** `scope` is undefined outside functions, where code runs only once. */
   function visit(node: AnyNode, offset: number, scope: Scope | undefined): void {
-    const all = scope ? [...targetsIn(node, scope), ...batchesOf(node, scope, source, offset)] : [];
+    const all = scope ? [...targetsIn(node, scope), ...cursorsIn(node, scope, source)] : [];
     const found = all.map((target): Found => [offset, target]);
-    for (const [at, target] of [...found, ...awaitedBy(node, source)])
+    const locals = (isFunction(node) && scope?.carried?.sites) || [];
+    for (const [at, target] of [...locals, ...found, ...awaitedBy(node, source)])
       sites.set(at, [...(sites.get(at) ?? []), target]);
     const isConstructor = node.type === 'MethodDefinition' && node.kind === 'constructor';
-    const inner = scope?.isAsync && isWaitingLoop(node) ? { ...scope, loop: node } : scope;
+    const inner: Scope | undefined =
+      scope?.carried && isWaitingLoop(node) ? { ...scope, isInWaitingLoop: true } : scope;
     for (const child of childrenOf(node)) {
-      const childScope = isFunction(child) ? scopeOf(child, isConstructor) : inner;
+      const childScope = isFunction(child) ? scopeOf(child, isConstructor, source) : inner;
       visit(child, isBreakable(child, node) ? child.start : offset, childScope);
     }
   }

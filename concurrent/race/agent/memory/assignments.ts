@@ -3,7 +3,7 @@ import { types } from 'node:util';
 import { current, isRepeating } from '../work.ts';
 import { noteLink } from './blocked-jobs.ts';
 import { isPlain, isPlainObject } from './collections.ts';
-import { hasTakenJob, noteHandOver } from './hand-over.ts';
+import { hasTakenJob, hasWokenWorker, noteHandOver } from './hand-over.ts';
 import {
   type Change,
   changesOf,
@@ -14,6 +14,8 @@ import {
   noteTakersChange,
   setOwner,
 } from './undo-log.ts';
+import { isCalledForDatabase } from './watched-code.ts';
+import { isNumberOrText, isOfWorker, noteWorkersChange } from './workers-state.ts';
 
 /** A variable or a private field, which only the application's own code can reach. */
 export interface Accessor {
@@ -134,25 +136,6 @@ function isSame({ get, set }: Accessor, other: Change['get']): boolean {
   return isMarked;
 }
 
-function hasGrown(before: unknown, now: unknown): boolean {
-  if (typeof now === 'number') return now > Number(before ?? 0);
-  if (typeof now === 'string') return now.startsWith(String(before ?? ''));
-  return isPatchable(now) && isPlain([before, now]);
-}
-
-/**
- * Logs an assignment of a worker that has taken a repetition's job. Only data that has grown is put
- * back. The worker's own state, such as whether it is busy, must move on with it.
- */
-function noteGrowth(object: object, key: PropertyKey, accessor: Accessor | undefined): void {
-  const get = accessor?.get ?? ((): unknown => Reflect.get(object, key));
-  const before = get();
-  noteLink(object, accessor === undefined && !(key in object), get);
-  const putBack = savedPlace(object, key, accessor, false);
-  const undo: Undo = (isShared) => hasGrown(before, get()) && putBack(isShared);
-  noteTakersChange(logOf(object), { kind: 'assign', key, get: accessor?.get, undo });
-}
-
 /**
  * Logs the assignment with which a worker empties or replaces a batch of plain data, since some of
  * its jobs may be the suite's. Returns false for any other assignment.
@@ -171,18 +154,38 @@ function noteTakenBatch(object: object, key?: PropertyKey, accessor?: Accessor):
   return true;
 }
 
+/** Logs an assignment of any code but a repetition. */
+function noteBackground(object: object, key: PropertyKey | undefined, accessor?: Accessor): void {
+  const isTaking = takesJobs(object, key, accessor);
+  if (isTaking) noteHandOver();
+  if (isTaking && noteTakenBatch(object, key, accessor)) return;
+  const isHere = ({ get }: Change): boolean => accessor === undefined || isSame(accessor, get);
+  if (isTaking || key === undefined || !(hasTakenJob() || hasWokenWorker()))
+    return noteOthersAssignment(object, key, isHere);
+  const log = logOf(object);
+  const get = accessor?.get ?? ((): unknown => Reflect.get(object, key));
+  const before = get();
+  const earlier = log.changes.filter((change) => change.key === key && isHere(change));
+  // A count or a text may be the queue itself.
+  const isFilled = isNumberOrText(before) && earlier.some(({ isOfTaker }) => !isOfTaker);
+  if (isFilled && hasWokenWorker()) noteHandOver();
+  noteOthersAssignment(object, key, (change) => !isOfWorker(change) && isHere(change));
+  if (hasTakenJob()) noteLink(object, accessor === undefined && !(key in object), get);
+  const undo = savedPlace(object, key, accessor, false);
+  noteWorkersChange(log, { kind: 'assign', key, before, get: accessor?.get, undo }, earlier, get);
+}
+
+/** A woken worker may take jobs without changing their array, by moving a cursor over it. */
+export function noteCursor(array: unknown): undefined {
+  const isOfWoken = hasWokenWorker() && !isRepeating() && Array.isArray(array);
+  if (isOfWoken && changesOf(array).length > 0 && !isCalledForDatabase()) noteHandOver();
+}
+
 export function noteAssignment([object, rawKey, accessor, isOuter = false]: Assignment): void {
   if (!isPatchable(object)) return;
   const key = keyIn(object, rawKey);
   const work = current.getStore();
-  if (!work?.isRepetition) {
-    const isTaking = takesJobs(object, key, accessor);
-    if (isTaking) noteHandOver();
-    if (isTaking && noteTakenBatch(object, key, accessor)) return;
-    noteOthersAssignment(object, key, accessor && (({ get }) => isSame(accessor, get)));
-    if (!isTaking && key !== undefined && hasTakenJob()) noteGrowth(object, key, accessor);
-    return;
-  }
+  if (!work?.isRepetition) return noteBackground(object, key, accessor);
   const log = logOf(object);
   setOwner(log, 'watched');
   if (isOuter && key === undefined) log.isOuter = true;

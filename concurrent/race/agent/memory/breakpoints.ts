@@ -12,12 +12,18 @@ import { requireNoBundle } from '../source-lines.ts';
 import { pathOf } from '../source-maps.ts';
 import { current, isRepeating, type Method } from '../work.ts';
 import type { Target } from './assignment-sites.ts';
-import { type Assignment, noteAssignment, noteTree } from './assignments.ts';
-import type { BatchTarget } from './batch-sites.ts';
+import {
+  type Accessor,
+  type Assignment,
+  noteAssignment,
+  noteCursor,
+  noteTree,
+} from './assignments.ts';
 import { noteAwaitedItem, noteOuter } from './collections.ts';
 import { guardIterator } from './hidden-state.ts';
 import { hasLateModules, noteLateModule } from './late-modules.ts';
-import { noteBatch } from './local-batches.ts';
+import type { LocalTarget } from './local-sites.ts';
+import { noteLocal } from './locals.ts';
 import { Hits } from './long-loops.ts';
 import {
   isOfSuite,
@@ -77,8 +83,8 @@ function expressionOf(
   const value = `${hookName}Value`;
   const accessorOf = (place: string): string =>
     `{ get: () => ${place}, set: (${value}) => { ${place} = ${value}; } }`;
-  if (target.kind === 'batch')
-    return `() => ${hookName}.batch(${index}, ${at}, ${target.variable})`;
+  if (target.kind === 'local')
+    return `() => ${hookName}.local(${index}, ${at}, ${accessorOf(target.local.name)})`;
   if (target.kind === 'awaited')
     return `() => ${hookName}.awaited(${target.object}, '${target.method}')`;
   if (target.kind === 'borrowed')
@@ -191,11 +197,12 @@ const hook = Object.assign(onHit, {
     noteOuter(object);
     return hook.bytes(object);
   },
-  batch(index: number, at: number, value: unknown): undefined {
+  local(index: number, at: number, accessor: Accessor): undefined {
     const { site } = breakpoints[index]!;
-    noteBatch(site, site.targets[at] as BatchTarget, value);
+    noteLocal(site, site.targets[at] as LocalTarget, accessor);
   },
   awaited: noteAwaitedItem,
+  cursor: noteCursor,
   iterator: guardIterator,
   tree: noteTree,
   borrowed: ({ name }: Method, object: unknown): Assignment | undefined =>

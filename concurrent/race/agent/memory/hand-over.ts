@@ -16,8 +16,9 @@ interface Waiter {
   isAsleep: boolean;
 }
 
-/** The real function, which is saved at the start because a test may replace it. */
+/** The real functions, which are saved at the start because a test may replace them. */
 const { setImmediate } = timers;
+const { nextTick } = process;
 /** Holds the number of the race in which the running task has taken a job. */
 const takers = new AsyncLocalStorage<number>();
 const promisesOfRepetitions = new WeakSet<object>();
@@ -33,6 +34,11 @@ let lastRaceWithTaker: number | undefined;
  * on in the same turn, but does not inherit the mark.
  */
 let isTakingTurn = false;
+/** Whether this race has woken any worker, and whether one may have been in the middle of a job. */
+let hasWoken = false;
+let hasBusyWorker = false;
+/** The synchronous code that is running, and whether a job has changed hands in it. */
+let stretch: { hasJob: boolean } | undefined;
 let stopHooks: (() => void) | undefined;
 let onHandOver: (() => void) | undefined;
 
@@ -40,8 +46,31 @@ function beginTakingTurn(): void {
   onHandOver?.();
   lastRaceWithTaker = raceNumber;
   lastWaiter = undefined;
+  if (stretch !== undefined) stretch.hasJob = true;
   if (!isTakingTurn) setImmediate(() => (isTakingTurn = false));
   isTakingTurn = true;
+}
+
+export function noteWakeUp(): void {
+  hasWoken = true;
+}
+
+export function noteBusyWorker(): void {
+  hasBusyWorker = true;
+}
+
+export const hasWokenWorker = (): boolean => hasWoken;
+
+/** If so, the state in which the race has found the workers is that of idle workers. */
+export const wereWokenIdle = (): boolean => hasWoken && !hasBusyWorker;
+
+/** Returns a test for whether the running code has had a job, or has taken one a moment later. */
+export function willHaveJob(): () => boolean {
+  if (hasTakenJob()) return () => true;
+  if (stretch === undefined) nextTick(() => (stretch = undefined));
+  stretch ??= { hasJob: false };
+  const own = stretch;
+  return () => own.hasJob;
 }
 
 /** Must be called when a waiter leaves its collection. It is usually called next. */
@@ -56,6 +85,7 @@ export function deferWakeUp(promise: object | undefined, settle: () => void): vo
   wakeUps.push(() => {
     waiter.isAsleep = false;
     if (promise !== undefined) signalled.add(promise);
+    noteWakeUp();
     beginTakingTurn();
     settle();
   });
@@ -110,7 +140,10 @@ export function watchHandOvers(listener?: () => void): void {
         !promisesOfRepetitions.has(promise) &&
         (isRepeating() || (hasTakenJob() && !promisesOfTakers.has(promise)));
       if (!isOfOthers || !(isCalledByWatchedCode() || isCalledByPromiseLibrary())) return;
-      if (isRepeating()) signalled.add(promise);
+      if (isRepeating()) {
+        signalled.add(promise);
+        noteWakeUp();
+      }
       beginTakingTurn();
     },
   }) as () => void;
@@ -130,5 +163,6 @@ export function endHandOvers(): void {
   promisesOfTakers = new WeakSet();
   stopHooks?.();
   stopHooks = undefined;
+  hasWoken = hasBusyWorker = false;
   raceNumber++;
 }

@@ -16,7 +16,7 @@ import { guardHiddenState, unguardHiddenState } from './hidden-state.ts';
 import { unloadBrokenModules } from './late-modules.ts';
 import { bypassFakeTimers, clearTimers, forgetTakersTimers } from './timers.ts';
 import { noteFailure, undoChanges } from './undo-log.ts';
-import { markWaitsWithJobs, watchWaits } from './waits.ts';
+import { findBusyWorkers, markWaitsWithJobs, watchWaits } from './waits.ts';
 import { restoreWasm, saveWasm } from './wasm.ts';
 import { releaseWorkers, stopWorkers } from './workers.ts';
 
@@ -71,6 +71,10 @@ export function watchLateWork(report: typeof reportDamage): void {
   watchWaits({
     onLateRepetition: watchLateRepetition,
     onLateJob: () => fail(waitingFailure),
+    onDueLocals() {
+      if (!isWatchingHandOvers()) watchAssignments(globals);
+      return () => isWatchingHandOvers() || unwatchAssignments();
+    },
   });
 }
 
@@ -110,6 +114,7 @@ export function watchMemory(server: http.Server, run: number): void {
 export function rollBackMemory(): void {
   clearTimers();
   dropWakeUps();
+  findBusyWorkers();
   const lasting = unloadBrokenModules();
   if (lasting !== undefined)
     noteFailure(
@@ -126,8 +131,8 @@ export function unwatchMemory(): void {
   unguardHiddenState();
   const sleepsWithJob = forgetTakersTimers();
   if (hasBlockedJobs() || sleepsWithJob) noteFailure(waitingFailure);
-  markWaitsWithJobs();
   rollBackMemory();
+  markWaitsWithJobs();
   restoreWasm();
   lastRun = undefined;
   endHandOvers();

@@ -24,6 +24,8 @@ export interface Change {
   readonly get?: (() => unknown) | undefined;
   /** Whether a worker has made it, after it has taken a repetition's job. See hand-over.ts. */
   readonly isOfTaker?: true;
+  /** False while that worker has yet to take its job, as it may never do. */
+  readonly hasJob?: () => boolean;
   readonly undo: (isShared: boolean) => void;
 }
 
@@ -77,9 +79,9 @@ export function noting(action: () => void): void {
   if (!isNoting) unnoted(action);
 }
 
-/** What repetitions have done to a value. */
+/** What repetitions have done to a value, and workers with their jobs. */
 export const changesOf = (value: unknown): readonly Change[] =>
-  logs.get(value as object)?.changes ?? [];
+  logs.get(value as object)?.changes.filter(({ hasJob }) => hasJob?.() ?? true) ?? [];
 
 export function logOf(target: object): Log {
   if (!logs.has(target)) logs.set(target, { target, changes: [], isOld: isOld(target) });
@@ -87,9 +89,10 @@ export function logOf(target: object): Log {
 }
 
 /** Logs a change with which a worker may have passed a repetition's job on. */
-export function noteTakersChange(log: Log, change: Change): void {
+export function noteTakersChange(log: Log, change: Change): Change {
   log.changes.push({ ...change, isOfTaker: true });
   setOwner(log, 'watched');
+  return log.changes.at(-1)!;
 }
 
 export function noteChange(log: Log, work: Work, change: Change | undefined): void {

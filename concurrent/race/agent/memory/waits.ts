@@ -6,17 +6,19 @@
 import { promiseHooks } from 'node:v8';
 import { saveCallers } from '../source-lines.ts';
 import { isRepeating } from '../work.ts';
-import { hasTakenJob, isWatchingHandOvers } from './hand-over.ts';
-import { takeLoopsWithJobs } from './local-batches.ts';
+import { hasTakenJob, hasWokenWorker, isWatchingHandOvers, noteBusyWorker } from './hand-over.ts';
+import { enterCode, type Locals, leaveCode, localsOfWait, settleLocals } from './locals.ts';
 import { isBeforeFirstRequest, isOlderThanRace, now, positionOf } from './sleeps.ts';
 import { isWatched, roleAt } from './watched-code.ts';
 
 interface Wait {
-  readonly callers: () => readonly string[];
+  /** See `placeOf`. */
+  readonly place: () => string | undefined;
   readonly beganAt: number;
   /** Whether it has begun before the first request. */
   readonly isEarly: boolean;
   readonly isOfRepetition: boolean;
+  locals?: Locals | undefined;
   holdsJob?: true;
 }
 
@@ -25,6 +27,8 @@ export interface WaitListener {
   onLateRepetition(): void;
   /** Called before a worker goes on with a job from an earlier race. */
   onLateJob(): void;
+  /** Called before a worker goes on whose local variables are due. Its result is called after. */
+  onDueLocals(): () => void;
 }
 
 /** Node's hook, `then`, `catch`, and the code that waits. */
@@ -39,12 +43,12 @@ const leftEarly: Wait[] = [];
 const leftInRace: Wait[] = [];
 
 /**
- * The position of the wait, or undefined if it is not in watched code. Neither is a wait of
+ * The stack's line for a wait, or undefined if it is not in watched code. Neither is a wait of
  * `Promise.race`, which may stay behind in a signal to stop.
  */
-function placeOf({ callers }: Wait): string | undefined {
-  const frame = callers().find((one) => !frameOfHook.test(one)) ?? '';
-  return isWatched(roleAt(frame)) ? positionOf(frame) : undefined;
+function placeOf(callers: readonly string[]): string | undefined {
+  const frame = callers.find((one) => !frameOfHook.test(one)) ?? '';
+  return isWatched(roleAt(frame)) ? `at ${positionOf(frame)}` : undefined;
 }
 
 function take(promise: object): Wait | undefined {
@@ -56,11 +60,14 @@ function take(promise: object): Wait | undefined {
 
 /** Must be called at the start, because a worker begins to wait long before a race. */
 export function watchWaits(listener: WaitListener): void {
+  let afterCode: (() => void) | undefined;
   promiseHooks.createHook({
     init(promise, parent) {
       if (parent === undefined) return;
+      const callers = saveCallers(1, callersMax);
       const wait = {
-        callers: saveCallers(1, callersMax),
+        place: () => placeOf(callers()),
+        locals: localsOfWait(),
         beganAt: now(),
         isEarly: isBeforeFirstRequest(),
         isOfRepetition: isRepeating(),
@@ -72,10 +79,16 @@ export function watchWaits(listener: WaitListener): void {
       const wait = take(promise);
       if (wait === undefined) return;
       if (wait.holdsJob) listener.onLateJob();
+      if (enterCode(wait.place, wait.locals)) afterCode = listener.onDueLocals();
       if (wait.isEarly && !isBeforeFirstRequest()) leftEarly.push(wait);
       if (isWatchingHandOvers()) {
         if (isOlderThanRace(wait)) leftInRace.push(wait);
-      } else if (wait.isOfRepetition && placeOf(wait)) listener.onLateRepetition();
+      } else if (wait.isOfRepetition && wait.place()) listener.onLateRepetition();
+    },
+    after() {
+      leaveCode();
+      afterCode?.();
+      afterCode = undefined;
     },
     // `await 1` makes a promise that has a parent too.
     settled: take,
@@ -85,7 +98,7 @@ export function watchWaits(listener: WaitListener): void {
 function byPlace(all: Iterable<Wait>): ReadonlyMap<string, readonly Wait[]> {
   const groups = new Map<string, Wait[]>();
   for (const wait of all) {
-    const place = placeOf(wait);
+    const place = wait.place();
     if (place === undefined) continue;
     if (!groups.has(place)) groups.set(place, []);
     groups.get(place)!.push(wait);
@@ -93,13 +106,20 @@ function byPlace(all: Iterable<Wait>): ReadonlyMap<string, readonly Wait[]> {
   return groups;
 }
 
-/** Marks the waits of the workers that are not idle. Must be called at the end of a race. */
+/** A busy worker leaves a wait in the race that is no idle one. Must be called before a rollback. */
+export function findBusyWorkers(): void {
+  if (!hasWokenWorker()) return;
+  const idle = byPlace([...leftEarly, ...takersWaits]);
+  if ([...byPlace(leftInRace).keys()].some((place) => !idle.has(place))) noteBusyWorker();
+}
+
+/** Marks the waits of the workers that are not idle. Must be called after the last rollback. */
 export function markWaitsWithJobs(): void {
   const idle = takersWaits.size > 0 ? [byPlace(leftEarly), byPlace(leftInRace)] : [];
-  const isInLoopWithJobs = takeLoopsWithJobs();
+  settleLocals(takersWaits);
   for (const [place, group] of byPlace(takersWaits)) {
     const isIdle = idle.some((left) => group.length <= (left.get(place)?.length ?? 0));
-    if (!isIdle || isInLoopWithJobs(`at ${place}`)) for (const wait of group) wait.holdsJob = true;
+    if (!isIdle) for (const wait of group) wait.holdsJob = true;
   }
   takersWaits.clear();
   leftInRace.length = 0;

@@ -4,6 +4,7 @@
  * set before must wait. So must the timer of a worker that has got a job anyway (see hand-over.ts).
  * resolvers.ts does the same for a worker that awaits its jobs.
  */
+import { noteWakeUp } from './hand-over.ts';
 import { isOlderThanRace, noteRaceBegin, now, type Sleep } from './sleeps.ts';
 import { roleAt } from './watched-code.ts';
 
@@ -38,6 +39,7 @@ export function releaseTakers(millisMax: number): void {
 export function wakeWorkers(): boolean {
   if (state !== 'stopped' || !hasWaited) return false;
   state = 'running';
+  noteWakeUp();
   return true;
 }
 

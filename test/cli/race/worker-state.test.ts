@@ -12,7 +12,7 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
   serve(startPostgres);
 
   test.each([
-    ['local variables', 'counter twins latest batch generator windows backoff', 8],
+    ['local variables', 'counter twins latest batch callbacks generator windows backoff', 9],
     ['local objects, closures and falling counts', 'record captured quota', 3],
     ["periodic workers' counts, cursors and rings", 'total pending cursor ring sleeper', 5],
   ])('%s are put back', async (_, workers, reports) => {

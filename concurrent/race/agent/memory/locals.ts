@@ -13,6 +13,7 @@ import { isPlain, isPlainObject } from './collections.ts';
 import { hasTakenJob, hasWokenWorker } from './hand-over.ts';
 import type { Lines, Local, LocalTarget } from './local-sites.ts';
 import type { Site } from './scripts.ts';
+import { logOf } from './undo-log.ts';
 
 /** A variable in one call of its function. */
 interface Saved {
@@ -105,8 +106,10 @@ export function noteLocal(site: Site, { local, line }: LocalTarget, { get, set }
     const saved = { local, file: site.file, line: start, before, last: value, wasWaiting: false };
     running.set(local, { ...saved, wasWaiting: isWithin(leftPlace?.(), saved, local.lines) });
   }
-  running.get(local)!.last = value;
-  if (hasTakenJob()) used.add(running.get(local)!);
+  const saved = running.get(local)!;
+  if (Array.isArray(saved.last) && saved.last !== value) logOf(saved.last).isReplaced = true;
+  saved.last = value;
+  if (hasTakenJob()) used.add(saved);
 }
 
 /** Decides what becomes of a variable whose function waits at this place when the race ends. */

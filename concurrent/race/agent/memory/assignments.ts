@@ -143,11 +143,12 @@ function isSame({ get, set }: Accessor, other: Change['get']): boolean {
 function noteTakenBatch(object: object, key?: PropertyKey, accessor?: Accessor): boolean {
   const get = (): unknown => (key === undefined ? object : valueAt(object, key, accessor));
   const batch = get();
-  if (!Array.isArray(batch) || !isPlain(batch)) return false;
+  if (!Array.isArray(batch)) return false;
   const log = logOf(batch);
   // Otherwise the batch would come back with the repetitions' jobs, or in two places.
-  if (log.isReplaced || (log.changes.length > 0 && !isShared(log))) return false;
+  const mayComeBack = !log.isReplaced && (log.changes.length === 0 || isShared(log));
   if (key !== undefined) log.isReplaced = true;
+  if (!mayComeBack || !isPlain(batch)) return false;
   const putBack = savedPlace(object, key, accessor, false);
   const undo: Undo = (isShared) => Array.isArray(get()) && putBack(isShared);
   noteTakersChange(logOf(object), { kind: 'assign', key, get: accessor?.get, undo });

@@ -206,15 +206,14 @@ const mayHoldJob = (value: unknown): boolean =>
 /**
  * A worker with a repetition's job may pass it on, or take the suite's jobs too, as in one batch.
  * Both are undone for plain data. Anything else that it adds may be awaited, so it can only be
- * reported, unless the worker is done with that batch. Its own records do not pile up as jobs do.
+ * reported, unless a worker has taken that batch. A worker's own records do not pile up as jobs do.
  */
 function takersChange(collection: object, effect: Effect): Change | undefined {
   if (isPlain(effect.items)) return effect;
   if (effect.kind === 'take') return undefined;
   const log = logOf(collection);
-  function undo(isShared: boolean): void {
-    if (log.isReplaced) effect.undo(isShared);
-    else if (growthOf(collection) > (log.isOld ? 0 : 1))
+  function undo(): void {
+    if (!log.isReplaced && growthOf(collection) > (log.isOld ? 0 : 1))
       noteFailure('a background task has passed the job of a repetition on to another queue');
   }
   return effect.items.some(mayHoldJob) ? { ...effect, undo } : undefined;

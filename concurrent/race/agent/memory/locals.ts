@@ -21,8 +21,8 @@ interface Saved {
   readonly file: string;
   /** The line at which the variable's loop begins. */
   readonly line: number;
-  /** The value before the worker took a job, and whether the rollback reaches its contents. */
-  before: { readonly value: unknown; readonly isOld: boolean };
+  /** The value before the worker took a job. The rollback reaches the contents of an old one. */
+  before: { readonly value: unknown; readonly isOld: boolean; readonly hadJobs: boolean };
   last: unknown;
   /** Whether the call was waiting before the worker took a job. */
   readonly wasWaiting: boolean;
@@ -101,7 +101,8 @@ export function noteLocal(site: Site, { local, line }: LocalTarget, { get, set }
   const value = get();
   running ??= new Map();
   if (!running.has(local)) {
-    const before = { value, isOld: Object(value) !== value || isOld(value as object) };
+    const isOlder = Object(value) !== value || isOld(value as object);
+    const before = { value, isOld: isOlder, hadJobs: mayHoldJob(value) };
     const start = site.location.lineNumber + 1 - line;
     const saved = { local, file: site.file, line: start, before, last: value, wasWaiting: false };
     running.set(local, { ...saved, wasWaiting: isWithin(leftPlace?.(), saved, local.lines) });
@@ -119,9 +120,10 @@ function fateOf(saved: Saved, place: string | undefined): 'due' | 'unchanged' | 
   if (uses.includes('updates')) return 'lost';
   if (uses.includes('overwrites')) return 'unchanged';
   const isIntact = before.isOld || !mayHoldJob(before.value);
-  if (!local.isConstant && uses.length === 0 && isIntact && isData(before.value)) return 'due';
+  const isPlainData = isPlain(itemsOf(before.value) ?? before.value);
+  if (!local.isConstant && uses.length === 0 && isIntact && isPlainData) return 'due';
   if (isIntact && Object.is(before.value, last)) return 'unchanged';
-  return mayHoldJob(before.value) || mayHoldJob(last) ? 'lost' : 'unchanged';
+  return (before.hadJobs && mayHoldJob(before.value)) || mayHoldJob(last) ? 'lost' : 'unchanged';
 }
 
 /**

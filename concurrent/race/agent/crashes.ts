@@ -6,7 +6,7 @@
  */
 import { inspect } from 'node:util';
 import { placesOfError } from './source-lines.ts';
-import { isRaceRunning, undelivered } from './strays.ts';
+import { isCutOff, isRaceRunning, undelivered } from './strays.ts';
 import { current, patch, refusalText, type Work, works } from './work.ts';
 
 const uncaughtErrorEvents = ['uncaughtException', 'unhandledRejection', 'uncaughtExceptionMonitor'];
@@ -56,7 +56,9 @@ function interceptUncaughtErrors(): void {
           return true;
         }
         // The agent has caused this error, by a rollback or by refusing a call after the race.
-        if (thrower?.isRepetition || String(args[0]?.message).includes(refusalText)) return true;
+        // But if the suite's own calls are refused, it must fail, or it may wait for ever.
+        const isRefusal = String(args[0]?.message).includes(refusalText) && !isCutOff();
+        if (thrower?.isRepetition || isRefusal) return true;
         for (const original of undelivered.keys()) original.originalHadUncaughtError = true;
         return emit.call(this, event, ...args);
       },

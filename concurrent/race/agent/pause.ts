@@ -165,7 +165,7 @@ function patchedTimeout(setTimeout: Method): Method {
     const kind = isTakers ? 'plain' : classifyTimeout(millis, work);
     const isPausable = !isTakers && isPausableTimeout(millis, work);
     const wait = beginSleep(isTakers);
-    const mustWait = gateOf(wait, millis, kind === 'poller');
+    const mustWait = gateOf(wait, millis, kind);
     function fire(this: NodeJS.Timeout): void {
       if ((isPausable && isPaused) || mustWait()) return void this.refresh();
       if (mayBePoller(millis, work)) lastFired.set(millis, now());
@@ -188,7 +188,7 @@ function patchedInterval(setInterval: Method): Method {
     const wait = beginSleep(isOfTaker(millis));
     const isPoller = millis <= pollMillisMax && isCalledByApplication(1);
     const isPausable = !wait.isTakers && millis >= pausableFromMillis && !isRepeating();
-    const mustWait = gateOf(wait, millis, true);
+    const mustWait = gateOf(wait, millis, 'interval');
     function fireOrSkip(this: NodeJS.Timeout): void {
       if (!(isPausable && isPaused) && !mustWait()) callback.apply(this, args);
     }

@@ -58,6 +58,8 @@ export function cutOff(): void {
   lateCalls ??= registerWork(`${agentId}.r`, transport);
 }
 
+export const isCutOff = (): boolean => lateCalls !== undefined;
+
 /**
  * Whether the target is a port at which the server's application listens. Servers are compared by
  * their request listener, because supertest gives each request a new server with the same listener.

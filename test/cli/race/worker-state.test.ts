@@ -13,8 +13,10 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
 
   test.each([
     ['local variables', 'counter twins latest batch callbacks generator windows backoff', 9],
+    ['the variables of compiled and minified code', 'compiled minified reassigned', 3],
     ['local objects, closures and falling counts', 'record captured quota', 3],
-    ["periodic workers' counts, cursors and rings", 'total pending cursor ring sleeper', 5],
+    ["periodic workers' counts, cursors and rings", 'total pending cursor ring list sleeper', 6],
+    ["a busy worker's jobs, but not its own state,", 'phases busy', 2],
   ])('%s are put back', async (_, workers, reports) => {
     vi.stubEnv('TAKERS', '1');
     vi.stubEnv('WORKERS', workers);
@@ -25,11 +27,11 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
     expect(resultOf(ran).verdict).toBe('ok');
   });
 
-  test('a sum that waits in the middle of an addition is not sent', async () => {
+  test('a sum that waits in the middle of an addition is not sent, and the suite fails', async () => {
     vi.stubEnv('TAKERS', '1');
     vi.stubEnv('WORKERS', 'sum');
     const ran = await race(folder, await newDatabase(), script, '--json');
-    expect(JSON.parse(ran.stderr)).toEqual([]);
-    expect(resultOf(ran).verdict).toBe('unknown');
+    expect(ran.stderr).toContain('may not reach');
+    expect(resultOf(ran)).toMatchObject({ verdict: 'unknown', command: { exitCode: 1 } });
   });
 });

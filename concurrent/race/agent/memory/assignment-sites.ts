@@ -51,7 +51,6 @@ interface Scope {
   readonly newObjects: ReadonlySet<string>;
   /** The expressions to which the function assigns. */
   readonly assigned: ReadonlySet<string>;
-  /** Undefined unless the function is async. */
   readonly carried: Carried | undefined;
   /** Whether the code is in a loop with an `await`, whose variables may outlive a request. */
   readonly isInWaitingLoop?: true;
@@ -76,7 +75,8 @@ const treeChangers: readonly (readonly [name: RegExp, argumentsMin: number])[] =
 const calleeLengthMax = 40;
 const readers = /(hasOwn|hop|toStr|slice|concat|indexOf|Enumerable)\w*$/i;
 
-function scopeOf(code: AnyNode, isConstructor: boolean, source: string): Scope {
+function scopeOf(code: AnyNode, parent: AnyNode, source: string): Scope {
+  const isConstructor = parent.type === 'MethodDefinition' && parent.kind === 'constructor';
   const names = new Set<string>(Object(code).params.flatMap(declaredBy));
   const newObjects = new Set(isConstructor ? ['this'] : []);
   const assigned = new Set<string>();
@@ -89,8 +89,7 @@ function scopeOf(code: AnyNode, isConstructor: boolean, source: string): Scope {
         if (isNew && node.kind === 'const' && id.type === 'Identifier') newObjects.add(id.name);
       }
   }
-  const carried = Object(code).async ? carriedIn(code, source) : undefined;
-  return { names, newObjects, assigned, carried };
+  return { names, newObjects, assigned, carried: carriedIn(code, parent, source) };
 }
 
 const isOuterIn = ({ names, newObjects }: Scope, object: string): boolean => {
@@ -217,6 +216,12 @@ function targetFinderFor(source: string): (node: AnyNode, scope: Scope) => Targe
 export function sitesOf(program: AnyNode, source: string): ReadonlyMap<number, Targets> {
   const sites = new Map<number, Targets>();
   const targetsIn = targetFinderFor(source);
+  /**
+   * In minified code, a statement may begin where a `return` ends, as in `if(a)return;b=1`. Its
+   * breakpoint would be that of the `return`, so it gets the offset of the statement before it.
+   */
+  const moved = new Map<number, number>();
+  let lastReturnEnd = -1;
 
   /** `scope` is undefined outside functions, where code runs only once. */
   function visit(node: AnyNode, offset: number, scope: Scope | undefined): void {
@@ -225,15 +230,23 @@ export function sitesOf(program: AnyNode, source: string): ReadonlyMap<number, T
     const locals = (isFunction(node) && scope?.carried?.sites) || [];
     for (const [at, target] of [...locals, ...found, ...awaitedBy(node, source)])
       sites.set(at, [...(sites.get(at) ?? []), target]);
-    const isConstructor = node.type === 'MethodDefinition' && node.kind === 'constructor';
     const inner: Scope | undefined =
       scope?.carried && isWaitingLoop(node) ? { ...scope, isInWaitingLoop: true } : scope;
+    let previous = offset;
     for (const child of childrenOf(node)) {
-      const childScope = isFunction(child) ? scopeOf(child, isConstructor, source) : inner;
+      if (child.start === lastReturnEnd && child.start !== node.start)
+        moved.set(child.start, moved.get(previous) ?? previous);
+      previous = child.start;
+      const childScope = isFunction(child) ? scopeOf(child, node, source) : inner;
       visit(child, isBreakable(child, node) ? child.start : offset, childScope);
     }
+    if (node.type === 'ReturnStatement') lastReturnEnd = node.end;
   }
 
   visit(program, 0, undefined);
+  for (const [from, to] of moved) {
+    if (sites.has(from)) sites.set(to, [...(sites.get(to) ?? []), ...sites.get(from)!]);
+    sites.delete(from);
+  }
   return sites;
 }

@@ -15,7 +15,7 @@ import {
   setOwner,
 } from './undo-log.ts';
 import { isCalledForDatabase } from './watched-code.ts';
-import { isNumberOrText, isOfWorker, noteWorkersChange } from './workers-state.ts';
+import { isNode, isNumberOrText, isOfWorker, noteWorkersChange } from './workers-state.ts';
 
 /** A variable or a private field, which only the application's own code can reach. */
 export interface Accessor {
@@ -161,8 +161,10 @@ function noteBackground(object: object, key: PropertyKey | undefined, accessor?:
   if (isTaking) noteHandOver();
   if (isTaking && noteTakenBatch(object, key, accessor)) return;
   const isHere = ({ get }: Change): boolean => accessor === undefined || isSame(accessor, get);
-  if (isTaking || key === undefined || !(hasTakenJob() || hasWokenWorker()))
-    return noteOthersAssignment(object, key, isHere);
+  const isLogged = isTaking
+    ? key && isNode(valueAt(object, key, accessor))
+    : hasTakenJob() || hasWokenWorker();
+  if (key === undefined || !isLogged) return noteOthersAssignment(object, key, isHere);
   const log = logOf(object);
   const get = accessor?.get ?? ((): unknown => Reflect.get(object, key));
   const before = get();

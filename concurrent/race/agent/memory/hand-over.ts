@@ -64,13 +64,16 @@ export const hasWokenWorker = (): boolean => hasWoken;
 /** If so, the state in which the race has found the workers is that of idle workers. */
 export const wereWokenIdle = (): boolean => hasWoken && !hasBusyWorker;
 
-/** Returns a test for whether the running code has had a job, or has taken one a moment later. */
+/**
+ * Returns a test for whether the running code belongs to a repetition's job. A worker may count its
+ * jobs just before it takes them, but a busy worker ends a job of the suite at that moment.
+ */
 export function willHaveJob(): () => boolean {
   if (hasTakenJob()) return () => true;
   if (stretch === undefined) nextTick(() => (stretch = undefined));
   stretch ??= { hasJob: false };
   const own = stretch;
-  return () => own.hasJob;
+  return () => own.hasJob && wereWokenIdle();
 }
 
 /** Must be called when a waiter leaves its collection. It is usually called next. */

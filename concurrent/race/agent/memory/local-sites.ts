@@ -4,7 +4,14 @@
  */
 import type { AnyNode } from 'acorn';
 import { childrenOf, declaredBy } from '../../../services/modules/syntax.ts';
-import { assignedBy, isBreakable, isFunction, isWaitingLoop, nodesIn } from './statements.ts';
+import {
+  assignedBy,
+  hasAwait,
+  isBreakable,
+  isFunction,
+  isWaitingLoop,
+  nodesIn,
+} from './statements.ts';
 
 /** The first and the last line of some code, counted from the first line of a variable's loop. */
 export type Lines = readonly [number, number];
@@ -15,6 +22,8 @@ export type Use = 'overwrites' | 'updates' | 'reads';
 export interface Local {
   readonly name: string;
   readonly isConstant: boolean;
+  /** Whether its function is a generator that a helper drives, so that a wait has no line in it. */
+  readonly isCompiled: boolean;
   /** From the start of the loop to the end of the variable's block. */
   readonly lines: Lines;
   readonly waits: readonly (readonly [Lines, Use])[];
@@ -23,9 +32,15 @@ export interface Local {
 export interface LocalTarget {
   readonly kind: 'local';
   readonly local: Local;
-  /** The statement's line, counted as in `Lines`. */
-  readonly line: number;
+  /** The statement's line, counted as in `Lines`. It is undefined for the declaration. */
+  readonly line: number | undefined;
+  /** Whether the statement may take a job from a collection, as `count += jobs.shift()` does. */
+  readonly mayTake?: boolean;
 }
+
+type Sites = readonly (readonly [offset: number, target: LocalTarget])[];
+/** The loops that wait, each with the names of the variables that it changes. */
+type Loops = ReadonlyMap<AnyNode, ReadonlySet<string>>;
 
 interface Declared {
   readonly name: string;
@@ -33,7 +48,11 @@ interface Declared {
   readonly block: AnyNode;
   /** The offset from which it has a value. */
   readonly from: number;
+  /** The offset of a statement that runs once whenever the variable is made. */
+  readonly entry?: number | undefined;
 }
+
+const takers = /^(shift|pop|splice)$/;
 
 const isNameOfProperty = (child: AnyNode, parent: AnyNode): boolean => {
   const { computed, key, property, value } = Object(parent);
@@ -55,9 +74,17 @@ function declaredIn(code: AnyNode): readonly Declared[] {
   const parameter = { isConstant: false, block: body, from: body.start };
   const variables = nodesIn(code).flatMap((parent) =>
     (isFunction(parent) ? [] : childrenOf(parent)).flatMap((node) => {
+      if (node.type === 'CatchClause')
+        return declaredBy(node.param).map((name) => ({
+          ...parameter,
+          name,
+          block: node,
+          from: node.start,
+        }));
       if (node.type !== 'VariableDeclaration') return [];
+      const entry = offsetOf(node) ?? (node.kind === 'let' ? node.start : undefined);
       const block = node.kind === 'var' ? body : parent;
-      const variable = { isConstant: node.kind === 'const', block, from: node.end };
+      const variable = { isConstant: node.kind === 'const', block, from: node.end, entry };
       return declaredBy(node).map((name) => ({ ...variable, name }));
     }),
   );
@@ -84,25 +111,30 @@ function changedBy(node: AnyNode): readonly AnyNode[] {
 }
 
 /** The outermost loops that carry the variable. The head of `for` may declare it. */
-function loopsOf({ name, block, from }: Declared): readonly AnyNode[] {
-  const isCarrier = (node: AnyNode): boolean =>
-    (node === block ? node.type === 'ForStatement' : node.start >= from) && isWaitingLoop(node);
-  const changes = (node: AnyNode): boolean => changedBy(node).some((one) => isVariable(one, name));
-  return nodesIn(block, (_, parent) => !isCarrier(parent)).filter(
-    (node) => isCarrier(node) && nodesIn(node).some(changes),
+function loopsOf({ name, block, from }: Declared, loops: Loops): readonly AnyNode[] {
+  const isCarrier = (loop: AnyNode): boolean =>
+    loop === block ? loop.type === 'ForStatement' : loop.start >= from && loop.end <= block.end;
+  const all = [...loops].flatMap(([loop, names]) =>
+    names.has(name) && isCarrier(loop) ? loop : [],
+  );
+  return all.filter(
+    (loop) => !all.some((outer) => outer.start < loop.start && loop.end <= outer.end),
   );
 }
 
 function useIn(statement: AnyNode, name: string): Use | undefined {
+  const { await: isAwaitingLoop, left } = Object(statement);
+  if (isAwaitingLoop) return declaredBy(left).includes(name) ? 'overwrites' : undefined;
   const code = ownCodeIn(statement);
-  const awaits = code.filter(({ type }) => type === 'AwaitExpression');
+  const awaits = code.filter(({ type }) => /^(Await|Yield)Expr/.test(type));
   const isAwaited = ({ start, end }: AnyNode): boolean =>
     awaits.every((one) => one.start <= start && end <= one.end);
   const mentions = code.filter((node) => isVariable(node, name));
   if (mentions.every(isAwaited)) return undefined;
   const assignment = code.find((node) => assignedBy(node).some((one) => isVariable(one, name)));
   if (assignment === undefined) return 'reads';
-  return Object(assignment).operator === '=' && mentions.length === 1 ? 'overwrites' : 'updates';
+  const isUnread = mentions.filter(({ start }) => start < assignment.end).length === 1;
+  return Object(assignment).operator === '=' && isUnread ? 'overwrites' : 'updates';
 }
 
 /** The first place at which the debugger stops for a statement, if it evaluates anything. */
@@ -115,53 +147,91 @@ function offsetOf(statement: AnyNode): number | undefined {
     : undefined;
 }
 
-/** The sites are all statements of the loop, and the later ones that use the variable. */
-function sitesFor(
-  { name, isConstant, block, from }: Declared,
-  loop: AnyNode,
-  source: string,
-): readonly (readonly [number, LocalTarget])[] {
+/** The node's inner statements at which the debugger can stop, in the order of the source. */
+const stopsIn = (root: AnyNode): readonly AnyNode[] =>
+  nodesIn(root)
+    .flatMap((parent) =>
+      isFunction(parent) ? [] : childrenOf(parent).filter((one) => isBreakable(one, parent)),
+    )
+    .filter((one) => offsetOf(one) !== undefined)
+    .sort((one, other) => one.start - other.start);
+
+/** The statements that wait, and those that may be the first to run after a wait. */
+function stopsAroundWaits(parent: AnyNode): readonly AnyNode[] {
+  const stops: AnyNode[] = [];
+  let followsStop = false;
+  for (const child of childrenOf(parent)) {
+    const own = isBreakable(child, parent) && offsetOf(child) !== undefined ? [child] : [];
+    if (hasAwait(child)) {
+      stops.push(...own, ...stopsAroundWaits(child));
+      followsStop = false;
+    } else if (!followsStop) {
+      const first = own[0] ?? stopsIn(child)[0];
+      if (first !== undefined) stops.push(first);
+      followsStop = first !== undefined && parent.type === 'BlockStatement';
+    }
+  }
+  return stops;
+}
+
+/** The sites are around the loop's waits and changes, and wherever later code uses the variable. */
+function sitesFor(variable: Declared, loop: AnyNode, isCompiled: boolean, source: string): Sites {
+  const { name, isConstant, block, from, entry } = variable;
   const lineOf = (offset: number): number =>
     source.slice(loop.start, offset).split('\n').length - 1;
-  const isSite = (node: AnyNode): boolean =>
-    node.start >= Math.max(from, loop.start) &&
-    (node.end <= loop.end || ownCodeIn(node).some((one) => isVariable(one, name)));
-  const statements = nodesIn(block).flatMap((parent) =>
-    isFunction(parent) ? [] : childrenOf(parent).filter((one) => isBreakable(one, parent)),
+  const isSite = (stop: AnyNode): boolean =>
+    ownCodeIn(stop)
+      .flatMap((node) => (stop.start < loop.end ? changedBy(node) : node))
+      .some((node) => isVariable(node, name));
+  const stops = [...new Set([...stopsAroundWaits(loop), ...stopsIn(block).filter(isSite)])].filter(
+    ({ start }) => start >= Math.max(from, loop.start),
   );
-  const sites = statements.filter(isSite);
-  const waits = sites.flatMap((site) => {
-    const use = useIn(site, name);
+  const waits = [loop, ...stops].flatMap((stop) => {
+    const use = useIn(stop, name);
     if (use === undefined) return [];
-    const ends = ownCodeIn(site).map((node) => (node === site ? site.start : node.end));
-    return [[[lineOf(site.start), lineOf(Math.max(...ends))], use] as const];
+    const ends = ownCodeIn(stop).map((node) => (node === stop ? stop.start : node.end));
+    return [[[lineOf(stop.start), lineOf(Math.max(...ends))], use] as const];
   });
-  const local: Local = { name, isConstant, lines: [0, lineOf(block.end)], waits };
-  return sites
-    .flatMap((site) => offsetOf(site) ?? [])
-    .map((offset) => [offset, { kind: 'local', local, line: lineOf(offset) }]);
+  const local: Local = { name, isConstant, isCompiled, lines: [0, lineOf(block.end)], waits };
+  const siteOf = (stop: AnyNode): Sites[number] => {
+    const mayTake = ownCodeIn(stop).some((node) => takers.test(Object(node).property?.name));
+    return [offsetOf(stop)!, { kind: 'local', local, line: lineOf(offsetOf(stop)!), mayTake }];
+  };
+  return [
+    ...stops.map(siteOf),
+    ...(isCompiled ? [[entry!, { kind: 'local', local, line: undefined }] as const] : []),
+  ];
 }
 
 export interface Carried {
-  readonly sites: readonly (readonly [offset: number, target: LocalTarget])[];
+  readonly sites: Sites;
   /** The carried variables that an inner function uses too. They live on the heap. */
   readonly captured: readonly string[];
 }
 
-/** `code` is an async function. */
-export function carriedIn(code: AnyNode, source: string): Carried {
-  const all = nodesIn(code).some(isWaitingLoop) ? declaredIn(code) : [];
+/** Returns undefined unless the function is async, or a compiler has made it from one that was. */
+export function carriedIn(code: AnyNode, parent: AnyNode, source: string): Carried | undefined {
+  const { async, generator } = Object(code);
+  if (!async && !(generator && parent.type === 'CallExpression')) return undefined;
+  const namesChangedIn = (loop: AnyNode) =>
+    new Set(nodesIn(loop).flatMap(changedBy).flatMap(declaredBy));
+  const loops: Loops = new Map(
+    nodesIn(code)
+      .filter(isWaitingLoop)
+      .map((loop) => [loop, namesChangedIn(loop)]),
+  );
+  const all = loops.size > 0 ? declaredIn(code) : [];
   const isHidden = (variable: Declared): boolean =>
     all.some(
       ({ name, from }) =>
         name === variable.name && from > variable.from && from < variable.block.end,
     );
-  const carried = all.filter((one) => !isHidden(one) && loopsOf(one).length > 0);
+  const carried = all.filter((one) => loopsOf(one, loops).length > 0 && !isHidden(one));
   const captured = carried.filter((one) => !one.isConstant && isCapturedIn(one.block, one.name));
   return {
     sites: carried
-      .filter((one) => !captured.includes(one))
-      .flatMap((one) => loopsOf(one).flatMap((loop) => sitesFor(one, loop, source))),
+      .filter((one) => !captured.includes(one) && (async || one.entry !== undefined))
+      .flatMap((one) => loopsOf(one, loops).flatMap((loop) => sitesFor(one, loop, !async, source))),
     captured: captured.map(({ name }) => name),
   };
 }

@@ -10,10 +10,17 @@ import { isRepeating } from '../work.ts';
 import { isOld } from './age.ts';
 import type { Accessor } from './assignments.ts';
 import { isPlain, isPlainObject } from './collections.ts';
-import { hasTakenJob, hasWokenWorker } from './hand-over.ts';
+import { hasTakenJob, isWatchingHandOvers, wereWokenIdle } from './hand-over.ts';
 import type { Lines, Local, LocalTarget } from './local-sites.ts';
 import type { Site } from './scripts.ts';
 import { logOf } from './undo-log.ts';
+
+/** A variable's value. The rollback reaches the contents of an old one. */
+interface Snapshot {
+  readonly value: unknown;
+  readonly isOld: boolean;
+  readonly hadJobs: boolean;
+}
 
 /** A variable in one call of its function. */
 interface Saved {
@@ -21,13 +28,16 @@ interface Saved {
   readonly file: string;
   /** The line at which the variable's loop begins. */
   readonly line: number;
-  /** The value before the worker took a job. The rollback reaches the contents of an old one. */
-  before: { readonly value: unknown; readonly isOld: boolean; readonly hadJobs: boolean };
+  /** The wait that the call has left to take a job. It is undefined if the call is a new one. */
+  readonly left: string | undefined;
+  /** The value at the end of that wait, and the value when the worker had its first job. */
+  readonly atWakeUp: Snapshot;
+  atJob?: Snapshot | undefined;
   last: unknown;
-  /** Whether the call was waiting before the worker took a job. */
-  readonly wasWaiting: boolean;
-  /** Whether the race has ended, so that the old value must be put back. */
-  isDue?: true;
+  /** The line of the last statement that has run, counted from `line`. */
+  lastLine: number;
+  /** The value that must be put back, from the end of the race until that is done. */
+  due?: Snapshot | undefined;
 }
 
 export type Locals = Map<Local, Saved>;
@@ -37,30 +47,31 @@ type Place = () => string | undefined;
 /** The variables of the code that is running, and the wait that this code has left. */
 let running: Locals | undefined;
 let leftPlace: Place | undefined;
-/** The variables that workers with a job have used in this race. */
+/** The variables that have been saved in this race, and those that were used with a job. */
+let live = new WeakSet<Saved>();
 const used = new Set<Saved>();
 
-function isWithin(place: string | undefined, saved: Saved, [first, last]: Lines): boolean {
-  if (place === undefined || fileOf(place) !== saved.file) return false;
-  const line = locationOf(place)!.line - saved.line;
+/** Whether the variable's function waits in these lines, if a wait of its task is at this place. */
+function isWithin(place: Place, saved: Saved, [first, last]: Lines): boolean {
+  const frame = saved.local.isCompiled ? undefined : (place() ?? '');
+  if (frame !== undefined && fileOf(frame) !== saved.file) return false;
+  const line = frame === undefined ? saved.lastLine : locationOf(frame)!.line - saved.line;
   return first <= line && line <= last;
 }
 
 /** A function that the worker calls inherits the variables, but they are not its own. */
-function ownAt(place: Place, locals: Locals | undefined): readonly Saved[] {
-  const frame = locals && place();
-  return [...(locals?.values() ?? [])].filter((one) => isWithin(frame, one, one.local.lines));
-}
+const ownAt = (place: Place, locals: Locals | undefined): readonly Saved[] =>
+  [...(locals?.values() ?? [])].filter((one) => isWithin(place, one, one.local.lines));
 
 const byLocal = (all: readonly Saved[]): Locals | undefined =>
   all.length > 0 ? new Map(all.map((one) => [one.local, one])) : undefined;
 
-const hasDue = (): boolean => [...(running?.values() ?? [])].some(({ isDue }) => isDue);
+const hasDue = (): boolean => [...(running?.values() ?? [])].some(({ due }) => due);
 
 /** Must be called when a wait ends. Returns whether the breakpoints must be active. */
 export function enterCode(place: Place, locals: Locals | undefined): boolean {
   leftPlace = place;
-  running = locals && byLocal(ownAt(place, locals));
+  running = locals && byLocal(ownAt(place, locals).filter((one) => one.due ?? live.has(one)));
   return running !== undefined && hasDue();
 }
 
@@ -81,41 +92,69 @@ function itemsOf(value: unknown): readonly unknown[] | undefined {
 const isAwaited = (value: unknown): boolean =>
   typeof value === 'function' || types.isPromise(value);
 
-/** A worker's signal, its timer or its list of running tasks must move on with it. */
+/** False for a worker's signal, its timer and its list of running tasks, which must stay. */
 const isData = (value: unknown): boolean =>
   itemsOf(value)?.every((item) => !isAwaited(item)) ?? isPlain(value);
 
 const mayHoldJob = (value: unknown): boolean =>
   itemsOf(value)?.some((item) => !isAwaited(item)) ?? (Boolean(value) && isPlain(value));
 
-/** Must be called before each statement at which the variable may be put back. */
-export function noteLocal(site: Site, { local, line }: LocalTarget, { get, set }: Accessor): void {
-  if (isRepeating()) return;
-  const due = running?.get(local);
-  if (due?.isDue) {
-    if (isData(get())) set(due.before.value);
-    running!.delete(local);
-  }
-  // A woken worker may count its jobs just before it takes them.
-  if (!hasTakenJob() && !hasWokenWorker()) return;
-  const value = get();
+const snapshotOf = (value: unknown): Snapshot => ({
+  value,
+  isOld: Object(value) !== value || isOld(value as object),
+  hadJobs: mayHoldJob(value),
+});
+
+function begin(site: Site, { local, line }: LocalTarget, value: unknown): Saved {
+  const call = {
+    local,
+    file: site.file,
+    line: site.location.lineNumber + 1 - (line ?? 0),
+    left: undefined,
+    atWakeUp: snapshotOf(value),
+    last: value,
+    lastLine: 0,
+  };
+  const hasWaited = line !== undefined && leftPlace && isWithin(leftPlace, call, local.lines);
+  const saved = hasWaited ? { ...call, left: leftPlace!() ?? '' } : call;
+  live.add(saved);
   running ??= new Map();
-  if (!running.has(local)) {
-    const isOlder = Object(value) !== value || isOld(value as object);
-    const before = { value, isOld: isOlder, hadJobs: mayHoldJob(value) };
-    const start = site.location.lineNumber + 1 - line;
-    const saved = { local, file: site.file, line: start, before, last: value, wasWaiting: false };
-    running.set(local, { ...saved, wasWaiting: isWithin(leftPlace?.(), saved, local.lines) });
-  }
-  const saved = running.get(local)!;
+  running.set(local, saved);
+  return saved;
+}
+
+/** Must be called before each statement at which the variable may be put back. */
+export function noteLocal(site: Site, target: LocalTarget, { get, set }: Accessor): void {
+  if (isRepeating()) return;
+  const { local, line, mayTake } = target;
+  const earlier = running?.get(local);
+  if (earlier?.due && line !== undefined && isData(get())) set(earlier.due.value);
+  if (earlier?.due) earlier.due = undefined;
+  if (!isWatchingHandOvers()) return;
+  const value = line === undefined ? undefined : get();
+  const saved = earlier && live.has(earlier) ? earlier : begin(site, target, value);
+  if (line === undefined) return;
   if (Array.isArray(saved.last) && saved.last !== value) logOf(saved.last).isReplaced = true;
   saved.last = value;
-  if (hasTakenJob()) used.add(saved);
+  saved.lastLine = line;
+  if (hasTakenJob()) {
+    saved.atJob ??= snapshotOf(value);
+    used.add(saved);
+  } else saved.atJob = mayTake ? snapshotOf(value) : undefined;
+}
+
+/**
+ * The value to put back. A worker that has left another wait may have ended a job of the suite
+ * before it took one of a repetition.
+ */
+function beforeJobs({ local, left, atWakeUp, atJob }: Saved, place: Place): Snapshot | undefined {
+  const wasIdle = local.isCompiled ? wereWokenIdle() : left === place();
+  return wasIdle || left === undefined ? atWakeUp : atJob;
 }
 
 /** Decides what becomes of a variable whose function waits at this place when the race ends. */
-function fateOf(saved: Saved, place: string | undefined): 'due' | 'unchanged' | 'lost' {
-  const { local, before, last } = saved;
+function fateOf(saved: Saved, before: Snapshot, place: Place): 'due' | 'unchanged' | 'lost' {
+  const { local, last } = saved;
   const uses = local.waits.flatMap(([lines, use]) => (isWithin(place, saved, lines) ? use : []));
   if (uses.includes('updates')) return 'lost';
   if (uses.includes('overwrites')) return 'unchanged';
@@ -127,35 +166,45 @@ function fateOf(saved: Saved, place: string | undefined): 'due' | 'unchanged' | 
 }
 
 /**
- * A call that has begun in the race gets the old values of the call that it has replaced. So does
- * a generator, which looks like a new call after each `yield`. Returns false if that is ambiguous.
+ * A call that has begun in the race gets the old value of the call that it has replaced. So does a
+ * generator, which looks like a new call after each `yield`. Returns undefined if several calls
+ * with different values have ended.
  */
-function inherit(saved: Saved, ended: Set<Saved>): boolean {
-  if (saved.wasWaiting) return true;
-  const earlier = [...ended].filter(({ local, wasWaiting }) => local === saved.local && wasWaiting);
-  if (earlier.length === 0) return true;
-  ended.delete(earlier[0]!);
-  saved.before = earlier[0]!.before;
-  return earlier.every(({ before }) => isDeepStrictEqual(before.value, saved.before.value));
+function originOf(saved: Saved, ended: Set<Saved>): Saved | undefined {
+  if (saved.left !== undefined) return saved;
+  const earlier = [...ended].filter(
+    ({ local, left }) => local === saved.local && left !== undefined,
+  );
+  const [origin = saved] = earlier;
+  ended.delete(origin);
+  const isAlike = (one: Saved): boolean =>
+    isDeepStrictEqual(one.atWakeUp.value, origin.atWakeUp.value);
+  return earlier.every(isAlike) ? origin : undefined;
 }
 
 interface Waiting {
   readonly place: Place;
-  locals?: Locals | undefined;
+  readonly locals: Locals | undefined;
   holdsJob?: true;
 }
 
 /** Must be called after the last rollback of a race, with the waits of the workers. */
 export function settleLocals(waits: Iterable<Waiting>): void {
-  const own = [...waits].map((wait) => [wait, ownAt(wait.place, wait.locals)] as const);
-  const waiting = new Set(own.flatMap(([, all]) => all));
+  const waiting = new Map<Saved, Waiting[]>();
+  for (const wait of waits)
+    for (const saved of ownAt(wait.place, wait.locals))
+      waiting.set(saved, [...(waiting.get(saved) ?? []), wait]);
   const ended = new Set([...used].filter((one) => !waiting.has(one)));
-  const unclear = new Set([...waiting].filter((one) => !inherit(one, ended)));
-  for (const [wait, all] of own) {
-    const fates = all.map((one) => (unclear.has(one) ? 'lost' : fateOf(one, wait.place())));
-    if (fates.includes('lost')) wait.holdsJob = true;
-    const due = all.filter((_, at) => fates[at] === 'due');
-    wait.locals = byLocal(due.map((one) => ({ ...one, isDue: true })));
+  for (const [saved, own] of waiting) {
+    // Nothing tells whether a compiled function that was called in the race has returned.
+    if (saved.due || (saved.local.isCompiled && saved.left === undefined)) continue;
+    const { place } = own.at(-1)!;
+    const origin = originOf(saved, ended);
+    const before = origin && beforeJobs(origin, place);
+    const fate = origin ? before && fateOf(saved, before, place) : 'lost';
+    if (fate === 'due') saved.due = before;
+    if (fate === 'lost') for (const wait of own) wait.holdsJob = true;
   }
   used.clear();
+  live = new WeakSet();
 }

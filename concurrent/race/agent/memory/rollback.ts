@@ -73,7 +73,9 @@ export function watchLateWork(report: typeof reportDamage): void {
     onLateJob: () => fail(waitingFailure),
     onDueLocals() {
       if (!isWatchingHandOvers()) watchAssignments(globals);
-      return () => isWatchingHandOvers() || unwatchAssignments();
+      return () => {
+        if (!isWatchingHandOvers()) unwatchAssignments();
+      };
     },
   });
 }

@@ -65,17 +65,21 @@ export function beginSleep(isTakers: boolean): Sleep {
   return sleep;
 }
 
+/** The first round of a loop has more callers, because it runs inside the code that starts it. */
+const isAt = (sleep: Sleep, place: string): boolean => place.startsWith(placeOf(sleep));
+
+export const isAtEarlyPlace = (sleep: Sleep): boolean =>
+  [...earlyPlaces].some((place) => isAt(sleep, place));
+
 /** Whether the workers that are in these sleeps are all idle. */
 export function areIdle(sleeps: readonly Sleep[]): boolean {
   // A task that starts jobs without awaiting them passes its last sleep on to all of them.
   const resumed = new Set<Sleep>();
   return sleeps.every((sleep) => {
-    // The first round of a loop has more callers, because it runs inside the code that starts it.
-    const isHere = (place: string): boolean => place.startsWith(placeOf(sleep));
-    if ([...earlyPlaces].some(isHere)) return true;
+    if (isAtEarlyPlace(sleep)) return true;
     const { beforeJob } = sleep;
     if (beforeJob === undefined || resumed.has(beforeJob)) return false;
     resumed.add(beforeJob);
-    return (beforeJob.endedAt ?? Infinity) >= raceBeganAt && isHere(placeOf(beforeJob));
+    return (beforeJob.endedAt ?? Infinity) >= raceBeganAt && isAt(sleep, placeOf(beforeJob));
   });
 }

@@ -5,10 +5,11 @@ import { childrenOf, targetsOf } from '../../../services/modules/syntax.ts';
 export const isFunction = (node: AnyNode): boolean => node.type.includes('Function');
 
 export const hasAwait = (node: AnyNode): boolean =>
-  /^(Await|Yield)Expr/.test(node.type) || (!isFunction(node) && childrenOf(node).some(hasAwait));
+  /^(Await|Yield)Expr/.test(node.type) ||
+  (!isFunction(node) && (Object(node).await === true || childrenOf(node).some(hasAwait)));
 
 export const isWaitingLoop = (node: AnyNode): boolean =>
-  /^(For|While|DoWhile)/.test(node.type) && (Object(node).await === true || hasAwait(node));
+  /^(For|While|DoWhile)/.test(node.type) && hasAwait(node);
 
 /** The variables and properties that the node itself assigns to, or deletes. */
 export function assignedBy(node: AnyNode): readonly AnyNode[] {

@@ -18,7 +18,7 @@ interface Wait {
   /** Whether it has begun before the first request. */
   readonly isEarly: boolean;
   readonly isOfRepetition: boolean;
-  locals?: Locals | undefined;
+  readonly locals: Locals | undefined;
   holdsJob?: true;
 }
 
@@ -106,7 +106,7 @@ function byPlace(all: Iterable<Wait>): ReadonlyMap<string, readonly Wait[]> {
   return groups;
 }
 
-/** A busy worker leaves a wait in the race that is no idle one. Must be called before a rollback. */
+/** A worker was busy if it has woken where no idle one waits. Must be called before a rollback. */
 export function findBusyWorkers(): void {
   if (!hasWokenWorker()) return;
   const idle = byPlace([...leftEarly, ...takersWaits]);

@@ -1,9 +1,8 @@
 /**
  * Rolls back the variables and fields to which a worker assigns when it has a repetition's job.
- *
- * Workers that were idle when a race woke them get all their old numbers and texts back. Of a busy
- * worker, only data that has grown is put back. The rest, such as its number of running jobs, must
- * move on with it, because it ends a job of the suite in the race.
+ * Only its data is put back. Its own state, such as whether it is busy, must move on with it,
+ * because it may have ended a job of the suite in the race. The values that a place has had tell
+ * the two apart: the worker's own state goes back and forth between a few values.
  */
 import { types } from 'node:util';
 import { isPlain } from './collections.ts';
@@ -14,8 +13,8 @@ import { type Change, type Log, noteTakersChange } from './undo-log.ts';
 type Saved = Pick<Change, 'before' | 'undo'>;
 
 interface History {
-  /** The first assignment in the race, which may be a repetition's. */
-  readonly origin: Saved;
+  /** The first assignment of a repetition, if one has come before the worker's. */
+  readonly ofRepetition: Saved | undefined;
   readonly steps: (Saved & { readonly hasJob: () => boolean })[];
 }
 
@@ -30,19 +29,36 @@ function hasGrown(before: unknown, now: unknown): boolean {
   return Object(now) === now && !types.isProxy(now) && isPlain([before, now]);
 }
 
-/** A busy worker that uses callbacks looks idle. It would hang if such a count were put back. */
-function countsRunningJobs({ steps }: History, now: unknown): boolean {
-  const hasRisen = steps.some(({ before }) => before === 0);
-  return now === 0 && steps.at(-1)!.before === 1 && (hasRisen || steps.length === 1);
+/** The node of a linked list. The head of a list may stay at the node that was taken last. */
+export const isNode = (value: unknown): boolean => Object.hasOwn(Object(value), 'next');
+
+/** Whether a number goes up and down by one, as that of the running jobs does. */
+function isGauge(values: readonly unknown[]): boolean {
+  const steps = values.slice(1).map((value, at) => Number(value) - Number(values[at]));
+  return steps.includes(-1) && (steps.includes(1) || steps.length === 1);
 }
 
-function undo(history: History, get: () => unknown, isShared: boolean): void {
-  const { origin } = history;
-  const steps = history.steps.filter(({ hasJob }) => hasJob());
-  const isData = isNumberOrText(origin.before) && isNumberOrText(get() ?? '');
-  if (steps.length > 0 && isData && wereWokenIdle() && !countsRunningJobs(history, get()))
-    origin.undo(isShared);
-  else for (const step of steps.toReversed()) if (hasGrown(step.before, get())) step.undo(isShared);
+/** `values` are those that the place has had, without immediate repeats. */
+function isData(values: readonly unknown[]): boolean {
+  if (values.every(isNode)) return true;
+  // A ring's index comes round again too, but it has more values than a worker has phases.
+  if (values.every((value) => /^(number|bigint)$/.test(typeof value)))
+    return wereWokenIdle() || values.some((value) => Math.abs(Number(value)) > 2);
+  const isText = values.every((value) => typeof (value ?? '') === 'string');
+  return isText && wereWokenIdle() && values.length > 2 && new Set(values).size === values.length;
+}
+
+function undo({ ofRepetition, steps }: History, get: () => unknown, isShared: boolean): void {
+  const own = steps.filter(({ hasJob }) => hasJob());
+  if (own.length === 0) return;
+  const values = [...steps.map(({ before }) => before), get()].filter(
+    (value, at, all) => at === 0 || !Object.is(value, all[at - 1]),
+  );
+  const isLeftOver = isNode(get()) || (wereWokenIdle() && isNumberOrText(get()) && Boolean(get()));
+  if (ofRepetition !== undefined && isLeftOver) return ofRepetition.undo(isShared);
+  if (ofRepetition === undefined && isGauge(values)) return;
+  if (ofRepetition === undefined && isData(values)) return own[0]!.undo(isShared);
+  for (const step of own.toReversed()) if (hasGrown(step.before, get())) step.undo(isShared);
 }
 
 export const isOfWorker = (change: Change): boolean => histories.has(change);
@@ -57,7 +73,7 @@ export function noteWorkersChange(
   const step = { ...change, hasJob: willHaveJob() };
   const known = earlier.find(isOfWorker);
   if (known !== undefined) return void histories.get(known)!.steps.push(step);
-  const history = { origin: earlier[0] ?? change, steps: [step] };
+  const history = { ofRepetition: earlier.find(({ isOfTaker }) => !isOfTaker), steps: [step] };
   const logged = noteTakersChange(log, {
     ...change,
     before: undefined,

@@ -4,9 +4,9 @@
  * set before must wait. So must the timer of a worker that has got a job anyway (see hand-over.ts).
  * resolvers.ts does the same for a worker that awaits its jobs.
  */
-import { noteWakeUp } from './hand-over.ts';
-import { isOlderThanRace, noteRaceBegin, now, type Sleep } from './sleeps.ts';
-import { roleAt } from './watched-code.ts';
+import { isWatchingHandOvers, noteBusyWorker, noteWakeUp } from './hand-over.ts';
+import { isAtEarlyPlace, isOlderThanRace, noteRaceBegin, now, type Sleep } from './sleeps.ts';
+import { isWatched, roleAt } from './watched-code.ts';
 
 /**
  * - `stopped`: the timers wait.
@@ -44,7 +44,13 @@ export function wakeWorkers(): boolean {
 }
 
 /** Returns a function that tells whether a timer must wait when it is due. */
-export function gateOf(sleep: Sleep, millis: number, isPeriodic = false): () => boolean {
+export function gateOf(sleep: Sleep, millis: number, kind = 'plain'): () => boolean {
+  const isPeriodic = kind === 'interval' || kind === 'poller';
+  const mayEndJob = (): boolean =>
+    kind !== 'interval' &&
+    isOlderThanRace(sleep) &&
+    isWatched(roleAt(sleep.callers[0] ?? '')) &&
+    !isAtEarlyPlace(sleep);
   function mustWait(): boolean {
     if (state === 'running' || (state === 'ending' && isPeriodic)) return false;
     const isReleased = sleep.beganAt <= released.at && !(millis > released.millisMax);
@@ -55,6 +61,7 @@ export function gateOf(sleep: Sleep, millis: number, isPeriodic = false): () => 
     const waits = mustWait();
     if (waits) hasWaited = true;
     else sleep.endedAt = now();
+    if (!waits && isWatchingHandOvers() && mayEndJob()) noteBusyWorker();
     return waits;
   };
 }

@@ -173,7 +173,10 @@ function noteBackground(object: object, key: PropertyKey | undefined, accessor?:
   const isFilled = isNumberOrText(before) && earlier.some(({ isOfTaker }) => !isOfTaker);
   if (isFilled && hasWokenWorker()) noteHandOver();
   noteOthersAssignment(object, key, (change) => !isOfWorker(change) && isHere(change));
-  if (hasTakenJob()) noteLink(object, accessor === undefined && !(key in object), get);
+  // An idle worker returns to the list from which a repetition has taken it.
+  const isListOfWaiters = earlier.some((one) => !one.isOfTaker && isNode(one.before));
+  if (hasTakenJob() && !isListOfWaiters)
+    noteLink(object, accessor === undefined && !(key in object), get);
   const undo = savedPlace(object, key, accessor, false);
   noteWorkersChange(log, { kind: 'assign', key, before, get: accessor?.get, undo }, earlier, get);
 }

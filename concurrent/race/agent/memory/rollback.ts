@@ -19,6 +19,7 @@ import { noteFailure, undoChanges } from './undo-log.ts';
 import { findBusyWorkers, markWaitsWithJobs, watchWaits } from './waits.ts';
 import { restoreWasm, saveWasm } from './wasm.ts';
 import { releaseWorkers, stopWorkers } from './workers.ts';
+import { forgetWorkersChanges } from './workers-state.ts';
 
 /** The real function, which is saved at the start because a test may replace it. */
 const { setImmediate } = timers;
@@ -134,6 +135,7 @@ export function unwatchMemory(): void {
   const sleepsWithJob = forgetTakersTimers();
   if (hasBlockedJobs() || sleepsWithJob) noteFailure(waitingFailure);
   rollBackMemory();
+  forgetWorkersChanges();
   markWaitsWithJobs();
   restoreWasm();
   lastRun = undefined;

@@ -7,7 +7,7 @@
 import { types } from 'node:util';
 import { isPlain } from './collections.ts';
 import { wereWokenIdle, willHaveJob } from './hand-over.ts';
-import { type Change, type Log, noteTakersChange } from './undo-log.ts';
+import { type Change, changesOf, type Log, noteTakersChange } from './undo-log.ts';
 
 /** The value of a place before one assignment, and the function that puts it back. */
 type Saved = Pick<Change, 'before' | 'undo'>;
@@ -19,6 +19,12 @@ interface History {
 }
 
 const histories = new WeakMap<Change, History>();
+/** The keys that this race has put back once, perhaps in the middle of a job. */
+let keysPutBack = new WeakMap<object, Set<unknown>>();
+
+export function forgetWorkersChanges(): void {
+  keysPutBack = new WeakMap();
+}
 
 export const isNumberOrText = (value: unknown): boolean =>
   /^(number|bigint|string)$/.test(typeof value);
@@ -32,18 +38,21 @@ function hasGrown(before: unknown, now: unknown): boolean {
 /** The node of a linked list. The head of a list may stay at the node that was taken last. */
 export const isNode = (value: unknown): boolean => Object.hasOwn(Object(value), 'next');
 
+/** A worker has few phases, and runs few jobs at once. A quota or a ring's index gets larger. */
+const areSmall = (values: readonly unknown[]): boolean =>
+  values.every((value) => Math.abs(Number(value)) <= 2);
+
 /** Whether a number goes up and down by one, as that of the running jobs does. */
 function isGauge(values: readonly unknown[]): boolean {
   const steps = values.slice(1).map((value, at) => Number(value) - Number(values[at]));
-  return steps.includes(-1) && (steps.includes(1) || steps.length === 1);
+  return steps.includes(-1) && (steps.includes(1) || (steps.length === 1 && areSmall(values)));
 }
 
 /** `values` are those that the place has had, without immediate repeats. */
 function isData(values: readonly unknown[]): boolean {
-  if (values.every(isNode)) return true;
-  // A ring's index comes round again too, but it has more values than a worker has phases.
+  if (values.every(isNode)) return changesOf(values[0]).some(({ isOfTaker }) => !isOfTaker);
   if (values.every((value) => /^(number|bigint)$/.test(typeof value)))
-    return wereWokenIdle() || values.some((value) => Math.abs(Number(value)) > 2);
+    return wereWokenIdle() || !areSmall(values);
   const isText = values.every((value) => typeof (value ?? '') === 'string');
   return isText && wereWokenIdle() && values.length > 2 && new Set(values).size === values.length;
 }
@@ -54,7 +63,7 @@ function undo({ ofRepetition, steps }: History, get: () => unknown, isShared: bo
   const values = [...steps.map(({ before }) => before), get()].filter(
     (value, at, all) => at === 0 || !Object.is(value, all[at - 1]),
   );
-  const isLeftOver = isNode(get()) || (wereWokenIdle() && isNumberOrText(get()) && Boolean(get()));
+  const isLeftOver = wereWokenIdle() && isNumberOrText(get()) && Boolean(get());
   if (ofRepetition !== undefined && isLeftOver) return ofRepetition.undo(isShared);
   if (ofRepetition === undefined && isGauge(values)) return;
   if (ofRepetition === undefined && isData(values)) return own[0]!.undo(isShared);
@@ -78,7 +87,14 @@ export function noteWorkersChange(
     ...change,
     before: undefined,
     hasJob: () => history.steps.some(({ hasJob }) => hasJob()),
-    undo: (isShared) => undo(history, get, isShared),
+    undo(isShared) {
+      const keys = keysPutBack.get(log.target) ?? new Set();
+      const value = get();
+      if (keys.has(change.key) && isNumberOrText(change.before) && step.hasJob())
+        change.undo(isShared);
+      else undo(history, get, isShared);
+      if (!Object.is(value, get())) keysPutBack.set(log.target, keys.add(change.key));
+    },
   });
   histories.set(logged, history);
 }

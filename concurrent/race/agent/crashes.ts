@@ -4,12 +4,18 @@
  * because a crash is confirmed by further runs. Neither the application's handlers nor a test
  * runner's handlers see such an error.
  */
+import timers from 'node:timers';
 import { inspect } from 'node:util';
+import { millisSinceRequest } from './memory/sleeps.ts';
 import { placesOfError } from './source-lines.ts';
 import { isCutOff, isRaceRunning, undelivered } from './strays.ts';
 import { current, patch, refusalText, type Work, works } from './work.ts';
 
 const uncaughtErrorEvents = ['uncaughtException', 'unhandledRejection', 'uncaughtExceptionMonitor'];
+const silenceMillis = 10_000;
+/** The real function, which is saved at the start because a test may replace it. */
+const { setInterval } = timers;
+let isExitDue = false;
 
 /** Whether the work is a request of the suite that the application has yet to answer. */
 const isUnansweredOriginal = (work: Work | undefined): boolean =>
@@ -41,6 +47,17 @@ function recordCrash(repetition: Work, error: unknown): void {
   repetition.onCrash?.();
 }
 
+/** If the error has ended the suite's own code, its server would keep running for ever. */
+function exitAfterSilence(error: unknown): void {
+  if (isExitDue) return;
+  isExitDue = true;
+  setInterval(() => {
+    if (millisSinceRequest() < silenceMillis) return;
+    console.error(error);
+    process.exit(1);
+  }, silenceMillis).unref();
+}
+
 /** Keeps a race's uncaught errors from the process's listeners. Other errors go on as usual. */
 function interceptUncaughtErrors(): void {
   patch(
@@ -56,8 +73,8 @@ function interceptUncaughtErrors(): void {
           return true;
         }
         // The agent has caused this error, by a rollback or by refusing a call after the race.
-        // But if the suite's own calls are refused, it must fail, or it may wait for ever.
-        const isRefusal = String(args[0]?.message).includes(refusalText) && !isCutOff();
+        const isRefusal = String(args[0]?.message).includes(refusalText);
+        if (isRefusal && isCutOff()) exitAfterSilence(args[0]);
         if (thrower?.isRepetition || isRefusal) return true;
         for (const original of undelivered.keys()) original.originalHadUncaughtError = true;
         return emit.call(this, event, ...args);

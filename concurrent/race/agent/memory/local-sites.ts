@@ -52,7 +52,7 @@ interface Declared {
   readonly entry?: number | undefined;
 }
 
-const takers = /^(shift|pop|splice)$/;
+const takingMethods = /^(shift|pop|splice)$/;
 
 const isNameOfProperty = (child: AnyNode, parent: AnyNode): boolean => {
   const { computed, key, property, value } = Object(parent);
@@ -194,7 +194,7 @@ function sitesFor(variable: Declared, loop: AnyNode, isCompiled: boolean, source
   });
   const local: Local = { name, isConstant, isCompiled, lines: [0, lineOf(block.end)], waits };
   const siteOf = (stop: AnyNode): Sites[number] => {
-    const mayTake = ownCodeIn(stop).some((node) => takers.test(Object(node).property?.name));
+    const mayTake = ownCodeIn(stop).some((node) => takingMethods.test(Object(node).property?.name));
     return [offsetOf(stop)!, { kind: 'local', local, line: lineOf(offsetOf(stop)!), mayTake }];
   };
   return [

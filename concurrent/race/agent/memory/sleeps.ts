@@ -28,14 +28,16 @@ const frameOfRuntime = /^at async |[( ]node:|^(?!at new Promise ).*\/race-agent\
 const lastSleeps = new AsyncLocalStorage<Sleep>();
 /** The places at which tasks have slept before the first request. */
 const earlyPlaces = new Set<string>();
-let hasHadRequest = false;
+let lastRequestAt: number | undefined;
 let raceBeganAt = 0;
 
 export function noteRequest(): void {
-  hasHadRequest = true;
+  lastRequestAt = now();
 }
 
-export const isBeforeFirstRequest = (): boolean => !hasHadRequest;
+export const isBeforeFirstRequest = (): boolean => lastRequestAt === undefined;
+
+export const millisSinceRequest = (): number => now() - (lastRequestAt ?? 0);
 
 export function noteRaceBegin(): void {
   raceBeganAt = now();
@@ -60,7 +62,7 @@ export function beginSleep(isTakers: boolean): Sleep {
   const beforeJob = isOfSameJob ? last.beforeJob : last;
   const callers = nearestCallers(2, callersMax);
   const sleep = { callers, isTakers, beforeJob: isTakers ? beforeJob : undefined, beganAt: now() };
-  if (!hasHadRequest) earlyPlaces.add(placeOf(sleep));
+  if (isBeforeFirstRequest()) earlyPlaces.add(placeOf(sleep));
   lastSleeps.enterWith(sleep);
   return sleep;
 }

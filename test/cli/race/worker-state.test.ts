@@ -13,10 +13,12 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
 
   test.each([
     ['local variables', 'counter twins latest batch callbacks generator windows backoff', 9],
-    ['the variables of compiled and minified code', 'compiled minified reassigned', 3],
+    ['the variables of compiled and minified code', 'compiled minified', 2],
+    ['variables that get the awaited value', 'reassigned retry step', 3],
     ['local objects, closures and falling counts', 'record captured quota slow waiters', 5],
     ["periodic workers' counts, cursors and rings", 'total pending cursor ring list sleeper', 6],
     ["a busy worker's jobs, but not its own state,", 'phases busy', 2],
+    ['the sizes of running jobs, but not that of a finished one,', 'weights', 1],
   ])('%s are put back', async (_, workers, reports) => {
     vi.stubEnv('TAKERS', '1');
     vi.stubEnv('WORKERS', workers);

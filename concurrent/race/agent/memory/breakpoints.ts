@@ -153,6 +153,8 @@ function hitsOf(breakpoint: Breakpoint): Hits {
 function onHit(index: number, expressions: readonly Expression[]): boolean {
   const breakpoint = breakpoints[index]!;
   const { site } = breakpoint;
+  const isNeedless =
+    isRepeating() && site.targets.every(({ kind }) => kind === 'local' || kind === 'cursor');
   let mustStop = false;
   noting(() => {
     // A module stays loaded, so it must keep what it has set up.
@@ -162,7 +164,7 @@ function onHit(index: number, expressions: readonly Expression[]): boolean {
     mustStop = !isForDatabase && expressions.length < site.targets.length;
   });
   // A hit counts even if the agent has caused it, as by reading a stack through a source map.
-  unnoted(() => hitsOf(breakpoint).count() && remove(breakpoint));
+  unnoted(() => hitsOf(breakpoint).count(isNeedless) && remove(breakpoint));
   return mustStop;
 }
 

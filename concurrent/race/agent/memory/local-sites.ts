@@ -133,8 +133,12 @@ function useIn(statement: AnyNode, name: string): Use | undefined {
   if (mentions.every(isAwaited)) return undefined;
   const assignment = code.find((node) => assignedBy(node).some((one) => isVariable(one, name)));
   if (assignment === undefined) return 'reads';
-  const isUnread = mentions.filter(({ start }) => start < assignment.end).length === 1;
-  return Object(assignment).operator === '=' && isUnread ? 'overwrites' : 'updates';
+  if (!/^(\?\?|\|\|)?=$/.test(Object(assignment).operator)) return 'updates';
+  const reads = mentions.filter(
+    (one) => one.start < assignment.end && !assignedBy(assignment).includes(one),
+  );
+  if (reads.length === 0) return 'overwrites';
+  return reads.every(isAwaited) ? 'reads' : 'updates';
 }
 
 /** The first place at which the debugger stops for a statement, if it evaluates anything. */

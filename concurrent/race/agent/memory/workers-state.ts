@@ -42,10 +42,12 @@ export const isNode = (value: unknown): boolean => Object.hasOwn(Object(value), 
 const areSmall = (values: readonly unknown[]): boolean =>
   values.every((value) => Math.abs(Number(value)) <= 2);
 
-/** Whether a number goes up and down by one, as that of the running jobs does. */
+/** Whether a number goes up and down by the same amount, as that of the running jobs does. */
 function isGauge(values: readonly unknown[]): boolean {
   const steps = values.slice(1).map((value, at) => Number(value) - Number(values[at]));
-  return steps.includes(-1) && (steps.includes(1) || (steps.length === 1 && areSmall(values)));
+  if (steps.length === 1) return steps[0] === -1 && areSmall(values);
+  const amounts = new Set(steps);
+  return steps.some((step) => step > 0 && amounts.has(-step));
 }
 
 /** `values` are those that the place has had, without immediate repeats. */
@@ -63,7 +65,8 @@ function undo({ ofRepetition, steps }: History, get: () => unknown, isShared: bo
   const values = [...steps.map(({ before }) => before), get()].filter(
     (value, at, all) => at === 0 || !Object.is(value, all[at - 1]),
   );
-  const isLeftOver = wereWokenIdle() && isNumberOrText(get()) && Boolean(get());
+  const isLeftOver =
+    wereWokenIdle() && isNumberOrText(get()) && hasGrown(ofRepetition?.before, get());
   if (ofRepetition !== undefined && isLeftOver) return ofRepetition.undo(isShared);
   if (ofRepetition === undefined && isGauge(values)) return;
   if (ofRepetition === undefined && isData(values)) return own[0]!.undo(isShared);

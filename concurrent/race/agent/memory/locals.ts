@@ -13,7 +13,7 @@ import { isPlain, isPlainObject } from './collections.ts';
 import { hasTakenJob, isWatchingHandOvers, wereWokenIdle } from './hand-over.ts';
 import type { Lines, Local, LocalTarget } from './local-sites.ts';
 import type { Site } from './scripts.ts';
-import { logOf } from './undo-log.ts';
+import { changesOf, logOf } from './undo-log.ts';
 
 /** A variable's value. The rollback reaches the contents of an old one. */
 interface Snapshot {
@@ -134,6 +134,9 @@ export function noteLocal(site: Site, target: LocalTarget, { get, set }: Accesso
   const value = line === undefined ? undefined : get();
   const saved = earlier && live.has(earlier) ? earlier : begin(site, target, value);
   if (line === undefined) return;
+  // A batch that is dropped before it has got a repetition's job belongs to a job of the suite.
+  const isDropped = saved.atJob?.hadJobs && saved.atJob.value === saved.last && !mayHoldJob(value);
+  if (isDropped && changesOf(saved.last).length === 0) saved.atJob = undefined;
   if (Array.isArray(saved.last) && saved.last !== value) logOf(saved.last).isReplaced = true;
   saved.last = value;
   saved.lastLine = line;

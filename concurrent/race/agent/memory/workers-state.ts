@@ -65,9 +65,11 @@ function undo({ ofRepetition, steps }: History, get: () => unknown, isShared: bo
   const values = [...steps.map(({ before }) => before), get()].filter(
     (value, at, all) => at === 0 || !Object.is(value, all[at - 1]),
   );
-  const isLeftOver =
-    wereWokenIdle() && isNumberOrText(get()) && hasGrown(ofRepetition?.before, get());
-  if (ofRepetition !== undefined && isLeftOver) return ofRepetition.undo(isShared);
+  if (ofRepetition !== undefined && wereWokenIdle() && isNumberOrText(get())) {
+    // A count that is lower than before the race has lost a job of the suite.
+    if (hasGrown(ofRepetition.before, get())) ofRepetition.undo(isShared);
+    return;
+  }
   if (ofRepetition === undefined && isGauge(values)) return;
   if (ofRepetition === undefined && isData(values)) return own[0]!.undo(isShared);
   for (const step of own.toReversed()) if (hasGrown(step.before, get())) step.undo(isShared);

@@ -10,7 +10,7 @@ import type { Adapter } from './databases/adapter.ts';
 import { otherDatabaseOf } from './databases/undo.ts';
 import { noOwner } from './frames.ts';
 import type { Held } from './link.ts';
-import { agentOf, isRepetition, isTaker } from './protocol.ts';
+import { agentOf, isRepetition } from './protocol.ts';
 import type { RunRequest } from './run-request.ts';
 import type { Traffic } from './traffic.ts';
 import type { Write } from './write.ts';
@@ -71,13 +71,9 @@ export class Claims {
     return true;
   }
 
-  /**
-   * Adopts statements for a stuck request, if its write is loose, or if a background task has taken
-   * a repetition's job. Returns whether it found any.
-   */
+  /** Adopts statements for a stuck request, if its write is loose. Returns whether it found any. */
   adoptFor({ member: { write } }: RunRequest): boolean {
-    const hasTaker = this.#options.traffic.deferred!.some(({ owner }) => isTaker(owner));
-    const hasAdopted = (write.isLoose || hasTaker) && this.adoptDeferred();
+    const hasAdopted = write.isLoose && this.adoptDeferred();
     if (hasAdopted) writesThatNeedAdoption.add(write);
     return hasAdopted;
   }

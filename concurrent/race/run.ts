@@ -33,6 +33,9 @@ const crashMillis = 200;
 const statementsMax = 2000;
 /** The failures after which a request gives way, since it may retry until its rival has ended. */
 const retriesMax = 2;
+/** The reason for skipping a request that needs a worker. */
+export const waitsForWorker =
+  'it waits for a background task, whose work cannot be undone. Let the request do that work in the tests';
 
 /** The surroundings that all runs of one race share. */
 export interface RaceContext {
@@ -312,16 +315,17 @@ export class Run {
   async #awaitActivityOrFail(): Promise<void> {
     const { proxy, ask } = this.#context;
     if (await proxy.awaitActivity(adoptionMillis)) return;
+    if (this.#claims.adoptFor(this.#claims.stepping)) return;
     // Anything that arrives while the agent is asked must end the wait too.
     const activity = proxy.awaitActivity(silenceMillis - adoptionMillis);
-    if (await ask('wakeWorkers')) return;
-    if (this.#claims.adoptFor(this.#claims.stepping)) return;
-    // The request may only be slow, so it first gets as much time again as its original took.
-    const { millis } = this.#claims.stepping.member.write;
-    if (await Promise.race([activity, proxy.awaitActivity(millis)])) return;
-    if (await ask('runLastWakeUp')) return;
-    if (await activity) return;
-    throw new Refusal('a repetition gets no answer within 10 s');
+    // The request may only be slow, so it first gets more time than its original took.
+    const patienceMillis = adoptionMillis + 2 * this.#claims.stepping.member.write.millis;
+    if (await Promise.race([activity, proxy.awaitActivity(patienceMillis)])) return;
+    // The agent answers only when a request has stopped computing, and may then have sent more.
+    const needsWorker = await ask('mayWaitForWorker');
+    if (await Promise.race([activity, needsWorker ? sleep(lateMillis, false) : activity])) return;
+    await ask('rejectPromises');
+    throw new Refusal(needsWorker ? waitsForWorker : 'a repetition gets no answer within 10 s');
   }
 
   #throwIfStopped(): void {

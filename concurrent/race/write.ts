@@ -2,6 +2,7 @@
 import type { Tables } from '../oracles/generated.ts';
 import { isValue } from './agent/describe-request.ts';
 import type { Adapter, Indirection, Saved } from './databases/adapter.ts';
+import type { Held } from './link.ts';
 import { type Answer, agentOf } from './protocol.ts';
 
 /** The rows that were added or removed, by table. A changed row is both. */
@@ -207,4 +208,10 @@ export function partnersOf(write: Write, earlier: readonly Write[]): readonly Me
     })
     .reverse()
     .sort((one, other) => rankOf(one) - rankOf(other));
+}
+
+/** See `Write.shape`. A statement counts up to its first parenthesis, as in `insert into users`. */
+export function shapeOf({ route, status }: Answer, writes: readonly Held[]): string {
+  const kinds = new Set(writes.map(({ statement }) => statement.text!.replace(/\s*\(.*/s, '')));
+  return JSON.stringify([route, status, ...[...kinds].sort()]);
 }

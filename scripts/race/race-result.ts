@@ -86,8 +86,7 @@ function problemsOf(racer: Racer, { ending, options }: Circumstances): readonly 
     racer.traffic.hasLateWrites &&
       'A repeated request tried to write long after its answer. Its connection was closed, which may have disturbed the tests.',
     racer.interference,
-    racer.memoryDamage &&
-      `The service's memory could not be put back: ${racer.memoryDamage}. It may hold jobs of repeated requests, so its later calls to other services and its writes to files were refused.`,
+    racer.memoryDamage && `The service's memory could not be put back: ${racer.memoryDamage}.`,
     ending.isInterrupted && 'The command was interrupted.',
     hasFailed &&
       `The command failed with ${ending.signal ?? `exit code ${ending.exitCode}`}.${

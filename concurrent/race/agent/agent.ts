@@ -20,19 +20,19 @@ import { catchCrashes } from './crashes.ts';
 import { redirectDatabase } from './database-sockets.ts';
 import { watchFiles } from './files.ts';
 import { recordHttpCalls } from './http-calls.ts';
-import { hasHandedOver, runLastWakeUp } from './memory/hand-over.ts';
-import { wrapOnceListeners, wrapResolvers } from './memory/resolvers.ts';
+import { rejectPromises, wrapOnceListeners, wrapResolvers } from './memory/resolvers.ts';
 import {
+  mayWaitForWorker,
   prepareRollback,
   rollBackMemory,
   unwatchMemory,
+  wasRunDisturbed,
   watchLateWork,
 } from './memory/rollback.ts';
 import { guardStreams } from './memory/streams.ts';
-import { fireTakersTimers, fireTimers } from './memory/timers.ts';
+import { fireTimers } from './memory/timers.ts';
 import { watchWasm } from './memory/wasm.ts';
-import { wakeWorkers } from './memory/workers.ts';
-import { watchOutsideCalls } from './outside-calls.ts';
+import { databaseSockets, watchOutsideCalls } from './outside-calls.ts';
 import { awaitTimersOf, patchTimers, setHeld, setPaused } from './pause.ts';
 import { repeat } from './repeat.ts';
 import { recorded, watchRequests } from './requests.ts';
@@ -62,14 +62,11 @@ const methodsFor = ({ parser }: Settings): AgentMethods => ({
   pause,
   prepareRollback: () => prepareRollback(parser),
   repeat,
-  wakeWorkers,
-  runLastWakeUp,
+  mayWaitForWorker,
+  rejectPromises,
+  wasRunDisturbed,
   fireTimers,
-  rollBackMemory() {
-    rollBackMemory();
-    return hasHandedOver();
-  },
-  fireTakersTimers,
+  rollBackMemory,
   async settle(id) {
     const work = works.get(id)!;
     await turn();
@@ -96,6 +93,7 @@ function start(settings: Settings): void {
   const ask = connectMethods<CommandMethods>(socket, methodsFor(settings));
   watchLateWork(
     (reason) => void current.run(undefined, () => ask('memoryDamaged', reason).catch(() => {})),
+    (one) => one !== socket && !databaseSockets.has(one),
   );
   watchBlindSpots((spot) => current.run(undefined, () => ask('blindSpot', spot).catch(() => {})));
   followChildren(settings);

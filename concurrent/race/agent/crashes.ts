@@ -6,7 +6,7 @@
  */
 import timers from 'node:timers';
 import { inspect } from 'node:util';
-import { millisSinceRequest } from './memory/sleeps.ts';
+import { now } from './pause.ts';
 import { placesOfError } from './source-lines.ts';
 import { isCutOff, isRaceRunning, undelivered } from './strays.ts';
 import { current, patch, refusalText, type Work, works } from './work.ts';
@@ -16,6 +16,11 @@ const silenceMillis = 10_000;
 /** The real function, which is saved at the start because a test may replace it. */
 const { setInterval } = timers;
 let isExitDue = false;
+let lastRequestAt = 0;
+
+export function noteRequest(): void {
+  lastRequestAt = now();
+}
 
 /** Whether the work is a request of the suite that the application has yet to answer. */
 const isUnansweredOriginal = (work: Work | undefined): boolean =>
@@ -52,7 +57,7 @@ function exitAfterSilence(error: unknown): void {
   if (isExitDue) return;
   isExitDue = true;
   setInterval(() => {
-    if (millisSinceRequest() < silenceMillis) return;
+    if (now() - lastRequestAt < silenceMillis) return;
     console.error(error);
     process.exit(1);
   }, silenceMillis).unref();

@@ -1,10 +1,9 @@
 /** Records the responses to a request's own HTTP calls, and gives them to its repetitions. */
 import http from 'node:http';
-import { hasTakenJob } from './memory/hand-over.ts';
 import { memorySocket } from './memory-socket.ts';
 import { recordedRequests } from './outside-calls.ts';
 import { attributeCall, transport } from './strays.ts';
-import { current, type HttpCall, isRepeating, noteOutsideCall, patch, type Work } from './work.ts';
+import { current, type HttpCall, noteOutsideCall, patch, type Work } from './work.ts';
 
 const framingHeaders = /^(content-length|transfer-encoding|connection)$/i;
 const statusesWithoutBody = [204, 205, 304];
@@ -15,16 +14,11 @@ function newCall(method: string, host: string, path: string): HttpCall {
 
 type Answer = NonNullable<HttpCall['response']> | Error;
 
-/**
- * Removes and returns the original's next response from this target, or else refuses the call. A
- * worker with a repetition's job gets an empty success, because an error could end it for good.
- */
+/** Removes and returns the original's next response from this target, or else refuses the call. */
 function answerOf(work: Work, { host, target }: HttpCall): Answer {
   const at = work.callsToReplay.findIndex((call) => call.target === target && call.response);
   if (at >= 0) return work.callsToReplay.splice(at, 1)[0]!.response!;
-  const refusal = noteOutsideCall(host, work)!;
-  if (isRepeating() || !hasTakenJob()) return refusal;
-  return { status: 200, headers: [['content-type', 'application/json']], body: Buffer.from('{}') };
+  return noteOutsideCall(host, work)!;
 }
 
 /** Calls `onChunk` for each part of a stream's content, and with null at its end. */

@@ -17,14 +17,12 @@
  */
 import { syncBuiltinESMExports } from 'node:module';
 import net from 'node:net';
+import { performance } from 'node:perf_hooks';
 import timers from 'node:timers';
 import promises from 'node:timers/promises';
-import { beginSleep, now } from './memory/sleeps.ts';
 import {
-  isOfTaker,
   isPending,
   noteSleep,
-  noteTakersTimer,
   noteTimer,
   protectTimersIn,
   restart,
@@ -51,8 +49,9 @@ const recheckMillis = 20;
 /** The length from which a timer overflows. Node then fires it at once. */
 const overflowMillis = 2 ** 31;
 
-/** The real function, which is saved at the start because fake timers replace it. */
+/** The real functions, which are saved at the start because fake timers replace them. */
 export const { setTimeout: sleep } = promises;
+export const now = performance.now.bind(performance);
 /** The actions that wait for the end of the pause. */
 const waiting: (() => void)[] = [];
 /** The application's periodic timers, with their periods. */
@@ -161,11 +160,9 @@ function patchedTimeout(setTimeout: Method): Method {
     const millis = Number(delayArgument);
     const work = current.getStore();
     if (typeof callback !== 'function') return setTimeout(callback, delayArgument, ...args);
-    const isTakers = isOfTaker(millis);
-    const kind = isTakers ? 'plain' : classifyTimeout(millis, work);
-    const isPausable = !isTakers && isPausableTimeout(millis, work);
-    const wait = beginSleep(isTakers);
-    const mustWait = gateOf(wait, millis, kind);
+    const kind = classifyTimeout(millis, work);
+    const isPausable = isPausableTimeout(millis, work);
+    const mustWait = gateOf(kind === 'poller');
     function fire(this: NodeJS.Timeout): void {
       if ((isPausable && isPaused) || mustWait()) return void this.refresh();
       if (mayBePoller(millis, work)) lastFired.set(millis, now());
@@ -174,7 +171,6 @@ function patchedTimeout(setTimeout: Method): Method {
     if (kind === 'limit') return setStoppableTimeout(setTimeout, fire, millis);
     const timer = setTimeout(fire, delayArgument);
     noteTimer(timer, 'timeout');
-    noteTakersTimer(timer, wait);
     if (kind === 'awaited') work!.awaitedTimers.push(timer);
     if (kind === 'poller') addPoller(timer, millis);
     return timer;
@@ -185,16 +181,14 @@ function patchedTimeout(setTimeout: Method): Method {
 function patchedInterval(setInterval: Method): Method {
   return (callback, millis, ...args) => {
     if (typeof callback !== 'function') return setInterval(callback, millis, ...args);
-    const wait = beginSleep(isOfTaker(millis));
     const isPoller = millis <= pollMillisMax && isCalledByApplication(1);
-    const isPausable = !wait.isTakers && millis >= pausableFromMillis && !isRepeating();
-    const mustWait = gateOf(wait, millis, 'interval');
+    const isPausable = millis >= pausableFromMillis && !isRepeating();
+    const mustWait = gateOf(true);
     function fireOrSkip(this: NodeJS.Timeout): void {
       if (!(isPausable && isPaused) && !mustWait()) callback.apply(this, args);
     }
     const timer = setInterval(fireOrSkip, millis, ...args);
     noteTimer(timer, 'interval');
-    noteTakersTimer(timer, wait);
     if (isPoller) addPoller(timer, Number(millis));
     return timer;
   };
@@ -209,14 +203,22 @@ function patchPromiseTimers(): void {
     const work = current.getStore();
     const isLimit = work && millis > awaitedUpToMillis && isPausableTimeout(millis, work);
     const due = suiteTime() + Number(millis);
-    const wait = beginSleep(isOfTaker(Number(millis)));
-    const isStopped = gateOf(wait, millis);
+    const isStopped = gateOf(false);
     const mustWait = (): boolean =>
-      (isLimit && !wait.isTakers && due - suiteTime() > limitToleranceMillis) || isStopped();
+      (isLimit && due - suiteTime() > limitToleranceMillis) || isStopped();
     // Each further timeout fails if the signal has been aborted in the meantime.
     const goOn = (value: unknown): unknown =>
-      mustWait() ? noteSleep(setTimeout, [recheckMillis, ...rest], wait).then(goOn) : value;
-    return noteSleep(setTimeout, [millis, ...rest], wait).then(goOn);
+      mustWait() ? noteSleep(setTimeout, [recheckMillis, ...rest]).then(goOn) : value;
+    return noteSleep(setTimeout, [millis, ...rest]).then(goOn);
+  });
+  patch(promises.scheduler, 'wait', () => (millis, options) => {
+    return promises.setTimeout(millis, undefined, options);
+  });
+  patch(promises, 'setInterval', (setInterval) => (...args) => {
+    const mustWait = gateOf(true);
+    return (async function* () {
+      for await (const value of setInterval(...args)) if (!mustWait()) yield value;
+    })();
   });
 }
 

@@ -11,7 +11,7 @@ import { afterEnd, type Recorded, recorded, repetitions } from './requests.ts';
 import { hideCallsFromVitest } from './runners.ts';
 import { trace } from './source-lines.ts';
 import { beginRace } from './strays.ts';
-import { dropWrite, isRepeating, patch, registerWork } from './work.ts';
+import { current, dropWrite, isRepeating, patch, registerWork } from './work.ts';
 
 let isOutputPatched = false;
 
@@ -78,10 +78,9 @@ export function repeat(repetition: Repetition): Promise<Reply> {
       });
       return work;
     });
-    trigger.server.emit(
-      trigger.server instanceof https.Server ? 'secureConnection' : 'connection',
-      socket,
-    );
+    const event = trigger.server instanceof https.Server ? 'secureConnection' : 'connection';
+    // The service may keep a list of its sockets.
+    current.run(work, () => trigger.server.emit(event, socket));
     socket.push(bytesOf(original, trigger, path));
   }).finally(endTracing);
 }

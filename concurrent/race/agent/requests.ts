@@ -10,10 +10,10 @@ import { clearTimeout, setTimeout } from 'node:timers';
 import type { CommandMethods } from '../protocol.ts';
 import type { Remote } from '../rpc.ts';
 import { reportUnseenStatements } from './blind-spots.ts';
+import { noteRequest } from './crashes.ts';
 import { mutationOf, type Routed, routeOf, secretsOf } from './describe-request.ts';
 import { pairsOf, tap } from './http-calls.ts';
-import { noteRequest, now } from './memory/sleeps.ts';
-import { afterPause } from './pause.ts';
+import { afterPause, now } from './pause.ts';
 import { isPushedTo } from './pushes.ts';
 import { undelivered } from './strays.ts';
 import {

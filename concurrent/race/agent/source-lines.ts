@@ -115,11 +115,10 @@ const rawFrames = (limit: number): readonly string[] => rawFramesOf(capture(limi
 /** The stack's line for the caller of a patched function. See `isCalledByApplication`. */
 export const callerFrame = (agentFrames: number): string => rawFrames(agentFrames + 4).at(-1) ?? '';
 
-/** As `callerFrame`, with the lines of further callers. */
-export const nearestCallers = (agentFrames: number, count: number): readonly string[] =>
-  rawFrames(agentFrames + 3 + count).slice(agentFrames + 3);
-
-/** As `nearestCallers`, but leaves most of the work until the lines are needed. */
+/**
+ * As `callerFrame`, with the lines of further callers. It leaves most of the work until the lines
+ * are needed.
+ */
 export function saveCallers(agentFrames: number, count: number): () => readonly string[] {
   const error = capture(agentFrames + 2 + count);
   return () => rawFramesOf(error).slice(agentFrames + 2);

@@ -8,8 +8,6 @@ import http from 'node:http';
 import https from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { ofUnknownCause } from '../protocol.ts';
-import { hasHandedOver } from './memory/hand-over.ts';
-import { noteRefusal } from './memory/timers.ts';
 import { releaseWorkers } from './memory/workers.ts';
 import { pollMillis, sleep } from './pause.ts';
 import { isApplicationOnStack } from './source-lines.ts';
@@ -84,11 +82,7 @@ export function attributeCall(target: string): Work | undefined {
   if (lateCalls !== undefined && !isServedAt(target, racedServer!)) return lateCalls;
   const hasOwner = work !== undefined && (work.isRepetition || !work.isAnswered);
   if (hasOwner) return work;
-  if (race !== undefined) {
-    if (isServedAt(target, race.server)) return work;
-    noteRefusal();
-    return race.strays;
-  }
+  if (race !== undefined) return isServedAt(target, race.server) ? work : race.strays;
   for (const [suspect, server] of undelivered)
     if (suspect !== work && !isServedAt(target, server))
       suspect.outside.add(target + ofUnknownCause);
@@ -114,10 +108,9 @@ export function attributeBackgroundWrite(target: string): Work | undefined {
 export function attributeSocketWrite(target: string, data: unknown): Work | undefined {
   const work = current.getStore();
   const isInBackground = work === undefined || work.isAnswered;
-  const mayHaveJob = lateCalls !== undefined || (race !== undefined && hasHandedOver());
   const start = Buffer.isBuffer(data) ? data.toString('latin1', 0, mailStart.length) : data;
   const isMail = typeof start === 'string' && start.startsWith(mailStart);
-  return isInBackground && (mayHaveJob || isMail)
+  return isInBackground && (isCutOff() || isMail)
     ? attributeCall(target)
     : attributeBackgroundWrite(target);
 }

@@ -126,7 +126,7 @@ export const omittedIfSlow: readonly string[] = [
   'test/cli/race/effects.test',
   'test/cli/race/reports.test',
   'test/cli/race/safety.test',
-  'test/cli/race/worker-state.test',
+  'test/cli/race/workers.test',
   'test/cli/readme-tables.test',
   'test/cli/supervisor.test',
   'test/cli/verify/mutants-part.test',

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 import mysql from 'mysql2/promise';
-import { afterEach, describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import {
   findServer,
   isInstalled,
@@ -26,7 +26,6 @@ import {
 } from './support.ts';
 
 const folder = workingFolder();
-afterEach(() => vi.unstubAllEnvs());
 
 /** Runs the fixture `schema` alone and raced, each on a new database, and compares their dumps. */
 async function expectEqualDumps(
@@ -138,111 +137,6 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
     expect(resultOf(ran).verdict).toBe('ok');
   });
 
-  test('a job that a worker has moved elsewhere in memory is taken out there', async () => {
-    vi.stubEnv('TAKERS', '1');
-    const ran = await race(folder, await newDatabase(), fixture('second-stage'), '--json');
-    expect(JSON.parse(ran.stderr)).toEqual({
-      polled: [2, 2, 2, 2],
-      received: ['job'],
-      sleepers: 1,
-    });
-    expect(resultOf(ran).verdict).toBe('ok');
-  });
-
-  test('if such a job cannot be taken out, the run does not pass', async () => {
-    vi.stubEnv('AWAITED', '1');
-    const result = resultOf(
-      await race(folder, await newDatabase(), fixture('second-stage'), '--json'),
-    );
-    expect(result.verdict).toBe('unknown');
-    expect(result.problems).toEqual([expect.stringContaining('a background task has passed')]);
-  });
-
-  test('a periodic worker gets no such job, unless a request waits for it', async () => {
-    vi.stubEnv('AWAITED', '1');
-    vi.stubEnv('UNWAITED', '1');
-    const ran = await race(folder, await newDatabase(), fixture('second-stage'), '--json');
-    expect(JSON.parse(ran.stderr).polled).toEqual([2, 2, 2, 2]);
-    expect(resultOf(ran).verdict).toBe('ok');
-  });
-
-  test('a worker that delivers its job seconds after it has taken it does so once', async () => {
-    vi.stubEnv('TAKERS', '1');
-    const ran = await race(folder, await newDatabase(), fixture('slow-takers'), '--json');
-    const calls = ['/debounced', '/later', '/polled', '/serial', '/sleep', '/timeout'];
-    expect(JSON.parse(ran.stderr)).toEqual([...calls, 'stored', 'received', { id: 1 }, { id: 2 }]);
-    expect(resultOf(ran).verdict).toBe('ok');
-  });
-
-  test('if it retries for ever, it delivers no job twice, and the run does not pass', async () => {
-    vi.stubEnv('TAKERS', '1');
-    vi.stubEnv('RETRY', '1');
-    const ran = await race(folder, await newDatabase(), fixture('slow-takers'), '--json');
-    const delivered = JSON.parse(ran.stderr);
-    expect(delivered).toEqual([...new Set(delivered)]);
-    expect(resultOf(ran).verdict).toBe('unknown');
-    expect(resultOf(ran).problems).toEqual([expect.stringContaining('keeps retrying')]);
-  });
-
-  const sleepers = 'dispatcher pool sleeper poller interval spinner';
-  const blocked = `${sleepers} gate serial target emitter map copy promises semaphore list`;
-  test.each(blocked.split(' '))(
-    'if a worker (%s) waits with its job beyond the race, it is not sent, and the run does not pass',
-    async (worker) => {
-      vi.stubEnv('TAKERS', '1');
-      vi.stubEnv('WORKERS', worker);
-      const alone = await node(folder, await newDatabase(), [fixture('waiting-takers')]);
-      const ran = await race(folder, await newDatabase(), fixture('waiting-takers'), '--json');
-      const delivered = JSON.parse(ran.stderr);
-      expect(delivered).toEqual([...new Set(delivered)]);
-      expect(JSON.parse(alone.stdout)).toEqual(expect.arrayContaining(delivered));
-      expect(resultOf(ran).verdict).toBe('unknown');
-      expect(resultOf(ran).problems).toEqual([expect.stringContaining('keeps waiting')]);
-    },
-  );
-
-  test.each([
-    [
-      'a worker that awaits its jobs gets none of a repetition',
-      `${blocked} local once events`,
-      '',
-      30,
-    ],
-    ['only the worker for which a request waits is woken', 'local once actor signal', '', 4],
-    ['a request that is only slow wakes no worker', 'local slow', '', 1],
-    ['a batch in a local variable is put back', 'local relayed', '1', 2],
-    ['a woken worker may replace its signal', 'signalled', '', 1],
-    [
-      "idle workers may sleep, and a batch keeps the suite's own jobs",
-      'idle lazy chain spliced replaced emptied',
-      '1',
-      6,
-    ],
-    [
-      'idle workers may await a signal to stop, listen once, or keep local state',
-      'stoppable listener tidy',
-      '1',
-      5,
-    ],
-    ['a job that reaches a queue late is sent once', 'stream late file event', '1', 8],
-  ])('%s', async (_, workers, takers, calls) => {
-    vi.stubEnv('TAKERS', takers);
-    vi.stubEnv('WORKERS', workers);
-    const alone = await node(folder, await newDatabase(), [fixture('waiting-takers')]);
-    const ran = await race(folder, await newDatabase(), fixture('waiting-takers'), '--json');
-    expect(JSON.parse(alone.stdout)).toHaveLength(calls);
-    expect(ran.stderr).toBe(alone.stdout);
-    expect(resultOf(ran).verdict).toBe('ok');
-  });
-
-  test('a woken worker writes no job of a repetition through a file handle', async () => {
-    vi.stubEnv('TAKERS', '1');
-    vi.stubEnv('WORKERS', 'handle');
-    const ran = await race(folder, await newDatabase(), fixture('waiting-takers'), '--json');
-    expect(ran.stderr).not.toContain('first');
-    expect(ran.stderr).toContain('lines:second;');
-  });
-
   test('promises behave as they do without Lockstep', async () => {
     const alone = await node(folder, await newDatabase(), [fixture('promises')]);
     const ran = await race(folder, await newDatabase(), fixture('promises'), '--json');
@@ -277,7 +171,7 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
 
   test('a service that loads zone.js is not raced', async () => {
     const script = join(folder, 'zone.mjs');
-    const suite = pathToFileURL(fixture('second-stage'));
+    const suite = pathToFileURL(fixture('memory'));
     writeFileSync(script, `globalThis.__zone_symbol__Promise = Promise; await import('${suite}');`);
     const { pairs } = resultOf(await race(folder, await newDatabase(), script, '--json'));
     expect(pairs).toMatchObject([

@@ -1,19 +1,9 @@
 /** Finds the statements of a script that may assign to something which outlives their function. */
 import type { AnyNode, CallExpression, MemberExpression } from 'acorn';
-import { childrenOf, declaredBy } from '../../../services/modules/syntax.ts';
-import { type Carried, carriedIn, type LocalTarget } from './local-sites.ts';
-import {
-  assignedBy,
-  hasAwait,
-  isBreakable,
-  isFunction,
-  isWaitingLoop,
-  nodesIn,
-} from './statements.ts';
+import { childrenOf, declaredBy, targetsOf } from '../../../services/modules/syntax.ts';
 
 /** What a statement assigns to. `object` and `key` are the texts of expressions. */
 export type Target =
-  | LocalTarget
   | { readonly kind: 'variable'; readonly name: string }
   | { readonly kind: 'private'; readonly object: string; readonly name: string }
   | {
@@ -26,10 +16,6 @@ export type Target =
     }
   /** An outer collection or buffer that gets an item, or any collection that loses one. */
   | { readonly kind: 'collection'; readonly object: string }
-  /** A collection that gets an awaited value, from a method that was read before the wait. */
-  | { readonly kind: 'awaited'; readonly object: string; readonly method: string }
-  /** An array that is read at a position which the function moves, as in `jobs[next++]`. */
-  | { readonly kind: 'cursor'; readonly object: string }
   /** A field that may hold a buffer, which is written to. */
   | { readonly kind: 'bytes'; readonly object: string }
   /** An outer object whose method `next` is called. */
@@ -42,18 +28,12 @@ export type Target =
   | { readonly kind: 'result'; readonly object: string };
 
 type Targets = readonly Target[];
-type Found = readonly [offset: number, target: Target];
 
 interface Scope {
   /** The parameters and variables of the function. */
   readonly names: ReadonlySet<string>;
   /** The expressions, such as a constant's name, whose object the function itself has made. */
   readonly newObjects: ReadonlySet<string>;
-  /** The expressions to which the function assigns. */
-  readonly assigned: ReadonlySet<string>;
-  readonly carried: Carried | undefined;
-  /** Whether the code is in a loop with an `await`, whose variables may outlive a request. */
-  readonly isInWaitingLoop?: true;
 }
 
 /** The counters of Istanbul, which it adds to every statement. */
@@ -75,21 +55,23 @@ const treeChangers: readonly (readonly [name: RegExp, argumentsMin: number])[] =
 const calleeLengthMax = 40;
 const readers = /(hasOwn|hop|toStr|slice|concat|indexOf|Enumerable)\w*$/i;
 
-function scopeOf(code: AnyNode, parent: AnyNode, source: string): Scope {
+const isFunction = (node: AnyNode): boolean => node.type.includes('Function');
+
+function scopeOf(code: AnyNode, parent: AnyNode): Scope {
   const isConstructor = parent.type === 'MethodDefinition' && parent.kind === 'constructor';
   const names = new Set<string>(Object(code).params.flatMap(declaredBy));
   const newObjects = new Set(isConstructor ? ['this'] : []);
-  const assigned = new Set<string>();
-  for (const node of nodesIn(code)) {
-    for (const { start, end } of assignedBy(node)) assigned.add(source.slice(start, end));
+  function visit(node: AnyNode): void {
     if (node.type === 'VariableDeclaration')
       for (const { id, init } of node.declarations) {
         for (const name of declaredBy(id)) names.add(name);
         const isNew = /^(Object|Array|New)Expression$/.test(init?.type ?? '');
         if (isNew && node.kind === 'const' && id.type === 'Identifier') newObjects.add(id.name);
       }
+    if (!isFunction(node)) childrenOf(node).forEach(visit);
   }
-  return { names, newObjects, assigned, carried: carriedIn(code, parent, source) };
+  childrenOf(code).forEach(visit);
+  return { names, newObjects };
 }
 
 const isOuterIn = ({ names, newObjects }: Scope, object: string): boolean => {
@@ -123,28 +105,19 @@ function inReceiver(object: string, method: string, scope: Scope): Targets {
   return /^(set|write)$/.test(method) && object.includes('.') ? [{ kind: 'bytes', object }] : [];
 }
 
-/** The offset is that of the method's name, where the debugger stops after the arguments. */
-function awaitedBy(node: AnyNode, source: string): readonly Found[] {
-  if (node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression') return [];
-  const { object, property } = node.callee;
-  const method = source.slice(property.start, property.end);
-  const isAdding = /^(push|unshift|set|add)$/.test(method) && isPure(object);
-  if (!isAdding || !node.arguments.some(hasAwait)) return [];
-  const collection = source.slice(object.start, object.end);
-  return [[property.start, { kind: 'awaited', object: collection, method }]];
+/** The variables and properties that the node itself assigns to, or deletes. */
+function assignedBy(node: AnyNode): readonly AnyNode[] {
+  if (node.type === 'AssignmentExpression') return targetsOf(node.left);
+  const isDelete = node.type === 'UnaryExpression' && node.operator === 'delete';
+  return isDelete || node.type === 'UpdateExpression' ? targetsOf(node.argument) : [];
 }
 
-/** The array that the node reads at a cursor, which outlives the function's call or its wait. */
-function cursorsIn(node: AnyNode, scope: Scope, source: string): Targets {
-  const { callee, arguments: args, computed, property } = Object(node);
-  const isSlice = /^(slice|at)$/.test(callee?.property?.name);
-  const array: AnyNode | undefined = (isSlice ? callee : node).object;
-  const position: AnyNode | undefined = isSlice ? args[0] : computed && property;
-  if (!array || !position || !isPure(array)) return [];
-  const isCursor = (text: string): boolean =>
-    scope.assigned.has(text) && (scope.isInWaitingLoop ?? isOuterIn(scope, text));
-  const hasCursor = nodesIn(position).some(({ start, end }) => isCursor(source.slice(start, end)));
-  return hasCursor ? [{ kind: 'cursor', object: source.slice(array.start, array.end) }] : [];
+/** Whether the debugger can stop each time before this child runs. */
+function isBreakable(child: AnyNode, parent: AnyNode): boolean {
+  if (/Statement$|^VariableDeclaration$/.test(child.type)) return true;
+  const { body, test, update } = Object(parent);
+  if (parent.type === 'ArrowFunctionExpression') return child === body;
+  return /^(For|While|DoWhile)Statement$/.test(parent.type) && (child === test || child === update);
 }
 
 /** Returns a function that finds what a node itself assigns to, without its children. */
@@ -153,8 +126,7 @@ function targetFinderFor(source: string): (node: AnyNode, scope: Scope) => Targe
 
   function inObject(node: AnyNode, scope: Scope, member?: MemberExpression): Targets {
     const object = textOf(node);
-    const isOwn = scope.newObjects.has(object) && !scope.isInWaitingLoop;
-    if (isOwn || coverageCounter.test(object)) return [];
+    if (scope.newObjects.has(object) || coverageCounter.test(object)) return [];
     if (!isPure(node)) return [{ kind: 'result', object }];
     if (member === undefined) return [{ kind: 'property', object, key: undefined }];
     const { property, computed } = member;
@@ -204,8 +176,7 @@ function targetFinderFor(source: string): (node: AnyNode, scope: Scope) => Targe
     return assignedBy(node).flatMap((target) => {
       if (target.type === 'MemberExpression') return inObject(target.object, scope, target);
       const name = textOf(target);
-      const isCaptured = scope.isInWaitingLoop && scope.carried!.captured.includes(name);
-      return scope.names.has(name) && !isCaptured ? [] : [{ kind: 'variable', name }];
+      return scope.names.has(name) ? [] : [{ kind: 'variable', name }];
     });
   }
 
@@ -225,19 +196,14 @@ export function sitesOf(program: AnyNode, source: string): ReadonlyMap<number, T
 
   /** `scope` is undefined outside functions, where code runs only once. */
   function visit(node: AnyNode, offset: number, scope: Scope | undefined): void {
-    const all = scope ? [...targetsIn(node, scope), ...cursorsIn(node, scope, source)] : [];
-    const found = all.map((target): Found => [offset, target]);
-    const locals = (isFunction(node) && scope?.carried?.sites) || [];
-    for (const [at, target] of [...locals, ...found, ...awaitedBy(node, source)])
-      sites.set(at, [...(sites.get(at) ?? []), target]);
-    const inner: Scope | undefined =
-      scope?.carried && isWaitingLoop(node) ? { ...scope, isInWaitingLoop: true } : scope;
+    for (const target of scope ? targetsIn(node, scope) : [])
+      sites.set(offset, [...(sites.get(offset) ?? []), target]);
     let previous = offset;
     for (const child of childrenOf(node)) {
       if (child.start === lastReturnEnd && child.start !== node.start)
         moved.set(child.start, moved.get(previous) ?? previous);
       previous = child.start;
-      const childScope = isFunction(child) ? scopeOf(child, node, source) : inner;
+      const childScope = isFunction(child) ? scopeOf(child, node) : scope;
       visit(child, isBreakable(child, node) ? child.start : offset, childScope);
     }
     if (node.type === 'ReturnStatement') lastReturnEnd = node.end;

@@ -1,9 +1,8 @@
 /** Logs an assignment that watched code is about to make. */
 import { types } from 'node:util';
 import { current, isRepeating } from '../work.ts';
-import { noteLink } from './blocked-jobs.ts';
-import { isPlain, isPlainObject } from './collections.ts';
-import { hasTakenJob, hasWokenWorker, noteHandOver } from './hand-over.ts';
+import { isPlainObject } from './collections.ts';
+import { endAtHandOver } from './hand-over.ts';
 import {
   type Change,
   changesOf,
@@ -11,14 +10,11 @@ import {
   logOf,
   noteChange,
   noteOthersAssignment,
-  noteTakersChange,
   setOwner,
 } from './undo-log.ts';
-import { isCalledForDatabase } from './watched-code.ts';
-import { isNode, isNumberOrText, isOfWorker, noteWorkersChange } from './workers-state.ts';
 
 /** A variable or a private field, which only the application's own code can reach. */
-export interface Accessor {
+interface Accessor {
   get(): unknown;
   set(value: unknown): void;
 }
@@ -117,15 +113,6 @@ function keyIn(object: object, key: unknown): PropertyKey | undefined {
 const valueAt = (object: object, key: PropertyKey, accessor?: Accessor): unknown =>
   accessor ? accessor.get() : Object.getOwnPropertyDescriptor(object, key)?.value;
 
-/** Whether the assignment empties an array of repetitions' jobs, or replaces one that holds any. */
-function takesJobs(object: object, key: PropertyKey | undefined, accessor?: Accessor): boolean {
-  const changes = changesOf(object);
-  if (key === undefined) return changes.length > 0;
-  const value = valueAt(object, key, accessor);
-  if (typeof value !== 'object' || value === null) return false;
-  return changesOf(value).length > 0 || changes.some((one) => one.key === key && !one.isOfTaker);
-}
-
 /** Whether both read one variable. Each call of a function has its own, under the same name. */
 function isSame({ get, set }: Accessor, other: Change['get']): boolean {
   const value = get();
@@ -136,55 +123,16 @@ function isSame({ get, set }: Accessor, other: Change['get']): boolean {
   return isMarked;
 }
 
-/**
- * Logs the assignment with which a worker empties or replaces a batch of plain data, since some of
- * its jobs may be the suite's. Returns false for any other assignment.
- */
-function noteTakenBatch(object: object, key?: PropertyKey, accessor?: Accessor): boolean {
-  const get = (): unknown => (key === undefined ? object : valueAt(object, key, accessor));
-  const batch = get();
-  if (!Array.isArray(batch)) return false;
-  const log = logOf(batch);
-  // Otherwise the batch would come back with the repetitions' jobs, or in two places.
-  const mayComeBack = !log.isReplaced && (log.changes.length === 0 || isShared(log));
-  if (key !== undefined) log.isReplaced = true;
-  if (!mayComeBack || !isPlain(batch)) return false;
-  const putBack = savedPlace(object, key, accessor, false);
-  const undo: Undo = (isShared) => Array.isArray(get()) && putBack(isShared);
-  noteTakersChange(logOf(object), { kind: 'assign', key, get: accessor?.get, undo });
-  return true;
-}
-
-/** Logs an assignment of any code but a repetition. */
+/** Handles an assignment of any code but a repetition. */
 function noteBackground(object: object, key: PropertyKey | undefined, accessor?: Accessor): void {
-  const isTaking = takesJobs(object, key, accessor);
-  if (isTaking) noteHandOver();
-  if (isTaking && noteTakenBatch(object, key, accessor)) return;
   const isHere = ({ get }: Change): boolean => accessor === undefined || isSame(accessor, get);
-  const isLogged = isTaking
-    ? key && isNode(valueAt(object, key, accessor))
-    : hasTakenJob() || hasWokenWorker();
-  if (key === undefined || !isLogged) return noteOthersAssignment(object, key, isHere);
-  const log = logOf(object);
-  const get = accessor?.get ?? ((): unknown => Reflect.get(object, key));
-  const before = get();
-  const earlier = log.changes.filter((change) => change.key === key && isHere(change));
-  // A count or a text may be the queue itself.
-  const isFilled = isNumberOrText(before) && earlier.some(({ isOfTaker }) => !isOfTaker);
-  if (isFilled && hasWokenWorker()) noteHandOver();
-  noteOthersAssignment(object, key, (change) => !isOfWorker(change) && isHere(change));
-  // An idle worker returns to the list from which a repetition has taken it.
-  const isListOfWaiters = earlier.some((one) => !one.isOfTaker && isNode(one.before));
-  if (hasTakenJob() && !isListOfWaiters)
-    noteLink(object, accessor === undefined && !(key in object), get);
-  const undo = savedPlace(object, key, accessor, false);
-  noteWorkersChange(log, { kind: 'assign', key, before, get: accessor?.get, undo }, earlier, get);
-}
-
-/** A woken worker may take jobs without changing their array, by moving a cursor over it. */
-export function noteCursor(array: unknown): undefined {
-  const isOfWoken = hasWokenWorker() && !isRepeating() && Array.isArray(array);
-  if (isOfWoken && changesOf(array).length > 0 && !isCalledForDatabase()) noteHandOver();
+  // The assignment may empty an array of jobs, or replace a value that holds any.
+  const value = key === undefined ? object : valueAt(object, key, accessor);
+  const isFromRepetition = changesOf(object).some((one) => one.key === key && isHere(one));
+  const isObject = typeof value === 'object' && value !== null;
+  const isTaken = isFromRepetition || changesOf(value).length > 0;
+  if (isObject && isTaken && isShared(logOf(object))) endAtHandOver();
+  noteOthersAssignment(object, key, isHere);
 }
 
 export function noteAssignment([object, rawKey, accessor, isOuter = false]: Assignment): void {
@@ -197,12 +145,11 @@ export function noteAssignment([object, rawKey, accessor, isOuter = false]: Assi
   if (isOuter && key === undefined) log.isOuter = true;
   const isSaved = log.changes.some((change) => change.kind === 'assign' && !change.key);
   const save = (): Undo => savedPlace(object, key, accessor, isOuter);
-  const before = key === undefined ? undefined : valueAt(object, key, accessor);
   const isNeeded = key !== undefined || !isSaved;
   noteChange(
     log,
     work,
-    isNeeded ? { kind: 'assign', key, before, get: accessor?.get, undo: save() } : undefined,
+    isNeeded ? { kind: 'assign', key, get: accessor?.get, undo: save() } : undefined,
   );
 }
 

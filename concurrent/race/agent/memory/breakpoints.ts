@@ -12,18 +12,10 @@ import { requireNoBundle } from '../source-lines.ts';
 import { pathOf } from '../source-maps.ts';
 import { current, isRepeating, type Method } from '../work.ts';
 import type { Target } from './assignment-sites.ts';
-import {
-  type Accessor,
-  type Assignment,
-  noteAssignment,
-  noteCursor,
-  noteTree,
-} from './assignments.ts';
-import { noteAwaitedItem, noteOuter } from './collections.ts';
+import { type Assignment, noteAssignment, noteTree } from './assignments.ts';
+import { noteOuter } from './collections.ts';
 import { guardIterator } from './hidden-state.ts';
 import { hasLateModules, noteLateModule } from './late-modules.ts';
-import type { LocalTarget } from './local-sites.ts';
-import { noteLocal } from './locals.ts';
 import { Hits } from './long-loops.ts';
 import {
   isOfSuite,
@@ -74,19 +66,11 @@ const ask = <T>(method: string, parameters?: object): T =>
   askInspector(session!, method, parameters);
 
 /** An expression for the `Assignment`. Its own variables must hide none of the application's. */
-function expressionOf(
-  target: Exclude<Target, { kind: 'result' }>,
-  index: number,
-  at: number,
-): string {
+function expressionOf(target: Exclude<Target, { kind: 'result' }>): string {
   const object = `${hookName}Object`;
   const value = `${hookName}Value`;
   const accessorOf = (place: string): string =>
     `{ get: () => ${place}, set: (${value}) => { ${place} = ${value}; } }`;
-  if (target.kind === 'local')
-    return `() => ${hookName}.local(${index}, ${at}, ${accessorOf(target.local.name)})`;
-  if (target.kind === 'awaited')
-    return `() => ${hookName}.awaited(${target.object}, '${target.method}')`;
   if (target.kind === 'borrowed')
     return `() => ${hookName}.borrowed(${target.method}, ${target.object})`;
   if (target.kind === 'property')
@@ -103,9 +87,7 @@ function arm(breakpoint: Breakpoint): void {
   const { site, index, id } = breakpoint;
   if (id !== undefined) return;
   const { location, targets } = site;
-  const expressions = targets.flatMap((one, at) =>
-    one.kind === 'result' ? [] : expressionOf(one, index, at),
-  );
+  const expressions = targets.flatMap((one) => (one.kind === 'result' ? [] : expressionOf(one)));
   const condition = `${hookName}(${index}, [${expressions}])`;
   try {
     const { breakpointId } = ask<Debugger.SetBreakpointReturnType>('Debugger.setBreakpoint', {
@@ -153,8 +135,6 @@ function hitsOf(breakpoint: Breakpoint): Hits {
 function onHit(index: number, expressions: readonly Expression[]): boolean {
   const breakpoint = breakpoints[index]!;
   const { site } = breakpoint;
-  const isNeedless =
-    isRepeating() && site.targets.every(({ kind }) => kind === 'local' || kind === 'cursor');
   let mustStop = false;
   noting(() => {
     // A module stays loaded, so it must keep what it has set up.
@@ -164,7 +144,7 @@ function onHit(index: number, expressions: readonly Expression[]): boolean {
     mustStop = !isForDatabase && expressions.length < site.targets.length;
   });
   // A hit counts even if the agent has caused it, as by reading a stack through a source map.
-  unnoted(() => hitsOf(breakpoint).count(isNeedless) && remove(breakpoint));
+  unnoted(() => hitsOf(breakpoint).count() && remove(breakpoint));
   return mustStop;
 }
 
@@ -199,12 +179,6 @@ const hook = Object.assign(onHit, {
     noteOuter(object);
     return hook.bytes(object);
   },
-  local(index: number, at: number, accessor: Accessor): undefined {
-    const { site } = breakpoints[index]!;
-    noteLocal(site, site.targets[at] as LocalTarget, accessor);
-  },
-  awaited: noteAwaitedItem,
-  cursor: noteCursor,
   iterator: guardIterator,
   tree: noteTree,
   borrowed: ({ name }: Method, object: unknown): Assignment | undefined =>

@@ -2,22 +2,17 @@
 import { EventEmitter, getEventListeners } from 'node:events';
 import { types } from 'node:util';
 import { databaseSockets } from '../outside-calls.ts';
-import { current, isRepeating, type Method, type Work } from '../work.ts';
-import { noteWaiters, noteWoken } from './blocked-jobs.ts';
-import { hasHandedOver, hasTakenJob, noteHandOver, noteTakenWaiter } from './hand-over.ts';
+import { current, type Method, type Work } from '../work.ts';
+import { endAtHandOver } from './hand-over.ts';
 import {
   type Change,
   changesOf,
-  growthOf,
   isShared,
   logOf,
   noteChange,
-  noteFailure,
   noteOthersCall,
-  noteTakersChange,
   noting,
   setOwner,
-  sizeOf,
 } from './undo-log.ts';
 import { callerKind, isCalledByWatchedCode } from './watched-code.ts';
 
@@ -49,7 +44,7 @@ export function isPlainObject(value: object): boolean {
 }
 
 /** Whether a value is data, as in JSON. A package's other values may be its own resources. */
-export function isPlain(value: unknown, depth = 0): boolean {
+function isPlain(value: unknown, depth = 0): boolean {
   if (typeof value === 'function' || depth > plainDepthMax) return false;
   if (!isObject(value) || types.isDate(value) || ArrayBuffer.isView(value)) return true;
   if (!isPlainObject(value) && !Array.isArray(value)) return false;
@@ -65,13 +60,6 @@ function isConnection(value: unknown, depth = 0): boolean {
   const isLayer = (field: unknown): boolean =>
     !types.isProxy(field) && field instanceof EventEmitter;
   return depth < layersMax && fields.some((one) => isLayer(one) && isConnection(one, depth + 1));
-}
-
-/** A function, or a record of nothing but functions, such as `{ resolve, reject }`. */
-function isWaiter(value: unknown): boolean {
-  const isRecord = isObject(value) && !types.isProxy(value) && isPlainObject(value);
-  const parts = isRecord ? Object.values(value) : [value];
-  return parts.length > 0 && parts.every((part) => typeof part === 'function');
 }
 
 function removeFrom(array: unknown[], items: readonly unknown[], isAtEnd: boolean): void {
@@ -92,11 +80,8 @@ const addingToArray =
 const splicing: Describer = (array: unknown[], [start = 0, count = array.length, ...added]) => {
   const at = Number(start) < 0 ? Math.max(0, array.length + Number(start)) : Number(start);
   const taken = array.slice(at, at + Math.max(0, Number(count)));
-  const waiter = taken.length > 0 && taken.every(isWaiter) ? noteTakenWaiter() : undefined;
   function undo(): void {
     removeFrom(array, added, true);
-    // A worker that has been woken no longer waits there.
-    if (hasHandedOver() && waiter?.isAsleep === false) return;
     for (const item of [...taken, ...array.splice(at)]) array.push(item);
   }
   return { kind: taken.length > 0 ? 'take' : 'add', items: [...taken, ...added], undo };
@@ -156,27 +141,9 @@ const unlistening: Describer = (emitter: EventEmitter, args) => {
   return found && { kind: 'take', items: [found], event, undo };
 };
 
-const dispatching: Describer = (target, [event]) => void noteWoken(target, Object(event).type);
-
 /** Must be called before watched code changes a collection that is likely to outlive a request. */
 export function noteOuter(object: object): void {
   if (isCollection(object)) logOf(object).isOuter = true;
-}
-
-/**
- * Must be called before a call such as `batch.push(await nextJob())`. A worker that has waited from
- * before the race calls the method that is not patched, so its collection is cut back to this size.
- */
-export function noteAwaitedItem(collection: unknown, method: string): undefined {
-  if (!isCollection(collection) || isRepeating() || !hasTakenJob()) return;
-  const size = sizeOf(collection);
-  const undo = (): void => {
-    if (Array.isArray(collection))
-      collection.splice(method === 'push' ? size : 0, collection.length - size);
-    else for (const key of [...collection.keys()].slice(size)) collection.delete(key);
-  };
-  const log = logOf(collection);
-  if (log.isOld) noteTakersChange(log, { kind: 'assign', key: 'length', undo });
 }
 
 function note(target: object, work: Work, effect: Effect | undefined): void {
@@ -196,57 +163,17 @@ function note(target: object, work: Work, effect: Effect | undefined): void {
   setOwner(log, isLeftAlone ? 'other' : caller);
 }
 
-/** A worker that waits leaves a function, a promise, or a record of functions. */
-const mayHoldJob = (value: unknown): boolean =>
-  isObject(value) &&
-  !types.isPromise(value) &&
-  !isConnection(value) &&
-  Object.values(value).some((field) => isObject(field) || typeof field === 'string');
-
-/**
- * A worker with a repetition's job may pass it on, or take the suite's jobs too, as in one batch.
- * Both are undone for plain data. Anything else that it adds may be awaited, so it can only be
- * reported, unless a worker has taken that batch. A worker's own records do not pile up as jobs do.
- */
-function takersChange(collection: object, effect: Effect): Change | undefined {
-  if (isPlain(effect.items)) return effect;
-  if (effect.kind === 'take') return undefined;
-  const log = logOf(collection);
-  function undo(): void {
-    if (!log.isReplaced && growthOf(collection) > (log.isOld ? 0 : 1))
-      noteFailure('a background task has passed the job of a repetition on to another queue');
-  }
-  return effect.items.some(mayHoldJob) ? { ...effect, undo } : undefined;
-}
-
-/** The value if it is an array, or else the arrays in its fields if it is a record. */
-function batchesIn(value: unknown): readonly unknown[][] {
-  if (!isObject(value) || types.isProxy(value)) return [];
-  const fields = isPlainObject(value) ? Object.values(Object.getOwnPropertyDescriptors(value)) : [];
-  return [value, ...fields.map((field) => field.value)].filter(Array.isArray);
-}
-
+/** Handles a call of any code but a repetition. */
 function noteOthers(target: object, effect: Effect | undefined): void {
-  const changes = changesOf(target);
-  const waiters = effect?.kind === 'add' && hasTakenJob() ? effect.items.filter(isWaiter) : [];
-  if (waiters.length > 0 && callerKind(agentFrames) === 'watched')
-    noteWaiters(target, waiters, effect!.event);
-  const batches = effect?.items.flatMap(batchesIn) ?? [];
-  // A batch that a worker stores is new, but it outlives a request.
-  const storesBatch = effect?.kind === 'add' && batches.length > 0 && logOf(target).isOld;
-  if (storesBatch && callerKind(agentFrames) === 'watched') batches.forEach(noteOuter);
   if (effect?.kind === 'take' && effect.event === undefined) {
+    const changes = changesOf(target);
     const added = new Set(changes.flatMap(({ kind, items }) => (kind === 'add' ? items : [])));
-    const hasJob =
-      effect.items.some((item) => added.has(item)) ||
-      batches.some((one) => changesOf(one).length > 0);
-    if (hasJob && callerKind(agentFrames) === 'watched') noteHandOver();
+    const hasJob = effect.items.some(
+      (item) => added.has(item) || (Array.isArray(item) && changesOf(item).length > 0),
+    );
+    if (hasJob && isShared(logOf(target)) && callerKind(agentFrames) === 'watched') endAtHandOver();
   }
-  const isOfTaker = effect !== undefined && hasTakenJob() && isShared(logOf(target));
-  const change = isOfTaker ? takersChange(target, effect) : undefined;
-  const isLogged = change !== undefined && callerKind(agentFrames) === 'watched';
-  if (isLogged) noteTakersChange(logOf(target), change);
-  if (!isLogged || change !== effect) noteOthersCall(target);
+  noteOthersCall(target);
 }
 
 function watch(prototype: object, describers: Record<string, Describer>): void {
@@ -260,7 +187,6 @@ function watch(prototype: object, describers: Record<string, Describer>): void {
       noting(() => {
         const work = current.getStore();
         const effect = describe(this as never, args);
-        if (effect?.kind === 'take' && effect.items.some(isWaiter)) noteWoken(this, effect.event);
         if (work?.isRepetition) note(this, work, effect);
         else noteOthers(this, effect);
       });
@@ -296,10 +222,7 @@ export function watchCollections(globals: typeof globalThis): void {
     off: unlistening,
     removeListener: unlistening,
   });
-  watch(EventTarget.prototype, {
-    addEventListener: listening('removeEventListener'),
-    dispatchEvent: dispatching,
-  });
+  watch(EventTarget.prototype, { addEventListener: listening('removeEventListener') });
 }
 
 export function unwatchCollections(): void {

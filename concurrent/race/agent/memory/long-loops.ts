@@ -14,8 +14,6 @@ const hitsMax = {
   application: { first: 10_000, later: 1000 },
   package: { first: 1000, later: 200 },
 };
-/** The limit for a repetition's hits of a statement that is watched only for workers. */
-const needlessHitsMax = 100;
 
 /** The hits of one statement in one repetition. */
 export class Hits {
@@ -23,7 +21,6 @@ export class Hits {
   #countMax: number;
   readonly #objects = new Set<unknown>();
   #count = 0;
-  #needlessCount = 0;
   /** The last object that was new to the statement, if it came in the second half of the hits. */
   #lateObject: unknown;
 
@@ -41,8 +38,7 @@ export class Hits {
   }
 
   /** Returns true at the hit from which the statement is to be left alone. */
-  count(isNeedless: boolean): boolean {
-    if (isNeedless) return ++this.#needlessCount === needlessHitsMax;
+  count(): boolean {
     if (++this.#count !== this.#countMax) return false;
     for (const object of this.#objects) noteAssignment([object, undefined]);
     noteLongLoop(this.#lateObject, this.#file);

@@ -4,32 +4,52 @@
  * replaced with a function that makes native promises, and wraps their `resolve` and `reject`.
  */
 import events from 'node:events';
-import { isRepeating, type Method, patch, withMethod } from '../work.ts';
-import { deferWakeUp, isWatchingHandOvers } from './hand-over.ts';
-import { isOlderThanRace, now } from './sleeps.ts';
-import { isCalledByWatchedCode } from './watched-code.ts';
+import { saveCallers } from '../source-lines.ts';
+import { current, isRepeating, type Method, patch, type Work, withMethod } from '../work.ts';
+import { isLogging, unnoted } from './undo-log.ts';
+import { isCalledByWatchedCode, isWatchedAt } from './watched-code.ts';
+import { noteKeptAsleep, raceNumber } from './workers.ts';
 
-const usedResolvers = new WeakSet<object>();
+/** A promise that a repetition has made, and that is not settled. */
+interface Pending {
+  readonly work: Work;
+  readonly callers: () => readonly string[];
+  readonly fail: (error: Error) => void;
+}
+
+/** Enough to see the caller of `new Promise`, `Promise.withResolvers` or `events.once`. */
+const callersMax = 6;
 const patched = new WeakSet<object>();
+let pending = new Set<Pending>();
 
-export const isUsedResolver = (value: unknown): boolean => usedResolvers.has(value as object);
+/**
+ * Rejects the promises that watched code has made in repetitions. A repetition that waits for a
+ * worker then ends, and gives back what it holds, such as a connection of the pool.
+ */
+export function rejectPromises(): void {
+  const error = new Error('lockstep race: a repeated request may not wait for a background task');
+  for (const { work, callers, fail } of pending)
+    if (isWatchedAt(callers())) current.run(work, fail, error);
+  forgetPromises();
+}
 
-function deferring(promise: object | undefined, settlers: readonly Method[]): readonly Method[] {
-  const made = { beganAt: now() };
+export function forgetPromises(): void {
+  pending = new Set();
+}
+
+/** Wraps the functions that settle one promise. `fail` rejects it, if that is possible. */
+function guarding(settlers: readonly Method[], fail?: Pending['fail']): readonly Method[] {
+  const work = current.getStore();
+  const madeInRace = work?.isRepetition ? raceNumber() : undefined;
+  const own = work?.isRepetition && fail && { work, callers: saveCallers(1, callersMax), fail };
+  if (own) unnoted(() => pending.add(own));
   let isSettled = false;
-  return settlers.map((settle) => {
-    function resolver(...values: unknown[]): void {
-      const isWakeUp = !isSettled && isRepeating() && isOlderThanRace(made);
-      if (isWakeUp && isWatchingHandOvers() && isCalledByWatchedCode())
-        deferWakeUp(promise, () => run(values));
-      else run(values);
-    }
-    function run(values: readonly unknown[]): void {
-      isSettled = true;
-      if (isWatchingHandOvers()) usedResolvers.add(resolver);
-      settle(...values);
-    }
-    return resolver;
+  return settlers.map((settle) => (...values: unknown[]) => {
+    const isWakeUp = !isSettled && isRepeating() && madeInRace !== raceNumber();
+    if (isWakeUp && isLogging() && isCalledByWatchedCode()) return noteKeptAsleep();
+    isSettled = true;
+    if (own) unnoted(() => pending.delete(own));
+    settle(...values);
   });
 }
 
@@ -43,7 +63,11 @@ export function wrapResolvers(globals: typeof globalThis): void {
     if (typeof executor !== 'function') return Reflect.construct(Native, [executor], target);
     let settlers: readonly Method[] = [];
     const promise = Reflect.construct(Native, [(...both: Method[]) => (settlers = both)], target);
-    const [resolve, reject] = deferring(promise, settlers);
+    const [resolve, reject] = guarding(settlers, (error) => {
+      // Nothing may be waiting for this promise.
+      Native.prototype.catch.call(promise, () => {});
+      settlers[1]!(error);
+    });
     try {
       executor(resolve, reject);
     } catch (error) {
@@ -77,8 +101,9 @@ export function wrapOnceListeners(): void {
         emitter.removeListener(event, wrapper);
         listener(...values);
       };
+      const [guarded] = guarding([settle], event === 'error' ? settle : undefined);
       // With this property, `removeListener` finds the wrapper.
-      const wrapper = Object.assign(deferring(undefined, [settle])[0]!, { listener });
+      const wrapper = Object.assign(guarded!, { listener });
       emitter.on(event, wrapper);
     }
     return once(emitter instanceof events ? withMethod(emitter, 'once', listen) : emitter, ...rest);

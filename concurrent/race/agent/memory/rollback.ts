@@ -2,48 +2,39 @@
  * Undoes what repetitions have changed in the application's memory. A job that they left there
  * could be sent at any later time and in any way, and nothing would tell it from one of the suite.
  */
-import { createHook, executionAsyncResource } from 'node:async_hooks';
 import type http from 'node:http';
 import timers from 'node:timers';
 import { cutOff } from '../strays.ts';
-import { current, isRepeating } from '../work.ts';
+import { current } from '../work.ts';
 import { ageObjects, prepareAging } from './age.ts';
-import { hasBlockedJobs } from './blocked-jobs.ts';
 import { setBreakpoints, unwatchAssignments, watchAssignments } from './breakpoints.ts';
 import { unwatchCollections, watchCollections } from './collections.ts';
-import { dropWakeUps, endHandOvers, isWatchingHandOvers, watchHandOvers } from './hand-over.ts';
+import { reportHandOversTo } from './hand-over.ts';
 import { guardHiddenState, unguardHiddenState } from './hidden-state.ts';
 import { unloadBrokenModules } from './late-modules.ts';
-import { bypassFakeTimers, clearTimers, forgetTakersTimers } from './timers.ts';
-import { noteFailure, undoChanges } from './undo-log.ts';
-import { findBusyWorkers, markWaitsWithJobs, watchWaits } from './waits.ts';
+import { forgetPromises } from './resolvers.ts';
+import { bypassFakeTimers, clearTimers, hasPendingTimers } from './timers.ts';
+import { noteFailure, setLogging, undoChanges, undoSharedChanges } from './undo-log.ts';
+import { type IsOutside, watchCallbacks, watchWakeUps } from './wake-ups.ts';
 import { restoreWasm, saveWasm } from './wasm.ts';
-import { releaseWorkers, stopWorkers } from './workers.ts';
-import { forgetWorkersChanges } from './workers-state.ts';
+import { isWorkerKeptAsleep, releaseWorkers, stopWorkers } from './workers.ts';
 
 /** The real function, which is saved at the start because a test may replace it. */
 const { setImmediate } = timers;
-const waitingFailure = 'a background task keeps waiting with the job of a repetition';
-/** Node's operations that end by themselves, such as reading a file. A connection outlives them. */
-const operationTypes = /REQ|^(ZLIB|Immediate)$/;
-const operations = new WeakSet<object>();
 
 /** The number of the race's last run. It is undefined until the first one. */
 let lastRun: number | undefined;
 /** The globals of the service that was raced last. */
 let globals: typeof globalThis;
+/** Whether memory has been put back for a worker since the last run began. */
+let isDisturbed = false;
 /** Tells the command that some memory could not be put back. */
 let reportDamage: (reason: string) => void;
 
-function fail(reason: string): void {
-  cutOff();
-  reportDamage(reason);
-}
-
-function watch(onHandOver?: () => void): void {
+function watch(): void {
+  setLogging(true);
   watchAssignments(globals);
   watchCollections(globals);
-  watchHandOvers(onHandOver);
   guardHiddenState(globals);
   bypassFakeTimers(globals);
 }
@@ -52,33 +43,18 @@ function watch(onHandOver?: () => void): void {
 function watchLateRepetition(): void {
   prepareAging();
   ageObjects();
-  watch(() => fail('a repetition has given a job to a background task after its race'));
+  watch();
   current.run(undefined, () => setImmediate(() => lastRun ?? unwatchMemory()));
 }
 
-/** Sees a repetition go on through a callback, as waits.ts does for a promise. */
-const callbackHook = createHook({
-  init(_id, type, _trigger, resource) {
-    if (isRepeating() && operationTypes.test(type)) operations.add(resource);
-  },
-  before() {
-    if (!isWatchingHandOvers() && operations.has(executionAsyncResource())) watchLateRepetition();
-  },
-});
-
 /** Must be called at the start. */
-export function watchLateWork(report: typeof reportDamage): void {
+export function watchLateWork(report: typeof reportDamage, isOutside: IsOutside): void {
   reportDamage = report;
-  watchWaits({
-    onLateRepetition: watchLateRepetition,
-    onLateJob: () => fail(waitingFailure),
-    onDueLocals() {
-      if (!isWatchingHandOvers()) watchAssignments(globals);
-      return () => {
-        if (!isWatchingHandOvers()) unwatchAssignments();
-      };
-    },
-  });
+  reportHandOversTo(report);
+  const onWorker = (): void => {
+    if (undoSharedChanges()) isDisturbed = true;
+  };
+  watchWakeUps({ onLateRepetition: watchLateRepetition, onWorker }, isOutside);
 }
 
 /** Jest runs the service in a context that has its own `Array`, `Map` and `Set`. */
@@ -105,26 +81,37 @@ export function watchMemory(server: http.Server, run: number): void {
   if (lastRun === undefined) {
     stopWorkers();
     saveWasm();
-    callbackHook.enable();
+    watchCallbacks();
   }
-  if (run !== lastRun) ageObjects();
+  if (run !== lastRun) {
+    isDisturbed = false;
+    ageObjects();
+  }
   lastRun = run;
   globals = globalsOf(server);
   watch();
 }
 
+export const wasRunDisturbed = (): boolean => isDisturbed;
+
+/** Whether a silent repetition probably waits for a worker, and not for a timer of its own. */
+export const mayWaitForWorker = (): boolean =>
+  isDisturbed || (isWorkerKeptAsleep() && !hasPendingTimers());
+
 /** Undoes the changes so far. */
 export function rollBackMemory(): void {
   clearTimers();
-  dropWakeUps();
-  findBusyWorkers();
   const lasting = unloadBrokenModules();
   if (lasting !== undefined)
     noteFailure(
       `only a repetition has loaded ${lasting}, which may have opened a file or started an interval. Load it at the start`,
     );
   const failure = undoChanges();
-  if (failure !== undefined) fail(failure);
+  if (failure === undefined) return;
+  cutOff();
+  reportDamage(
+    `${failure}. It may hold jobs of repeated requests, so its later calls to other services and its writes to files were refused`,
+  );
 }
 
 /** As `rollBackMemory`, for the last time in a race. Must be called before the suite goes on. */
@@ -132,13 +119,10 @@ export function unwatchMemory(): void {
   unwatchAssignments();
   unwatchCollections();
   unguardHiddenState();
-  const sleepsWithJob = forgetTakersTimers();
-  if (hasBlockedJobs() || sleepsWithJob) noteFailure(waitingFailure);
   rollBackMemory();
-  forgetWorkersChanges();
-  markWaitsWithJobs();
   restoreWasm();
+  forgetPromises();
   lastRun = undefined;
-  endHandOvers();
+  setLogging(false);
   releaseWorkers('ending');
 }

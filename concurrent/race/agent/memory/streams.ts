@@ -7,7 +7,6 @@ import { Duplex, Readable, Writable } from 'node:stream';
 import { isApplicationOnStack } from '../source-lines.ts';
 import { isRaceRunning } from '../strays.ts';
 import { dropWrite, isRepeating, type Method, patch, withMethod } from '../work.ts';
-import { hasTakenJob } from './hand-over.ts';
 import { callerKind } from './watched-code.ts';
 
 /** The streams and other emitters that were made during races. They belong to one request. */
@@ -30,9 +29,7 @@ function dropInOlderStreams(prototype: object, name: string, isOfAnyCode = false
     (add) =>
       function (...args) {
         const isDropped =
-          (isRepeating() || hasTakenJob()) &&
-          !newEmitters.has(this) &&
-          (isOfAnyCode || callerKind(1) === 'watched');
+          isRepeating() && !newEmitters.has(this) && (isOfAnyCode || callerKind(1) === 'watched');
         return isDropped ? dropWrite(args) : add.apply(this, args);
       },
   );

@@ -2,16 +2,11 @@
  * The timers that the application's code sets in repetitions. One that fired after the rollback
  * could leave a job in memory, so they all fire early, at the end of the race. Clearing them would
  * not do, because the code that waits for one may hold a lock or a place in a package's queue.
- * The timers of a worker that has taken a repetition's job fire early too, and are never cleared.
  */
 import timers from 'node:timers';
 import { current, isRepeating, type Method, patch, type Work } from '../work.ts';
-import { hasTakenJob, passMarkOn } from './hand-over.ts';
 import { noteResource } from './late-modules.ts';
-import { areIdle, type Sleep } from './sleeps.ts';
-import { noteFailure } from './undo-log.ts';
 import { callerKind } from './watched-code.ts';
-import { releaseTakers } from './workers.ts';
 
 /** The real functions, which are saved at the start because they are patched later. */
 const { clearTimeout, setTimeout: realTimeout } = timers;
@@ -21,14 +16,6 @@ const timeouts = new Set<NodeJS.Timeout>();
 const unawaited = new Set<NodeJS.Timeout>();
 /** For each repetition: the length of the timer that it has cleared last. */
 const clearedLengths = new WeakMap<Work, unknown>();
-
-const takersTimeouts = new Map<NodeJS.Timeout, Sleep>();
-/** The length of the suite's timer that such a worker has cleared, until it sets an equal one. */
-let lengthClearedByTaker: unknown;
-/** How often those timers have fired early since a worker's call was last refused. */
-let roundsSinceRefusal = Infinity;
-/** A worker whose call was refused within so many rounds is taken to be retrying it. */
-const retryRounds = 5;
 
 /** The agent's timer functions, which a test may later replace with fake ones. */
 const ownTimers = new Map<string, Method>();
@@ -58,36 +45,14 @@ export function noteTimer(timer: NodeJS.Timeout, kind: 'timeout' | 'interval'): 
   (kind === 'interval' || isReplacement ? unawaited : timeouts).add(timer);
 }
 
-/**
- * Whether a worker that may hold a repetition's job is setting a timer. A debounce does not
- * count, because the suite's own jobs wait for it. The patched function must call this directly.
- */
-export function isOfTaker(millis: number): boolean {
-  if (isRepeating() || !hasTakenJob() || callerKind(2) !== 'watched') return false;
-  passMarkOn();
-  if (millis !== lengthClearedByTaker) return true;
-  lengthClearedByTaker = undefined;
-  return false;
-}
-
-export function noteTakersTimer(timer: NodeJS.Timeout, sleep: Sleep): void {
-  if (sleep.isTakers) takersTimeouts.set(timer, sleep);
-}
-
-/** Must be called when a race refuses a call that belongs to no request. */
-export function noteRefusal(): void {
-  if (hasTakenJob()) roundsSinceRefusal = 0;
-}
-
 /** As `noteTimer`, for the `setTimeout` of `node:timers/promises`. Returns the promise to await. */
-export function noteSleep(setTimeout: Method, args: unknown[], sleep: Sleep): Promise<unknown> {
-  if (!sleep.isTakers && !isOfRepeatedApplication(2)) return setTimeout(...args);
+export function noteSleep(setTimeout: Method, args: unknown[]): Promise<unknown> {
+  if (!isOfRepeatedApplication(2)) return setTimeout(...args);
   const [millis, value, options] = args;
   return new Promise((resolve, reject) => {
     const timer = realTimeout(resolve, Number(millis), value);
     if (Object(options).ref === false) timer.unref();
-    if (sleep.isTakers) noteTakersTimer(timer, sleep);
-    else timeouts.add(timer);
+    timeouts.add(timer);
     // Node's own timeout fails if its signal is aborted.
     setTimeout(millis, value, { ...Object(options), ref: false }).catch((error: unknown) => {
       clearTimeout(timer);
@@ -103,12 +68,7 @@ export function noteSleep(setTimeout: Method, args: unknown[], sleep: Sleep): Pr
 export function protectTimersIn(object: object): void {
   for (const name of ['clearTimeout', 'clearInterval'])
     patch(object, name, (clear) => (timer) => {
-      if (Object(timer) !== timer) return clear(timer);
-      if (!isOfRepeatedApplication(1)) {
-        const isOfSuite = isPending(timer) && !takersTimeouts.has(timer);
-        if (isOfSuite && hasTakenJob()) lengthClearedByTaker = lengthOf(timer);
-        return clear(timer);
-      }
+      if (Object(timer) !== timer || !isOfRepeatedApplication(1)) return clear(timer);
       clearedLengths.set(current.getStore()!, lengthOf(timer));
       if (timeouts.has(timer) || unawaited.has(timer)) clear(timer);
     });
@@ -134,31 +94,14 @@ export function bypassFakeTimers(globals: object): void {
 }
 
 /** Makes the pending timeouts fire at once, the shortest first. Returns whether there were any. */
-function fire(timers: Iterable<NodeJS.Timeout>): boolean {
-  const pending = [...timers].filter(isPending);
+export function fireTimers(): boolean {
+  const pending = [...timeouts].filter(isPending);
   pending.sort((one, other) => Number(lengthOf(one)) - Number(lengthOf(other)));
   for (const timer of pending) restart(timer, 1);
   return pending.length > 0;
 }
 
-export const fireTimers = (): boolean => fire(timeouts);
-
-export function fireTakersTimers(millisMax: number): boolean {
-  roundsSinceRefusal++;
-  releaseTakers(millisMax);
-  return fire([...takersTimeouts.keys()].filter((timer) => Number(lengthOf(timer)) <= millisMax));
-}
-
-/** Returns whether a worker sleeps with a job. Must be called after the last `fireTakersTimers`. */
-export function forgetTakersTimers(): boolean {
-  const sleeps = [...takersTimeouts].flatMap(([timer, sleep]) => (isPending(timer) ? sleep : []));
-  if (roundsSinceRefusal < retryRounds && sleeps.length > 0)
-    noteFailure('a background task keeps retrying the job of a repetition');
-  takersTimeouts.clear();
-  lengthClearedByTaker = undefined;
-  roundsSinceRefusal = Infinity;
-  return !areIdle(sleeps);
-}
+export const hasPendingTimers = (): boolean => [...timeouts].some(isPending);
 
 export function clearTimers(): void {
   for (const timer of [...timeouts, ...unawaited]) clearTimeout(timer);

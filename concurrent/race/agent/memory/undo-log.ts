@@ -4,11 +4,8 @@
  * cache. So most changes of an object are undone only if it is *shared*: known to outlive a
  * request, as it does if it is older than the run, or if two repetitions change it.
  */
-import { types } from 'node:util';
 import type { Work } from '../work.ts';
 import { isOld } from './age.ts';
-import { hasHandedOver, hasTakenJob, isSpentSignal } from './hand-over.ts';
-import { isUsedResolver } from './resolvers.ts';
 import type { Owner } from './watched-code.ts';
 
 export interface Change {
@@ -16,16 +13,10 @@ export interface Change {
   readonly kind: 'assign' | 'add' | 'take';
   /** What is assigned. It is undefined if any property may be. */
   readonly key?: PropertyKey | undefined;
-  /** The value that a repetition replaces. */
-  readonly before?: unknown;
   /** The values that a method adds or takes. */
   readonly items?: readonly unknown[];
   /** Reads the variable or private field that is assigned. */
   readonly get?: (() => unknown) | undefined;
-  /** Whether a worker has made it, after it has taken a repetition's job. See hand-over.ts. */
-  readonly isOfTaker?: true;
-  /** False while that worker has yet to take its job, as it may never do. */
-  readonly hasJob?: () => boolean;
   readonly undo: (isShared: boolean) => void;
 }
 
@@ -42,8 +33,8 @@ export interface Log {
   isOuter?: true;
   /** Whether it has been saved whole, with all that it leads to. */
   isInSavedTree?: true;
-  /** Whether it is a batch of jobs that a worker has replaced with another. */
-  isReplaced?: true;
+  /** Whether it is a collection that other code has changed after a repetition. */
+  isChangedByOthers?: true;
   /** The file of a long loop that has probably changed more objects like this one, unwatched. */
   longLoop?: string;
   /** Whose code changes the object. Only a collection's methods can be called by other code. */
@@ -55,13 +46,19 @@ export interface Log {
 }
 
 let logs = new WeakMap<object, Log>();
-/** The collections that other code than a repetition has changed, each with its size before. */
-let changedByOthers = new WeakMap<object, number>();
 /** The logs that have an owner whose changes can be undone. */
 const due = new Set<Log>();
 let isNoting = false;
+let isOn = false;
 /** Why some changes have not been logged. */
 let gap: string | undefined;
+
+/** Whether changes are logged, as they are during a race and while a late repetition runs. */
+export const isLogging = (): boolean => isOn;
+
+export function setLogging(value: boolean): void {
+  isOn = value;
+}
 
 /** Runs an action of the agent, whose own changes are not logged. */
 export function unnoted<T>(action: () => T): T {
@@ -79,20 +76,13 @@ export function noting(action: () => void): void {
   if (!isNoting) unnoted(action);
 }
 
-/** What repetitions have done to a value, and workers with their jobs. */
+/** What repetitions have done to a value. */
 export const changesOf = (value: unknown): readonly Change[] =>
-  logs.get(value as object)?.changes.filter(({ hasJob }) => hasJob?.() ?? true) ?? [];
+  logs.get(value as object)?.changes ?? [];
 
 export function logOf(target: object): Log {
   if (!logs.has(target)) logs.set(target, { target, changes: [], isOld: isOld(target) });
   return logs.get(target)!;
-}
-
-/** Logs a change with which a worker may have passed a repetition's job on. */
-export function noteTakersChange(log: Log, change: Change): Change {
-  log.changes.push({ ...change, isOfTaker: true });
-  setOwner(log, 'watched');
-  return log.changes.at(-1)!;
 }
 
 export function noteChange(log: Log, work: Work, change: Change | undefined): void {
@@ -130,23 +120,13 @@ export function noteOthersAssignment(
   const log = logs.get(target);
   const mayOverwrite = (change: Change): boolean =>
     change.kind === 'assign' &&
-    !(change.isOfTaker && hasTakenJob()) &&
     (key === undefined || (change.key ?? key) === key) &&
     isSamePlace(change);
   if (log !== undefined) log.changes = log.changes.filter((change) => !mayOverwrite(change));
 }
 
-export function sizeOf(collection: object): number {
-  if (Array.isArray(collection)) return collection.length;
-  return types.isMap(collection) || types.isSet(collection) ? collection.size : 0;
-}
-
-/** By how many items a collection has grown since other code first changed it in this race. */
-export const growthOf = (collection: object): number =>
-  sizeOf(collection) - changedByOthers.get(collection)!;
-
 export function noteOthersCall(collection: object): void {
-  if (!changedByOthers.has(collection)) changedByOthers.set(collection, sizeOf(collection));
+  if (changesOf(collection).length > 0) logOf(collection).isChangedByOthers = true;
   noteOthersAssignment(collection, 'length');
 }
 
@@ -154,28 +134,16 @@ export function noteOthersCall(collection: object): void {
 export const isShared = ({ isChangedTwice, isOld, isOuter, owner }: Log): boolean =>
   isChangedTwice ?? isOuter ?? (isOld && owner !== 'package');
 
-/**
- * The keys that held a signal with which a repetition has woken a worker, or its `resolve`. The
- * worker waits for the signal that has replaced it, and would spin on the old one.
- */
-function keysOfSignals({ changes }: Log): ReadonlySet<unknown> {
-  if (!hasHandedOver() || !changes.some(({ before }) => isSpentSignal(before))) return new Set();
-  const isOfSignal = ({ before }: Change): boolean =>
-    isSpentSignal(before) || isUsedResolver(before);
-  return new Set(changes.filter(isOfSignal).map(({ key }) => key));
-}
-
 function changesToUndo(log: Log): readonly Change[] {
-  const { target, owner, hasConnections, keysOfDatabase } = log;
+  const { owner, hasConnections, keysOfDatabase } = log;
   if (keysOfDatabase?.has(undefined)) return [];
-  const kept = keysOfSignals(log);
-  const changes = log.changes.filter(({ key }) => !keysOfDatabase?.has(key) && !kept.has(key));
+  const changes = log.changes.filter(({ key }) => !keysOfDatabase?.has(key));
   const isTakenFrom = changes.some(({ kind }) => kind === 'take');
   // A pool would lose its new connections, and a package may count what it takes.
   const isPool = isTakenFrom && (hasConnections || owner === 'package');
   if (!isShared(log) || isPool) return changes.filter(({ kind }) => kind === 'assign');
   // What was taken may have been added during the race, and be done, as a waiter for a lock is.
-  return changedByOthers.has(target) ? changes.filter(({ kind }) => kind !== 'take') : changes;
+  return log.isChangedByOthers ? changes.filter(({ kind }) => kind !== 'take') : changes;
 }
 
 /** Returns why the object is not as it was, or undefined if it is. */
@@ -192,6 +160,22 @@ function undoChangesOf(log: Log): string | undefined {
 }
 
 /**
+ * Undoes the changes that a worker could see, and returns whether there were any. A repetition may
+ * still be running, so it keeps its own objects.
+ */
+export function undoSharedChanges(): boolean {
+  const shared = [...due].filter((log) => isShared(log) && changesToUndo(log).length > 0);
+  for (const log of shared) {
+    const failure = unnoted(() => undoChangesOf(log));
+    if (failure) noteFailure(failure);
+    log.changes = [];
+    delete log.isChangedByOthers;
+    delete log.isInSavedTree;
+  }
+  return shared.length > 0;
+}
+
+/**
  * Undoes the changes of each object, the newest first, and empties the logs. Returns why some
  * memory is not as it was, or undefined if all is.
  */
@@ -200,6 +184,5 @@ export function undoChanges(): string | undefined {
   gap = undefined;
   due.clear();
   logs = new WeakMap();
-  changedByOthers = new WeakMap();
   return failure;
 }

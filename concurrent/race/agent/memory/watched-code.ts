@@ -36,6 +36,13 @@ export const isCalledByWatchedCode = (): boolean =>
       .find((role) => role !== 'other') ?? 'other',
   ) && !isCalledForDatabase();
 
+/** Whether watched code has made a call, perhaps through a tool. The lines are innermost first. */
+export function isWatchedAt(callers: readonly string[]): boolean {
+  const roles = callers.map(roleAt);
+  const nearest = roles.find((role) => role === 'service' || role === 'database');
+  return nearest === undefined ? roles.includes('both') : nearest === 'service';
+}
+
 /** Such a promise calls its listeners later, when the code that has resolved it has returned. */
 export const isCalledByPromiseLibrary = (): boolean =>
   callerFrames().some((frame) => /\/(bluebird|core-js)$/.test(packageOf(fileOf(frame)) ?? ''));

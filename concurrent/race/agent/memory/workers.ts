@@ -1,29 +1,34 @@
 /**
- * Keeps the service's workers from the jobs of repetitions, since no rollback reaches a job that a
- * worker holds in its own variables. From the first repetition on, a timer that watched code has
- * set before must wait. So must the timer of a worker that has got a job anyway (see hand-over.ts).
- * resolvers.ts does the same for a worker that awaits its jobs.
+ * Keeps the service's workers asleep during a race, since no rollback reaches a job that a worker
+ * holds in its own variables. From the first repetition on, the timers of watched code must wait,
+ * unless a repetition has set them. resolvers.ts does the same for a worker that awaits its jobs.
  */
-import { isWatchingHandOvers, noteBusyWorker, noteWakeUp } from './hand-over.ts';
-import { isAtEarlyPlace, isOlderThanRace, noteRaceBegin, now, type Sleep } from './sleeps.ts';
-import { isWatched, roleAt } from './watched-code.ts';
+import { saveCallers } from '../source-lines.ts';
+import { isRepeating } from '../work.ts';
+import { noteWakeUp } from './wake-ups.ts';
+import { isWatchedAt } from './watched-code.ts';
+
+/** Enough to see the caller of a library's function, such as `delay` or `debounce`. */
+const callersMax = 5;
 
 /**
  * - `stopped`: the timers wait.
  * - `ending`: periodic workers run again, while their calls are still refused.
- * - `running`: no timer waits, because there is no race, or because a repetition needs a worker.
+ * - `running`: no timer waits, because there is no race.
  */
 let state: 'stopped' | 'ending' | 'running' = 'running';
-/** The timers of workers with a job need not wait if they were set by then, and are this short. */
-let released = { at: 0, millisMax: 0 };
-/** Whether a timer has had to wait in this race. */
-let hasWaited = false;
+let raceCount = 0;
+/** Whether a worker would have woken in this race. */
+let hasKeptAsleep = false;
+
+/** The number of the running race, or else of the last one. */
+export const raceNumber = (): number => raceCount;
 
 /** Must be called before the first repetition of a race. */
 export function stopWorkers(): void {
   state = 'stopped';
-  noteRaceBegin();
-  hasWaited = false;
+  raceCount++;
+  hasKeptAsleep = false;
 }
 
 /** Moves on to a later state, unless the workers are running already. */
@@ -31,37 +36,27 @@ export function releaseWorkers(next: typeof state): void {
   if (state !== 'running') state = next;
 }
 
-export function releaseTakers(millisMax: number): void {
-  released = { at: now(), millisMax };
+/** Must be called when a signal or a job for a worker is dropped. */
+export function noteKeptAsleep(): void {
+  hasKeptAsleep = true;
 }
 
-/** Lets the workers run, since a repetition may need them. Returns whether any has been waiting. */
-export function wakeWorkers(): boolean {
-  if (state !== 'stopped' || !hasWaited) return false;
-  state = 'running';
-  noteWakeUp();
-  return true;
-}
+export const isWorkerKeptAsleep = (): boolean => hasKeptAsleep;
 
-/** Returns a function that tells whether a timer must wait when it is due. */
-export function gateOf(sleep: Sleep, millis: number, kind = 'plain'): () => boolean {
-  const isPeriodic = kind === 'interval' || kind === 'poller';
-  const mayEndJob = (): boolean =>
-    kind !== 'interval' &&
-    isOlderThanRace(sleep) &&
-    isWatched(roleAt(sleep.callers[0] ?? '')) &&
-    !isAtEarlyPlace(sleep);
-  function mustWait(): boolean {
-    if (state === 'running' || (state === 'ending' && isPeriodic)) return false;
-    const isReleased = sleep.beganAt <= released.at && !(millis > released.millisMax);
-    const sleepsOnJob = state === 'stopped' && sleep.isTakers && !isReleased;
-    return (isOlderThanRace(sleep) || sleepsOnJob) && roleAt(sleep.callers[0] ?? '') === 'service';
-  }
+/**
+ * Returns a function that tells whether a timer must wait when it is due. The patched function that
+ * sets the timer must call this directly.
+ */
+export function gateOf(isPeriodic: boolean): () => boolean {
+  if (isRepeating()) return () => false;
+  const callers = saveCallers(2, callersMax);
+  const setAfterRace = state === 'ending' ? raceCount : undefined;
+  const isOfWorker = (): boolean => isWatchedAt(callers());
   return () => {
-    const waits = mustWait();
-    if (waits) hasWaited = true;
-    else sleep.endedAt = now();
-    if (!waits && isWatchingHandOvers() && mayEndJob()) noteBusyWorker();
-    return waits;
+    const isFree = state === 'ending' && (isPeriodic || setAfterRace === raceCount);
+    const mustWait = state !== 'running' && !isFree && isOfWorker();
+    if (mustWait) noteKeptAsleep();
+    else noteWakeUp(isOfWorker);
+    return mustWait;
   };
 }

@@ -1,0 +1,73 @@
+/** A background task never keeps a job of a repetition, whatever it waits for. */
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { isInstalled, startPostgres } from '../../../scripts/dev/bench/databases.ts';
+import type { RaceResult } from '../../../scripts/race/race-result.ts';
+import { serve } from '../../concurrent/servers.ts';
+import { fixture, newDatabase, node, query, race, resultOf, workingFolder } from './support.ts';
+
+const folder = workingFolder();
+const script = fixture('workers');
+afterEach(() => vi.unstubAllEnvs());
+
+/** Runs the suite alone and raced, and requires that its workers make the same calls. */
+async function expectSameCalls(workers: string, calls: number): Promise<RaceResult> {
+  vi.stubEnv('WORKERS', workers);
+  const [alone, ran] = await Promise.all([
+    node(folder, await newDatabase(), [script]),
+    race(folder, await newDatabase(), script, '--json'),
+  ]);
+  expect(JSON.parse(alone.stdout)).toHaveLength(calls);
+  expect(ran.stderr).toBe(alone.stdout);
+  expect(resultOf(ran).command.exitCode).toBe(0);
+  return resultOf(ran);
+}
+
+describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
+  serve(startPostgres);
+
+  test.each([
+    ['awaits its jobs', 'local once events signal pool listener', 9],
+    ['sleeps between its rounds', 'sleeper ticker scheduled delayed', 4],
+    ['is not needed by a slow request', 'local slow', 1],
+    ['would get a job after the race', 'late file event', 6],
+    ['wakes during a run, from a promise', 'opened', 1],
+    ['wakes during a run, from a callback', 'called', 1],
+    ['wakes during a run, from a socket', 'piped', 1],
+  ])('a route is raced beside a worker that %s', async (_, workers, calls) => {
+    expect((await expectSameCalls(workers, calls)).verdict).toBe('ok');
+  });
+
+  test('a worker that wakes during a run does not break a lock of the requests', async () => {
+    expect((await expectSameCalls('opened locked', 1)).verdict).toBe('ok');
+  });
+
+  test.each([
+    ['for a signal', 'local numbered', 2],
+    ['on a timer', 'local periodic', 2],
+    ['while the request holds a connection', 'holder', 0],
+    ['while the request holds a connection and awaits an event', 'replies', 0],
+  ])('a route is skipped if it needs a worker that waits %s', async (_, workers, calls) => {
+    expect((await expectSameCalls(workers, calls)).pairs).toMatchObject([
+      { outcome: 'skipped', reason: expect.stringContaining('waits for a background task') },
+    ]);
+  });
+
+  test('a route is skipped beside a worker that never sleeps', async () => {
+    expect((await expectSameCalls('spinner', 1)).pairs).toMatchObject([
+      { outcome: 'skipped', reason: expect.stringContaining('keeps waking') },
+    ]);
+  });
+
+  test.each(['unstoppable', 'spliced', 'replaced'])(
+    'the process ends before a worker (%s) takes the job of a repetition',
+    async (worker) => {
+      vi.stubEnv('WORKERS', worker);
+      const database = await newDatabase();
+      const result = resultOf(await race(folder, database, script, '--json'));
+      expect(result.verdict).not.toBe('ok');
+      expect(result.problems).toContainEqual(expect.stringContaining('ended its process'));
+      expect(await query(database, 'table orders')).toHaveLength(1);
+      expect(await query(database, 'table bills')).toHaveLength(1);
+    },
+  );
+});

@@ -11,7 +11,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { Refusal } from '../services/databases/server.ts';
 import type { Adapter, Statement } from './databases/adapter.ts';
 import type { Held, Link } from './link.ts';
-import { type AgentMethods, agentOf, type Crash, type Place } from './protocol.ts';
+import { type AgentMethods, agentOf, type Crash, type Place, waitEndings } from './protocol.ts';
 import type { DatabaseProxy } from './proxy.ts';
 import type { Remote } from './rpc.ts';
 import { Claims } from './run-claims.ts';
@@ -30,6 +30,8 @@ const adoptionMillis = 1000;
 const lateMillis = 40;
 /** The wait after a crash, because the rest of the request may still be computing. */
 const crashMillis = 200;
+/** The time that a stuck request gets after each attempt to end its waits. */
+const endingMillis = 300;
 const statementsMax = 2000;
 /** The failures after which a request gives way, since it may retry until its rival has ended. */
 const retriesMax = 2;
@@ -114,6 +116,7 @@ export class Run {
   /** The reason why the run cannot be completed. A callback sets it, and the next wait throws. */
   #failure: string | undefined;
   #isProcessGone = false;
+  #isStuck = false;
   #pauseMillis = 0;
 
   constructor(context: RaceContext, options: RunOptions) {
@@ -174,6 +177,11 @@ export class Run {
       if (this.#computingRequests().length === 0) await this.#awaitActivityOrFail();
       await this.#awaitStandstill();
     }
+    // The statements that the worker has made for the original are then missing from the race.
+    const missesWorker = ({ reply, member }: RunRequest): boolean =>
+      reply?.hasTimedOut === true && member.write.isLoose;
+    if (this.#requests.length === 1 && this.#requests.some(missesWorker))
+      throw new Refusal(waitsForWorker);
     if (linksOf(this.#context.proxy, this.#requests).some(({ wire }) => wire.isInTransaction))
       throw new Refusal('a repetition leaves a transaction open');
   }
@@ -321,11 +329,15 @@ export class Run {
     // The request may only be slow, so it first gets more time than its original took.
     const patienceMillis = adoptionMillis + 2 * this.#claims.stepping.member.write.millis;
     if (await Promise.race([activity, proxy.awaitActivity(patienceMillis)])) return;
+    // In a concurrent run, the request has got its answer alone, so it waits for its rival.
+    const needsWorker = async (): Promise<boolean> =>
+      this.#options.schedule === undefined && ask('isWorkerKeptAsleep');
+    const isHopeless = (await needsWorker()) || (await ask('wasRunDisturbed'));
     // The agent answers only when a request has stopped computing, and may then have sent more.
-    const needsWorker = await ask('mayWaitForWorker');
-    if (await Promise.race([activity, needsWorker ? sleep(lateMillis, false) : activity])) return;
-    await ask('rejectPromises');
-    throw new Refusal(needsWorker ? waitsForWorker : 'a repetition gets no answer within 10 s');
+    if (await Promise.race([activity, isHopeless ? sleep(lateMillis, false) : activity])) return;
+    this.#isStuck = true;
+    if (await needsWorker()) throw new Refusal(waitsForWorker);
+    throw new Refusal('a repetition gets no answer within 10 s');
   }
 
   #throwIfStopped(): void {
@@ -345,11 +357,15 @@ export class Run {
 
   /** Lets the requests run to their end, so that none writes after the rows have been put back. */
   async #drain(hasCrashed: boolean): Promise<void> {
-    const { proxy } = this.#context;
+    const { proxy, ask } = this.#context;
     const awaitDrained = (): Promise<boolean> =>
       proxy.until(() => this.#isDrained(), silenceMillis / 2);
     this.#claims.stopHolding();
     if (hasCrashed) await sleep(crashMillis);
+    for (const way of this.#isStuck ? waitEndings : []) {
+      await ask('endWaits', way).catch(() => {});
+      if (await proxy.until(() => this.#isDrained(), endingMillis)) break;
+    }
 
     // First, wait for the answers. A request that gives none may need a statement without a label.
     if (!(await awaitDrained())) {

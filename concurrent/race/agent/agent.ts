@@ -20,21 +20,21 @@ import { catchCrashes } from './crashes.ts';
 import { redirectDatabase } from './database-sockets.ts';
 import { watchFiles } from './files.ts';
 import { recordHttpCalls } from './http-calls.ts';
-import { rejectPromises, wrapOnceListeners, wrapResolvers } from './memory/resolvers.ts';
+import { wasRunDisturbed } from './memory/hiding.ts';
+import { wrapCallbacksOfNode, wrapResolvers } from './memory/resolvers.ts';
 import {
-  mayWaitForWorker,
   prepareRollback,
   rollBackMemory,
   unwatchMemory,
-  wasRunDisturbed,
   watchLateWork,
 } from './memory/rollback.ts';
 import { guardStreams } from './memory/streams.ts';
 import { fireTimers } from './memory/timers.ts';
 import { watchWasm } from './memory/wasm.ts';
+import { isWorkerKeptAsleep } from './memory/workers.ts';
 import { databaseSockets, watchOutsideCalls } from './outside-calls.ts';
 import { awaitTimersOf, patchTimers, setHeld, setPaused } from './pause.ts';
-import { repeat } from './repeat.ts';
+import { endWaits, repeat } from './repeat.ts';
 import { recorded, watchRequests } from './requests.ts';
 import { adjustRunner } from './runners.ts';
 import { lastPlaces } from './source-lines.ts';
@@ -62,8 +62,8 @@ const methodsFor = ({ parser }: Settings): AgentMethods => ({
   pause,
   prepareRollback: () => prepareRollback(parser),
   repeat,
-  mayWaitForWorker,
-  rejectPromises,
+  isWorkerKeptAsleep,
+  endWaits,
   wasRunDisturbed,
   fireTimers,
   rollBackMemory,
@@ -100,7 +100,7 @@ function start(settings: Settings): void {
   guardStreams();
   inEachContext(watchWasm);
   inEachContext(wrapResolvers);
-  wrapOnceListeners();
+  wrapCallbacksOfNode();
   watchOutsideCalls();
   redirectDatabase(settings);
   recordHttpCalls();

@@ -155,6 +155,10 @@ function classifyTimeout(millis: number, work: Work | undefined): TimeoutKind {
   return isPausableTimeout(millis, work) ? 'limit' : 'plain';
 }
 
+function noteSlept(work: Work | undefined, millis: number): void {
+  if (work !== undefined && !work.isAnswered) work.sleptMillis += Number(millis) || 0;
+}
+
 function patchedTimeout(setTimeout: Method): Method {
   return (callback, delayArgument, ...args) => {
     const millis = Number(delayArgument);
@@ -164,7 +168,8 @@ function patchedTimeout(setTimeout: Method): Method {
     const isPausable = isPausableTimeout(millis, work);
     const mustWait = gateOf(kind === 'poller');
     function fire(this: NodeJS.Timeout): void {
-      if ((isPausable && isPaused) || mustWait()) return void this.refresh();
+      if (mustWait() || (isPausable && isPaused)) return void this.refresh();
+      noteSlept(work, millis);
       if (mayBePoller(millis, work)) lastFired.set(millis, now());
       callback.apply(this, args);
     }
@@ -181,11 +186,14 @@ function patchedTimeout(setTimeout: Method): Method {
 function patchedInterval(setInterval: Method): Method {
   return (callback, millis, ...args) => {
     if (typeof callback !== 'function') return setInterval(callback, millis, ...args);
+    const work = current.getStore();
     const isPoller = millis <= pollMillisMax && isCalledByApplication(1);
     const isPausable = millis >= pausableFromMillis && !isRepeating();
     const mustWait = gateOf(true);
     function fireOrSkip(this: NodeJS.Timeout): void {
-      if (!(isPausable && isPaused) && !mustWait()) callback.apply(this, args);
+      if (mustWait() || (isPausable && isPaused)) return;
+      noteSlept(work, millis);
+      callback.apply(this, args);
     }
     const timer = setInterval(fireOrSkip, millis, ...args);
     noteTimer(timer, 'interval');
@@ -207,8 +215,11 @@ function patchPromiseTimers(): void {
     const mustWait = (): boolean =>
       (isLimit && due - suiteTime() > limitToleranceMillis) || isStopped();
     // Each further timeout fails if the signal has been aborted in the meantime.
-    const goOn = (value: unknown): unknown =>
-      mustWait() ? noteSleep(setTimeout, [recheckMillis, ...rest]).then(goOn) : value;
+    function goOn(value: unknown): unknown {
+      if (mustWait()) return noteSleep(setTimeout, [recheckMillis, ...rest]).then(goOn);
+      noteSlept(work, millis);
+      return value;
+    }
     return noteSleep(setTimeout, [millis, ...rest]).then(goOn);
   });
   patch(promises.scheduler, 'wait', () => (millis, options) => {

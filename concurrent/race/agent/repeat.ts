@@ -1,18 +1,26 @@
 /** Sends a recorded request again, through a socket in memory, so its server need not listen. */
 
 import https from 'node:https';
-import type { Repetition, Reply } from '../protocol.ts';
+import type { Socket } from 'node:net';
+import type { Repetition, Reply, WaitEnding } from '../protocol.ts';
 import { isSecretName } from '../secrets.ts';
 import { copiesFor } from './files.ts';
 import { messageOf } from './http-calls.ts';
+import { settlePromises } from './memory/resolvers.ts';
 import { watchMemory } from './memory/rollback.ts';
+import { isWorkerKeptAsleep } from './memory/workers.ts';
 import { memorySocket } from './memory-socket.ts';
 import { afterEnd, type Recorded, recorded, repetitions } from './requests.ts';
 import { hideCallsFromVitest } from './runners.ts';
 import { trace } from './source-lines.ts';
 import { beginRace } from './strays.ts';
-import { current, dropWrite, isRepeating, patch, registerWork } from './work.ts';
+import { current, dropWrite, isRepeating, patch, registerWork, type Work } from './work.ts';
 
+/** The extra sleep from which a repetition is taken to have waited for a time limit. */
+const timeoutMillisMin = 100;
+
+/** The sockets of the repetitions that have not been answered. */
+const unanswered = new Map<Work, Socket>();
 let isOutputPatched = false;
 
 /** Drops what repetitions print, since hundreds of their logs would bury the findings. */
@@ -67,6 +75,7 @@ export function repeat(repetition: Repetition): Promise<Reply> {
   watchMemory(trigger.server, run);
   beginRace(trigger.server);
   const endTracing = isTraced ? trace(work) : undefined;
+  unanswered.set(work, socket);
   return new Promise<Reply>((resolve) => {
     const endWithoutAnswer = (): void => resolve({ status: 0, isError: true });
     work.onCrash = endWithoutAnswer;
@@ -74,7 +83,9 @@ export function repeat(repetition: Repetition): Promise<Reply> {
     repetitions.set(socket, (response) => {
       afterEnd(response, () => {
         const status = response.statusCode;
-        resolve({ status, isError: status >= 400 || hasErrors });
+        const hasTimedOut =
+          isWorkerKeptAsleep() && work.sleptMillis >= original.work.sleptMillis + timeoutMillisMin;
+        resolve({ status, isError: status >= 400 || hasErrors, hasTimedOut });
       });
       return work;
     });
@@ -82,5 +93,13 @@ export function repeat(repetition: Repetition): Promise<Reply> {
     // The service may keep a list of its sockets.
     current.run(work, () => trigger.server.emit(event, socket));
     socket.push(bytesOf(original, trigger, path));
-  }).finally(endTracing);
+  }).finally(() => {
+    unanswered.delete(work);
+    endTracing?.();
+  });
+}
+
+export function endWaits(way: WaitEnding): void {
+  if (way !== 'close') return settlePromises(way);
+  for (const [work, socket] of unanswered) current.run(work, () => socket.destroy());
 }

@@ -120,8 +120,8 @@ export const awaitWorkers = (): Promise<void> =>
   sleep(Math.max(queueMillis, pollMillis() + marginMillis));
 
 /**
- * Ends the race once the workers have made no call for a whole round. The workers must take the
- * repetitions' jobs before that, while their calls are still refused.
+ * Ends the race once the workers have made no call for a whole round. If the rollback has missed a
+ * job, a worker then takes it while its calls are still refused.
  */
 export async function endRace(): Promise<void> {
   const refused = race?.strays.outside;

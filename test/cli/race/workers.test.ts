@@ -26,27 +26,32 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
   serve(startPostgres);
 
   test.each([
-    ['awaits its jobs', 'local once events signal pool listener', 9],
+    [
+      'awaits its jobs',
+      'local once events target foreign promisified ticked signal pool listener',
+      13,
+    ],
     ['sleeps between its rounds', 'sleeper ticker scheduled delayed', 4],
     ['is not needed by a slow request', 'local slow', 1],
     ['would get a job after the race', 'late file event', 6],
     ['wakes during a run, from a promise', 'opened', 1],
     ['wakes during a run, from a callback', 'called', 1],
     ['wakes during a run, from a socket', 'piped', 1],
+    ['wakes during a run, from a message', 'messaged', 1],
+    ['wakes while a request has a connection in a variable', 'opened closure', 1],
+    ['wakes while a request has a lock', 'opened locked', 1],
   ])('a route is raced beside a worker that %s', async (_, workers, calls) => {
     expect((await expectSameCalls(workers, calls)).verdict).toBe('ok');
   });
 
-  test('a worker that wakes during a run does not break a lock of the requests', async () => {
-    expect((await expectSameCalls('opened locked', 1)).verdict).toBe('ok');
-  });
-
   test.each([
-    ['for a signal', 'local numbered', 2],
-    ['on a timer', 'local periodic', 2],
-    ['while the request holds a connection', 'holder', 0],
-    ['while the request holds a connection and awaits an event', 'replies', 0],
-  ])('a route is skipped if it needs a worker that waits %s', async (_, workers, calls) => {
+    ['that counts its jobs', 'local numbered', 2],
+    ['that runs on a timer', 'local periodic', 2],
+    ['with a connection, and expects no error', 'holder', 0],
+    ['with a connection, through an event', 'replies', 0],
+    ['with a connection, by polling', 'polled', 0],
+    ['for a limited time', 'bounded', 0],
+  ])('a route is skipped if it waits for a worker %s', async (_, workers, calls) => {
     expect((await expectSameCalls(workers, calls)).pairs).toMatchObject([
       { outcome: 'skipped', reason: expect.stringContaining('waits for a background task') },
     ]);

@@ -1,9 +1,10 @@
 /** Logs an assignment that watched code is about to make. */
 import { types } from 'node:util';
 import { current, isRepeating } from '../work.ts';
-import { isPlainObject } from './collections.ts';
+import { isCollection, isPlainObject } from './collections.ts';
 import { endAtHandOver } from './hand-over.ts';
 import {
+  type Accessor,
   type Change,
   changesOf,
   isShared,
@@ -12,12 +13,6 @@ import {
   noteOthersAssignment,
   setOwner,
 } from './undo-log.ts';
-
-/** A variable or a private field, which only the application's own code can reach. */
-interface Accessor {
-  get(): unknown;
-  set(value: unknown): void;
-}
 
 /**
  * A property, or any property if the key is undefined. With an accessor, the key is the name of a
@@ -114,24 +109,24 @@ const valueAt = (object: object, key: PropertyKey, accessor?: Accessor): unknown
   accessor ? accessor.get() : Object.getOwnPropertyDescriptor(object, key)?.value;
 
 /** Whether both read one variable. Each call of a function has its own, under the same name. */
-function isSame({ get, set }: Accessor, other: Change['get']): boolean {
+function isSame({ get, set }: Accessor, other: Accessor | undefined): boolean {
   const value = get();
   const mark = {};
   set(mark);
-  const isMarked = other?.() === mark;
+  const isMarked = other?.get() === mark;
   set(value);
   return isMarked;
 }
 
 /** Handles an assignment of any code but a repetition. */
 function noteBackground(object: object, key: PropertyKey | undefined, accessor?: Accessor): void {
-  const isHere = ({ get }: Change): boolean => accessor === undefined || isSame(accessor, get);
-  // The assignment may empty an array of jobs, or replace a value that holds any.
+  const isHere = (change: Change): boolean =>
+    accessor === undefined || isSame(accessor, change.accessor);
+  // The assignment may empty an array of jobs, or replace a collection that holds any.
   const value = key === undefined ? object : valueAt(object, key, accessor);
-  const isFromRepetition = changesOf(object).some((one) => one.key === key && isHere(one));
-  const isObject = typeof value === 'object' && value !== null;
-  const isTaken = isFromRepetition || changesOf(value).length > 0;
-  if (isObject && isTaken && isShared(logOf(object))) endAtHandOver();
+  const mayHoldJobs = (): boolean =>
+    changesOf(value).length > 0 || changesOf(object).some((one) => one.key === key && isHere(one));
+  if (isCollection(value) && mayHoldJobs() && isShared(logOf(object))) endAtHandOver();
   noteOthersAssignment(object, key, isHere);
 }
 
@@ -146,11 +141,7 @@ export function noteAssignment([object, rawKey, accessor, isOuter = false]: Assi
   const isSaved = log.changes.some((change) => change.kind === 'assign' && !change.key);
   const save = (): Undo => savedPlace(object, key, accessor, isOuter);
   const isNeeded = key !== undefined || !isSaved;
-  noteChange(
-    log,
-    work,
-    isNeeded ? { kind: 'assign', key, get: accessor?.get, undo: save() } : undefined,
-  );
+  noteChange(log, work, isNeeded ? { kind: 'assign', key, accessor, undo: save() } : undefined);
 }
 
 /** Saves the older arrays and plain objects that a value leads to, once in a race. */

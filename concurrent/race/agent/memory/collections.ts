@@ -34,7 +34,9 @@ const agentFrames = 5;
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
-const isCollection = (value: unknown): value is unknown[] | Map<unknown, unknown> | Set<unknown> =>
+export const isCollection = (
+  value: unknown,
+): value is unknown[] | Map<unknown, unknown> | Set<unknown> =>
   Array.isArray(value) || types.isMap(value) || types.isSet(value);
 
 /** The prototype is not compared, because a test may run in a context with its own `Object`. */

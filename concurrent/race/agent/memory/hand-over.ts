@@ -15,7 +15,7 @@ export function reportHandOversTo(listener: typeof report): void {
 
 export function endAtHandOver(): void {
   report(
-    'a background task that cannot be kept asleep was taking the job of a repetition, so Lockstep ended its process. Stop that task in the tests, or let it use the global Promise',
+    'a background task that cannot be kept asleep was taking the job of a repetition, so Lockstep ended its process. Stop that task in the tests',
   );
   // A listener for `exit` might still send the job.
   kill(process.pid, 'SIGKILL');

@@ -4,53 +4,68 @@
  * replaced with a function that makes native promises, and wraps their `resolve` and `reject`.
  */
 import events from 'node:events';
+import util from 'node:util';
 import { saveCallers } from '../source-lines.ts';
 import { current, isRepeating, type Method, patch, type Work, withMethod } from '../work.ts';
 import { isLogging, unnoted } from './undo-log.ts';
-import { isCalledByWatchedCode, isWatchedAt } from './watched-code.ts';
+import { isCalledByWatchedCode, isCalledDirectlyByNode, isWatchedAt } from './watched-code.ts';
 import { noteKeptAsleep, raceNumber } from './workers.ts';
 
-/** A promise that a repetition has made, and that is not settled. */
-interface Pending {
-  readonly work: Work;
-  readonly callers: () => readonly string[];
-  readonly fail: (error: Error) => void;
+/** The functions that end a wait early, as far as they are known. */
+interface Endings {
+  readonly resolve?: Method;
+  readonly reject?: Method;
 }
 
-/** Enough to see the caller of `new Promise`, `Promise.withResolvers` or `events.once`. */
-const callersMax = 6;
+/** A promise that a repetition has made, and that is not settled. */
+interface Pending extends Endings {
+  readonly work: Work;
+  readonly callers: () => readonly string[];
+}
+
+/** Enough to see the caller of `new Promise`, of `events.once` or of a promisified function. */
+const callersMax = 8;
 const patched = new WeakSet<object>();
 let pending = new Set<Pending>();
 
 /**
- * Rejects the promises that watched code has made in repetitions. A repetition that waits for a
- * worker then ends, and gives back what it holds, such as a connection of the pool.
+ * Settles the promises that watched code has made in repetitions. A repetition that waits for a
+ * worker then goes on, and gives back what it holds, such as a connection of the pool.
  */
-export function rejectPromises(): void {
+export function settlePromises(way: keyof Endings): void {
   const error = new Error('lockstep race: a repeated request may not wait for a background task');
-  for (const { work, callers, fail } of pending)
-    if (isWatchedAt(callers())) current.run(work, fail, error);
-  forgetPromises();
+  for (const one of [...pending]) {
+    if (!isWatchedAt(one.callers())) continue;
+    current.run(one.work, () => (way === 'resolve' ? one.resolve?.() : one.reject?.(error)));
+  }
 }
 
 export function forgetPromises(): void {
   pending = new Set();
 }
 
-/** Wraps the functions that settle one promise. `fail` rejects it, if that is possible. */
-function guarding(settlers: readonly Method[], fail?: Pending['fail']): readonly Method[] {
+/** Wraps the functions that settle one promise. `endingsOf` gets the wrapped functions. */
+function guarding(
+  settlers: readonly Method[],
+  endingsOf: (...wrapped: Method[]) => Endings,
+): readonly Method[] {
   const work = current.getStore();
+  const callers = saveCallers(1, callersMax);
   const madeInRace = work?.isRepetition ? raceNumber() : undefined;
-  const own = work?.isRepetition && fail && { work, callers: saveCallers(1, callersMax), fail };
-  if (own) unnoted(() => pending.add(own));
   let isSettled = false;
-  return settlers.map((settle) => (...values: unknown[]) => {
-    const isWakeUp = !isSettled && isRepeating() && madeInRace !== raceNumber();
-    if (isWakeUp && isLogging() && isCalledByWatchedCode()) return noteKeptAsleep();
+  const wrapped = settlers.map((settle) => (...values: unknown[]) => {
+    const mayWake = !isSettled && isLogging() && isRepeating() && madeInRace !== raceNumber();
+    // A repetition may have passed this function to `process.nextTick` or to `then`.
+    const wakes = (): boolean =>
+      isCalledByWatchedCode() || (isCalledDirectlyByNode() && isWatchedAt(callers()));
+    if (mayWake && wakes()) return noteKeptAsleep();
     isSettled = true;
     if (own) unnoted(() => pending.delete(own));
     settle(...values);
   });
+  const own = work?.isRepetition && isLogging() && { work, callers, ...endingsOf(...wrapped) };
+  if (own) unnoted(() => pending.add(own));
+  return wrapped;
 }
 
 export function wrapResolvers(globals: typeof globalThis): void {
@@ -63,11 +78,14 @@ export function wrapResolvers(globals: typeof globalThis): void {
     if (typeof executor !== 'function') return Reflect.construct(Native, [executor], target);
     let settlers: readonly Method[] = [];
     const promise = Reflect.construct(Native, [(...both: Method[]) => (settlers = both)], target);
-    const [resolve, reject] = guarding(settlers, (error) => {
-      // Nothing may be waiting for this promise.
-      Native.prototype.catch.call(promise, () => {});
-      settlers[1]!(error);
-    });
+    const [resolve, reject] = guarding(settlers, (resolve, reject) => ({
+      resolve,
+      reject(error) {
+        // Nothing may be waiting for this promise.
+        Native.prototype.catch.call(promise, () => {});
+        reject(error);
+      },
+    }));
     try {
       executor(resolve, reject);
     } catch (error) {
@@ -93,19 +111,39 @@ export function wrapResolvers(globals: typeof globalThis): void {
   Object.defineProperty(globals, 'Promise', { value: Wrapper, writable: true, configurable: true });
 }
 
-/** The promise of `events.once` is made by Node, so its listeners are wrapped instead. */
-export function wrapOnceListeners(): void {
-  patch(events, 'once', (once) => (emitter, ...rest) => {
-    function listen(event: string, listener: Method): void {
-      const settle: Method = (...values) => {
-        emitter.removeListener(event, wrapper);
-        listener(...values);
-      };
-      const [guarded] = guarding([settle], event === 'error' ? settle : undefined);
-      // With this property, `removeListener` finds the wrapper.
-      const wrapper = Object.assign(guarded!, { listener });
-      emitter.on(event, wrapper);
-    }
-    return once(emitter instanceof events ? withMethod(emitter, 'once', listen) : emitter, ...rest);
+/** A stand-in for an emitter or an event target, which wraps the listeners of `events.once`. */
+function withGuardedListeners(source: Record<string, Method>): object {
+  const [once, add, remove] = source.on
+    ? ['once', 'on', 'removeListener']
+    : ['addEventListener', 'addEventListener', 'removeEventListener'];
+  const wrappers = new Map<Method, Method>();
+  function unlisten(event: string, listener: Method): void {
+    source[remove]!(event, wrappers.get(listener) ?? listener);
+  }
+  function listen(event: string, listener: Method, options?: object): void {
+    const settle: Method = (...values) => {
+      unlisten(event, listener);
+      listener(...values);
+    };
+    const way = event === 'error' ? 'reject' : 'resolve';
+    const wrapper = guarding([settle], (wrapped) => ({ [way]: wrapped }))[0]!;
+    unnoted(() => wrappers.set(listener, wrapper));
+    source[add]!(event, wrapper, ...(options ? [{ ...options, once: false }] : []));
+  }
+  return withMethod(withMethod(source, once, listen), remove, unlisten);
+}
+
+/** Node makes the promises of `events.once` and `promisify`, so their callbacks are wrapped. */
+export function wrapCallbacksOfNode(): void {
+  patch(events, 'once', (once) => (source, ...rest) => {
+    const canListen = typeof (source?.on ?? source?.addEventListener) === 'function';
+    return once(canListen ? withGuardedListeners(source) : source, ...rest);
+  });
+  function apply(original: Method, self: unknown, args: Method[]): unknown {
+    const [callback] = guarding(args.slice(-1), (both) => ({ resolve: both, reject: both }));
+    return Reflect.apply(original, self, [...args.slice(0, -1), callback]);
+  }
+  patch(util, 'promisify', (promisify) => (original) => {
+    return promisify(typeof original === 'function' ? new Proxy(original, { apply }) : original);
   });
 }

@@ -11,13 +11,14 @@ import { setBreakpoints, unwatchAssignments, watchAssignments } from './breakpoi
 import { unwatchCollections, watchCollections } from './collections.ts';
 import { reportHandOversTo } from './hand-over.ts';
 import { guardHiddenState, unguardHiddenState } from './hidden-state.ts';
+import { beginRun, showChanges } from './hiding.ts';
 import { unloadBrokenModules } from './late-modules.ts';
 import { forgetPromises } from './resolvers.ts';
-import { bypassFakeTimers, clearTimers, hasPendingTimers } from './timers.ts';
-import { noteFailure, setLogging, undoChanges, undoSharedChanges } from './undo-log.ts';
+import { bypassFakeTimers, clearTimers } from './timers.ts';
+import { noteFailure, setLogging, undoChanges } from './undo-log.ts';
 import { type IsOutside, watchCallbacks, watchWakeUps } from './wake-ups.ts';
 import { restoreWasm, saveWasm } from './wasm.ts';
-import { isWorkerKeptAsleep, releaseWorkers, stopWorkers } from './workers.ts';
+import { releaseWorkers, stopWorkers } from './workers.ts';
 
 /** The real function, which is saved at the start because a test may replace it. */
 const { setImmediate } = timers;
@@ -26,8 +27,6 @@ const { setImmediate } = timers;
 let lastRun: number | undefined;
 /** The globals of the service that was raced last. */
 let globals: typeof globalThis;
-/** Whether memory has been put back for a worker since the last run began. */
-let isDisturbed = false;
 /** Tells the command that some memory could not be put back. */
 let reportDamage: (reason: string) => void;
 
@@ -51,10 +50,7 @@ function watchLateRepetition(): void {
 export function watchLateWork(report: typeof reportDamage, isOutside: IsOutside): void {
   reportDamage = report;
   reportHandOversTo(report);
-  const onWorker = (): void => {
-    if (undoSharedChanges()) isDisturbed = true;
-  };
-  watchWakeUps({ onLateRepetition: watchLateRepetition, onWorker }, isOutside);
+  watchWakeUps(watchLateRepetition, isOutside);
 }
 
 /** Jest runs the service in a context that has its own `Array`, `Map` and `Set`. */
@@ -84,7 +80,7 @@ export function watchMemory(server: http.Server, run: number): void {
     watchCallbacks();
   }
   if (run !== lastRun) {
-    isDisturbed = false;
+    beginRun();
     ageObjects();
   }
   lastRun = run;
@@ -92,14 +88,9 @@ export function watchMemory(server: http.Server, run: number): void {
   watch();
 }
 
-export const wasRunDisturbed = (): boolean => isDisturbed;
-
-/** Whether a silent repetition probably waits for a worker, and not for a timer of its own. */
-export const mayWaitForWorker = (): boolean =>
-  isDisturbed || (isWorkerKeptAsleep() && !hasPendingTimers());
-
 /** Undoes the changes so far. */
 export function rollBackMemory(): void {
+  showChanges();
   clearTimers();
   const lasting = unloadBrokenModules();
   if (lasting !== undefined)

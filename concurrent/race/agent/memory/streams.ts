@@ -8,6 +8,7 @@ import { isApplicationOnStack } from '../source-lines.ts';
 import { isRaceRunning } from '../strays.ts';
 import { dropWrite, isRepeating, type Method, patch, withMethod } from '../work.ts';
 import { callerKind } from './watched-code.ts';
+import { noteKeptAsleep } from './workers.ts';
 
 /** The streams and other emitters that were made during races. They belong to one request. */
 const newEmitters = new WeakSet<object>();
@@ -30,7 +31,9 @@ function dropInOlderStreams(prototype: object, name: string, isOfAnyCode = false
       function (...args) {
         const isDropped =
           isRepeating() && !newEmitters.has(this) && (isOfAnyCode || callerKind(1) === 'watched');
-        return isDropped ? dropWrite(args) : add.apply(this, args);
+        if (!isDropped) return add.apply(this, args);
+        noteKeptAsleep();
+        return dropWrite(args);
       },
   );
 }
@@ -54,7 +57,8 @@ function guardClassOf(emitter: object): void {
 function withoutRepetitions(emitter: events): events {
   const filtered = (listener: Method): Method =>
     Object.assign(
-      (...args: unknown[]) => (isRepeating() && isApplicationOnStack()) || listener(...args),
+      (...args: unknown[]) =>
+        isRepeating() && isApplicationOnStack() ? noteKeptAsleep() : listener(...args),
       // With this property, `removeListener` finds the wrapper.
       { listener },
     );

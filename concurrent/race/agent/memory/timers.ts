@@ -101,8 +101,6 @@ export function fireTimers(): boolean {
   return pending.length > 0;
 }
 
-export const hasPendingTimers = (): boolean => [...timeouts].some(isPending);
-
 export function clearTimers(): void {
   for (const timer of [...timeouts, ...unawaited]) clearTimeout(timer);
   timeouts.clear();

@@ -8,6 +8,12 @@ import type { Work } from '../work.ts';
 import { isOld } from './age.ts';
 import type { Owner } from './watched-code.ts';
 
+/** A variable or a private field, which only the application's own code can reach. */
+export interface Accessor {
+  get(): unknown;
+  set(value: unknown): void;
+}
+
 export interface Change {
   /** An assignment, or a method that adds to a collection or takes from it. */
   readonly kind: 'assign' | 'add' | 'take';
@@ -15,8 +21,7 @@ export interface Change {
   readonly key?: PropertyKey | undefined;
   /** The values that a method adds or takes. */
   readonly items?: readonly unknown[];
-  /** Reads the variable or private field that is assigned. */
-  readonly get?: (() => unknown) | undefined;
+  readonly accessor?: Accessor | undefined;
   readonly undo: (isShared: boolean) => void;
 }
 
@@ -47,7 +52,7 @@ export interface Log {
 
 let logs = new WeakMap<object, Log>();
 /** The logs that have an owner whose changes can be undone. */
-const due = new Set<Log>();
+export const due = new Set<Log>();
 let isNoting = false;
 let isOn = false;
 /** Why some changes have not been logged. */
@@ -134,7 +139,7 @@ export function noteOthersCall(collection: object): void {
 export const isShared = ({ isChangedTwice, isOld, isOuter, owner }: Log): boolean =>
   isChangedTwice ?? isOuter ?? (isOld && owner !== 'package');
 
-function changesToUndo(log: Log): readonly Change[] {
+export function changesToUndo(log: Log): readonly Change[] {
   const { owner, hasConnections, keysOfDatabase } = log;
   if (keysOfDatabase?.has(undefined)) return [];
   const changes = log.changes.filter(({ key }) => !keysOfDatabase?.has(key));
@@ -147,7 +152,7 @@ function changesToUndo(log: Log): readonly Change[] {
 }
 
 /** Returns why the object is not as it was, or undefined if it is. */
-function undoChangesOf(log: Log): string | undefined {
+export function undoChangesOf(log: Log): string | undefined {
   let failure = log.longLoop && `a loop in ${log.longLoop} changes too many objects`;
   for (const { undo } of changesToUndo(log).toReversed())
     try {
@@ -157,22 +162,6 @@ function undoChangesOf(log: Log): string | undefined {
     }
   // An object of one request, such as a response that has been sent, need not be as it was.
   return log.isChangedTwice && failure;
-}
-
-/**
- * Undoes the changes that a worker could see, and returns whether there were any. A repetition may
- * still be running, so it keeps its own objects.
- */
-export function undoSharedChanges(): boolean {
-  const shared = [...due].filter((log) => isShared(log) && changesToUndo(log).length > 0);
-  for (const log of shared) {
-    const failure = unnoted(() => undoChangesOf(log));
-    if (failure) noteFailure(failure);
-    log.changes = [];
-    delete log.isChangedByOthers;
-    delete log.isInSavedTree;
-  }
-  return shared.length > 0;
 }
 
 /**

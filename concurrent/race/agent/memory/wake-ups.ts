@@ -1,15 +1,17 @@
 /**
  * Sees watched code just before it goes on after a wait. A repetition may go on after its race. A
  * worker may go on during a race, because what it waits for cannot be stopped, as with a file, a
- * hash or a socket. In both cases, rollback.ts keeps the worker from the repetition's changes.
+ * hash or a socket. In both cases, the repetition's changes are hidden from the worker.
  */
 import { createHook, executionAsyncResource } from 'node:async_hooks';
+import { ChildProcess } from 'node:child_process';
 import net from 'node:net';
 import { types } from 'node:util';
 import { promiseHooks } from 'node:v8';
 import { saveCallers } from '../source-lines.ts';
 import { isRepeating, patch } from '../work.ts';
 import { endAtHandOver } from './hand-over.ts';
+import { hideChanges, showChanges } from './hiding.ts';
 import { isLogging } from './undo-log.ts';
 import {
   isCalledByPromiseLibrary,
@@ -18,31 +20,28 @@ import {
   roleAt,
 } from './watched-code.ts';
 
-export interface WakeUpListener {
-  /** Called before a repetition goes on while no changes are logged. */
-  onLateRepetition(): void;
-  /** Called before any other watched code goes on while changes are logged. */
-  onWorker(): void;
-}
-
 /** Node's hook, `then`, `catch`, and the code that waits. */
 const callersMax = 4;
 const frameOfHook = /\.(then|catch|finally) \(<anonymous>\)|[( ]node:internal\/promise_hooks/;
 /** Node's operations that end by themselves, such as reading a file. A connection outlives them. */
 const operationTypes = /REQ|^(ZLIB|Immediate)$/;
-/** The classes of such operations. A worker may have begun one before the hook was enabled. */
-const operationClasses = /^(FSReqCallback|\w+Job|Zlib|Brotli\w+|GetAddrInfoReqWrap|Process)$/;
+/** The classes of the resources for which a worker may wait, perhaps since before the first race. */
+const eventClasses =
+  /^(FSReqCallback|FSEvent|\w+Job|Zlib|Brotli\w+|GetAddrInfoReqWrap|Process|MessagePort|UDP)$/;
+/** The classes of the connections over which a repetition or its results may arrive. */
+const connectionClasses = /^(TCP|Pipe)$/;
 
 /** The promises and the operations that repetitions have made. */
 const ofRepetitions = new WeakSet<object>();
 const workersImmediates = new WeakSet<object>();
 /** For each `await` or `then` whose code has yet to run: the stack's lines for its callers. */
 const waits = new WeakMap<object, () => readonly string[]>();
-let listener: WakeUpListener;
+/** Called before a repetition goes on while no changes are logged. */
+let onLateRepetition: () => void;
 
 /** Must be called before code runs that no repetition has scheduled. */
 export function noteWakeUp(isOfWorker: () => boolean): void {
-  if (isLogging() && isOfWorker()) listener.onWorker();
+  if (isLogging() && isOfWorker()) hideChanges();
 }
 
 const isInWatchedCode = (callers: readonly string[]): boolean =>
@@ -59,7 +58,8 @@ function watchPromises(): void {
       if (callers === undefined) return;
       waits.delete(promise);
       if (!ofRepetitions.has(promise)) noteWakeUp(() => isInWatchedCode(callers()));
-      else if (!isLogging() && isInWatchedCode(callers())) listener.onLateRepetition();
+      else if (isLogging()) showChanges();
+      else if (isInWatchedCode(callers())) onLateRepetition();
     },
     settled(promise) {
       // `await 1` makes a promise that has a parent too.
@@ -80,12 +80,10 @@ const callbackHook = createHook({
   before() {
     const resource = executionAsyncResource();
     if (types.isPromise(resource)) return;
-    if (ofRepetitions.has(resource)) {
-      if (!isLogging()) listener.onLateRepetition();
-    } else if (!isRepeating())
-      noteWakeUp(
-        () => workersImmediates.has(resource) || operationClasses.test(resource.constructor?.name),
-      );
+    if (!isLogging()) return ofRepetitions.has(resource) && onLateRepetition();
+    const name = resource.constructor?.name;
+    if (isRepeating() || connectionClasses.test(name)) showChanges();
+    else if (workersImmediates.has(resource) || eventClasses.test(name)) hideChanges();
   },
 });
 
@@ -98,8 +96,8 @@ export function watchCallbacks(): void {
 export type IsOutside = (socket: net.Socket) => boolean;
 
 /** Must be called at the start, because a worker begins to wait long before a race. */
-export function watchWakeUps(wakeUpListener: WakeUpListener, isOutside: IsOutside): void {
-  listener = wakeUpListener;
+export function watchWakeUps(onLate: () => void, isOutside: IsOutside): void {
+  onLateRepetition = onLate;
   watchPromises();
   patch(
     net.Socket.prototype,
@@ -110,4 +108,14 @@ export function watchWakeUps(wakeUpListener: WakeUpListener, isOutside: IsOutsid
         return push.apply(this, args);
       },
   );
+  for (const emitter of [process, ChildProcess.prototype])
+    patch(
+      emitter,
+      'emit',
+      (emit) =>
+        function (...args) {
+          noteWakeUp(() => args[0] === 'message' && !isRepeating());
+          return emit.apply(this, args);
+        },
+    );
 }

@@ -43,6 +43,10 @@ export function isWatchedAt(callers: readonly string[]): boolean {
   return nearest === undefined ? roles.includes('both') : nearest === 'service';
 }
 
+/** Whether only Node and the agent are among the callers of the running function. */
+export const isCalledDirectlyByNode = (): boolean =>
+  callerFrames().every((frame) => roleAt(frame) === 'other');
+
 /** Such a promise calls its listeners later, when the code that has resolved it has returned. */
 export const isCalledByPromiseLibrary = (): boolean =>
   callerFrames().some((frame) => /\/(bluebird|core-js)$/.test(packageOf(fileOf(frame)) ?? ''));

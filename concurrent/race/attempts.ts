@@ -26,7 +26,7 @@ export class Attempts {
   readonly #racedShapes = new Set<string>();
   /** The number of variants that have been raced, by the name of the pair. */
   readonly #variants = new Map<string, number>();
-  /** The shapes that have waited for a worker. Finding that out again would take seconds. */
+  /** The shapes that have waited for a worker. Each attempt with a partner would take seconds. */
   readonly #waitingShapes = new Set<string>();
 
   noteAttempt(members: Members): void {
@@ -37,6 +37,8 @@ export class Attempts {
   noteRaced(members: Members): void {
     this.#racedShapes.add(shapesOf(members));
     increment(this.#variants, nameOf(members));
+    // The worker may only have held a lock that the request needs.
+    for (const { write } of members) this.#waitingShapes.delete(write.shape);
   }
 
   noteWaitForWorker(members: Members): void {
@@ -44,7 +46,8 @@ export class Attempts {
   }
 
   areLeft(members: Members): boolean {
-    if (members.some(({ write }) => this.#waitingShapes.has(write.shape))) return false;
+    const mayWait = members.some(({ write }) => this.#waitingShapes.has(write.shape));
+    if (mayWait && !areTwins(members)) return false;
     const shapes = shapesOf(members);
     const variants = this.#variants.get(nameOf(members)) ?? 0;
     return (

@@ -1,6 +1,6 @@
 /**
- * Ends the work that repetitions have put off with a timer, before the last restore of their race.
- * Its statements are then undone with all others.
+ * Ends the work that repetitions have put off with a timer, or that waits for a slow operation,
+ * before the last restore of their race. Its statements are then undone with all others.
  */
 import type { Held, Link } from './link.ts';
 import { isRepetition } from './protocol.ts';
@@ -13,9 +13,22 @@ const roundsMax = 20;
 const quietMillis = 25;
 const lateMillisMax = 2000;
 const lastStatementMillis = 200;
+const computingMillisMax = 10_000;
 
-/** Lets the repetitions' last statements run, and then rolls the memory back. */
+/** Ends the repetitions' work, and rolls the memory back. Throws if some of that work goes on. */
 export async function finishLateWork(context: RaceContext): Promise<void> {
+  const deadline = performance.now() + computingMillisMax;
+  // The first rollback removes the jobs that are still queued, so only the running ones remain.
+  do {
+    await runLastStatements(context);
+    const isComputing = await context.ask('isComputing');
+    await context.ask('rollBackMemory');
+    if (!isComputing) return;
+  } while (performance.now() < deadline);
+  throw new Error('an operation of a repetition, such as a hash, takes more than 10 s');
+}
+
+async function runLastStatements(context: RaceContext): Promise<void> {
   const { proxy, traffic, ask } = context;
   let count = 0;
   function claim(held: Held): boolean {
@@ -32,13 +45,13 @@ export async function finishLateWork(context: RaceContext): Promise<void> {
   traffic.claim = claim;
   try {
     traffic.deferred = traffic.deferred!.filter((held) => !claim(held));
-    for (let round = 0; round < roundsMax && performance.now() < deadline; round++) {
-      if (!(await ask('fireTimers')) && count === 0) break;
+    for (let round = 0; round < roundsMax && performance.now() < deadline; ) {
+      if ((await ask('fireTimers')) || count > 0) round++;
+      else if (!(await ask('isComputing')) && count === 0) break;
       count = 0;
       await proxy.until(isIdle, deadline - performance.now());
       await proxy.until(() => false, quietMillis);
     }
-    await ask('rollBackMemory');
   } finally {
     traffic.claim = () => false;
     await proxy.until(isIdle, lastStatementMillis);

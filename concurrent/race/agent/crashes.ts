@@ -6,6 +6,7 @@
  */
 import timers from 'node:timers';
 import { inspect } from 'node:util';
+import { isLogging } from './memory/undo-log.ts';
 import { now } from './pause.ts';
 import { placesOfError } from './source-lines.ts';
 import { isCutOff, isRaceRunning, undelivered } from './strays.ts';
@@ -26,9 +27,12 @@ export function noteRequest(): void {
 const isUnansweredOriginal = (work: Work | undefined): boolean =>
   work !== undefined && undelivered.has(work) && !work.isAnswered;
 
-/** Whether an error that is thrown in this work counts as an effect of a race. */
+/**
+ * Whether an error that is thrown in this work counts as an effect of a race. Changes are also
+ * logged while a late repetition runs, whose error may have lost its work on the way.
+ */
 const isCausedByRace = (thrower: Work | undefined): boolean =>
-  isRaceRunning() && !isUnansweredOriginal(thrower);
+  (isRaceRunning() || isLogging()) && !isUnansweredOriginal(thrower);
 
 /**
  * The repetitions that are blamed for an error which is thrown in this work. An error may come from

@@ -33,7 +33,8 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
     ],
     ['sleeps between its rounds', 'sleeper ticker scheduled delayed', 4],
     ['is not needed by a slow request', 'local slow', 1],
-    ['would get a job after the race', 'late file event', 6],
+    ['would get a job after the race', 'late event', 4],
+    ['still reads for a repetition when the race ends', 'reading', 0],
     ['wakes during a run, from a promise', 'opened', 1],
     ['wakes during a run, from a callback', 'called', 1],
     ['wakes during a run, from a socket', 'piped', 1],
@@ -55,6 +56,12 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
     expect((await expectSameCalls(workers, calls)).pairs).toMatchObject([
       { outcome: 'skipped', reason: expect.stringContaining('waits for a background task') },
     ]);
+  });
+
+  test('an operation that outlasts the race sends no job, and the run does not pass', async () => {
+    const { verdict, problems } = await expectSameCalls('file', 2);
+    expect(verdict).toBe('unknown');
+    expect(problems).toEqual([expect.stringContaining('takes more than 10 s')]);
   });
 
   test('a route is skipped beside a worker that never sleeps', async () => {

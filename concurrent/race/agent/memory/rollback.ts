@@ -13,6 +13,7 @@ import { reportHandOversTo } from './hand-over.ts';
 import { guardHiddenState, unguardHiddenState } from './hidden-state.ts';
 import { beginRun, showChanges } from './hiding.ts';
 import { unloadBrokenModules } from './late-modules.ts';
+import { forgetOperations } from './operations.ts';
 import { forgetPromises } from './resolvers.ts';
 import { bypassFakeTimers, clearTimers } from './timers.ts';
 import { noteFailure, setLogging, undoChanges } from './undo-log.ts';
@@ -113,6 +114,7 @@ export function unwatchMemory(): void {
   rollBackMemory();
   restoreWasm();
   forgetPromises();
+  forgetOperations();
   lastRun = undefined;
   setLogging(false);
   releaseWorkers('ending');

@@ -12,6 +12,7 @@ import { saveCallers } from '../source-lines.ts';
 import { isRepeating, patch } from '../work.ts';
 import { endAtHandOver } from './hand-over.ts';
 import { hideChanges, showChanges } from './hiding.ts';
+import { noteCallback, noteOperation } from './operations.ts';
 import { isLogging } from './undo-log.ts';
 import {
   isCalledByPromiseLibrary,
@@ -25,7 +26,7 @@ const callersMax = 4;
 const frameOfHook = /\.(then|catch|finally) \(<anonymous>\)|[( ]node:internal\/promise_hooks/;
 /** Node's operations that end by themselves, such as reading a file. A connection outlives them. */
 const operationTypes = /REQ|^(ZLIB|Immediate)$/;
-/** The classes of the resources for which a worker may wait, perhaps since before the first race. */
+/** The classes of the resources for which a worker may have waited since before the first race. */
 const eventClasses =
   /^(FSReqCallback|FSEvent|\w+Job|Zlib|Brotli\w+|GetAddrInfoReqWrap|Process|MessagePort|UDP)$/;
 /** The classes of the connections over which a repetition or its results may arrive. */
@@ -74,6 +75,7 @@ const callbackHook = createHook({
   init(_id, type, _trigger, resource) {
     if (isRepeating()) {
       if (operationTypes.test(type)) ofRepetitions.add(resource);
+      if (type !== 'PROMISE' && isLogging()) noteOperation(resource, type);
     } else if (type === 'Immediate' && isLogging() && isCalledByWatchedCode())
       workersImmediates.add(resource);
   },
@@ -81,6 +83,7 @@ const callbackHook = createHook({
     const resource = executionAsyncResource();
     if (types.isPromise(resource)) return;
     if (!isLogging()) return ofRepetitions.has(resource) && onLateRepetition();
+    noteCallback(resource);
     const name = resource.constructor?.name;
     if (isRepeating() || connectionClasses.test(name)) showChanges();
     else if (workersImmediates.has(resource) || eventClasses.test(name)) hideChanges();

@@ -1,0 +1,30 @@
+/**
+ * The slow operations that repetitions have begun, such as a hash or the reading of a file. The end
+ * of a race waits for them, because the code that follows one may go on with a queue of the suite.
+ */
+import { unnoted } from './undo-log.ts';
+
+/** The types of Node's operations on files, and of the tasks of addons such as `bcrypt`. */
+const taskTypes = /^FSREQ|[Ww]ork/;
+
+/** Each operation, with a function that tells whether it will call back. */
+const running = new Map<object, () => boolean>();
+
+/** Must be called when a repetition makes an asynchronous resource. */
+export function noteOperation(resource: object, type: string): void {
+  // A function of `node:crypto` makes a job even if it is synchronous.
+  const isJob = /Job$/.test(resource.constructor?.name);
+  if (isJob || taskTypes.test(type))
+    unnoted(() => running.set(resource, () => !isJob || 'ondone' in resource));
+}
+
+/** Must be called before a resource calls back. */
+export function noteCallback(resource: object): void {
+  if (running.has(resource)) unnoted(() => running.delete(resource));
+}
+
+export const isComputing = (): boolean => [...running.values()].some((isAsync) => isAsync());
+
+export function forgetOperations(): void {
+  unnoted(() => running.clear());
+}

@@ -25,7 +25,7 @@ export async function finishLateWork(context: RaceContext): Promise<void> {
     await context.ask('rollBackMemory');
     if (!isComputing) return;
   } while (performance.now() < deadline);
-  throw new Error('an operation of a repetition, such as a hash, takes more than 10 s');
+  throw new Error('the slow operations of repetitions, such as hashes, take more than 10 s');
 }
 
 async function runLastStatements(context: RaceContext): Promise<void> {

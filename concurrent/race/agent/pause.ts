@@ -262,13 +262,14 @@ function patchSocketTimeouts(): void {
   );
 }
 
-/** Rebuilds a pausable `AbortSignal.timeout` on the patched timers, which Node's own bypasses. */
+/** Rebuilds `AbortSignal.timeout` on the patched timers, which Node's own bypasses. */
 function patchSignalTimeouts(): void {
   const { setTimeout } = timers;
   patch(AbortSignal, 'timeout', (timeout) => (millis) => {
     // The original is always called, so that it throws for a wrong argument.
     const signal = timeout.call(AbortSignal, millis);
-    if (millis < pausableFromMillis) return signal;
+    // A request's short timeout must be seen too, since it may end a wait for a worker.
+    if (millis < pausableFromMillis && current.getStore() === undefined) return signal;
     const controller = new AbortController();
     const reason = new DOMException('The operation was aborted due to timeout', 'TimeoutError');
     setTimeout(() => controller.abort(reason), millis).unref();

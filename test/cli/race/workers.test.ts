@@ -38,7 +38,9 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
     ['wakes during a run, from a promise', 'opened', 1],
     ['wakes during a run, from a callback', 'called', 1],
     ['wakes during a run, from a socket', 'piped', 1],
+    ['wakes during a run, because a socket closes', 'closed', 1],
     ['wakes during a run, from a message', 'messaged', 1],
+    ['replaces its queue when it wakes', 'swapped', 2],
     ['wakes while a request has a connection in a variable', 'opened closure', 1],
     ['wakes while a request has a lock', 'opened locked', 1],
   ])('a route is raced beside a worker that %s', async (_, workers, calls) => {
@@ -61,7 +63,7 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
   test('an operation that outlasts the race sends no job, and the run does not pass', async () => {
     const { verdict, problems } = await expectSameCalls('file', 2);
     expect(verdict).toBe('unknown');
-    expect(problems).toEqual([expect.stringContaining('takes more than 10 s')]);
+    expect(problems).toEqual([expect.stringContaining('more than 10 s')]);
   });
 
   test('a route is skipped beside a worker that never sleeps', async () => {

@@ -3,6 +3,7 @@ import { types } from 'node:util';
 import { current, isRepeating } from '../work.ts';
 import { isCollection, isPlainObject } from './collections.ts';
 import { endAtHandOver } from './hand-over.ts';
+import { areChangesHidden } from './hiding.ts';
 import {
   type Accessor,
   type Change,
@@ -126,7 +127,8 @@ function noteBackground(object: object, key: PropertyKey | undefined, accessor?:
   const value = key === undefined ? object : valueAt(object, key, accessor);
   const mayHoldJobs = (): boolean =>
     changesOf(value).length > 0 || changesOf(object).some((one) => one.key === key && isHere(one));
-  if (isCollection(value) && mayHoldJobs() && isShared(logOf(object))) endAtHandOver();
+  const isVisible = isCollection(value) && !areChangesHidden();
+  if (isVisible && mayHoldJobs() && isShared(logOf(object))) endAtHandOver();
   noteOthersAssignment(object, key, isHere);
 }
 

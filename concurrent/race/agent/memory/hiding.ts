@@ -1,75 +1,83 @@
 /**
  * Hides the repetitions' changes from a worker that wakes in the middle of a run. The changes of
- * shared objects are undone for good, which disturbs the run. But nothing tells a shared variable
- * from one in which a request keeps its own connection. So a variable gets its value again before
- * the repetition goes on, unless the worker has assigned to it.
+ * shared objects are undone for good, which disturbs the run. But a variable, or a field of a newer
+ * object, may belong to a worker or to a request, which may keep its connection there. So such a
+ * place gets its value again before the repetition goes on, unless the worker has assigned to it.
  */
 import {
+  type Accessor,
   type Change,
   changesToUndo,
   due,
+  isShared,
   type Log,
   noteFailure,
   undoChangesOf,
   unnoted,
 } from './undo-log.ts';
 
-/** An assignment to a variable, which is undone while a worker runs. */
+/** An assignment that is undone only while a worker runs. */
 interface Hidden {
   readonly log: Log;
   readonly change: Change;
-  readonly repetitionsValue: unknown;
-  readonly workersValue: unknown;
+  readonly place: Accessor;
+  /** The value that the repetitions have left there. */
+  readonly value: unknown;
 }
 
-let hidden: readonly Hidden[] = [];
+/** Undefined while the changes are in place. */
+let hidden: readonly Hidden[] | undefined;
 let isDisturbed = false;
 
 /** Whether a repetition has lost any of its changes since `beginRun`. */
 export const wasRunDisturbed = (): boolean => isDisturbed;
 
+export const areChangesHidden = (): boolean => hidden !== undefined;
+
 export function beginRun(): void {
   isDisturbed = false;
 }
 
-const valueAt = ({ accessor }: Change): unknown => accessor!.get();
+function placeOf(log: Log, { accessor, key }: Change): Accessor | undefined {
+  if (accessor !== undefined || key === undefined || isShared(log)) return accessor;
+  const { target } = log;
+  if (!Object.getOwnPropertyDescriptor(target, key)?.writable) return undefined;
+  return { get: () => Reflect.get(target, key), set: (value) => Reflect.set(target, key, value) };
+}
 
 function hide(log: Log): readonly Hidden[] {
   const changes = changesToUndo(log);
-  const ofVariables = changes.filter(({ accessor }) => accessor !== undefined);
-  const values = ofVariables.map(valueAt);
-  if (ofVariables.length < changes.length) isDisturbed = true;
-  const failure = undoChangesOf(log);
-  if (failure) noteFailure(failure);
-  log.changes = [];
-  delete log.isChangedByOthers;
-  delete log.isInSavedTree;
-  return ofVariables.map((change, at) => ({
-    log,
-    change,
-    repetitionsValue: values[at],
-    workersValue: valueAt(change),
-  }));
+  const returning = changes.flatMap((change) => {
+    const place = placeOf(log, change);
+    return place === undefined ? [] : { log, change, place, value: place.get() };
+  });
+  if (isShared(log)) {
+    if (returning.length < changes.length) isDisturbed = true;
+    const failure = undoChangesOf(log);
+    if (failure) noteFailure(failure);
+    log.changes = returning.map(({ change }) => change);
+    delete log.isChangedByOthers;
+    delete log.isInSavedTree;
+  } else for (const { change } of returning.toReversed()) change.undo(false);
+  return returning;
 }
 
-/** Must be called before a worker goes on. A repetition keeps the objects that it has made. */
+/** Must be called before a worker goes on. */
 export function hideChanges(): void {
-  unnoted(() => {
-    const shared = [...due].filter((log) => log.isChangedTwice ?? log.isOld);
-    hidden = hidden.concat(shared.filter(({ changes }) => changes.length > 0).flatMap(hide));
-  });
+  hidden ??= unnoted(() => [...due].flatMap(hide));
 }
 
 /** Must be called before a repetition goes on, and before a rollback. */
 export function showChanges(): void {
-  if (hidden.length === 0) return;
+  const all = hidden;
+  if (all === undefined) return;
+  hidden = undefined;
   unnoted(() => {
-    const intact = hidden.filter((one) => Object.is(valueAt(one.change), one.workersValue));
-    if (intact.length < hidden.length) isDisturbed = true;
-    hidden = [];
-    for (const { log, change, repetitionsValue } of intact) {
-      change.accessor!.set(repetitionsValue);
-      log.changes.push(change);
-    }
+    const logs = new Set(all.map(({ log }) => log));
+    // A worker's assignment removes the repetitions' assignments to that place from the log.
+    const logged = new Set([...logs].flatMap(({ changes }) => changes));
+    const intact = all.filter(({ change }) => logged.has(change));
+    if (intact.length < all.length) isDisturbed = true;
+    for (const { place, value } of intact) place.set(value);
   });
 }

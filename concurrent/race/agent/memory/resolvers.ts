@@ -137,7 +137,9 @@ function withGuardedListeners(source: Record<string, Method>): object {
 export function wrapCallbacksOfNode(): void {
   patch(events, 'once', (once) => (source, ...rest) => {
     const canListen = typeof (source?.on ?? source?.addEventListener) === 'function';
-    return once(canListen ? withGuardedListeners(source) : source, ...rest);
+    // A subclass may have a `once` that calls back at once, as for an event that has passed.
+    const isOverridden = source instanceof events && source.once !== events.prototype.once;
+    return once(canListen && !isOverridden ? withGuardedListeners(source) : source, ...rest);
   });
   function apply(original: Method, self: unknown, args: Method[]): unknown {
     const [callback] = guarding(args.slice(-1), (both) => ({ resolve: both, reject: both }));

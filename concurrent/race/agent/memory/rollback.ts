@@ -80,6 +80,7 @@ export function watchMemory(server: http.Server, run: number): void {
     saveWasm();
     watchCallbacks();
   }
+  showChanges();
   if (run !== lastRun) {
     beginRun();
     ageObjects();

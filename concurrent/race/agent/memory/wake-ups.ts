@@ -90,6 +90,18 @@ const callbackHook = createHook({
   },
 });
 
+function watchEvents(emitter: object, wakes: (source: never, event: unknown) => boolean): void {
+  patch(
+    emitter,
+    'emit',
+    (emit) =>
+      function (...args) {
+        noteWakeUp(() => !isRepeating() && wakes(this as never, args[0]));
+        return emit.apply(this, args);
+      },
+  );
+}
+
 /** Must be called before the first repetition. It slows down every callback. */
 export function watchCallbacks(): void {
   callbackHook.enable();
@@ -102,23 +114,8 @@ export type IsOutside = (socket: net.Socket) => boolean;
 export function watchWakeUps(onLate: () => void, isOutside: IsOutside): void {
   onLateRepetition = onLate;
   watchPromises();
-  patch(
-    net.Socket.prototype,
-    'push',
-    (push) =>
-      function (...args) {
-        noteWakeUp(() => isOutside(this));
-        return push.apply(this, args);
-      },
-  );
-  for (const emitter of [process, ChildProcess.prototype])
-    patch(
-      emitter,
-      'emit',
-      (emit) =>
-        function (...args) {
-          noteWakeUp(() => args[0] === 'message' && !isRepeating());
-          return emit.apply(this, args);
-        },
-    );
+  watchEvents(net.Socket.prototype, isOutside);
+  watchEvents(net.Server.prototype, (_, event) => event === 'connection');
+  watchEvents(ChildProcess.prototype, () => true);
+  watchEvents(process, (_, event) => event === 'message');
 }

@@ -28,8 +28,8 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
   test.each([
     [
       'awaits its jobs',
-      'local once events target foreign promisified ticked signal pool listener',
-      13,
+      'local once events target foreign promisified compiled ticked signal pool listener',
+      14,
     ],
     ['sleeps between its rounds', 'sleeper ticker scheduled delayed', 4],
     ['is not needed by a slow request', 'local slow', 1],

@@ -157,9 +157,9 @@ function note(target: object, work: Work, effect: Effect | undefined): void {
   // The listener of a worker that is kept from waking must stay.
   const isCalledOnce = effect.kind === 'take' && Object.hasOwn(Object(effect.items[0]), 'listener');
   if (isCalledOnce && log.isOld && isCalledByWatchedCode()) setOwner(log, 'watched');
-  const mayBeUndone = effect.kind === 'take' ? log.isOuter : isShared(log);
-  if (!mayBeUndone || log.owner !== undefined) return;
+  if (!isShared(log) || log.owner !== undefined) return;
   const caller = callerKind(agentFrames);
+  if (effect.kind === 'take' && caller !== 'watched' && !log.isOuter) return;
   // The maps of packages are mostly indexes of caches, which must agree with other structures.
   const isLeftAlone = caller === 'package' && !(Array.isArray(target) && isPlain(effect.items));
   setOwner(log, isLeftAlone ? 'other' : caller);

@@ -55,12 +55,12 @@ function watchPromises(): void {
       if (parent !== undefined) waits.set(promise, saveCallers(1, callersMax));
     },
     before(promise) {
+      if (isLogging() && ofRepetitions.has(promise)) showChanges();
       const callers = waits.get(promise);
       if (callers === undefined) return;
       waits.delete(promise);
       if (!ofRepetitions.has(promise)) noteWakeUp(() => isInWatchedCode(callers()));
-      else if (isLogging()) showChanges();
-      else if (isInWatchedCode(callers())) onLateRepetition();
+      else if (!isLogging() && isInWatchedCode(callers())) onLateRepetition();
     },
     settled(promise) {
       // `await 1` makes a promise that has a parent too.

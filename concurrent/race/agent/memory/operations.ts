@@ -4,8 +4,8 @@
  */
 import { unnoted } from './undo-log.ts';
 
-/** The types of Node's operations on files, and of the tasks of addons such as `bcrypt`. */
-const taskTypes = /^FSREQ|[Ww]ork/;
+/** Whether a resource's type is that of an operation on a file, or of an addon such as `bcrypt`. */
+export const isTask = (type: string): boolean => /^FSREQ|[Ww]ork/.test(type);
 
 /** Each operation, with a function that tells whether it will call back. */
 const running = new Map<object, () => boolean>();
@@ -14,7 +14,7 @@ const running = new Map<object, () => boolean>();
 export function noteOperation(resource: object, type: string): void {
   // A function of `node:crypto` makes a job even if it is synchronous.
   const isJob = /Job$/.test(resource.constructor?.name);
-  if (isJob || taskTypes.test(type))
+  if (isJob || isTask(type))
     unnoted(() => running.set(resource, () => !isJob || 'ondone' in resource));
 }
 

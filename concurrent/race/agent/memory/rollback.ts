@@ -17,7 +17,7 @@ import { forgetOperations } from './operations.ts';
 import { forgetPromises } from './resolvers.ts';
 import { bypassFakeTimers, clearTimers } from './timers.ts';
 import { noteFailure, setLogging, undoChanges } from './undo-log.ts';
-import { type IsOutside, watchCallbacks, watchWakeUps } from './wake-ups.ts';
+import { type IsOutside, watchWakeUps } from './wake-ups.ts';
 import { restoreWasm, saveWasm } from './wasm.ts';
 import { releaseWorkers, stopWorkers } from './workers.ts';
 
@@ -78,7 +78,6 @@ export function watchMemory(server: http.Server, run: number): void {
   if (lastRun === undefined) {
     stopWorkers();
     saveWasm();
-    watchCallbacks();
   }
   showChanges();
   if (run !== lastRun) {

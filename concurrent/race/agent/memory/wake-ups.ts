@@ -12,7 +12,7 @@ import { saveCallers } from '../source-lines.ts';
 import { isRepeating, patch } from '../work.ts';
 import { endAtHandOver } from './hand-over.ts';
 import { hideChanges, showChanges } from './hiding.ts';
-import { noteCallback, noteOperation } from './operations.ts';
+import { isTask, noteCallback, noteOperation } from './operations.ts';
 import { isLogging } from './undo-log.ts';
 import {
   isCalledByPromiseLibrary,
@@ -26,15 +26,15 @@ const callersMax = 4;
 const frameOfHook = /\.(then|catch|finally) \(<anonymous>\)|[( ]node:internal\/promise_hooks/;
 /** Node's operations that end by themselves, such as reading a file. A connection outlives them. */
 const operationTypes = /REQ|^(ZLIB|Immediate)$/;
-/** The classes of the resources for which a worker may have waited since before the first race. */
-const eventClasses =
-  /^(FSReqCallback|FSEvent|\w+Job|Zlib|Brotli\w+|GetAddrInfoReqWrap|Process|MessagePort|UDP)$/;
+/** The classes of the other resources for which a worker may wait. */
+const eventClasses = /^(FSEvent|\w+Job|Zlib|Brotli\w+|GetAddrInfoReqWrap|Process|MessagePort|UDP)$/;
 /** The classes of the connections over which a repetition or its results may arrive. */
 const connectionClasses = /^(TCP|Pipe)$/;
 
 /** The promises and the operations that repetitions have made. */
 const ofRepetitions = new WeakSet<object>();
-const workersImmediates = new WeakSet<object>();
+/** The tasks and immediates for which workers wait. */
+const ofWorkers = new WeakSet<object>();
 /** For each `await` or `then` whose code has yet to run: the stack's lines for its callers. */
 const waits = new WeakMap<object, () => readonly string[]>();
 /** Called before a repetition goes on while no changes are logged. */
@@ -73,11 +73,12 @@ function watchPromises(): void {
 
 const callbackHook = createHook({
   init(_id, type, _trigger, resource) {
+    if (type === 'PROMISE') return;
     if (isRepeating()) {
       if (operationTypes.test(type)) ofRepetitions.add(resource);
-      if (type !== 'PROMISE' && isLogging()) noteOperation(resource, type);
-    } else if (type === 'Immediate' && isLogging() && isCalledByWatchedCode())
-      workersImmediates.add(resource);
+      if (isLogging()) noteOperation(resource, type);
+    } else if (isTask(type) || (type === 'Immediate' && isLogging() && isCalledByWatchedCode()))
+      ofWorkers.add(resource);
   },
   before() {
     const resource = executionAsyncResource();
@@ -86,7 +87,7 @@ const callbackHook = createHook({
     noteCallback(resource);
     const name = resource.constructor?.name;
     if (isRepeating() || connectionClasses.test(name)) showChanges();
-    else if (workersImmediates.has(resource) || eventClasses.test(name)) hideChanges();
+    else if (ofWorkers.has(resource) || eventClasses.test(name)) hideChanges();
   },
 });
 
@@ -102,11 +103,6 @@ function watchEvents(emitter: object, wakes: (source: never, event: unknown) => 
   );
 }
 
-/** Must be called before the first repetition. It slows down every callback. */
-export function watchCallbacks(): void {
-  callbackHook.enable();
-}
-
 /** Tells whether a socket leads neither to the database nor to the command. */
 export type IsOutside = (socket: net.Socket) => boolean;
 
@@ -114,6 +110,7 @@ export type IsOutside = (socket: net.Socket) => boolean;
 export function watchWakeUps(onLate: () => void, isOutside: IsOutside): void {
   onLateRepetition = onLate;
   watchPromises();
+  callbackHook.enable();
   watchEvents(net.Socket.prototype, isOutside);
   watchEvents(net.Server.prototype, (_, event) => event === 'connection');
   watchEvents(ChildProcess.prototype, () => true);

@@ -118,7 +118,8 @@ async function replayList(
     if (options.mermaid === true) printMermaid(scene);
   }
   const result = judgeList(list, checked);
-  const backup = options.upgrade && older && file ? saveUpgraded(file, run, older) : undefined;
+  const isOutdated = older !== undefined || list.migratedFrom !== undefined;
+  const backup = options.upgrade && isOutdated && file ? saveUpgraded(file, run, older) : undefined;
   if (json === true) printListJson(list, result, backup);
   else if (options.mermaid !== true) {
     printListResult(list, result, { backup, details: options.details === true });

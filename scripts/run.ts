@@ -186,7 +186,9 @@ function prepare(
   const hadSecret = hasListened(folder);
   const listening = address && { secret: secretIn(folder), origin };
   const protocol = protocolToServe(model, { servers, tickMillis, listening });
-  const starts = before === undefined ? storedStarts(folder, protocol) : new Map(before.starts);
+  const stored = before === undefined ? storedStarts(folder, protocol) : new Map(before.starts);
+  // What is left after --fresh is only the operator's copies of folders.
+  const starts = use.isFresh ? new Map<NodeId, number>() : stored;
   const lost = checkStoredNodes(folder, model, { ...use, protocol, tickMillis });
   for (const [node, why] of lost) log(node, `stopped: ${why}; it stays down`);
   for (const node of use.here ?? use.nodes)

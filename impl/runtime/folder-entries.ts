@@ -2,7 +2,7 @@
  * The entries that a node's folder must have. A missing one is never taken for an empty one, unless
  * another entry shows that it was empty.
  */
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { checksumFileName, readChecksums } from './checksum-log.ts';
 import type { FileCalls } from './file-calls.ts';
@@ -37,6 +37,12 @@ export function checkEntries(found: Identity | undefined, options: EntryOptions)
   if (found === undefined) {
     // A node meets its peers only after it has an identity.
     if (!peers.isBlank) refuse(identityFileName, seeBackups);
+    const hasOnlyFiles =
+      lacks('records') && !lacks('files') && readdirSync(join(folder, 'files')).length > 0;
+    if (peers.isUnrecognised || hasOnlyFiles)
+      throw new DataFolderError(
+        `${folder} has no ${identityFileName}, but has "${hasOnlyFiles ? 'files' : peerFileName}", which the node would change; give the node a folder of its own`,
+      );
     return;
   }
   if (lacks('records')) refuse('records', seeBackups);

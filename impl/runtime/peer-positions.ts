@@ -18,9 +18,13 @@ interface Content {
   readonly refusedBy?: NodeId | undefined;
 }
 
+const framed = (content: Content): Buffer => frameOf(Buffer.from(JSON.stringify(content)));
+
 export class PeerPositions {
   /** False if the file was missing, empty or torn. */
   readonly isIntact: boolean;
+  /** Whether it is neither intact, nor what a crash can leave of a folder's first write. */
+  readonly isUnrecognised: boolean;
   readonly #path: string;
   readonly #calls: FileCalls;
   readonly #seen: Map<NodeId, Seen>;
@@ -32,9 +36,12 @@ export class PeerPositions {
     this.#checkFolder = checkFolder;
     this.#path = join(folder, peerFileName);
     this.#calls = calls;
-    const bytes = frameAt(readIfThere(calls, this.#path) ?? Buffer.alloc(0), 0);
+    const stored = readIfThere(calls, this.#path) ?? Buffer.alloc(0);
+    const bytes = frameAt(stored, 0);
     const content: Content = typeof bytes === 'string' ? { seen: [] } : JSON.parse(`${bytes}`);
     this.isIntact = typeof bytes !== 'string';
+    const first = framed({ seen: [] });
+    this.isUnrecognised = !this.isIntact && stored.some((byte, at) => byte && byte !== first[at]);
     this.#seen = new Map(content.seen);
     this.#refusedBy = content.refusedBy;
   }
@@ -83,7 +90,7 @@ export class PeerPositions {
     this.#checkFolder();
     const file = this.#calls.openSync(this.#path, openOrMake);
     try {
-      writeAll(this.#calls, file, frameOf(Buffer.from(JSON.stringify(content))), 0);
+      writeAll(this.#calls, file, framed(content), 0);
       if (isSynced) uninterrupted(() => this.#calls.fsyncSync(file));
     } finally {
       this.#calls.closeSync(file);

@@ -1,4 +1,5 @@
 /** The node addresses of a multi-machine cluster, read from a file that all machines share. */
+import { existsSync } from 'node:fs';
 import type { NodeId, Protocol } from '../../impl/protocol.ts';
 import type { Address } from '../../impl/runtime/connection.ts';
 import { CommandError } from '../command/command-error.ts';
@@ -41,6 +42,9 @@ export function clusterAddressesOf(
       return [node, address];
     }),
   );
+  // The argument is not shown, since it may be the secret itself.
+  if (!existsSync(secret))
+    throw new CommandError(exitCodes.noInput, '--secret must name a file that contains the secret');
   return { here, addresses, secret: readText(secret).trim() };
 }
 

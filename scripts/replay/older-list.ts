@@ -116,13 +116,14 @@ async function migratedIfNeeded(
  * Replaces the file, and returns the path of a copy of the original, which a migrated list cannot
  * restore. Throws CommandError.
  */
-export function saveUpgraded(file: string, run: StoredRun, { recorded }: OlderList): string {
-  if (!statSync(file).isFile())
+export function saveUpgraded(file: string, run: StoredRun, older?: OlderList): string {
+  const stats = statSync(file);
+  if (!stats.isFile())
     throw new CommandError(
       exitCodes.usage,
       `--upgrade needs a regular file, but ${file} is not one`,
     );
-  const backup = `${file}.revision-${recorded}`;
+  const backup = `${file}.revision-${older?.recorded ?? run.revision}`;
   const original = readText(file);
   if (existsSync(backup) && readText(backup) !== original)
     throw new CommandError(exitCodes.usage, `--upgrade would overwrite ${backup}`, 'Move it away.');
@@ -130,7 +131,7 @@ export function saveUpgraded(file: string, run: StoredRun, { recorded }: OlderLi
     what: 'the original list',
     holds: (path) => readText(path) === original,
   };
-  writeOwned(backup, original, saved, { isDurable: true });
+  writeOwned(backup, original, saved, { isDurable: true, mode: stats.mode });
   writeOwned(file, `${textOfRun(run)}\n`, saved, { isAtomic: true });
   return backup;
 }
@@ -143,11 +144,14 @@ export function olderListLines(
     migratedFrom === undefined
       ? 'The protocol still takes the list.'
       : `The list was migrated: the calls, inputs and faults of its ${plural(migratedFrom, 'event')} are kept, and the rest is scheduled anew.`;
-  if (older === undefined)
-    return migratedFrom === undefined ? [] : ['Some saved events can no longer happen.', outcome];
+  if (older === undefined && migratedFrom === undefined) return [];
   const saved =
     backup === undefined
       ? 'With --file, --upgrade saves it in the current revision.'
       : `It is saved in the current revision, and the original as ${backup}.`;
-  return [...gapLines(older), outcome, saved];
+  return [
+    ...(older ? gapLines(older) : ['Some saved events can no longer happen.']),
+    outcome,
+    saved,
+  ];
 }

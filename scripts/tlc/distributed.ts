@@ -10,12 +10,11 @@ import { basename, dirname, join } from 'node:path';
 import { readBytes } from '../../harness/files.ts';
 import { temporary, temporaryFolder } from '../command/evidence.ts';
 import { removeOwned, writeOwned } from '../command/owned-path.ts';
-import { root } from '../repository.ts';
 import { distributedOutcome } from './distributed-outcome.ts';
 import { refuseFailedStart } from './java.ts';
 import { codes, messageReader, type TlcMessage } from './messages.ts';
 import type { TlcResult } from './outcome.ts';
-import { classPath, jvmArguments, progressOf, type TlcOptions } from './run.ts';
+import { boundToHost, classPath, jvmArguments, progressOf, type TlcOptions } from './run.ts';
 
 export interface DistributedOptions extends TlcOptions {
   /** The address under which workers find the server. */
@@ -40,11 +39,6 @@ export function configCopy(folder: string): string {
   return join(folder, `${basename(folder)}.cfg`);
 }
 
-/** By itself, TLC listens on all interfaces. */
-function boundToHost(main: string): readonly string[] {
-  return [`-Dlockstep.main=${main}`, join(root, 'bin', 'BoundToHost.java')];
-}
-
 /** The arguments of `java` for the server, which keeps its files in `folder`. */
 export function serverArguments(options: DistributedOptions, folder: string): readonly string[] {
   const { host, port, spec, flags = [], libraries = [] } = options;
@@ -53,9 +47,7 @@ export function serverArguments(options: DistributedOptions, folder: string): re
     `-Djava.rmi.server.hostname=${host}`,
     `-D${server}.port=${port}`,
     `-D${server}.report=${reportMilliseconds}`,
-    '-cp',
-    classPath(options),
-    ...boundToHost(server),
+    ...boundToHost(server, options),
     '-tool',
     '-metadir',
     join(folder, 'states'),
@@ -83,9 +75,7 @@ export function workerArguments(
     // The worker asks the server's class for the port.
     `-D${server}.port=${port}`,
     `-D${worker}.threadCount=${threads}`,
-    '-cp',
-    classPath(files),
-    ...(isRemote ? [worker] : boundToHost(worker)),
+    ...(isRemote ? ['-cp', classPath(files), worker] : boundToHost(worker, files)),
     host,
   ];
 }

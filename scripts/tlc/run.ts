@@ -11,7 +11,7 @@ import type { OnProgress } from '../../harness/conformance/api.ts';
 import { moduleFolders } from '../../harness/files.ts';
 import { temporary, temporaryFolder } from '../command/evidence.ts';
 import { removeOwned } from '../command/owned-path.ts';
-import { library } from '../repository.ts';
+import { library, root } from '../repository.ts';
 import { refuseFailedStart } from './java.ts';
 import { hasCheckpoint, hasEnded, namesIn, statesFolder } from './kept-states.ts';
 import { codes, messageReader, type TlcMessage } from './messages.ts';
@@ -48,9 +48,7 @@ export interface TlcOptions {
 export function tlcArguments(options: TlcOptions, folder: string): readonly string[] {
   return [
     ...jvmArguments(options, folder),
-    '-cp',
-    classPath(options),
-    'tlc2.TLC',
+    ...boundToHost('tlc2.TLC', options),
     '-tool',
     '-workers',
     '1',
@@ -66,9 +64,16 @@ export function tlcArguments(options: TlcOptions, folder: string): readonly stri
   ];
 }
 
+type Jars = Pick<TlcOptions, 'jar' | 'jars'>;
+
 /** TLC, and the jars with modules. */
-export function classPath({ jar, jars = [] }: Pick<TlcOptions, 'jar' | 'jars'>): string {
+export function classPath({ jar, jars = [] }: Jars): string {
   return [jar, ...jars].join(delimiter);
+}
+
+/** The words that run a main class of the jar. By itself, it would listen on all interfaces. */
+export function boundToHost(main: string, jars: Jars): readonly string[] {
+  return ['-cp', classPath(jars) + delimiter + join(root, 'bin', 'launcher'), 'BoundToHost', main];
 }
 
 /** The JVM flags for any program in the jar. */

@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -27,7 +27,7 @@ describe('what the official translator writes', () => {
 
   test('comes back with the line ends and the bytes of the file, which stays beside it', async () => {
     const before = purse('begin skip; \u00e9 end algorithm', '\r\n');
-    writeFileSync(join(folder, 'Purse.tla'), before, 'latin1');
+    writeFileSync(join(folder, 'Purse.tla'), before, { encoding: 'latin1', mode: 0o600 });
     const script =
       "tr -d '\\r' < Purse.tla > x; { cat x; echo more; } > Purse.tla; echo C > Purse.cfg";
     const { status, stdout } = await translate(script);
@@ -37,6 +37,7 @@ describe('what the official translator writes', () => {
     ]);
     expect(read('Purse.tla')).toBe(`${before}more\r\n`);
     expect(read('Purse.old')).toBe(before);
+    expect(statSync(join(folder, 'Purse.old')).mode & 0o777).toBe(0o600);
     expect(read('Purse.cfg')).toBe('C\n');
   });
 

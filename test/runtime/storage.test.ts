@@ -1,8 +1,8 @@
 /**
  * A node's folder has an identity and a lock, and a folder that does not fit is refused unchanged.
  */
-import { chmodSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { chmodSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { raft } from '../../impl/raft/raft.ts';
 import type { NodeOptions } from '../../impl/runtime/node.ts';
@@ -78,6 +78,13 @@ test('a file of records in another format is refused, not cut', async () => {
   for (const name of ['records', 'lock'])
     writeFileSync(join(folder, name), 'key = value\n'.repeat(500));
   await expectRefusal(folder, 'not in the format of records');
+});
+
+test.each(['peers', 'files/photo'])("a folder with someone else's %s is refused", async (name) => {
+  const folder = temporaryFolder();
+  mkdirSync(dirname(join(folder, name)), { recursive: true });
+  for (const path of [name, 'lock']) writeFileSync(join(folder, path), 'mine');
+  await expectRefusal(folder, 'give the node a folder of its own');
 });
 
 test.each(['records', 'peers'])('a folder that has lost its %s is refused', async (name) => {

@@ -91,7 +91,10 @@ async function requireEmptyQueue(options: Options): Promise<void> {
     const message = `the queue may hold earlier data, and reading it would remove an element. ${unchanged}`;
     throw new CommandError(exitCodes.usage, message, hint);
   }
-  const reply = await askOnce({ type: 'dequeue' }, options);
+  const reply = await askOnce({ type: 'dequeue' }, options).catch((error: CommandError) => {
+    const message = `${error.message.replace(/\.?$/, '.')} That request may have removed an element.`;
+    throw error instanceof CommandError ? new CommandError(error.exitCode, message, hint) : error;
+  });
   if (!isEmpty(reply, options.workload))
     throw earlierData(reply, 'That request has removed the element. Nothing else was changed.');
 }

@@ -39,6 +39,8 @@ test('the file has an address for each node, and the flags must be given togethe
     expect(() => asked(wrong)).toThrow(`no host:port address for ${first}`);
   expect(() => asked(all, ['nobody'])).toThrow('there is no node nobody');
   expect(() => clusterAddressesOf(protocol, { here: [first] })).toThrow('must be given together');
+  const withText = { ...files(all), here: [first], secret: 'hunter2' };
+  expect(() => clusterAddressesOf(protocol, withText)).toThrow(/^(?!.*hunter2)--secret must name/);
   expect(clusterAddressesOf(protocol, {})).toBeUndefined();
 });
 

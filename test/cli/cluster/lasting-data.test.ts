@@ -114,7 +114,8 @@ test.each([true, false])(
     writeFileSync('disks/notes.txt', 'mine');
     copy('disks/nodes/c1', 'disks/nodes/c1.old');
     await expect(runHere('paxos', { ...disks, tick: 5, fresh: true })).rejects.toThrow('of raft');
-    await runFor({ ...disks, fresh: true }, 'get x', '"output":null');
+    const printed = await runFor({ ...disks, fresh: true }, 'get x', '"output":null');
+    expect(printed).not.toMatch(/has run here before|earlier run/);
     expect(['disks/notes.txt', 'disks/nodes/c1.old/records'].every(existsSync)).toBe(true);
   },
 );

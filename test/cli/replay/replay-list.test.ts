@@ -57,6 +57,10 @@ it('a saved failure is migrated, and still fails, after a type of message is ren
   const token = JSON.stringify(failure.events).replaceAll('"Add"', '"Increment"');
   const { stdout } = await own.run('replay', 'tally', '--token', token);
   expect(stdout).toMatch(/The list was migrated.*\[violation\]/s);
+  writeFileSync(join(own.path, 'saved.json'), token);
+  const replaySaved = () => own.run('replay', 'tally', '--file', 'saved.json', '--upgrade');
+  expect((await replaySaved()).stdout).toContain('the original as saved.json.revision-1');
+  expect((await replaySaved()).stdout).not.toContain('migrated');
 });
 
 it('a migrated list keeps a timer that has been renamed', async () => {

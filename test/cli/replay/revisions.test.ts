@@ -2,7 +2,7 @@
  * What `replay` and `validate` say about files of another revision. test/released.test.ts opens the
  * files of all protocols.
  */
-import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { chmodSync, copyFileSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { migrate } from '../../../harness/conformance/replay/migrate.ts';
@@ -27,6 +27,7 @@ test('--upgrade saves a migrated list, which then replays whole, and keeps the o
   const original = list('read-consistency.before-raft');
   const file = join(temporaryFolder(), 'old.json');
   copyFileSync(original, file);
+  chmodSync(file, 0o600);
   const replay = (...flags: string[]) =>
     lockstep(['replay', 'read-consistency', '--file', file, ...flags]);
   const first = await replay();
@@ -35,6 +36,7 @@ test('--upgrade saves a migrated list, which then replays whole, and keeps the o
   expect(readFileSync(file, 'utf8')).toBe(readFileSync(original, 'utf8'));
   expect((await replay('--upgrade')).stdout).toContain(`the original as ${file}.revision-1`);
   expect(readFileSync(`${file}.revision-1`, 'utf8')).toBe(readFileSync(original, 'utf8'));
+  expect(statSync(`${file}.revision-1`).mode).toBe(statSync(file).mode);
   const again = await replay();
   expect(again.stdout).not.toContain('Recorded with');
   expect(first.stdout).toContain(again.stdout);

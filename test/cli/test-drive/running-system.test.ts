@@ -73,6 +73,11 @@ test('a queue that setup has not emptied is refused after one dequeue', async ()
   expect(requests).toBe('{"type":"dequeue"}\n');
 });
 
+test('a dequeue whose reply cannot be read is said to have perhaps removed an element', async () => {
+  const { stderr } = await run('queue', "Number('job')", 'setup() {},');
+  expect(stderr).toContain('may have removed an element');
+});
+
 test('at a level with stale reads, a replica has time to see the effect of setup', async () => {
   const reply = "node === 'b' && reads++ === 0 ? '7' : '0'";
   const { requests } = await run('counter --level eventual --recovery 2', reply);

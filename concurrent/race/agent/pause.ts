@@ -155,8 +155,8 @@ function classifyTimeout(millis: number, work: Work | undefined): TimeoutKind {
   return isPausableTimeout(millis, work) ? 'limit' : 'plain';
 }
 
-function noteSlept(work: Work | undefined, millis: number): void {
-  if (work !== undefined && !work.isAnswered) work.sleptMillis += Number(millis) || 0;
+function noteSlept(work: Work | undefined): void {
+  if (work !== undefined) work.hasSlept = true;
 }
 
 function patchedTimeout(setTimeout: Method): Method {
@@ -168,8 +168,8 @@ function patchedTimeout(setTimeout: Method): Method {
     const isPausable = isPausableTimeout(millis, work);
     const mustWait = gateOf(kind === 'poller');
     function fire(this: NodeJS.Timeout): void {
-      if (mustWait() || (isPausable && isPaused)) return void this.refresh();
-      noteSlept(work, millis);
+      if (mustWait(isPausable && isPaused)) return void this.refresh();
+      noteSlept(work);
       if (mayBePoller(millis, work)) lastFired.set(millis, now());
       callback.apply(this, args);
     }
@@ -191,8 +191,8 @@ function patchedInterval(setInterval: Method): Method {
     const isPausable = millis >= pausableFromMillis && !isRepeating();
     const mustWait = gateOf(true);
     function fireOrSkip(this: NodeJS.Timeout): void {
-      if (mustWait() || (isPausable && isPaused)) return;
-      noteSlept(work, millis);
+      if (mustWait(isPausable && isPaused)) return;
+      noteSlept(work);
       callback.apply(this, args);
     }
     const timer = setInterval(fireOrSkip, millis, ...args);
@@ -217,7 +217,7 @@ function patchPromiseTimers(): void {
     // Each further timeout fails if the signal has been aborted in the meantime.
     function goOn(value: unknown): unknown {
       if (mustWait()) return noteSleep(setTimeout, [recheckMillis, ...rest]).then(goOn);
-      noteSlept(work, millis);
+      noteSlept(work);
       return value;
     }
     return noteSleep(setTimeout, [millis, ...rest]).then(goOn);
@@ -267,9 +267,7 @@ function patchSignalTimeouts(): void {
   const { setTimeout } = timers;
   patch(AbortSignal, 'timeout', (timeout) => (millis) => {
     // The original is always called, so that it throws for a wrong argument.
-    const signal = timeout.call(AbortSignal, millis);
-    // A request's short timeout must be seen too, since it may end a wait for a worker.
-    if (millis < pausableFromMillis && current.getStore() === undefined) return signal;
+    timeout.call(AbortSignal, millis);
     const controller = new AbortController();
     const reason = new DOMException('The operation was aborted due to timeout', 'TimeoutError');
     setTimeout(() => controller.abort(reason), millis).unref();

@@ -16,9 +16,6 @@ import { trace } from './source-lines.ts';
 import { beginRace } from './strays.ts';
 import { current, dropWrite, isRepeating, patch, registerWork, type Work } from './work.ts';
 
-/** The extra sleep from which a repetition is taken to have waited for a time limit. */
-const timeoutMillisMin = 100;
-
 /** The sockets of the repetitions that have not been answered. */
 const unanswered = new Map<Work, Socket>();
 let isOutputPatched = false;
@@ -83,9 +80,8 @@ export function repeat(repetition: Repetition): Promise<Reply> {
     repetitions.set(socket, (response) => {
       afterEnd(response, () => {
         const status = response.statusCode;
-        const hasTimedOut =
-          isWorkerKeptAsleep() && work.sleptMillis >= original.work.sleptMillis + timeoutMillisMin;
-        resolve({ status, isError: status >= 400 || hasErrors, hasTimedOut });
+        const mayHaveTimedOut = isWorkerKeptAsleep() && work.hasSlept === true;
+        resolve({ status, isError: status >= 400 || hasErrors, mayHaveTimedOut });
       });
       return work;
     });

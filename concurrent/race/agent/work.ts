@@ -25,8 +25,8 @@ export interface Work {
   readonly outside: Set<string>;
   /** The timeouts that must fire before the request counts as ended. See pause.ts. */
   readonly awaitedTimers: NodeJS.Timeout[];
-  /** The total length of the request's timers that have fired before its answer. */
-  sleptMillis: number;
+  /** Whether one of the request's timers has fired. */
+  hasSlept?: true;
   /** Whether an original request has been answered or abandoned. */
   isAnswered?: boolean;
   /** Whether an error went uncaught during the original request. A repetition copies this. */
@@ -61,7 +61,6 @@ export function registerWork(id: string, original?: Work): Work {
     callsToReplay: [...(original?.httpCalls ?? [])],
     outside: new Set(),
     awaitedTimers: [],
-    sleptMillis: 0,
     originalHadUncaughtError: original?.originalHadUncaughtError,
   };
   works.set(id, work);

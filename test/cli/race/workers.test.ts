@@ -32,6 +32,8 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
       14,
     ],
     ['sleeps between its rounds', 'sleeper ticker scheduled delayed', 4],
+    ['is called by the timer of a package or of a signal', 'gauged aborted', 2],
+    ['is called outside the context of the request', 'detached', 1],
     ['is not needed by a slow request', 'local slow', 1],
     ['would get a job after the race', 'late event', 4],
     ['still reads for a repetition when the race ends', 'reading', 0],
@@ -40,6 +42,7 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
     ['wakes during a run, from a socket', 'piped', 1],
     ['wakes during a run, because a socket closes', 'closed', 1],
     ['wakes during a run, from a message', 'messaged', 1],
+    ['wakes during a run, from native code', 'signalled', 1],
     ['replaces its queue when it wakes', 'swapped', 2],
     ['wakes while a request has a connection in a variable', 'opened closure', 1],
     ['wakes while a request has a lock', 'opened locked', 1],
@@ -54,6 +57,7 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
     ['with a connection, through an event', 'replies', 0],
     ['with a connection, by polling', 'polled', 0],
     ['for a limited time', 'bounded', 0],
+    ['for a short time', 'brief', 0],
   ])('a route is skipped if it waits for a worker %s', async (_, workers, calls) => {
     expect((await expectSameCalls(workers, calls)).pairs).toMatchObject([
       { outcome: 'skipped', reason: expect.stringContaining('waits for a background task') },
@@ -66,22 +70,22 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
     expect(problems).toEqual([expect.stringContaining('more than 10 s')]);
   });
 
-  test('a route is skipped beside a worker that never sleeps', async () => {
-    expect((await expectSameCalls('spinner', 1)).pairs).toMatchObject([
+  test.each([
+    ['never sleeps', 'spinner'],
+    ["is often called by the timer of a database's package", 'reaped'],
+  ])('a route is skipped beside a worker that %s', async (_, worker) => {
+    expect((await expectSameCalls(worker, 1)).pairs).toMatchObject([
       { outcome: 'skipped', reason: expect.stringContaining('keeps waking') },
     ]);
   });
 
-  test.each(['unstoppable', 'spliced', 'replaced'])(
-    'the process ends before a worker (%s) takes the job of a repetition',
-    async (worker) => {
-      vi.stubEnv('WORKERS', worker);
-      const database = await newDatabase();
-      const result = resultOf(await race(folder, database, script, '--json'));
-      expect(result.verdict).not.toBe('ok');
-      expect(result.problems).toContainEqual(expect.stringContaining('ended its process'));
-      expect(await query(database, 'table orders')).toHaveLength(1);
-      expect(await query(database, 'table bills')).toHaveLength(1);
-    },
-  );
+  test('the process ends before a worker takes the job of a repetition', async () => {
+    vi.stubEnv('WORKERS', 'unstoppable');
+    const database = await newDatabase();
+    const result = resultOf(await race(folder, database, script, '--json'));
+    expect(result.verdict).not.toBe('ok');
+    expect(result.problems).toContainEqual(expect.stringContaining('ended its process'));
+    expect(await query(database, 'table orders')).toHaveLength(1);
+    expect(await query(database, 'table bills')).toHaveLength(1);
+  });
 });

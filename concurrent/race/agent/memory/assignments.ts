@@ -1,14 +1,10 @@
 /** Logs an assignment that watched code is about to make. */
 import { types } from 'node:util';
 import { current, isRepeating } from '../work.ts';
-import { isCollection, isPlainObject } from './collections.ts';
-import { endAtHandOver } from './hand-over.ts';
-import { areChangesHidden } from './hiding.ts';
+import { isPlainObject } from './collections.ts';
 import {
   type Accessor,
   type Change,
-  changesOf,
-  isShared,
   logOf,
   noteChange,
   noteOthersAssignment,
@@ -106,9 +102,6 @@ function keyIn(object: object, key: unknown): PropertyKey | undefined {
   return typeof key === 'symbol' ? key : String(key);
 }
 
-const valueAt = (object: object, key: PropertyKey, accessor?: Accessor): unknown =>
-  accessor ? accessor.get() : Object.getOwnPropertyDescriptor(object, key)?.value;
-
 /** Whether both read one variable. Each call of a function has its own, under the same name. */
 function isSame({ get, set }: Accessor, other: Accessor | undefined): boolean {
   const value = get();
@@ -123,12 +116,6 @@ function isSame({ get, set }: Accessor, other: Accessor | undefined): boolean {
 function noteBackground(object: object, key: PropertyKey | undefined, accessor?: Accessor): void {
   const isHere = (change: Change): boolean =>
     accessor === undefined || isSame(accessor, change.accessor);
-  // The assignment may empty an array of jobs, or replace a collection that holds any.
-  const value = key === undefined ? object : valueAt(object, key, accessor);
-  const mayHoldJobs = (): boolean =>
-    changesOf(value).length > 0 || changesOf(object).some((one) => one.key === key && isHere(one));
-  const isVisible = isCollection(value) && !areChangesHidden();
-  if (isVisible && mayHoldJobs() && isShared(logOf(object))) endAtHandOver();
   noteOthersAssignment(object, key, isHere);
 }
 

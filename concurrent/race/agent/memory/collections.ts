@@ -3,10 +3,8 @@ import { EventEmitter, getEventListeners } from 'node:events';
 import { types } from 'node:util';
 import { databaseSockets } from '../outside-calls.ts';
 import { current, type Method, type Work } from '../work.ts';
-import { endAtHandOver } from './hand-over.ts';
 import {
   type Change,
-  changesOf,
   isShared,
   logOf,
   noteChange,
@@ -19,8 +17,6 @@ import { callerKind, isCalledByWatchedCode } from './watched-code.ts';
 /** What a call is about to do. */
 interface Effect extends Change {
   readonly items: readonly unknown[];
-  /** The event, if the items are listeners. */
-  readonly event?: unknown;
 }
 
 type Describer = (collection: never, args: unknown[]) => Effect | undefined;
@@ -34,9 +30,7 @@ const agentFrames = 5;
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
-export const isCollection = (
-  value: unknown,
-): value is unknown[] | Map<unknown, unknown> | Set<unknown> =>
+const isCollection = (value: unknown): value is unknown[] | Map<unknown, unknown> | Set<unknown> =>
   Array.isArray(value) || types.isMap(value) || types.isSet(value);
 
 /** The prototype is not compared, because a test may run in a context with its own `Object`. */
@@ -130,7 +124,7 @@ const listening =
     const before = count();
     const undo = (): unknown =>
       count() > before && Reflect.get(emitter, remover).apply(emitter, args);
-    return { kind: 'add', items: [listener], event, undo };
+    return { kind: 'add', items: [listener], undo };
   };
 
 /** A listener of `once` removes itself when it is called. Its wrapper has it in `listener`. */
@@ -140,7 +134,7 @@ const unlistening: Describer = (emitter: EventEmitter, args) => {
   const found = listeners.findLast((one) => one === given || one.listener === given);
   const undo = (): unknown =>
     emitter[found!.listener ? 'once' : 'on'](event, found!.listener ?? given);
-  return found && { kind: 'take', items: [found], event, undo };
+  return found && { kind: 'take', items: [found], undo };
 };
 
 /** Must be called before watched code changes a collection that is likely to outlive a request. */
@@ -165,19 +159,6 @@ function note(target: object, work: Work, effect: Effect | undefined): void {
   setOwner(log, isLeftAlone ? 'other' : caller);
 }
 
-/** Handles a call of any code but a repetition. */
-function noteOthers(target: object, effect: Effect | undefined): void {
-  if (effect?.kind === 'take' && effect.event === undefined) {
-    const changes = changesOf(target);
-    const added = new Set(changes.flatMap(({ kind, items }) => (kind === 'add' ? items : [])));
-    const hasJob = effect.items.some(
-      (item) => added.has(item) || (Array.isArray(item) && changesOf(item).length > 0),
-    );
-    if (hasJob && isShared(logOf(target)) && callerKind(agentFrames) === 'watched') endAtHandOver();
-  }
-  noteOthersCall(target);
-}
-
 function watch(prototype: object, describers: Record<string, Describer>): void {
   if (patched.has(prototype)) return;
   const originals: [string, Method][] = [];
@@ -188,9 +169,8 @@ function watch(prototype: object, describers: Record<string, Describer>): void {
     Reflect.set(prototype, name, function (this: object, ...args: unknown[]) {
       noting(() => {
         const work = current.getStore();
-        const effect = describe(this as never, args);
-        if (work?.isRepetition) note(this, work, effect);
-        else noteOthers(this, effect);
+        if (work?.isRepetition) note(this, work, describe(this as never, args));
+        else noteOthersCall(this);
       });
       return original.apply(this, args);
     });

@@ -36,12 +36,18 @@ export const isCalledByWatchedCode = (): boolean =>
       .find((role) => role !== 'other') ?? 'other',
   ) && !isCalledForDatabase();
 
-/** Whether watched code has made a call, perhaps through a tool. The lines are innermost first. */
-export function isWatchedAt(callers: readonly string[]): boolean {
-  const roles = callers.map(roleAt);
+/** Whether code of this role may hand control to a worker, as a tool does with a callback. */
+export const mayCallService = (role: Role | 'other'): boolean =>
+  role !== 'database' && role !== 'other';
+
+/** The role of the code for which a call is made, perhaps through a tool. */
+export function clientAt(callersInnermostFirst: readonly string[]): Role | 'other' {
+  const roles = callersInnermostFirst.map(roleAt);
   const nearest = roles.find((role) => role === 'service' || role === 'database');
-  return nearest === undefined ? roles.includes('both') : nearest === 'service';
+  return nearest ?? (['both', 'unwatched'] as const).find((one) => roles.includes(one)) ?? 'other';
 }
+
+export const isWatchedAt = (callers: readonly string[]): boolean => isWatched(clientAt(callers));
 
 /** Whether only Node and the agent are among the callers of the running function. */
 export const isCalledDirectlyByNode = (): boolean =>

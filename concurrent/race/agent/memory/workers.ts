@@ -1,12 +1,12 @@
 /**
  * Keeps the service's workers asleep during a race, since no rollback reaches a job that a worker
- * holds in its own variables. From the first repetition on, the timers of watched code must wait,
- * unless a repetition has set them. resolvers.ts does the same for a worker that awaits its jobs.
+ * holds in its own variables. From the first repetition on, a timer must wait unless a repetition
+ * has set it, or the race needs it. resolvers.ts does the same for a worker that awaits its jobs.
  */
 import { saveCallers } from '../source-lines.ts';
 import { isRepeating } from '../work.ts';
 import { noteWakeUp } from './wake-ups.ts';
-import { isWatchedAt } from './watched-code.ts';
+import { clientAt, mayCallService } from './watched-code.ts';
 
 /** Enough to see the caller of a library's function, such as `delay` or `debounce`. */
 const callersMax = 5;
@@ -44,19 +44,19 @@ export function noteKeptAsleep(): void {
 export const isWorkerKeptAsleep = (): boolean => hasKeptAsleep;
 
 /**
- * Returns a function that tells whether a timer must wait when it is due. The patched function that
- * sets the timer must call this directly.
+ * Returns a function that tells whether a timer must wait when it is due, as it must if it is
+ * paused. The patched function that sets the timer must call this directly.
  */
-export function gateOf(isPeriodic: boolean): () => boolean {
+export function gateOf(isPeriodic: boolean): (isPaused?: boolean) => boolean {
   if (isRepeating()) return () => false;
   const callers = saveCallers(2, callersMax);
   const setAfterRace = state === 'ending' ? raceCount : undefined;
-  const isOfWorker = (): boolean => isWatchedAt(callers());
-  return () => {
+  return (isPaused = false) => {
     const isFree = state === 'ending' && (isPeriodic || setAfterRace === raceCount);
-    const mustWait = state !== 'running' && !isFree && isOfWorker();
-    if (mustWait) noteKeptAsleep();
-    else noteWakeUp(isOfWorker);
-    return mustWait;
+    const isStopped = state !== 'running' && !isFree && mayCallService(clientAt(callers()));
+    if (isStopped) noteKeptAsleep();
+    // A pool may need its timer, but that may call the service's code too.
+    else if (!isPaused) noteWakeUp(() => clientAt(callers()) !== 'other');
+    return isStopped || isPaused;
   };
 }

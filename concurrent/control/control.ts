@@ -64,6 +64,8 @@ export class Control {
   readonly imports = new Imports(() => this.owner !== undefined && this.isLoaderRunning());
   /** Set if the current run holds its logs back. */
   logs: Log[] | undefined;
+  /** The runs that have begun. */
+  runCount = 0;
   /** Real work that ends the check. */
   readonly finishers: (() => Promise<unknown>)[] = [];
   /** The work on the thread pool that the current turn has started. */
@@ -153,6 +155,7 @@ export class Control {
 
   /** `epoch`: the time at which the run starts, if it is not the usual one. */
   beginRun(seed: number, listener: Listener, epoch?: number): void {
+    this.runCount++;
     this.time.reset(epoch);
     this.logs = undefined;
     this.#random = seededRandom(seed);

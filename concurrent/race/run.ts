@@ -94,6 +94,8 @@ export interface Played {
 export const describeCalls = (targets: readonly string[]): string =>
   `${targets.join(', ')}, which cannot be undone. Mock that call in the tests`;
 
+export class RefusedCall extends Refusal {}
+
 /** Thrown to leave a run whose request has crashed. `play` returns the crash as its result. */
 class RequestCrashed extends Error {
   readonly crash: Crash;
@@ -310,7 +312,8 @@ export class Run {
     if (request.member.write.isLate) await sleep(lateMillis);
     const { outside, crash } = await ask('settle', request.id);
     await proxy.awaitLogins(request.id);
-    if (outside.length > 0) throw new Refusal(`a repetition would call ${describeCalls(outside)}`);
+    if (outside.length > 0)
+      throw new RefusedCall(`a repetition would call ${describeCalls(outside)}`);
     if (crash !== undefined) {
       // The agent has kept the process alive. A real crash would have released these locks.
       for (const link of linksOf(proxy, [request])) if (link.wire.isInTransaction) link.destroy();

@@ -6,9 +6,11 @@ import http from 'node:http';
 import https from 'node:https';
 import net from 'node:net';
 import tls from 'node:tls';
-import type { Control } from '../control/control.ts';
+import { type Control, noCall } from '../control/control.ts';
+import { otherServers } from '../control/escapes.ts';
 import { type AnyFunction, around, methodsOf } from '../control/globals.ts';
 import { realProcess } from '../control/real-process.ts';
+import { sourceLine, stackFrames } from '../control/source-line.ts';
 import type { DatagramFaults } from './datagram-faults.ts';
 import { datagramSocket } from './datagrams.ts';
 import { simulatedFetch } from './fetch.ts';
@@ -105,6 +107,20 @@ function bypassesDisk({ process }: World, name: string, args: readonly unknown[]
   );
 }
 
+/**
+ * Closes a real connection on which the code is about to write, and returns whether it has. Such a
+ * connection was opened before the simulation began, so no guard has seen where it leads.
+ */
+function stopRealWrite(control: Control, socket: net.Socket): boolean {
+  if (!Reflect.get(socket, '_handle') || control.owner === noCall) return false;
+  if (control.imports.isActive || control.isLoaderRunning()) return false;
+  const where = sourceLine(control.outside(stackFrames), true) ?? 'an unknown line';
+  const text = `The code writes to a real connection at ${where}, which may lead to other data, so that connection was closed. Create clients and pools in create after env.database, or in the host's function. ${otherServers}`;
+  control.reportEscape({ type: 'a write to a socket', text, reasonCode: 'real-io', isFatal: true });
+  socket.destroy(new Error(text));
+  return true;
+}
+
 type Diverted<Self> = (
   simulation: Simulation,
   self: Self,
@@ -126,6 +142,9 @@ export function divertMethods(
   return [
     divert(net.Socket.prototype, 'connect', ({ sockets }, socket, args) =>
       sockets.connect(socket, args),
+    ),
+    divert(net.Socket.prototype, 'write', (_, socket: net.Socket, __, original) =>
+      stopRealWrite(control, socket) ? false : original(),
     ),
     // Node refuses a second call.
     divert(net.Server.prototype, 'listen', (simulation, server, args, original) =>

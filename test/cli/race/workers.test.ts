@@ -64,6 +64,12 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
     ]);
   });
 
+  test('a refused call is not taken for a worker that keeps waking', async () => {
+    expect((await expectSameCalls('local mailer', 1)).pairs).toMatchObject([
+      { outcome: 'skipped', reason: expect.stringContaining('a repetition would call') },
+    ]);
+  });
+
   test('an operation that outlasts the race sends no job, and the run does not pass', async () => {
     const { verdict, problems } = await expectSameCalls('file', 2);
     expect(verdict).toBe('unknown');

@@ -1,0 +1,53 @@
+/** Code outside a host does not repeat a synchronous effect in every run. */
+import { execFileSync } from 'node:child_process';
+import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { Env } from '../../concurrent/concurrent.ts';
+import { temporaryFolder } from '../runtime/temporary-folder.ts';
+import { check, summary } from './support.ts';
+
+let [outbox, temporary] = ['', ''];
+beforeEach(() => {
+  const folder = temporaryFolder();
+  [outbox, temporary] = [join(folder, 'outbox'), join(folder, 'tmp')];
+  mkdirSync(temporary);
+  for (const name of ['TMPDIR', 'TEMP']) vi.stubEnv(name, temporary);
+});
+afterEach(() => vi.unstubAllEnvs());
+
+const send = (file = outbox) => appendFileSync(file, 'x');
+
+async function verdictOf(effectOf: (env: Env) => () => unknown): Promise<string> {
+  function create(env: Env) {
+    const effect = effectOf(env);
+    return { act: () => env.work().then(effect) };
+  }
+  return summary(await check({ create, calls: { act: {} }, atEnd: () => true, runs: 50 }));
+}
+
+test.each([
+  ['appends to a file', () => send()],
+  ['runs a program', () => execFileSync('sh', ['-c', 'printf x >> "$0"', outbox])],
+])('a call that %s does so in one run only', async (_, effect) => {
+  expect(await verdictOf(() => effect)).toMatch(
+    /^\[unknown] .* at repeated-effects\.test\.ts:\d+ is real/,
+  );
+  expect(readFileSync(outbox, 'utf8')).toMatch(/^x{1,20}$/);
+});
+
+let isCached = false;
+test.each<[string, (env: Env) => () => unknown]>([
+  ['in the temporary folder', () => () => send(join(temporary, 'log'))],
+  ['that is wrapped as real', (env) => env.wrap('mail', async () => send(), { real: true })],
+  ['that fills a cache once', () => () => (isCached ||= send() === undefined)],
+  [
+    'of create, if the calls only read',
+    () => {
+      writeFileSync(outbox, '');
+      return () => readFileSync(outbox).length;
+    },
+  ],
+])('an effect %s passes', async (_, effectOf) => {
+  expect(await verdictOf(effectOf)).toBe('[ok]');
+});

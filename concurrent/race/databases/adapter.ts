@@ -66,8 +66,6 @@ export interface Wire {
   flushCounts?(database: string, next?: Statement): Buffer | undefined;
   /** Those numbers since the last call, or undefined if they are not known. */
   takeCounts?(database: string): Counts | undefined;
-  /** Describes a stream of this database's changes that the connection reads, if it reads one. */
-  changeStream?(database: string): string | undefined;
 }
 
 /** The number of rows in a wire's `result`, or undefined for an error or an empty result. */
@@ -223,7 +221,7 @@ export interface Adapter<State extends Saved = Saved> {
    * Without `sharing`, only whole tables are kept.
    */
   keeping(state: State, now: State, kept: Kept): State;
-  /** Describes a stream of the database's changes that the server has open, if it has one. */
+  /** Describes a stream of the database's changes that is open, or that the suite has read. */
   changeStream?(): Promise<string | undefined>;
   /** Describes the races that these statements may have when they overlap inside the server. */
   racesInServer?(texts: readonly string[]): Promise<readonly string[]>;

@@ -50,12 +50,6 @@ function mayWrite({ name, body }: Message): boolean {
   return !onlyReads.test(name) || ($out ?? $merge) !== undefined;
 }
 
-/**
- * The open *tailing* cursors, which wait for changes: change streams and tailable cursors. Each is
- * kept under its id, with the connection that has used it last.
- */
-type TailingCursors = Map<unknown, { readonly namespace: string; wire: Wire }>;
-
 /** The databases that each statement names. */
 const databasesByStatement = new WeakMap<Statement, readonly string[]>();
 
@@ -74,7 +68,11 @@ function streamAmong(namespaces: readonly string[], database: string): string | 
 interface ServerState {
   /** The sessions that have an open transaction, which may use any connection. */
   readonly transactions: Set<string>;
-  readonly tailingCursors: TailingCursors;
+  /**
+   * The namespaces of the *tailing* cursors, which wait for changes, by their ids. A closed one
+   * stays here, because the suite may resume it from a position before a race.
+   */
+  readonly tailingCursors: Map<unknown, string>;
   readonly upserts: Upserts;
   readonly writes: WriteLog;
 }
@@ -108,12 +106,10 @@ class MongoWire implements Wire {
   /** The messages to which the server owes an answer, by their ids. */
   readonly #unanswered = new Map<number, Message>();
   readonly #writes: WriteLog;
-  readonly #tailingCursors: TailingCursors;
+  readonly #tailingCursors: ServerState['tailingCursors'];
   readonly #upserts: Upserts;
-  /**
-   * By message id: the messages that open a tailing cursor, or continue the cursor with this id.
-   */
-  readonly #tailingRequests = new Map<number, unknown>();
+  /** The unanswered messages that open a tailing cursor. */
+  readonly #tailingRequests = new Set<number>();
   readonly #fromClient = new Backlog();
   readonly #fromServer = new Backlog();
   /** The session of the last message that was forwarded. */
@@ -170,8 +166,8 @@ class MongoWire implements Wire {
     for (const reply of messagesOf(this.#fromServer)) {
       const { connectionId, cursor } = reply.body;
       if (typeof connectionId === 'number') this.id = connectionId;
-      if (this.#tailingRequests.has(reply.responseTo))
-        this.#noteCursorReply(reply.responseTo, Object(cursor));
+      const { id, ns } = Object(cursor);
+      if (this.#tailingRequests.delete(reply.responseTo) && id) this.#tailingCursors.set(id, ns);
       const command = this.#unanswered.get(reply.responseTo);
       if (command === undefined) continue;
       this.#unanswered.delete(reply.responseTo);
@@ -186,30 +182,8 @@ class MongoWire implements Wire {
     return bytes;
   }
 
-  changeStream(database: string): string | undefined {
-    const tails = [...this.#tailingCursors.values()].filter(({ wire }) => wire === this);
-    return streamAmong(
-      tails.map(({ namespace }) => namespace),
-      database,
-    );
-  }
-
-  #noteCursorRequest({ id, name, body }: Message): void {
-    const continued = this.#tailingCursors.get(body.getMore);
-    if (continued !== undefined) continued.wire = this;
-    const opensTailingCursor = body.tailable || listOf(body.pipeline)[0]?.$changeStream;
-    if (continued || opensTailingCursor) this.#tailingRequests.set(id, body.getMore);
-    if (name === 'killCursors')
-      for (const cursor of [body.cursors].flat()) this.#tailingCursors.delete(cursor);
-  }
-
-  /** Records a new tailing cursor, or forgets a cursor that has ended with an error or the id 0. */
-  #noteCursorReply(messageId: number, { id, ns }: { id?: unknown; ns?: string }): void {
-    const continuedId = this.#tailingRequests.get(messageId);
-    this.#tailingRequests.delete(messageId);
-    if (!id) this.#tailingCursors.delete(continuedId);
-    else if (continuedId === undefined)
-      this.#tailingCursors.set(id, { namespace: String(ns), wire: this });
+  #noteCursorRequest({ id, body }: Message): void {
+    if (body.tailable || listOf(body.pipeline)[0]?.$changeStream) this.#tailingRequests.add(id);
   }
 
   /**
@@ -272,9 +246,11 @@ export function mongoAdapter(url: string): Adapter<SavedDocuments> {
       );
       return { ...state, documents: new Map([...state.documents, ...current]) };
     },
-    // A server before version 4.2 does not list cursors. The wires still know those of the service.
-    changeStream: async () =>
-      streamAmong(await admin.tailedNamespaces().catch(() => []), admin.database),
+    async changeStream() {
+      // A server before version 4.2 does not list cursors.
+      const open = await admin.tailedNamespaces().catch(() => []);
+      return streamAmong([...shared.tailingCursors.values(), ...open], admin.database);
+    },
     racesInServer: (texts) => shared.upserts.racesOf(texts, admin),
     async rehearse(state) {
       await rehearseDocuments(admin, state, rehearsed).catch(refuse);

@@ -60,10 +60,9 @@ async function setMuted(adapter: Adapter, proxy: DatabaseProxy, isMuted: boolean
  * reads a log of changes, because it could resume from before the race.
  */
 export async function muteListeners(adapter: Adapter, proxy: DatabaseProxy): Promise<void> {
-  const streams = proxy.linksTo(adapter).map(({ wire }) => wire.changeStream?.(adapter.database));
-  const stream = streams.find((name) => name !== undefined) ?? (await adapter.changeStream?.());
+  const stream = await adapter.changeStream?.();
   if (stream !== undefined)
-    throw new Refusal(`${stream} is open, and would report the repetitions and the restore`);
+    throw new Refusal(`${stream} is in use, and would report the repetitions and the restore`);
   await setMuted(adapter, proxy, true);
 }
 

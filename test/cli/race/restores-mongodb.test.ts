@@ -160,13 +160,14 @@ describe.runIf(findServer('mongod'))('MongoDB', () => {
     expect(await open(database).changeStream!()).toBeUndefined();
   });
 
-  test('lockstep race skips a pair while the service reads a change stream', async () => {
+  test('lockstep race skips the pairs once the service has read a change stream', async () => {
     const ran = await race(folder, `${url}_test`, fixture('change-stream'), '--json');
     expect(resultOf(ran)).toMatchObject({
       command: { exitCode: 0 },
       pairs: [
-        { name: 'POST /watched', reason: expect.stringContaining('change stream') },
         { name: 'POST /unwatched', outcome: 'ok' },
+        { name: 'POST /watched', reason: expect.stringContaining('change stream') },
+        { name: 'POST /missed', reason: expect.stringContaining('change stream') },
       ],
     });
   });

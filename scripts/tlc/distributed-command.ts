@@ -15,6 +15,7 @@ import {
   reasonOfChecks,
 } from '../../harness/conformance/api.ts';
 import { check, loadSpec, type Specification } from '../../harness/tla/api.ts';
+import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import {
   bracket,
@@ -43,6 +44,7 @@ import { withCause } from './distributed-outcome.ts';
 import { dryRunFolder, javaIn, preparation } from './dry-run.ts';
 import { interruption } from './interruption.ts';
 import type { Jar } from './jar.ts';
+import { hasCompiler } from './java.ts';
 
 export interface DistributedCommandOptions {
   readonly workers?: number;
@@ -70,6 +72,12 @@ export async function distributed(
   tools: Tools,
   options: DistributedCommandOptions,
 ): Promise<number> {
+  if (options.dryRun !== true && !hasCompiler(tools.java))
+    throw new CommandError(
+      exitCodes.unavailable,
+      `--distributed needs a JDK, and ${tools.java} has no compiler, so TLC was not run`,
+      'Without one, TLC would listen on all interfaces instead of --host. Name a JDK with --java or JAVA_HOME.',
+    );
   const results: CheckResult[] = [];
   for (const target of targets) {
     const found = await runOne(target, tools, options);

@@ -12,9 +12,10 @@ import { temporary, temporaryFolder } from '../command/evidence.ts';
 import { removeOwned, writeOwned } from '../command/owned-path.ts';
 import { distributedOutcome } from './distributed-outcome.ts';
 import { refuseFailedStart } from './java.ts';
+import { launcherSource } from './launcher.ts';
 import { codes, messageReader, type TlcMessage } from './messages.ts';
 import type { TlcResult } from './outcome.ts';
-import { boundToHost, classPath, jvmArguments, progressOf, type TlcOptions } from './run.ts';
+import { classPath, jvmArguments, progressOf, type TlcOptions } from './run.ts';
 
 export interface DistributedOptions extends TlcOptions {
   /** The address under which workers find the server. */
@@ -39,6 +40,11 @@ export function configCopy(folder: string): string {
   return join(folder, `${basename(folder)}.cfg`);
 }
 
+/** By itself, TLC listens on all interfaces. */
+function boundToHost(main: string): readonly string[] {
+  return [`-Dlockstep.main=${main}`, launcherSource];
+}
+
 /** The arguments of `java` for the server, which keeps its files in `folder`. */
 export function serverArguments(options: DistributedOptions, folder: string): readonly string[] {
   const { host, port, spec, flags = [], libraries = [] } = options;
@@ -47,7 +53,9 @@ export function serverArguments(options: DistributedOptions, folder: string): re
     `-Djava.rmi.server.hostname=${host}`,
     `-D${server}.port=${port}`,
     `-D${server}.report=${reportMilliseconds}`,
-    ...boundToHost(server, options),
+    '-cp',
+    classPath(options),
+    ...boundToHost(server),
     '-tool',
     '-metadir',
     join(folder, 'states'),
@@ -75,7 +83,9 @@ export function workerArguments(
     // The worker asks the server's class for the port.
     `-D${server}.port=${port}`,
     `-D${worker}.threadCount=${threads}`,
-    ...(isRemote ? ['-cp', classPath(files), worker] : boundToHost(worker, files)),
+    '-cp',
+    classPath(files),
+    ...(isRemote ? [worker] : boundToHost(worker)),
     host,
   ];
 }

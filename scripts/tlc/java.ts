@@ -46,8 +46,13 @@ function fromEnvironment(env: NodeJS.ProcessEnv): readonly string[] {
   return home === undefined || home === '' ? ['java'] : [join(home, 'bin', 'java'), 'java'];
 }
 
-function runs(java: string, env: NodeJS.ProcessEnv): boolean {
-  const { status } = spawnSync(java, ['-version'], {
+/** Whether this Java can run a source file, as a JDK can and a JRE cannot. */
+export function hasCompiler(java: string): boolean {
+  return runs(java, process.env, ['--add-modules', 'jdk.compiler']);
+}
+
+function runs(java: string, env: NodeJS.ProcessEnv, flags: readonly string[] = []): boolean {
+  const { status } = spawnSync(java, [...flags, '-version'], {
     env,
     stdio: 'ignore',
     timeout: versionMilliseconds,

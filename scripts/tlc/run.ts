@@ -11,9 +11,10 @@ import type { OnProgress } from '../../harness/conformance/api.ts';
 import { moduleFolders } from '../../harness/files.ts';
 import { temporary, temporaryFolder } from '../command/evidence.ts';
 import { removeOwned } from '../command/owned-path.ts';
-import { library, root } from '../repository.ts';
+import { library } from '../repository.ts';
 import { refuseFailedStart } from './java.ts';
 import { hasCheckpoint, hasEnded, namesIn, statesFolder } from './kept-states.ts';
+import { compiledLauncher, launcherClass } from './launcher.ts';
 import { codes, messageReader, type TlcMessage } from './messages.ts';
 import { countsIn, outcomeOf, queueIn, type TlcResult } from './outcome.ts';
 
@@ -44,11 +45,22 @@ export interface TlcOptions {
   readonly signal?: AbortSignal;
 }
 
-/** The arguments of `java`, for a run that keeps its files in `folder`. */
-export function tlcArguments(options: TlcOptions, folder: string): readonly string[] {
+/**
+ * The arguments of `java`, for a run that keeps its files in `folder`. `launcher` is the result of
+ * `compiledLauncher`.
+ */
+export function tlcArguments(
+  options: TlcOptions,
+  folder: string,
+  launcher?: string,
+): readonly string[] {
+  const main = 'tlc2.TLC';
   return [
     ...jvmArguments(options, folder),
-    ...boundToHost('tlc2.TLC', options),
+    '-cp',
+    ...(launcher === undefined
+      ? [classPath(options), main]
+      : [classPath(options) + delimiter + launcher, `-Dlockstep.main=${main}`, launcherClass]),
     '-tool',
     '-workers',
     '1',
@@ -64,16 +76,9 @@ export function tlcArguments(options: TlcOptions, folder: string): readonly stri
   ];
 }
 
-type Jars = Pick<TlcOptions, 'jar' | 'jars'>;
-
 /** TLC, and the jars with modules. */
-export function classPath({ jar, jars = [] }: Jars): string {
+export function classPath({ jar, jars = [] }: Pick<TlcOptions, 'jar' | 'jars'>): string {
   return [jar, ...jars].join(delimiter);
-}
-
-/** The words that run a main class of the jar. By itself, it would listen on all interfaces. */
-export function boundToHost(main: string, jars: Jars): readonly string[] {
-  return ['-cp', classPath(jars) + delimiter + join(root, 'bin', 'launcher'), 'BoundToHost', main];
 }
 
 /** The JVM flags for any program in the jar. */
@@ -156,7 +161,8 @@ function runJava(
   onOutput: (text: string) => void,
 ): Promise<number | null> {
   return new Promise((resolve, reject) => {
-    const child = spawn(options.java, tlcArguments(options, folder), {
+    const words = tlcArguments(options, folder, compiledLauncher(options.java));
+    const child = spawn(options.java, words, {
       cwd: dirname(options.spec),
       stdio: ['ignore', 'pipe', 'pipe'],
       ...(options.signal === undefined ? {} : { signal: options.signal }),

@@ -7,7 +7,8 @@ import type { Env } from '../../concurrent/concurrent.ts';
 import { temporaryFolder } from '../runtime/temporary-folder.ts';
 import { check, summary } from './support.ts';
 
-let [outbox, temporary] = ['', ''];
+let outbox = '';
+let temporary = '';
 beforeEach(() => {
   const folder = temporaryFolder();
   [outbox, temporary] = [join(folder, 'outbox'), join(folder, 'tmp')];

@@ -89,6 +89,15 @@ describe('with a fake Java', () => {
     );
   });
 
+  test('a Java that cannot bind TLC to --host is refused, and starts nothing', async () => {
+    const java = fakeJava(`${ready} ${success} exit 0`, goodbye);
+    const text = readFileSync(java, 'utf8');
+    writeFileSync(java, text.replace('*-version*)', '*jdk.compiler*) exit 1 ;;\n$&'));
+    const { status, stdout, stderr } = await distributed('Walk.cfg', java);
+    expect([status, stdout]).toEqual([69, '']);
+    expect(stderr).toContain('--distributed needs a JDK');
+  });
+
   test('exit code 0 without it is no ok', async () => {
     const { status, stdout } = await distributed('Walk.cfg', fakeJava(`${ready} exit 0`, goodbye));
     expect(status).toBe(2);

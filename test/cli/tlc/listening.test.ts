@@ -1,10 +1,8 @@
 /** The official TLC opens no port that other machines can reach. */
-import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { hasJdk } from '../../../scripts/dev/fuzz/tlc.ts';
-import { root } from '../../../scripts/repository.ts';
 import { runDistributed } from '../../../scripts/tlc/distributed.ts';
 import { runTlc } from '../../../scripts/tlc/run.ts';
 import { availableTlc } from '../../models/available-tlc.ts';
@@ -30,7 +28,7 @@ function addressesOf(pid: string): string[] {
     .map((fields) => fields[1]!.replace(/:.*/, ''));
 }
 
-test.runIf(found !== undefined && process.platform === 'linux').each([
+test.runIf(found !== undefined && hasJdk() && process.platform === 'linux').each([
   ['an ordinary search', runTlc, 1],
   ['a server and its worker', runDistributed, 2],
 ])(
@@ -41,6 +39,10 @@ test.runIf(found !== undefined && process.platform === 'linux').each([
       writeFileSync(join(folder, name), text, { mode: 0o755 });
       return join(folder, name);
     }
+    // The launcher is compiled into an empty cache.
+    vi.stubEnv('XDG_CACHE_HOME', folder);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    write('javac', '#!/bin/sh\nexec javac "$@"\n');
     const stop = new AbortController();
     const ended = run({
       java: write('java', `#!/bin/sh\necho $$ >> pids\nexec '${found!.java}' "$@"\n`),
@@ -65,15 +67,3 @@ test.runIf(found !== undefined && process.platform === 'linux').each([
   },
   120_000,
 );
-
-test.runIf(found !== undefined && hasJdk())('the committed launcher matches its source', () => {
-  const launcher = join(root, 'bin', 'launcher');
-  const folder = temporaryFolder();
-  execFileSync('javac', ['--release', '11', '-d', folder, join(launcher, 'BoundToHost.java')]);
-  // Each compiler numbers the constants in its own way.
-  const codeIn = (place: string) =>
-    execFileSync('javap', ['-c', '-p', join(place, 'BoundToHost.class')])
-      .toString()
-      .replaceAll(/#\d+ +/g, '');
-  expect(codeIn(launcher)).toBe(codeIn(folder));
-});

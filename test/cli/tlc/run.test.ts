@@ -61,7 +61,7 @@ describe.skipIf(found === undefined)('the official TLC', () => {
 test('TLC gets one worker, folders of its own, and the shared modules', () => {
   const { spec, config } = pathsOf('ok');
   const words = tlcArguments({ java: 'java', jar: 'tla2tools.jar', spec, config }, '/tmp/x');
-  expect(words.join(' ')).toMatch(/-cp tla2tools.jar:.* tlc2.TLC -tool -workers 1 -metadir .tmp.x/);
+  expect(words.join(' ')).toContain('-cp tla2tools.jar tlc2.TLC -tool -workers 1 -metadir /tmp/x');
   expect(words).toContain('-Djava.io.tmpdir=/tmp/x');
   expect(words.at(-1)).toBe('Lamp.tla');
   expect(words.at(-2)).toBe(config);

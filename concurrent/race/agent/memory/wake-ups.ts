@@ -1,8 +1,9 @@
 /**
  * Sees watched code just before it goes on after a wait. A repetition may go on after its race. A
  * worker may go on during a race, because what it waits for cannot be stopped, as with a file, a
- * hash or a socket. In both cases, the repetition's changes are hidden from the worker. Any callback
- * may be a worker's, unless it is known to be a repetition's, the database's or the agent's.
+ * hash or a socket. In both cases, the repetition's changes are hidden from the worker. Any
+ * callback may be a worker's, unless it is known to be a repetition's, the database's or the
+ * agent's.
  */
 import { AsyncResource, createHook, executionAsyncResource } from 'node:async_hooks';
 import { ChildProcess } from 'node:child_process';

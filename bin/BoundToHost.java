@@ -4,22 +4,18 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.rmi.server.RMISocketFactory;
-import java.util.Arrays;
 
 /**
- * Runs the main class that the first argument names, so that it listens on one address only: that
- * of java.rmi.server.hostname, or else the loopback address. TLC opens a port of RMI even in an
- * ordinary search, and by itself RMI listens on all interfaces.
- *
- * <p>The compiled class is committed, because a JRE has no compiler. After an edit, run {@code javac
- * --release 11 BoundToHost.java} in this folder.
+ * Runs the main class that lockstep.main names, so that it listens on one address only: that of
+ * java.rmi.server.hostname, or else the loopback address. By itself RMI listens on all interfaces,
+ * and that property only tells clients where to connect.
  */
 public class BoundToHost extends RMISocketFactory {
   public static void main(String[] arguments) throws Throwable {
     RMISocketFactory.setSocketFactory(new BoundToHost());
-    Object rest = Arrays.copyOfRange(arguments, 1, arguments.length);
+    Class<?> program = Class.forName(System.getProperty("lockstep.main"));
     try {
-      Class.forName(arguments[0]).getMethod("main", String[].class).invoke(null, rest);
+      program.getMethod("main", String[].class).invoke(null, (Object) arguments);
     } catch (InvocationTargetException error) {
       throw error.getCause();
     }

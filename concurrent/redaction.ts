@@ -26,7 +26,12 @@ const markersMax = 10_000;
 let markerCount = 0;
 /** Whether a ULID among them has had only ordinary names. One without a name may be a session's. */
 const isOrdinaryUlid = new Map<string, boolean>();
+/** The secrets of the test's environment and of its hosts' environments, from the longest. */
 let knownSecrets: readonly string[] = [];
+let testSecrets: readonly string[] = [];
+/** The hosts' secrets, from the oldest. They need a limit, since each run may generate new ones. */
+const hostSecrets = new Set<string>();
+const hostSecretsMax = 200;
 
 /** The results for recent texts, because the runs of a check show the same values many times. */
 const results = new Map<string, string>();
@@ -54,10 +59,26 @@ const holder =
 /** A name and the start of a calculation, as in `tokens = capacity - used`. */
 const calculation = /^\w*[Tt]oken(s\w* \(*[a-z_]+|s? \(*[\d.]+) [-+*/] /;
 
+function updateKnownSecrets(): void {
+  results.clear();
+  knownSecrets = [...testSecrets, ...hostSecrets].sort((one, other) => other.length - one.length);
+}
+
 /** Must be called when a check begins, because a host has its own `process.env`. */
 export function readKnownSecrets(): void {
-  results.clear();
-  knownSecrets = environmentSecrets().toSorted((first, second) => second.length - first.length);
+  testSecrets = environmentSecrets();
+  hostSecrets.clear();
+  updateKnownSecrets();
+}
+
+/** Must be called with the variables that a host gets or sets. */
+export function addKnownSecrets(env: NodeJS.ProcessEnv): void {
+  for (const secret of environmentSecrets(env).map(String)) {
+    const isNew = !hostSecrets.delete(secret);
+    hostSecrets.add(secret);
+    if (hostSecrets.size > hostSecretsMax) hostSecrets.delete([...hostSecrets][0]!);
+    if (isNew) updateKnownSecrets();
+  }
 }
 
 function markerOf(secret: string): string {
@@ -171,7 +192,8 @@ export function redactorOf(texts: readonly string[]): (text: string) => string {
     .sort(([first], [second]) => second.length - first.length);
   const ids = new Map(secrets.flatMap(([one, found]) => (isId(one) ? [[found, one]] : [])));
   // `redactKnown` finds the forms of a secret that are quoted or cut.
-  const known = [...environmentSecrets(), ...secrets.flatMap(([one]) => (one[10] ? one : []))];
+  const long = secrets.flatMap(([one]) => (one[10] ? one : []));
+  const known = [...environmentSecrets(), ...knownSecrets, ...long];
   const numbers = new Map<string, number>();
   const numbered = (found: string): string => {
     if (!used.has(found)) return '***';

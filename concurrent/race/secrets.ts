@@ -83,8 +83,8 @@ const everyValue: Policy = ({ sign, value, after }) => {
 };
 
 /** The values of the environment variables that are named like secrets. */
-export function environmentSecrets(): readonly string[] {
-  return Object.entries(process.env)
+export function environmentSecrets(env: NodeJS.ProcessEnv = process.env): readonly string[] {
+  return Object.entries(env)
     .filter(([name]) => secretVariable.test(name) && !settingVariable.test(name))
     .flatMap(([, value = '']) => (placeholder.test(value) ? [] : [value]));
 }

@@ -8,6 +8,7 @@ import type { Control } from '../control/control.ts';
 import { type AnyFunction, around, aroundValue } from '../control/globals.ts';
 import { uncaught } from '../finding.ts';
 import type { HostOptions } from '../options.ts';
+import { addKnownSecrets } from '../redaction.ts';
 import type { Faults } from './faults.ts';
 import { divertSettings, environment } from './process-settings.ts';
 import { systemError } from './system-error.ts';
@@ -205,7 +206,10 @@ export function divertProcess(
     const restore = aroundValue(process, key, () => {});
     Object.defineProperty(process, key, {
       get: () => owner()[key],
-      set: (value) => void Reflect.set(owner(), key, value),
+      set(value) {
+        if (key === 'env') addKnownSecrets({ ...value });
+        owner()[key] = value;
+      },
     });
     return restore;
   };

@@ -8,6 +8,7 @@ import { parseEnv } from 'node:util';
 import { around } from '../control/globals.ts';
 import { realProcess } from '../control/real-process.ts';
 import type { HostOptions } from '../options.ts';
+import { addKnownSecrets } from '../redaction.ts';
 import { modeOf } from './file-errors.ts';
 import { systemError } from './system-error.ts';
 import type { World } from './world.ts';
@@ -22,9 +23,12 @@ export function environment(world: World, given: HostOptions['env']): NodeJS.Pro
   const entries = Object.entries({ ...process.env, ...given }).flatMap(([name, value]) =>
     value === undefined ? [] : [[name, String(value)]],
   );
-  return new Proxy(Object.fromEntries(entries), {
+  const variables: NodeJS.ProcessEnv = Object.fromEntries(entries);
+  addKnownSecrets(variables);
+  return new Proxy(variables, {
     set(env, name, value) {
       if (name === 'TZ') checkZone(value);
+      addKnownSecrets({ [name]: String(value) });
       return Reflect.set(env, name, String(value));
     },
   });

@@ -157,6 +157,27 @@ test("a host's traffic is hidden too", async () => {
   expect(story).not.toContain('FAKE');
 });
 
+test.each<[string, Record<string, string>, () => unknown]>([
+  ['is given', { BOT_TOKEN: 'winter-FAKE' }, () => {}],
+  ['sets', {}, () => Object.assign(process.env, { BOT_TOKEN: 'winter-FAKE' })],
+  ['replaces', {}, () => Object.assign(process, { env: { BOT_TOKEN: 'winter-FAKE' } })],
+])('a secret variable that a host %s is hidden', async (_, given, load) => {
+  const { story } = await checkConcurrent({
+    async create(env) {
+      function start(): void {
+        load();
+        const answer = `bot${process.env.BOT_TOKEN} /run/bot`;
+        http.createServer((_, reply) => reply.end(answer)).listen(80);
+      }
+      await env.host('bot', start, { env: { ...given, TOKEN_FILE: '/run/bot' } });
+      return { go: () => fetch('http://bot/').then(() => env.assert(false)) };
+    },
+    ...once,
+  });
+  expect(story).toContain('bot***1 /run/bot');
+  expect(story).not.toContain('FAKE');
+});
+
 test('the advice for an error has no credential, and still matches the error', async () => {
   const error = new Error('refused password=wordFAKE for ann');
   const create = () => ({ go: () => Promise.reject(error) });

@@ -55,7 +55,7 @@ export async function main(argv: readonly string[]): Promise<void> {
 export function run(argv: readonly string[]): Promise<void> {
   return runProgram(argv, async (typed, json) => {
     const { words, ...tlc } = withTlcFlags(typed);
-    await commands(json, tlc).parseAsync(words);
+    await commands(json, tlc, typed).parseAsync(words);
   });
 }
 
@@ -80,8 +80,8 @@ Start with one of these:
 The manual is in the package: docs/README.md, or docs/agents.md for a coding
 agent. To test ordinary async code, see docs/concurrent.md.`;
 
-function commands(json: boolean, tlc: TlcWords): Command {
-  const program = newProgram(introduction, json).configureHelp({ subcommandTerm });
+function commands(json: boolean, tlc: TlcWords, typed: readonly string[]): Command {
+  const program = newProgram(introduction, json, typed).configureHelp({ subcommandTerm });
   startGroup(program, 'Verify a protocol', 'verify saga');
   addList(program);
   addVerify(program);

@@ -133,9 +133,44 @@ const variableAndValue = /(?<=(?:^|\s)([\w-]+)=)(?:'[^']*'|"(?:[^"\\]|\\.)*"|\\.
 /** The name in a word that is `NAME=value` or a header. */
 const leadingName = /^([\w-]+)(=|: ?)/;
 
+/** The clients of databases, each with its password in a word and the word before that one. */
+const clientPasswords: readonly (readonly [client: RegExp, password: RegExp])[] = [
+  // In `mysql -p app`, the last word is a database. `-p3306:3306` belongs to Docker.
+  [/^(mysql[a-z_]*|mariadb(-[a-z]+)*|mariabackup)$/, /(?<=\0-p)(?![\d.]+:[\d:]+$).+/s],
+  [/^mongo(sh|dump|restore|import|export)$/, /(?<=\0-p|^-p\0(?!-)).+/s],
+  [/^(redis|valkey)-cli$/, /(?<=^-a\0).+/s],
+];
+/** A word of a script for a shell, or a sign that ends a command. */
+const shellWord = /\\\n|(?:'[^']*'?|"(?:[^"\\]|\\.)*"?|\\.|[^\s;&|()`])+|[;&|()`\n]/g;
+
+/**
+ * Returns a function that takes the words of a command in their order, and hides the password of a
+ * database's client. Its flag is one letter, which means something else to other programs.
+ */
+function clientPasswordHider(): (word: string) => string {
+  let password: RegExp | undefined;
+  let previous = '';
+  return (word) => {
+    const before = previous;
+    previous = word;
+    const isFirst = /^(-c|[;&|(`\n]*)$/.test(before);
+    // Later in a command, a path such as `test/mysql` is no program.
+    const program = word.replace(isFirst ? /^.*[/\\]/ : /^.*bin[/\\]/, '').replace(/\.exe$/, '');
+    if (/^[;&|()`\n]+$/.test(word)) password = undefined;
+    const [secret] = password?.exec(`${before}\0${word}`) ?? [];
+    if (secret !== undefined) return `${word.slice(0, -secret.length)}***`;
+    password = clientPasswords.find(([client]) => client.test(program))?.[1] ?? password;
+    // A word may itself be a script, with or without quotes.
+    const hidden = (script: string): string => script.replace(shellWord, clientPasswordHider());
+    if (/^('[^']*'|"(?:[^"\\]|\\.)*")$/s.test(word))
+      return word[0] + hidden(word.slice(1, -1)) + word[0];
+    return word.match(shellWord)?.[0] === word ? word : hidden(word);
+  };
+}
+
 /** Hides the credentials in the words of a command. A word may be a whole script for a shell. */
 export function redactCommand(words: readonly string[]): readonly string[] {
-  return words.map((word, at) => {
+  return words.map(clientPasswordHider()).map((word, at) => {
     const before = words[at - 1] ?? '';
     if (takesSecret(before, word)) return '***';
     // In `npm run auth:test`, the last word is no header.

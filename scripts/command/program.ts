@@ -1,13 +1,23 @@
 /** What every command line of Lockstep shares: how it is set up, and how it reports an error. */
 
 import { Command, CommanderError } from 'commander';
+import { redactCommand, withoutUrlPassword } from '../../concurrent/race/secrets.ts';
 import { unescapedWord } from '../../harness/shell-words.ts';
 import { version } from '../repository.ts';
 import { commandErrorOf } from './command-error.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { plain, printJson } from './output.ts';
 
-export function newProgram(description: string, json: boolean): Command {
+/** A usage error quotes a word of the command line, or the value of an option. */
+function withoutSecrets(message: string, words: readonly string[]): string {
+  const text = redactCommand(words).reduce(
+    (rest, shown, at) => rest.replaceAll(`'${words[at]}'`, () => `'${shown}'`),
+    message,
+  );
+  return withoutUrlPassword(text);
+}
+
+export function newProgram(description: string, json: boolean, words: readonly string[]): Command {
   return new Command('lockstep')
     .description(description)
     .version(version(), '--version', 'print the version')
@@ -16,6 +26,7 @@ export function newProgram(description: string, json: boolean): Command {
       '(lockstep --help lists the commands; lockstep <command> --help lists the options)',
     )
     .configureOutput({
+      outputError: (message, write) => write(withoutSecrets(message, words)),
       writeErr: (text) => {
         if (!json) process.stderr.write(plain(text));
       },
@@ -33,9 +44,11 @@ export async function runProgram(
   const json = argv
     .slice(0, argv.includes('--') ? argv.indexOf('--') : undefined)
     .includes('--json');
+  const words = argv.map(unescapedWord);
   try {
-    await parse(argv.map(unescapedWord), json);
+    await parse(words, json);
   } catch (error) {
+    if (error instanceof CommanderError) error.message = withoutSecrets(error.message, words);
     process.exitCode = reportError(error, json);
   }
 }

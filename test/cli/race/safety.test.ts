@@ -133,6 +133,12 @@ test.each([
   [['--config', '{"password":"hunter2"}']],
   [['--config={"db": {"password": "a hunter2"}}']],
   [['--password=a hunter2']],
+  [['docker', 'exec', 'db', '/usr/bin/mysqldump', '-uapp', '-pa;b hunter2']],
+  [['-c', `"$RUN" mariadb -e "select 1; select 2" -p'a hunter2' "$DB"`]],
+  [['-c', `docker exec db sh -c "mysqladmin -phunter2 ping"`]],
+  [['-c', 'n=$(./mariadb-dump -phunter2)']],
+  [['mongosh', '-p', 'hunter2']],
+  [['-c', 'redis-cli -p 6379 -a hunter2 ping']],
 ])('the command that repeats %j has no secret', (words) => {
   const line = commandWith(['sh', ...words], { seconds: 1 }, []);
   expect(line).toContain('***');
@@ -144,6 +150,10 @@ test.each([
   ['node', '--test', 'test/integration/v2/orders-2024.test.js'],
   ['jest', 'test/auth/login.spec.js:12', '--passWithNoTests', '--ci'],
   ['sh', '-c', 'PORT=3000 npm test'],
+  ['sh', '-c', 'mysql -P3306 -p app && mkdir -pv out; mysql app\nserve -p3000 -p 3000'],
+  ['sh', '-c', 'DB=mysql run test/mysql -parallel'],
+  ['docker', 'run', '--name', 'mysql', '-p3306:3306', 'mysql'],
+  ['redis-cli', '-p', '6379'],
 ])('a command without a secret stays as it is: %s %s %s', (...words) => {
   expect(redactCommand(words)).toEqual(words);
 });

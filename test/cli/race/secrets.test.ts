@@ -9,6 +9,7 @@ import {
   mysqlErrorText,
   postgresErrorText,
 } from '../../../concurrent/services/databases/error-text.ts';
+import { lockstep } from '../command.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 
@@ -101,4 +102,15 @@ test('the report of a check hides secrets of the environment, even if they are c
   });
   expect(story).toContain('key=k1');
   expect(story).not.toContain('Winter');
+});
+
+test.each([
+  ['--databse=postgres://u:hunter2@db/x -- true', "option '--databse=postgres://u:***@db/x'"],
+  ['--json --password=hunter2 -- true', "option '--password=***'"],
+  ['--seconds=postgres://u:hunter2@db/x -- true', "argument 'postgres://u:***@db/x'"],
+  ['mysql -phunter2', "option '-p***'"],
+  ['--secnds=3 -- true', "option '--secnds=3'"],
+])('the usage error of race %s has no secret', async (line, shown) => {
+  const { stdout, stderr } = await lockstep(['race', ...line.split(' ')]);
+  expect(stdout + stderr).toContain(shown);
 });

@@ -12,6 +12,7 @@ import {
   nameAndSign,
   type Policy,
   passwordName,
+  quotedByServer,
   redactKnown,
   tokenName,
   withoutNamedValues,
@@ -181,19 +182,35 @@ export const blurSecrets = (text: string): string =>
 
 const isId = (value: string) => isOrdinaryUlid.get(value) && !knownSecrets.includes(value);
 
+/** A secret that other text may equal by chance: a word or a number. */
+const ordinary = /^([a-z]+|\d+|[A-Za-z]{1,5}|[^A-Za-z]{1,5})$/;
+
+type Marked = readonly [secret: string, marker: string];
+
+/** Replaces the secret where it is a whole word, and not the end of a marker. */
+function hideWord(text: string, [secret, found]: Marked): string {
+  if (!text.includes(secret)) return text;
+  const word = new RegExp(`(?<!\\w|\\*#)${secret.replace(/\W/g, '\\$&')}(?!\\w)`, 'g');
+  return text.replace(word, found);
+}
+
+/** The secrets for `redactKnown`, which finds the forms that are quoted or cut, even in a word. */
+const longOf = (secrets: readonly Marked[]): readonly string[] =>
+  secrets.flatMap(([secret]) => (secret.length > 10 ? secret : []));
+
 /**
  * Returns the function that finishes each text of one report. A secret that has a name in one of
- * the texts is also hidden in the others, unless it is short, or an ordinary word or number.
+ * the texts is also hidden in the others. An ordinary word or number is hidden only where a
+ * server's error quotes a value.
  */
 export function redactorOf(texts: readonly string[]): (text: string) => string {
   const used = new Set(texts.flatMap((text) => hideSecrets(text).match(marker) ?? []));
-  const secrets = [...markers]
-    .filter(([secret, found]) => used.has(found) && /^(?![a-z]+$|\d+$).{6}/s.test(secret))
+  const all = [...markers]
+    .filter(([, found]) => used.has(found))
     .sort(([first], [second]) => second.length - first.length);
+  const secrets = all.filter(([secret]) => !ordinary.test(secret));
   const ids = new Map(secrets.flatMap(([one, found]) => (isId(one) ? [[found, one]] : [])));
-  // `redactKnown` finds the forms of a secret that are quoted or cut.
-  const long = secrets.flatMap(([one]) => (one[10] ? one : []));
-  const known = [...environmentSecrets(), ...knownSecrets, ...long];
+  const known = [...environmentSecrets(), ...knownSecrets, ...longOf(secrets)];
   const numbers = new Map<string, number>();
   const numbered = (found: string): string => {
     if (!used.has(found)) return '***';
@@ -201,12 +218,12 @@ export function redactorOf(texts: readonly string[]): (text: string) => string {
     if (!numbers.has(found)) numbers.set(found, numbers.size + 1);
     return `***${numbers.get(found)}`;
   };
-  const hideWord = (text: string, [secret, found]: readonly [string, string]): string =>
-    text.includes(secret)
-      ? text.replace(new RegExp(`(?<!\\w)${secret.replace(/\W/g, '\\$&')}(?!\\w)`, 'g'), found)
-      : text;
-  const redact = (text: string): string =>
-    redactKnown(secrets.reduce(hideWord, hideSecrets(text)), known).replace(marker, numbered);
+  const hideQuoted = (value: string): string =>
+    redactKnown(all.reduce(hideWord, value), longOf(all));
+  const redact = (text: string): string => {
+    const marked = secrets.reduce(hideWord, hideSecrets(text)).replace(quotedByServer, hideQuoted);
+    return redactKnown(marked, known).replace(marker, numbered);
+  };
   return (text) =>
     text
       .split(replayOption)

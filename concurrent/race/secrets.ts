@@ -33,8 +33,8 @@ export const nameAndSign = /(?<![\w-])([\w-]+)((?:\\?["'] ?)?: ?|\\?["']? ?(?:=>
 const valueAfterSign =
   /^(?:\[[^\]]{0,9999}|\\".*?(?:\\"|$)|"(?:[^"\\\n]|\\.){0,9999}"?|'(?:[^'\\\n]|\\.|''){0,9999}'?|`[^`\n]*`?|(?:Bearer |Basic |Token )?[^\s&;,"')}\]]*)/;
 /** A stored value in a server's error message, which an uncaught error of a driver repeats. */
-const quotedByServer =
-  /(?<=Duplicate entry ).*(?= for key)|(?<=dup key: ).*|(?<=(?:syntax for|value for|literal|value)[\w ]{0,40}: )["'].*/gs;
+export const quotedByServer =
+  /(?<=Duplicate entry )'(?:.*(?= for key)|.*)|(?<=dup key: ).*|(?<=Key \([^()]{1,200}\)=)[^\n]*|(?<=(?:syntax for|value for|literal|value)[\w ]{0,40}: )["'].*/gs;
 
 /** Separates the words of a name such as `userPin` with `_`. */
 export const wordsOf = (name: string): string => name.replace(/(?<=[a-z])(?=[A-Z])|\W/g, '_');

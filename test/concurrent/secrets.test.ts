@@ -13,6 +13,7 @@ import { redacted } from '../../concurrent/redaction.ts';
 import { described, shownValue } from '../../concurrent/services/databases/mongodb-text.ts';
 import { described as describedByMysql } from '../../concurrent/services/databases/mysql-text.ts';
 import { shortened, shownValues } from '../../concurrent/services/databases/sql-text.ts';
+import { excerpt } from '../../concurrent/services/world.ts';
 import {
   isInstalled,
   mysqlServers,
@@ -86,6 +87,23 @@ test('a token that names its holder stays visible, unlike one that could be a pa
   expect(redacted(hidden)).toBe(
     "token: '***1', unlockToken: '***2', lockToken: '***3', pw: '***4'",
   );
+});
+
+test.each(['hunt2', 'a-1', 'swordfish', '4821', 'correcthorsebattery'])(
+  "the password %s is also hidden in a server's error",
+  (password) => {
+    const error = `Duplicate entry '${password}' for key 'password'`;
+    const others = [error, excerpt(error, 32), `Key (a, b)=(ann, ${password}) already exists.`];
+    for (const other of others)
+      expect(redacted(`password = '${password}' -> ${other}`)).not.toContain(password.slice(0, 12));
+  },
+);
+
+test('a short password hides an equal word, unless that is an ordinary word or number', () => {
+  expect(redacted("pw: 'hunt2', login('hunt2'), hunt23")).toBe("pw: '***1', login('***1'), hunt23");
+  const rest = "200 OK, key 'name', Ann, 1.5, Duplicate entry 'bob' for key 'name'";
+  for (const password of ['200', 'name', 'Ann', '1.5'])
+    expect(redacted(`pw: '${password}', ${rest}`)).toBe(`pw: '***1', ${rest}`);
 });
 
 test('a ULID is visible only if it has an ordinary name, and no name of a secret', async () => {

@@ -163,7 +163,7 @@ function observe(exchange: Exchange, ask: Remote<CommandMethods>, keepAlive: Kee
       route: routeOf(method, url, arrival.routed) + mutationOf(content),
       path: url,
       millis: now() - arrivedAt,
-      secrets: secretsOf(request, url, content),
+      secrets: secretsOf(request, url, content, arrival.routed),
       obstacle: isBodyTooLong() ? 'its body has more than 10 MB' : undefined,
     };
     reportUnseenStatements(work, answer.route);

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { checkConcurrent } from '../../../concurrent/concurrent.ts';
-import { secretsOf } from '../../../concurrent/race/agent/describe-request.ts';
+import { routeOf, secretsOf } from '../../../concurrent/race/agent/describe-request.ts';
 import { Coverage } from '../../../concurrent/race/coverage.ts';
 import { describeRace } from '../../../concurrent/race/describe-race.ts';
 import { redact, redactRow } from '../../../concurrent/race/secrets.ts';
@@ -80,7 +80,7 @@ test("a server's message keeps the names that it quotes, and loses the values", 
 test('a row hides secrets of the environment, and columns of cards and identities', () => {
   vi.stubEnv('SMTP_PASSWORD', 'Winter27pw');
   vi.stubEnv('POSTGRES_PASSWORD', 'postgres');
-  const secrets = secretsOf({ headers: {} } as never, '/', Buffer.of());
+  const secrets = secretsOf({ headers: {} } as never, '/', Buffer.of(), {});
   const hidden = { note: 'Winter27pw', pw: 'a', cvv: 737, ssn: '1', card_number: '42' };
   const shown = { company: 'postgres', card_id: 1, upward: 2 };
   expect(Object.values(redactRow(hidden, secrets) as object)).toEqual(Array(5).fill('***'));
@@ -113,4 +113,24 @@ test.each([
 ])('the usage error of race %s has no secret', async (line, shown) => {
   const { stdout, stderr } = await lockstep(['race', ...line.split(' ')]);
   expect(stdout + stderr).toContain(shown);
+});
+
+test.each([
+  ['/reset/qwhzkrtp', { route: { path: '/reset/:token' } }, '/reset/:token'],
+  ['/reset/qwhzkrtp', { routeOptions: { url: '/reset/:token?' } }, '/reset/:id'],
+  ['/a/reset/qwhzkrtp/?n=1', { route: { path: ['/signup', '/reset/:token'] } }, '/a/reset/:id'],
+  ['/reset/qwhzkrtp.json', { route: { path: /x/ }, params: { token: 'qwhzkrtp' } }, '/reset/:id'],
+  ['/in/qwhzkrtp/ok', { route: { path: '/ok' }, params: { code: ['qwhzkrtp'] } }, '/in/:id/ok'],
+])('the secret parameter of %s is in neither its route nor a row', (url, routed, route) => {
+  expect(routeOf('POST', url, routed)).toBe(`POST ${route}`);
+  const secrets = secretsOf({ headers: {} } as never, url, Buffer.of(), routed);
+  expect(redactRow({ note: 'reset qwhzkrtp' }, secrets)).toEqual({ note: 'reset ***' });
+});
+
+test('an ordinary parameter stays visible, also if another pattern has a secret there', () => {
+  const routed = { route: { path: ['/reset/:token', '/tags/:tag'] }, params: { tag: 'news' } };
+  expect(routeOf('POST', '/tags/news', routed)).toBe('POST /tags/news');
+  expect(secretsOf({ headers: {} } as never, '/tags/news', Buffer.of(), routed)).not.toContain(
+    'news',
+  );
 });

@@ -12,6 +12,7 @@ import {
   nameAndSign,
   type Policy,
   passwordName,
+  quotation,
   quotedByServer,
   redactKnown,
   tokenName,
@@ -43,7 +44,6 @@ const pieceLength = 100_000;
 /** How far from the end of a piece a secret that spans it, or its name, is looked for. */
 const borderLength = 10_000;
 
-const quotation = /^(\\?["'`])(.*?)(\1?)$/s;
 const quotationInList = /"(?:[^"\\]|\\.)*"?|'(?:[^'\\]|\\.)*'?/g;
 /** A word without quotes that is a keyword, a parameter, a column, a call or a pattern. */
 const expression =
@@ -136,10 +136,12 @@ export function hideLiteral(name: string, text: string): string {
 }
 
 const onlyCredentials: Policy = ({ name, sign, value, after }) => {
-  // "Invalid token: expired" is a sentence, and `otp:ann` is a key of Redis.
+  // "Invalid token: expired" is a sentence.
   const isProse = sign === ': ' && /^[a-z]+\.?$/.test(value) && tokenName.test(name);
   const isCalculation = calculation.test(`${name} ${value}${after.slice(0, 3)}`);
-  return [isProse || isCalculation || sign === ':' ? value : hideLiteral(name, value)];
+  // `otp:ann` and `'otp:'` are a key of Redis and its prefix, but `otp:"123"` is GraphQL.
+  const isKey = sign === ':' && !/^\\*["'][^\s,:)}\]]/.test(value);
+  return [isProse || isCalculation || isKey ? value : hideLiteral(name, value)];
 };
 
 /** Whether a cut at this place leaves each secret whole, and together with its name. */

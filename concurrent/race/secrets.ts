@@ -28,10 +28,20 @@ const randomWord = RegExp(`[\\da-f]{8}(-[\\da-f]{4}){3}-[\\da-f]{12}|${longWords
 /** The password of a URL, which may itself contain `@` or `/`. */
 const urlPassword = /(:\/\/[^:/@\s]*:)\S{0,999}@/g;
 /** A name with its sign, as in a URL, a connection string, a header, JSON or SQL. */
-export const nameAndSign = /(?<![\w-])([\w-]+)((?:\\?["'] ?)?: ?|\\?["']? ?(?:=>|\|->|=) ?)/g;
+export const nameAndSign =
+  /(?<![\w-])([\w-]+)((?:\\{0,7}["'] ?)?: ?|\\{0,7}["']? ?(?:=>|\|->|=) ?)/g;
 /** The value that follows: a list, a quotation or a word. */
 const valueAfterSign =
-  /^(?:\[[^\]]{0,9999}|\\".*?(?:\\"|$)|"(?:[^"\\\n]|\\.){0,9999}"?|'(?:[^'\\\n]|\\.|''){0,9999}'?|`[^`\n]*`?|(?:Bearer |Basic |Token )?[^\s&;,"')}\]]*)/;
+  /^(?:\[[^\]]{0,9999}|\\{1,7}".*?(?:\\"|$)|"(?:[^"\\\n]|\\.){0,9999}"?|'(?:[^'\\\n]|\\.|''){0,9999}'?|`[^`\n]*`?|(?:Bearer |Basic |Token )?[^\s&;,"')}\]]*)/;
+/** An element of XML, and a field of a multipart form. The groups are head, name and value. */
+const enclosedValues: readonly RegExp[] = [
+  /(<(?:\w+:)?([\w.-]+)(?:\s[^<>]*)?>(?:<!\[CDATA\[)?)([^<]+?)(?=(?:\]\]>)?<\\?\/(?:\w+:)?\2>)/g,
+  /(form-data; name="([\w.[\]-]+)"\r\n\r\n)([^\r]+)/g,
+];
+/** The field that names the field `value` beside it, as in `{"name":"password","value":"x"}`. */
+const namingField = /^(name|key|field)$/i;
+/** How far from a value such a field is looked for. */
+const pairLengthMax = 200;
 /** A stored value in a server's error message, which an uncaught error of a driver repeats. */
 export const quotedByServer =
   /(?<=Duplicate entry )'(?:.*(?= for key)|.*)|(?<=dup key: ).*|(?<=Key \([^()]{1,200}\)=)[^\n]*|(?<=(?:syntax for|value for|literal|value)[\w ]{0,40}: )["'].*/gs;
@@ -42,6 +52,30 @@ export const wordsOf = (name: string): string => name.replace(/(?<=[a-z])(?=[A-Z
 export function isSecretName(name: string): boolean {
   const words = wordsOf(name);
   return [passwordName, tokenName, doubtfulName].some((pattern) => pattern.test(words));
+}
+
+/** For names that are often data or markup, such as `keyboard`, `Secret Santa` or HTML's `code`. */
+const isCredentialName = (name: string): boolean =>
+  /^[\w.[\]-]+$/.test(name) && [passwordName, tokenName].some((one) => one.test(wordsOf(name)));
+
+type Field = readonly [name: string, value: unknown];
+
+/** The name by which a field is judged: its own, or the name that a field beside it gives. */
+function nameAmong(name: string, fields: () => readonly Field[]): string {
+  if (name.toLowerCase() !== 'value') return name;
+  const names = fields().flatMap(([key, value]) => (namingField.test(key) ? [value] : []));
+  return names.filter((one) => typeof one === 'string').find(isCredentialName) ?? name;
+}
+
+/** The fields with a quoted word in the object or tag around the value that begins at `start`. */
+function fieldsAround(text: string, start: number): readonly Field[] {
+  const before = text.slice(Math.max(0, start - pairLengthMax), start);
+  const after = text.slice(start, start + pairLengthMax).replace(valueAfterSign, '');
+  const around = `${before.split(/[{}<>]/).at(-1)} ${after.split(/[{}<>]/, 1)[0]}`;
+  return [...around.matchAll(nameAndSign)].map(({ 0: head, 1: name = '', index }) => [
+    name,
+    /^\\*["']([\w.[\]-]+)\\*["']/.exec(around.slice(index + head.length))?.[1],
+  ]);
 }
 
 export const withoutUrlPassword = (text: string): string => text.replace(urlPassword, '$1***@');
@@ -57,12 +91,25 @@ type NamedValue = Readonly<Record<'name' | 'sign' | 'value' | 'after', string>>;
 /** Returns what a report shows of a value, and how many characters it leaves out after it. */
 export type Policy = (found: NamedValue) => readonly [shown: string, omitted?: number];
 
+/** A policy gets an enclosed value in quotes, because the value is neither code nor prose. */
+function withoutEnclosedValues(text: string, policy: Policy): string {
+  const hide = (whole: string, head: string, name: string, content: string): string => {
+    const value = content.trim();
+    if (value === '' || !isCredentialName(name)) return whole;
+    const [shown] = policy({ name, sign: '=', value: `"${value}"`, after: '' });
+    return head + content.replace(value, () => shown.replace(/^"|"$/g, ''));
+  };
+  return enclosedValues.reduce((rest, pattern) => rest.replace(pattern, hide), text);
+}
+
 /** Applies the policy to each value whose name suggests a secret, as in `token=abc`. */
-export function withoutNamedValues(text: string, policy: Policy): string {
+export function withoutNamedValues(given: string, policy: Policy): string {
+  const text = withoutEnclosedValues(given, policy);
   let result = '';
   let copiedUpTo = 0;
-  for (const { 0: head, 1: name = '', 2: sign = '', index } of text.matchAll(nameAndSign)) {
+  for (const { 0: head, 1: own = '', 2: sign = '', index } of text.matchAll(nameAndSign)) {
     const start = index + head.length;
+    const name = nameAmong(own, () => fieldsAround(text, start));
     if (start < copiedUpTo || !isSecretName(name) || name.endsWith('Error')) continue;
     const [value] = valueAfterSign.exec(text.slice(start))!;
     const end = start + value.length;
@@ -72,6 +119,20 @@ export function withoutNamedValues(text: string, policy: Policy): string {
     copiedUpTo = end + omitted;
   }
   return result + text.slice(copiedUpTo);
+}
+
+/** The parts of a quotation, whose quotes are escaped if it is inside a string of JSON. */
+export const quotation = /^(\\{0,7}["'`])(.*?)(\1?)$/s;
+
+/** The passwords and tokens that a text names and encloses, in quotes or in tags. */
+export function enclosedSecrets(text: string): readonly string[] {
+  const secrets: string[] = [];
+  withoutNamedValues(text, ({ name, value }) => {
+    const [, , content, closing] = quotation.exec(value) ?? [];
+    if (closing && isCredentialName(name)) secrets.push(content!);
+    return [''];
+  });
+  return secrets;
 }
 
 /** Hides a word to its end, and all that follows a bracket or a quotation that is not closed. */
@@ -194,7 +255,11 @@ function redactValue(name: string, value: unknown, secrets: readonly string[]): 
   return Object.fromEntries(
     Object.entries(value).map(([key, part]) => [
       redact(key, secrets),
-      redactValue(key, part, secrets),
+      redactValue(
+        nameAmong(key, () => Object.entries(value)),
+        part,
+        secrets,
+      ),
     ]),
   );
 }
@@ -204,7 +269,11 @@ export function redactRow(row: unknown, secrets: readonly string[]): unknown {
   return Object.fromEntries(
     Object.entries(row as object).map(([column, value]) => [
       withoutUrlPassword(column),
-      redactValue(column, value, secrets),
+      redactValue(
+        nameAmong(column, () => Object.entries(row as object)),
+        value,
+        secrets,
+      ),
     ]),
   );
 }

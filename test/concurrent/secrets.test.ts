@@ -66,6 +66,8 @@ test('ordinary values stay visible, whatever their names are', async () => {
     "{ token: 'a', key: 'k1', password: 'b' }",
     "{ token: 1893456000000, code: 'ECONNRESET' }",
     "{ key: 'user:1234', passenger: 'alice', passed: 100 }",
+    "{ prefix: 'otp:', name: 'ann' }",
+    "{ name: 'max_tokens', value: 1000000 }",
     '{ tokens: 2.3333333, slotPrice: 120 }',
     "{ authorizedAmount: 100, rootPath: '/a/b' }",
     "{ authStatus: 'pending', key: 'customer1' }",

@@ -1,7 +1,7 @@
 /** The name of a request's route, and the values in it that must stay out of reports. */
 import type { IncomingMessage } from 'node:http';
 import { unescape as decoded } from 'node:querystring';
-import { environmentSecrets, isSecretName } from '../secrets.ts';
+import { enclosedSecrets, environmentSecrets, isSecretName } from '../secrets.ts';
 
 /** What Express, Koa and Fastify know of the route. */
 export interface Routed {
@@ -86,5 +86,5 @@ export function secretsOf(
     .filter(([name]) => isSecretName(name))
     .flatMap(([, value]) => String(value).split(/[\s;,=]+/))
     .concat(url.replace(/\?.*/s, '').split('/').filter(isValue))
-    .concat(secretParameters(url, routed), environmentSecrets());
+    .concat(enclosedSecrets(text), secretParameters(url, routed), environmentSecrets());
 }

@@ -4,6 +4,7 @@ import { routeOf, secretsOf } from '../../../concurrent/race/agent/describe-requ
 import { Coverage } from '../../../concurrent/race/coverage.ts';
 import { describeRace } from '../../../concurrent/race/describe-race.ts';
 import { redact, redactRow } from '../../../concurrent/race/secrets.ts';
+import { redacted } from '../../../concurrent/redaction.ts';
 import {
   mongoErrorText,
   mysqlErrorText,
@@ -133,4 +134,40 @@ test('an ordinary parameter stays visible, also if another pattern has a secret 
   expect(secretsOf({ headers: {} } as never, '/tags/news', Buffer.of(), routed)).not.toContain(
     'news',
   );
+});
+
+test.each([
+  '<a><password>hunter2</password></a>',
+  '<s:Password Type="text">\n  hunter2\n</s:Password>',
+  '<apiKey><![CDATA[hunter2]]></apiKey>',
+  'login(password:"hunter2")',
+  JSON.stringify({ query: 'login(password:"hunter2")' }),
+  JSON.stringify(JSON.stringify({ query: 'login(password: "hunter2")' })),
+  '[{"name":"user","value":"ann"},{"name":"password","type":"text","value":"hunter2"}]',
+  "{ Value: 'hunter2', Key: 'DB_PASSWORD' }",
+  JSON.stringify('{"field": "password", "value": "hunter2"}'),
+  '<input name="password" value="hunter2">',
+  'Content-Disposition: form-data; name="password"\r\n\r\nhunter2\r\n--',
+])('the password in %j is hidden, also where a row repeats it alone', (text) => {
+  expect(redact(text, [])).not.toContain('hunter2');
+  expect(redacted(text)).toBe(text.replace('hunter2', '***1'));
+  const secrets = secretsOf({ headers: {} } as never, '/', Buffer.from(text), {});
+  expect(redactRow({ note: 'hunter2' }, secrets)).toEqual({ note: '***' });
+});
+
+test.each([
+  '<p>Run <code>npm test</code> with <token> or Promise<Secret> here</p><password></password>',
+  '[{"name":"password"},{"name":"city","value":"Bergen"},{"value":"Oslo"},{"name":"pin"}]',
+  '[{"name":"Secret Santa","value":"twenty"},{"name":"keyboard","value":"qwerty"}]',
+])('%j has no password', (text) => {
+  expect([redact(text, []), redacted(text)]).toEqual([text, text]);
+});
+
+test('a row hides a value whose name is in the field beside it', () => {
+  const pair = (name: string, value: string): object => ({ name, value });
+  const rowWith = (value: string): object => ({
+    ...pair('smtp.password', value),
+    form: [pair('password', value), pair('city', 'Bergen')],
+  });
+  expect(redactRow(rowWith('hunter2'), [])).toEqual(rowWith('***'));
 });

@@ -182,7 +182,8 @@ export class Run {
     // The statements that the worker has made for the original are then missing from the race.
     const texts = new Set(this.#sent.map(({ held }) => held.statement.text));
     const missesWorker = ({ reply, member }: RunRequest): boolean =>
-      reply?.mayHaveTimedOut === true && member.write.texts.some((text) => !texts.has(text));
+      reply?.mayHaveTimedOut === true &&
+      member.write.delegableTexts.some((text) => !texts.has(text));
     if (this.#requests.length === 1 && this.#requests.some(missesWorker))
       throw new Refusal(waitsForWorker);
     if (linksOf(this.#context.proxy, this.#requests).some(({ wire }) => wire.isInTransaction))

@@ -16,6 +16,8 @@ export interface Write extends Answer {
   readonly changes: Changes;
   /** The texts of the request's statements. */
   readonly texts: readonly string[];
+  /** The texts that a worker may have sent for it: its writes, or all if it is loose. */
+  readonly delegableTexts: readonly string[];
   /** The SQL that those statements may run through views, routines and the like. */
   readonly indirectSql: readonly string[];
   /**

@@ -146,6 +146,9 @@ export function divertMethods(
     divert(net.Socket.prototype, 'write', (_, socket: net.Socket, __, original) =>
       stopRealWrite(control, socket) ? false : original(),
     ),
+    divert(net.Socket.prototype, 'end', (_, socket: net.Socket, [data], original) =>
+      data && typeof data !== 'function' && stopRealWrite(control, socket) ? socket : original(),
+    ),
     // Node refuses a second call.
     divert(net.Server.prototype, 'listen', (simulation, server, args, original) =>
       Reflect.get(server, 'listening') ? original() : listen(simulation, server, args),

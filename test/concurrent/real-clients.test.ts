@@ -112,19 +112,22 @@ test('a connection that is already open, and is not wrapped as real, is named', 
   ).toMatch(escaped);
 });
 
-test('in a test with services, nothing is sent on a connection from before the check', async () => {
-  await admin.send('reset');
-  const early = new Connection();
-  early.socket.on('error', () => {});
-  await early.send('get');
-  const result = await check({
-    calls: { wipe: {} },
-    atEnd: () => true,
-    async create(env) {
-      await env.host('idle', () => {});
-      return { wipe: () => early.send('set 7') };
-    },
-  });
-  expect(summary(result)).toMatch(/^\[unknown] .*real connection at real-clients\.test\.ts:\d+/);
-  expect(await admin.send('get')).toBe(0);
-});
+test.each(['write', 'end'] as const)(
+  'with services, %s sends nothing on an older connection',
+  async (method) => {
+    await admin.send('reset');
+    const early = new Connection();
+    early.socket.on('error', () => {});
+    await early.send('get');
+    const result = await check({
+      calls: { wipe: {} },
+      atEnd: () => true,
+      async create(env) {
+        await env.host('idle', () => {});
+        return { wipe: async () => void early.socket[method]('set 7\n') };
+      },
+    });
+    expect(summary(result)).toMatch(/^\[unknown] .*real connection at real-clients\.test\.ts:\d+/);
+    expect(await admin.send('get')).toBe(0);
+  },
+);

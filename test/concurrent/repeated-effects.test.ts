@@ -1,6 +1,14 @@
 /** Code outside a host does not repeat a synchronous effect in every run. */
 import { execFileSync } from 'node:child_process';
-import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Env } from '../../concurrent/concurrent.ts';
@@ -12,7 +20,8 @@ let temporary = '';
 beforeEach(() => {
   const folder = temporaryFolder();
   [outbox, temporary] = [join(folder, 'outbox'), join(folder, 'tmp')];
-  mkdirSync(temporary);
+  mkdirSync(`${temporary}-real`);
+  symlinkSync(`${temporary}-real`, temporary);
   for (const name of ['TMPDIR', 'TEMP']) vi.stubEnv(name, temporary);
 });
 afterEach(() => vi.unstubAllEnvs());
@@ -37,11 +46,22 @@ test.each([
   expect(readFileSync(outbox, 'utf8')).toMatch(/^x{1,20}$/);
 });
 
-let isCached = false;
+test('a call that makes ever new folders is stopped', async () => {
+  let count = 0;
+  const make = () => [1, 2, 3].map(() => mkdirSync(`${outbox}/${count++}`, { recursive: true }));
+  expect(await verdictOf(() => make)).toMatch(/^\[unknown] .* is real/);
+  expect(readdirSync(outbox)).toHaveLength(100);
+});
+
+let cachedCount = 0;
 test.each<[string, (env: Env) => () => unknown]>([
   ['in the temporary folder', () => () => send(join(temporary, 'log'))],
   ['that is wrapped as real', (env) => env.wrap('mail', async () => send(), { real: true })],
-  ['that fills a cache once', () => () => (isCached ||= send() === undefined)],
+  ['that fills a cache', () => () => cachedCount < 40 && send(outbox + cachedCount++)],
+  [
+    'in the real place of the temporary folder',
+    () => () => send(join(realpathSync(temporary), 'log')),
+  ],
   [
     'of create, if the calls only read',
     () => {

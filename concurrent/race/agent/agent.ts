@@ -95,7 +95,7 @@ function start(settings: Settings): void {
   const ask = connectMethods<CommandMethods>(socket, methodsFor(settings));
   watchLateWork(
     (reason) => void current.run(undefined, () => ask('memoryDamaged', reason).catch(() => {})),
-    (one) => one !== socket && !databaseSockets.has(one),
+    (one) => (databaseSockets.has(one) ? 'database' : one === socket ? 'command' : 'outside'),
   );
   watchBlindSpots((spot) => current.run(undefined, () => ask('blindSpot', spot).catch(() => {})));
   followChildren(settings);

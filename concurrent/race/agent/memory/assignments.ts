@@ -112,18 +112,12 @@ function isSame({ get, set }: Accessor, other: Accessor | undefined): boolean {
   return isMarked;
 }
 
-/** Handles an assignment of any code but a repetition. */
-function noteBackground(object: object, key: PropertyKey | undefined, accessor?: Accessor): void {
-  const isHere = (change: Change): boolean =>
-    accessor === undefined || isSame(accessor, change.accessor);
-  noteOthersAssignment(object, key, isHere);
-}
-
 export function noteAssignment([object, rawKey, accessor, isOuter = false]: Assignment): void {
   if (!isPatchable(object)) return;
   const key = keyIn(object, rawKey);
   const work = current.getStore();
-  if (!work?.isRepetition) return noteBackground(object, key, accessor);
+  const isHere = (change: Change): boolean => !accessor || isSame(accessor, change.accessor);
+  if (!work?.isRepetition) return noteOthersAssignment(object, key, isHere);
   const log = logOf(object);
   setOwner(log, 'watched');
   if (isOuter && key === undefined) log.isOuter = true;

@@ -17,7 +17,7 @@ import { forgetOperations } from './operations.ts';
 import { forgetPromises } from './resolvers.ts';
 import { bypassFakeTimers, clearTimers } from './timers.ts';
 import { noteFailure, setLogging, undoChanges } from './undo-log.ts';
-import { type IsOutside, watchWakeUps } from './wake-ups.ts';
+import { type PeerOf, watchWakeUps } from './wake-ups.ts';
 import { restoreWasm, saveWasm } from './wasm.ts';
 import { releaseWorkers, stopWorkers } from './workers.ts';
 
@@ -48,10 +48,10 @@ function watchLateRepetition(): void {
 }
 
 /** Must be called at the start. */
-export function watchLateWork(report: typeof reportDamage, isOutside: IsOutside): void {
+export function watchLateWork(report: typeof reportDamage, peerOf: PeerOf): void {
   reportDamage = report;
   reportHandOversTo(report);
-  watchWakeUps(watchLateRepetition, isOutside);
+  watchWakeUps(watchLateRepetition, peerOf);
 }
 
 /** Jest runs the service in a context that has its own `Array`, `Map` and `Set`. */

@@ -82,8 +82,7 @@ export function noting(action: () => void): void {
 }
 
 /** What repetitions have done to a value. */
-export const changesOf = (value: unknown): readonly Change[] =>
-  logs.get(value as object)?.changes ?? [];
+const changesOf = (value: unknown): readonly Change[] => logs.get(value as object)?.changes ?? [];
 
 export function logOf(target: object): Log {
   if (!logs.has(target)) logs.set(target, { target, changes: [], isOld: isOld(target) });

@@ -25,6 +25,9 @@ import {
   roleAt,
 } from './watched-code.ts';
 
+/** Tells where a socket leads. */
+export type PeerOf = (socket: net.Socket) => 'command' | 'database' | 'outside';
+
 /** Node's hook, `then`, `catch`, and the code that waits. */
 const callersMax = 4;
 const frameOfHook = /\.(then|catch|finally) \(<anonymous>\)|[( ]node:internal\/promise_hooks/;
@@ -41,6 +44,8 @@ const connectionClasses = /^(TCP|Pipe)$/;
 const ofRepetitions = new WeakSet<object>();
 /** For the resources that need not be a worker's: a function that tells whether they are. */
 const doubts = new WeakMap<object, () => boolean>();
+/** The handles of the database's connections that were last used by the suite or by a worker. */
+const ofOthers = new WeakSet<object>();
 /** For each `await` or `then` whose code has yet to run: the stack's lines for its callers. */
 const waits = new WeakMap<object, () => readonly string[]>();
 /** Called before a repetition goes on while no changes are logged. */
@@ -107,7 +112,8 @@ const callbackHook = createHook({
     if (types.isPromise(resource)) return;
     if (!isLogging()) return ofRepetitions.has(resource) && onLateRepetition();
     noteCallback(resource);
-    if (isRepeating() || connectionClasses.test(resource.constructor?.name)) showChanges();
+    const isConnection = connectionClasses.test(resource.constructor?.name);
+    if (isConnection ? !ofOthers.has(resource) : isRepeating()) showChanges();
     else if (doubts.get(resource)?.() ?? true) hideChanges();
   },
 });
@@ -128,6 +134,21 @@ function followBoundCalls(): void {
   );
 }
 
+/** A worker's statements wait until the race is over, but its login does not. */
+function watchDatabaseWrites(peerOf: PeerOf): void {
+  patch(
+    net.Socket.prototype,
+    'write',
+    (write) =>
+      function (...args) {
+        const isOfRace = isLogging() && !areChangesHidden();
+        if (isOfRace) ofOthers.delete(this._handle);
+        else if (this._handle && peerOf(this) === 'database') ofOthers.add(this._handle);
+        return write.apply(this, args);
+      },
+  );
+}
+
 function watchEvents(emitter: object, wakes: (source: never, event: unknown) => boolean): void {
   patch(
     emitter,
@@ -140,16 +161,14 @@ function watchEvents(emitter: object, wakes: (source: never, event: unknown) => 
   );
 }
 
-/** Tells whether a socket leads neither to the database nor to the command. */
-export type IsOutside = (socket: net.Socket) => boolean;
-
 /** Must be called at the start, because a worker begins to wait long before a race. */
-export function watchWakeUps(onLate: () => void, isOutside: IsOutside): void {
+export function watchWakeUps(onLate: () => void, peerOf: PeerOf): void {
   onLateRepetition = onLate;
   watchPromises();
   callbackHook.enable();
   followBoundCalls();
-  watchEvents(net.Socket.prototype, isOutside);
+  watchDatabaseWrites(peerOf);
+  watchEvents(net.Socket.prototype, (socket) => peerOf(socket) === 'outside');
   watchEvents(net.Server.prototype, (_, event) => event === 'connection');
   watchEvents(ChildProcess.prototype, () => true);
   watchEvents(process, (_, event) => event === 'message');

@@ -5,6 +5,7 @@
  */
 import { saveCallers } from '../source-lines.ts';
 import { isRepeating } from '../work.ts';
+import { isLogging } from './undo-log.ts';
 import { noteWakeUp } from './wake-ups.ts';
 import { clientAt, mayCallService } from './watched-code.ts';
 
@@ -53,10 +54,13 @@ export function gateOf(isPeriodic: boolean): (isPaused?: boolean) => boolean {
   const setAfterRace = state === 'ending' ? raceCount : undefined;
   return (isPaused = false) => {
     const isFree = state === 'ending' && (isPeriodic || setAfterRace === raceCount);
-    const isStopped = state !== 'running' && !isFree && mayCallService(clientAt(callers()));
-    if (isStopped) noteKeptAsleep();
-    // A pool may need its timer, but that may call the service's code too.
-    else if (!isPaused) noteWakeUp(() => clientAt(callers()) !== 'other');
-    return isStopped || isPaused;
+    const isRacing = state !== 'running' && !isFree;
+    const client = isRacing || isLogging() ? clientAt(callers()) : 'other';
+    const isOfWorker = isRacing && mayCallService(client);
+    if (isOfWorker) noteKeptAsleep();
+    // A pool's timer may call the service's code too. The race may need it, unless it is periodic.
+    const mustWait = isOfWorker || isPaused || (isRacing && isPeriodic && client === 'database');
+    if (!mustWait) noteWakeUp(() => client !== 'other');
+    return mustWait;
   };
 }

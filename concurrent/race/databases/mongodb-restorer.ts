@@ -19,10 +19,9 @@ import {
   type Reader,
   read,
   type SavedDocuments,
-  scratchName,
   write,
 } from '../../services/databases/mongodb-documents.ts';
-import type { Refusal } from '../../services/databases/server.ts';
+import { type Refusal, scratchName } from '../../services/databases/server.ts';
 import { keyOf, mayMatch, type WriteLog, type Written } from './mongodb-writes.ts';
 
 type Documents = readonly Buffer[];

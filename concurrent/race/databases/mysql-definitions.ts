@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import type { Checksums } from '../../services/databases/checksums.ts';
 import type { MysqlAdmin } from '../../services/databases/mysql-admin.ts';
-import { scratchName } from '../../services/databases/mysql-schema.ts';
+import { scratchName } from '../../services/databases/server.ts';
 import type { Definitions } from './adapter.ts';
 
 /**

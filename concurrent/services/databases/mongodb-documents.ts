@@ -4,7 +4,7 @@ import type { Tables } from '../../oracles/generated.ts';
 import { decode } from './bson.ts';
 import { mongoErrorText } from './error-text.ts';
 import type { MongoAdmin } from './mongodb-admin.ts';
-import { Refusal, savedRowsMax, tooManyRows } from './server.ts';
+import { Refusal, savedRowsMax, scratchName, tooManyRows } from './server.ts';
 
 export interface SavedDocuments {
   readonly tables: Tables;
@@ -15,8 +15,6 @@ export interface SavedDocuments {
 
 /** The collection that marks a test's database. */
 export const markName = 'lockstep_disposable';
-/** The collection in which a restore is rehearsed. */
-export const scratchName = 'lockstep_rehearsal';
 /** A command has at most 16 MiB, which one document may fill. */
 const insertBytesMax = 1 << 20;
 

@@ -7,7 +7,7 @@ import { type Checksums, differing, lasting, requireSame, unknownChecksum } from
 import { mysqlErrorText } from './error-text.ts';
 import { type Position, positionOf, readSequence, setSequence } from './mariadb-sequences.ts';
 import { MysqlAdmin, quoted, type Rows } from './mysql-admin.ts';
-import { readSchema, type Schema, scratchName, type Table, tableFilter } from './mysql-schema.ts';
+import { readSchema, type Schema, type Table, tableFilter } from './mysql-schema.ts';
 import { keysOf, tablesOf } from './mysql-tables.ts';
 import { firedTriggers, MysqlTriggers } from './mysql-triggers.ts';
 import {
@@ -18,7 +18,7 @@ import {
   sizeQuery,
   stringLiteral,
 } from './mysql-values.ts';
-import { Refusal, savedRowsMax, tooManyRows } from './server.ts';
+import { Refusal, savedRowsMax, scratchName, tooManyRows } from './server.ts';
 import { requireSmallEnough } from './size-limit.ts';
 
 /** What the server reports of a state. The keys are the names of tables and sequences. */

@@ -1,5 +1,6 @@
 /** The tables, triggers and sequences of a MySQL database. */
 import type { MysqlAdmin } from './mysql-admin.ts';
+import { scratchName } from './server.ts';
 
 export interface Column {
   readonly name: string;
@@ -43,8 +44,6 @@ export interface Schema {
   readonly sequences: readonly string[];
 }
 
-/** The table, and the trigger, on which a restore is rehearsed. */
-export const scratchName = 'lockstep_rehearsal';
 /** Another engine may keep its rows elsewhere, where a copy of the table would change them too. */
 const localEngines = /^(InnoDB|MyISAM|Aria|MEMORY|CSV|RocksDB)$/i;
 

@@ -3,8 +3,8 @@
  * transactional, so a copy of the trigger is first created on a scratch table.
  */
 import { type MysqlAdmin, quoted } from './mysql-admin.ts';
-import { scratchName, type Table, triggerDefinition } from './mysql-schema.ts';
-import { Refusal } from './server.ts';
+import { type Table, triggerDefinition } from './mysql-schema.ts';
+import { Refusal, scratchName } from './server.ts';
 
 /** What `show create trigger` returns. */
 type Source = readonly [

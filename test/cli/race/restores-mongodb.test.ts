@@ -1,6 +1,7 @@
 import { Db, MongoClient, Timestamp } from 'mongodb';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { putBack } from '../../../concurrent/race/databases/undo.ts';
+import { scratchName } from '../../../concurrent/services/databases/server.ts';
 import { findServer, startMongo } from '../../../scripts/dev/bench/databases.ts';
 import { serve, throughWire, url } from '../../concurrent/servers.ts';
 import { open, rehearsed, savesOnlyChanges, undo, useSmallHeap } from './restoring.ts';
@@ -112,6 +113,15 @@ describe.runIf(findServer('mongod'))('MongoDB', () => {
     );
     expect(await db.listCollections().toArray()).toMatchObject([{ name: 'users' }]);
     expect(await users.find().toArray()).toMatchObject([{ name: 'ann' }]);
+  });
+
+  test("drops a killed run's scratch collection, and no collection of the user's", async () => {
+    const { database, db } = await create();
+    await db.collection(scratchName).insertOne({});
+    await db.collection('lockstep_rehearsal').insertOne({ n: 7 });
+    await undo(database, async () => {});
+    expect(await db.collection('lockstep_rehearsal').distinct('n')).toEqual([7]);
+    expect(await db.listCollections().toArray()).toHaveLength(2);
   });
 
   test('does not read an unchanged collection again', async () => {

@@ -6,6 +6,7 @@ import { DatabaseProxy } from '../../../concurrent/race/proxy.ts';
 import { openMysql } from '../../../concurrent/services/databases/mysql.ts';
 import { MysqlAdmin } from '../../../concurrent/services/databases/mysql-admin.ts';
 import { readCatalogue } from '../../../concurrent/services/databases/mysql-catalogue.ts';
+import { scratchName } from '../../../concurrent/services/databases/server.ts';
 import { findServer, startMariadb, startMysql } from '../../../scripts/dev/bench/databases.ts';
 import { serve, url } from '../../concurrent/servers.ts';
 import { testOtherWriters } from './other-writers.ts';
@@ -100,6 +101,15 @@ for (const [name, isPresent, start] of [
       await sql(database, 'insert into t values ()');
       await server.restore!();
       expect(await sql(database, `show create table t; ${triggers}`)).toEqual(before);
+    });
+
+    test("drops a killed run's scratch table, and no table of the user's", async () => {
+      await trustingCreators();
+      const database = await create(`${logged}; create table ${scratchName} (n int);
+        create table if not exists lockstep_rehearsal as select 7 as n`);
+      await undo(database, () => sql(database, 'insert into lockstep_rehearsal values (8)'));
+      expect(await sql(database, 'select n from lockstep_rehearsal')).toEqual([{ n: 7 }]);
+      expect(await sql(database, 'show tables')).toHaveLength(3);
     });
 
     test('keeps the order and the character set of triggers', async () => {

@@ -22,6 +22,7 @@ import {
   write,
 } from '../../services/databases/mongodb-documents.ts';
 import { type Refusal, scratchName } from '../../services/databases/server.ts';
+import { MongoCounts } from './mongodb-counts.ts';
 import { keyOf, mayMatch, type WriteLog, type Written } from './mongodb-writes.ts';
 
 type Documents = readonly Buffer[];
@@ -142,17 +143,17 @@ async function checksumsOf(admin: MongoAdmin): Promise<ReadonlyMap<string, Check
 export class MongoRestorer {
   readonly #admin: MongoAdmin;
   readonly #writes: WriteLog;
+  readonly #counts: MongoCounts;
   /** The documents of each collection at the race's start, or after its last restore. */
   #last = new Map<string, Documents>();
   /** The keys of the foreign documents, for each collection that another program has written to. */
   readonly #foreign = new Map<string, Set<string>>();
-  /** For each collection, by how much the server's count of writes last exceeded Lockstep's. */
-  readonly #surpluses = new Map<string, number>();
   #checksums: ReadonlyMap<string, Checksums> = new Map();
 
   constructor(admin: MongoAdmin, writes: WriteLog) {
     this.#admin = admin;
     this.#writes = writes;
+    this.#counts = new MongoCounts(admin, writes);
   }
 
   /** The first collection to which another program has written. */
@@ -165,13 +166,13 @@ export class MongoRestorer {
     this.#last = new Map(documents);
     for (const name of documents.keys()) this.#writes.clear(this.#namespaceOf(name));
     this.#checksums = await checksumsOf(this.#admin);
-    await Promise.all([...documents.keys()].map((name) => this.#hasNewSurplus(name)));
+    await this.#counts.begin(await collectionsOf(this.#admin));
   }
 
   end(): void {
     this.#last.clear();
     this.#foreign.clear();
-    this.#surpluses.clear();
+    this.#counts.end();
   }
 
   /** One failure does not keep the other collections from being restored. */
@@ -207,7 +208,7 @@ export class MongoRestorer {
         differing(this.#checksums.get(name) ?? new Map(), now.get(name) ?? new Map()).length === 0;
       if (!isSame) await this.#compare(name, await read(this.#admin, name, noLimit), collection);
       else if (this.#writes.operationsIn(this.#namespaceOf(name)) > 0)
-        await this.#hasNewSurplus(name);
+        await this.#hasNewSurplus(name, collection);
     }
     const ownOf = (all: ReadonlyMap<string, Checksums>): Checksums =>
       new Map([...all].flatMap(([name, own]) => (this.#foreign.has(name) ? [] : [...own])));
@@ -222,18 +223,9 @@ export class MongoRestorer {
     this.#foreign.set(name, new Set([...(this.#foreign.get(name) ?? []), ...keys]));
   }
 
-  /**
-   * Whether the server has counted a write of another program since the last call. That is noted.
-   * The answer is no if the user may not read the count.
-   */
-  async #hasNewSurplus(name: string): Promise<boolean> {
-    const collection = (await this.#admin.db()).collection(name);
-    const cursor = collection.aggregate([{ $collStats: { latencyStats: {} } }]);
-    const [stats] = await cursor.toArray().catch(() => []);
-    const own = this.#writes.operationsIn(this.#namespaceOf(name));
-    const surplus = Number(stats?.latencyStats?.writes?.ops) - own;
-    const isNew = surplus > (this.#surpluses.get(name) ?? Infinity);
-    this.#surpluses.set(name, surplus);
+  /** Whether another program has written since the last call. That is noted. */
+  async #hasNewSurplus(name: string, info: CollectionInfo | undefined): Promise<boolean> {
+    const isNew = await this.#counts.hasNewSurplus(name, info);
     if (isNew) this.#noteForeign(name, []);
     return isNew;
   }
@@ -245,7 +237,7 @@ export class MongoRestorer {
     // An insert into a capped collection may delete its oldest documents.
     if (written && info?.options?.capped) written.mayChange = true;
     if (written?.filters.length && info?.options?.collation) written.mayChange = true;
-    if (written && (await this.#hasNewSurplus(name)))
+    if (written && (await this.#hasNewSurplus(name, info)))
       Object.assign(written, { filters: [], mayChange: false, mayInsertAny: false });
     const keys = areSame(found, last) ? [] : foreignKeys(last, found, written);
     if (keys.length > 0) this.#noteForeign(name, keys);

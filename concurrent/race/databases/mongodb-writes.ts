@@ -58,7 +58,7 @@ export function mayMatch(filter: Document, document: Document): boolean {
 }
 
 /** Stands for the operations of a command whose number is not known, such as a `$merge`. */
-const manyOperations = 1e9;
+export const manyOperations = 1e9;
 
 /** The most write operations that the server counts for a command in one collection. */
 function operationsOf({ name, body }: Command): number {

@@ -63,6 +63,29 @@ describe.runIf(findServer('mongod'))('MongoDB', () => {
     expect(adapter.interference!()).toBe('changed users');
   });
 
+  test.each(['$merge', '$out'])("keeps another program's %s", async (stage) => {
+    const { database, users } = await create();
+    const { adapter, state } = await rehearsed(database);
+    await repeat(database, (own) => own.collection('users').updateOne({}, { $set: { n: 1 } }));
+    await users.aggregate([{ $set: { n: 99 } }, { [stage]: 'users' }]).toArray();
+    await putBack(adapter, state);
+    expect(await users.distinct('n')).toEqual([99]);
+    expect(adapter.interference!()).toBe('changed users');
+  });
+
+  test.each(['$merge', '$out'])("undoes a repetition's %s beside one elsewhere", async (stage) => {
+    const { database, db, users } = await create();
+    const { adapter, state } = await rehearsed(database);
+    const pipeline = [{ $set: { n: 1 } }, { [stage]: 'users' }];
+    await repeat(database, (own) => own.collection('users').aggregate(pipeline).toArray());
+    await adapter.restore(state);
+    await repeat(database, (own) => own.collection('users').updateOne({}, { $set: { n: 1 } }));
+    await db.client.db('elsewhere').collection('users').aggregate(pipeline).toArray();
+    await putBack(adapter, state);
+    expect(await users.distinct('n')).toEqual([]);
+    expect(adapter.interference!()).toBeUndefined();
+  });
+
   test("keeps another program's update that comes while a restore is running", async () => {
     const { database, users } = await create();
     const { adapter, state } = await rehearsed(database);

@@ -4,8 +4,10 @@
  *
  * MySQL's Performance Schema counts the rows that are written to each table, so a surplus there is
  * a proof. Most users may not read it, and it omits TRUNCATE. But every user may read how many
- * writing statements the whole server has run. A surplus there raises a doubt if a *visitor*, a
- * client that has connected during the race, can have caused it, and no other database explains it.
+ * writing statements the whole server has run. A surplus there raises a doubt if no other database
+ * explains it, and one of these clients can have caused it:
+ * - a *visitor*, which has connected during the race;
+ * - an *unplaced* client, which the user may not see, or which has chosen no database.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { MysqlAdmin, Rows } from '../../services/databases/mysql-admin.ts';
@@ -49,7 +51,8 @@ const truncatesQuery = (since: string): string =>
 
 /** `Connections` is the id of the newest connection. */
 const statusQueries = `select connection_id(), now(6); ${statusQuery('session', statementCounters)};
-  ${statusQuery('global', [...statementCounters, 'Connections', 'Aborted_connects', 'Threads_connected'])}`;
+  ${statusQuery('global', [...statementCounters, 'Connections', 'Aborted_connects', 'Threads_connected'])};
+  select id from information_schema.processlist where db is not null`;
 
 const countsOf = (rows: Rows): Map<string, number> =>
   new Map(rows.map(([name, count]) => [name!, Number(count)]));
@@ -69,6 +72,7 @@ interface Reading {
   readonly own: Counts;
   /** Whether no statement of the proxy's was on its way, which only one side would have counted. */
   readonly isSettled: boolean;
+  readonly hasUnplacedClient: boolean;
 }
 
 const growthOf = (start: Counts, now: Counts, names: readonly string[]): number =>
@@ -145,7 +149,7 @@ export class MysqlWitness implements Witness {
     return growthOf(start, now, written) > ownRows ? written : [];
   }
 
-  /** Whether these counters have a surplus that a visitor may have caused in this database. */
+  /** Whether these counters have a surplus that another client may have caused in this database. */
   async #raisesDoubt(start: Reading, names: readonly string[]): Promise<boolean> {
     const surplus = (): number => growthOf(start.foreign, this.#last!.foreign, names);
     if (surplus() === 0 && this.#last!.isSettled) return false;
@@ -154,7 +158,8 @@ export class MysqlWitness implements Witness {
       const isStill = await this.#readAgain();
       const isExplained = surplus() <= (await this.#writesElsewhere(start, looks, names));
       if (isExplained && (this.#last!.isSettled || count >= readingsMax)) return false;
-      if (this.#hasVisitor(start, this.#last!)) await sleep(rereadMillis);
+      if (start.hasUnplacedClient || this.#hasVisitor(start, this.#last!))
+        await sleep(rereadMillis);
       else if (isStill || count >= readingsMax) return false;
     }
     return true;
@@ -196,15 +201,17 @@ export class MysqlWitness implements Witness {
   async #read(): Promise<Reading> {
     const wasIdle = this.#connections.wires().every(({ isBusy }) => !isBusy);
     const before = this.#takeOwn();
-    const [ids, session, global] = await this.#admin.all(statusQueries);
+    const [ids, session, global, placed] = await this.#admin.all(statusQueries);
     const own = this.#takeOwn();
     const foreign = countsOf(global!);
+    const known = [...placed!.flat().map(Number), ...this.#connections.wires().map(({ id }) => id)];
+    const hasUnplacedClient = foreign.get('Threads_connected')! > new Set(known).size;
     addCounts(foreign, countsOf(session!), -1);
     addCounts(foreign, own, -1);
     addCounts(foreign, new Map([['Threads_connected', this.#connections.wires().length]]), -1);
     const [adminId, time] = ids![0]!;
     const isSettled = wasIdle && growthOf(before, own, statementCounters) === 0;
-    return { adminId: adminId!, time: time!, foreign, own, isSettled };
+    return { adminId: adminId!, time: time!, foreign, own, isSettled, hasUnplacedClient };
   }
 
   #takeOwn(): Counts {

@@ -240,6 +240,32 @@ for (const [name, isPresent, start] of [
       expect(await witness.suspicion(own)).toEqual({ tables: [] });
     });
 
+    /** The user `owner` cannot see the connections of root. */
+    async function witnessBeside(other: string, database: string) {
+      const client = await mysql.createConnection({ uri: other });
+      onTestFinished(() => client.end());
+      const adapter = open(database);
+      await adapter.save();
+      const witness = adapter.sharing!.witness({ wires: () => [], ask: async () => {} });
+      await witness.begin!();
+      return async (text: string): Promise<readonly string[]> => {
+        await client.query(text.replace('here', adapter.database));
+        const own = { statements: [], tables: ['changed'], mayTruncate: false };
+        return (await witness.suspicion(own)).tables;
+      };
+    }
+
+    test.each([
+      ['that the user cannot see', 'root'],
+      ['without a database', 'owner'],
+    ])('suspects an earlier client %s, but only of an unexplained write', async (_, user) => {
+      const other = url.replace('root', user).replace(/mysql$/, '');
+      const suspectsAfter = await witnessBeside(other, await create(twoTables));
+      expect(await suspectsAfter('select * from here.changed')).toEqual([]);
+      expect(await suspectsAfter('insert into archive.events values (1)')).toEqual([]);
+      expect(await suspectsAfter('insert into here.changed values (1)')).toEqual(['changed']);
+    });
+
     describe.each(['root', 'owner'])('as %s', (user) => {
       beforeEach(trustingCreators);
       testOtherWriters({

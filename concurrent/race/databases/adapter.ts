@@ -97,6 +97,8 @@ export interface Indirection {
   readonly sql: string;
   /** Whether the SQL runs only when the table `name` changes, as a trigger does. */
   readonly isOnChange?: boolean;
+  /** What runs the SQL, if it is known: `call`, or a trigger's events, such as `insert|update`. */
+  readonly verbs?: string;
 }
 
 /** The proxy's connections to one server. */

@@ -22,9 +22,11 @@ import {
 import { plainRowsOf } from '../../services/databases/mysql-tables.ts';
 import {
   type Catalogue,
+  contentOf,
   keywordsOf,
   mayWrite,
   namedDatabases,
+  tokensOf,
   withoutValues,
 } from '../../services/databases/mysql-text.ts';
 import { Backlog, Refusal } from '../../services/databases/server.ts';
@@ -41,6 +43,7 @@ import {
   type Wire,
   withKept,
 } from './adapter.ts';
+import { HiddenChanges, type Lexer } from './hidden-changes.ts';
 import { asksAboutStatement, DelayedCommit, isDivisible, undividedRaces } from './mysql-commit.ts';
 import { WriteCounter } from './mysql-counts.ts';
 import { readDefinitions, readTableDefinitions } from './mysql-definitions.ts';
@@ -205,8 +208,18 @@ async function readIndirections(admin: MysqlAdmin): Promise<readonly Indirection
   const [views, routines, triggers] = (await admin.all(indirectionsQuery)).map((rows) =>
     rows.map(([name, sql]) => ({ name: name!, sql: sql || 'execute' })),
   );
-  return [...views!, ...routines!, ...triggers!.map((one) => ({ ...one, isOnChange: true }))];
+  return [
+    ...views!,
+    ...routines!.map((one) => ({ ...one, verbs: 'call' })),
+    ...triggers!.map((one) => ({ ...one, isOnChange: true })),
+  ];
 }
+
+const lex: Lexer = (sql) =>
+  tokensOf(sql).map((token) => ({
+    text: token.text,
+    content: /^['"]/.test(token.text) ? contentOf(token) : undefined,
+  }));
 
 const plainTables = ({ schema, rows }: MysqlState): Tables =>
   Object.fromEntries(schema.tables.map((one) => [one.name, plainRowsOf(one, rows.get(one.name)!)]));
@@ -247,6 +260,7 @@ export function mysqlAdapter(url: string): Adapter<MysqlState> {
   const rows = new MysqlRows(url);
   const { admin } = rows;
   const others = new OtherDatabases(url, admin.database);
+  const hidden = new HiddenChanges(lex);
   let catalogue: Catalogue = new Map();
   let isCatalogueCurrent = false;
   let definitions: Checksums = new Map();
@@ -290,13 +304,14 @@ export function mysqlAdapter(url: string): Adapter<MysqlState> {
     clientPorts: () => admin.clientPorts(),
     areWaiting: (ids) => admin.areWaiting(ids),
     save: () => save().catch(refuse),
-    indirections: () => readIndirections(admin),
+    indirections: async () => hidden.remember(await readIndirections(admin)),
     namedDatabases: (statement) => namedDatabases(sqlOfWrites.get(statement) ?? '', catalogue),
     lastingEffect: (before, after) =>
       lastingEffect(before, after) ?? lasting(differing(before.definitions, after.definitions)[0]),
     // In MySQL, a schema is a database, and DO only evaluates an expression.
     lastingEffectOf: ({ text = '' }, original) =>
-      schemaChangeOf(text.replace(/\bschema\b/gi, 'database').replace(/^do\b/i, ''), original),
+      schemaChangeOf(text.replace(/\bschema\b/gi, 'database').replace(/^do\b/i, ''), original) ??
+      hidden.of(text, original),
     racesInServer: async (texts) => undividedRaces(texts),
     sharing: sharingOf(rows, (earlier) => others.look(catalogue, earlier)),
     keeping,

@@ -4,8 +4,10 @@ import { unknownChecksum } from '../../services/databases/checksums.ts';
 import { driverModules } from '../../services/databases/drivers.ts';
 import { openPostgres } from '../../services/databases/postgres.ts';
 import { Refusal } from '../../services/databases/server.ts';
+import { statementsOf, unquoted } from '../../services/databases/sql-text.ts';
 import { mentions } from '../write.ts';
 import { type Adapter, type Kept, type Sharing, withKept } from './adapter.ts';
+import { HiddenChanges, type Lexer } from './hidden-changes.ts';
 import { callsDblink, consequencesQuery, readIndirections } from './postgres-links.ts';
 import {
   lastingEffect,
@@ -33,6 +35,12 @@ const terminateQuery = `select pg_terminate_backend(pid) from pg_stat_activity
   where pid = any ($1::int[]) and datname = current_database()`;
 const slotsQuery = 'select slot_name from pg_replication_slots where database = current_database()';
 const noSuchDatabase = '3D000';
+
+const lex: Lexer = (sql) =>
+  statementsOf(sql)
+    .flatMap((tokens) => [...tokens, { text: ';' }])
+    .slice(0, -1)
+    .map(({ text }) => ({ text, content: unquoted(text)?.code }));
 
 /** These have no known name, so a message says "the database behind" the table or `dblink`. */
 function databasesBehind(text: string, schema: Schema | undefined): readonly string[] {
@@ -100,6 +108,7 @@ export function postgresAdapter(url: string): Adapter<PostgresState> {
   let connection: Promise<pg.Client> | undefined;
   let reader: Promise<PostgresRows> | undefined;
   const memory = new Memory();
+  const hidden = new HiddenChanges(lex);
   let schema: Schema | undefined;
   const admin = (): Promise<pg.Client> => (connection ??= connect(newClient()));
   const withRows = <T>(use: (rows: PostgresRows) => Promise<T>): Promise<T> => {
@@ -136,11 +145,13 @@ export function postgresAdapter(url: string): Adapter<PostgresState> {
       ({ schema } = state);
       return state;
     },
-    indirections: () => admin().then(readIndirections),
+    indirections: async () => hidden.remember(await readIndirections(await admin())),
     namedDatabases: ({ text = '' }) => databasesBehind(text, schema),
     lastingEffect,
     lastingEffectOf: ({ text = '' }, original) =>
-      otherRowsWrittenBy(text, schema) ?? schemaChangeOf(text, original),
+      otherRowsWrittenBy(text, schema) ??
+      schemaChangeOf(text, original) ??
+      hidden.of(text, original),
     sharing: { ...sharingOf(admin, withRows, database), forgetSchema },
     keeping,
     async changeStream() {

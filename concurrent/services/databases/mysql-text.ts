@@ -108,7 +108,7 @@ const beforeTable = /^(from|into|update|join|truncate|ignore)$/;
 const systemDatabase = /^(information_schema|performance_schema|sys)$/i;
 
 /** The text of a string. The escapes of control characters become spaces. */
-function contentOf({ text }: Token): string {
+export function contentOf({ text }: Token): string {
   const quote = text[0]!;
   return text
     .slice(1, -1)

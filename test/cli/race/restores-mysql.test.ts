@@ -12,6 +12,7 @@ import { serve, url } from '../../concurrent/servers.ts';
 import { testOtherWriters } from './other-writers.ts';
 import {
   lastingEffectOf,
+  obstacleIn,
   open,
   rehearsed,
   savesOnlyChanges,
@@ -140,6 +141,19 @@ for (const [name, isPresent, start] of [
     ])('does not repeat a request that runs %j', async (text) => {
       const database = await create('create table t (n int)');
       expect(await lastingEffectOf(database, () => sql(database, text))).toMatch(/definition of/);
+    });
+
+    test('stops the call of a procedure only if that may change the schema', async () => {
+      const database = await create(`create definer = owner procedure tidy() drop table old;
+        create definer = owner procedure indirect() begin if rand() > 2 then call tidy; end if; end;
+        create definer = owner procedure dynamic() begin prepare s from 'rename table a to b'; end;
+        create definer = owner procedure harmless() begin
+          create temporary table \`tmp\` (n int); alter table tmp add tidy int; drop table tmp; # drop table a
+          drop temporary table if exists other; select 'drop table old' as \`drop table old\`;
+        end`);
+      expect(await obstacleIn(database, 'call indirect()')).toContain('DROP in tidy');
+      expect(await obstacleIn(database, 'call dynamic')).toContain('RENAME in dynamic');
+      expect(await obstacleIn(database, 'call harmless()')).toBeUndefined();
     });
 
     test('refuses a trigger that writes to another database', async () => {

@@ -1,19 +1,21 @@
 /** A restore on PostgreSQL is exact, or is refused before anything has changed. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import pg from 'pg';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { otherDatabaseOf } from '../../../concurrent/race/databases/undo.ts';
 import { isInstalled, startPostgres } from '../../../scripts/dev/bench/databases.ts';
 import { serve, url } from '../../concurrent/servers.ts';
 import { testOtherWriters } from './other-writers.ts';
 import {
   lastingEffectOf,
+  obstacleIn,
   open,
   rehearsed,
   savesOnlyChanges,
   twoTables,
   undo,
   useSmallHeap,
+  writing,
 } from './restoring.ts';
 import {
   fixture,
@@ -26,13 +28,6 @@ import {
 } from './support.ts';
 
 const folder = workingFolder();
-
-const writing = (text: string) => ({
-  bytes: Buffer.of(),
-  text,
-  mayWrite: true,
-  database: undefined,
-});
 
 describe.runIf(isInstalled('postgres'))('PostgreSQL', () => {
   serve(startPostgres);
@@ -92,6 +87,56 @@ describe.runIf(isInstalled('postgres'))('PostgreSQL', () => {
   ])('does not repeat a request that runs %j', async (sql, reason) => {
     const database = await create(schema);
     expect(await lastingEffectOf(database, () => query(database, sql))).toMatch(reason);
+  });
+
+  describe('with routines', () => {
+    // Whether each body is stopped if only a repetition calls it, and if the original has too.
+    const bodies = [
+      ['if random() > 2 then drop table if exists old; end if', true, true],
+      ["execute format('alter table %I drop n', 'old')", true, true],
+      ['create temp table tmp (n int); drop table tmp, old', true, true],
+      ['perform f0()', true, true],
+      ['delete from tenants', true, true],
+      ['create table if not exists log (n int)', true, false],
+      ['drop table if exists tmp; create temp table "tmp" (n int) on commit drop', false, false],
+      ['create table pg_temp.tmp (n int); create index on tmp (n); drop table tmp', false, false],
+      ["execute 'create temp table ' || 'a'; execute 'drop table ' || 'a'", false, false],
+      ["/* drop table old */ raise notice 'drop table old'", false, false],
+      ['perform 1 as "drop table old", 2 as drop_table, 3 as f0', false, false],
+      ['update tenants set n = 1; insert into f0 (n) select n from tenants', false, false],
+    ] as const;
+    let database: string;
+    beforeAll(async () => {
+      const routines = bodies.map(
+        ([body], at) =>
+          `create function f${at}() returns void language plpgsql as $$begin ${body}; end$$`,
+      );
+      database = await create(`${routines.join(';')}; create table tenants (n int);
+        create function leave() returns trigger language plpgsql as 'begin drop schema tenant; end';
+        create trigger leave after delete on tenants execute function leave()`);
+    });
+
+    test.each(bodies.map(([body, ...wanted], at) => [body, wanted, `select f${at}()`] as const))(
+      'stops a call only if it may change the schema: %s',
+      async (_, wanted, call) => {
+        const obstacles = [
+          await obstacleIn(database, call),
+          await obstacleIn(database, call, [call]),
+        ];
+        expect(obstacles.map(Boolean)).toEqual(wanted);
+      },
+    );
+  });
+
+  test("a repetition does not reach a function's DROP", async () => {
+    const database = await create(`create table old as select 7 as n;
+      create function tidy() returns void language sql as 'drop table old'`);
+    vi.stubEnv('STATEMENT', 'select tidy()');
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const result = resultOf(await race(folder, database, fixture('rare-statement'), '--json'));
+    expect(await query(database, 'table old')).toEqual([{ n: 7 }]);
+    expect(result.pairs[0]!.reason).toContain('would change the schema (a possible DROP in tidy)');
+    expect(result.problems.join()).not.toContain('Another program');
   });
 
   test('a temporary table and VACUUM change no checksum', async () => {

@@ -1,6 +1,6 @@
 import v8 from 'node:v8';
 import { onTestFinished, vi } from 'vitest';
-import type { Adapter } from '../../../concurrent/race/databases/adapter.ts';
+import type { Adapter, Statement } from '../../../concurrent/race/databases/adapter.ts';
 import { adapterFor } from '../../../concurrent/race/databases/adapters.ts';
 import { putBack } from '../../../concurrent/race/databases/undo.ts';
 
@@ -46,6 +46,20 @@ export async function lastingEffectOf(
   await change();
   return adapter.lastingEffect!(before, await adapter.save());
 }
+
+/** What keeps a repetition's statement from being sent, if its original has sent these texts. */
+export async function obstacleIn(database: string, text: string, original: readonly string[] = []) {
+  const adapter = open(database);
+  await adapter.indirections();
+  return adapter.lastingEffectOf(writing(text), original);
+}
+
+export const writing = (text: string): Statement => ({
+  bytes: Buffer.of(),
+  text,
+  mayWrite: true,
+  database: undefined,
+});
 
 /** Whether a later save returns the very rows of `untouched` again, and new rows of `changed`. */
 export async function savesOnlyChanges(database: string, change: Change): Promise<boolean> {

@@ -135,7 +135,15 @@ export function hideLiteral(name: string, text: string): string {
   return isColumn || isExpression ? text : hideValue(name, text);
 }
 
+/** The value of a field, as in `password: { old: 'one', new: 'two' }`. */
+const quotedField = /(?<=: ?)(\\{0,7}["']).*?\1/g;
+
 const onlyCredentials: Policy = ({ name, sign, value, after }) => {
+  if (value.startsWith('{') && /passw/i.test(name)) {
+    const [fields] = /^\{[^{}]*/.exec(value + after.slice(0, 999))!;
+    const shown = fields.replace(quotedField, (one) => hideLiteral(name, one));
+    return [shown, fields.length - value.length];
+  }
   // "Invalid token: expired" is a sentence.
   const isProse = sign === ': ' && /^[a-z]+\.?$/.test(value) && tokenName.test(name);
   const isCalculation = calculation.test(`${name} ${value}${after.slice(0, 3)}`);

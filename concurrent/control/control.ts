@@ -10,7 +10,7 @@ import { derivationSubstitutes, interceptComputations } from './computations.ts'
 import { areTimersReal, type Escape, watchEscapes } from './escapes.ts';
 import { active, aroundValue, interceptGlobals, type Lookup } from './globals.ts';
 import { Imports, isLoader } from './imports.ts';
-import { interceptLogs, type Log } from './logs.ts';
+import { interceptLogs, type Log, logSubstitute } from './logs.ts';
 import { realProcess } from './real-process.ts';
 import { randomSubstitutes } from './seeded-random.ts';
 import { sourceLine, stackFrames, withoutOwn } from './source-line.ts';
@@ -269,7 +269,8 @@ export class Control {
           const timer: unknown = substitutes[name]!(guarded, ...rest);
           return timer;
         };
-      return isVirtual ? (substitutes[name] ?? this.lookupIo?.(name, args)) : undefined;
+      if (!isVirtual) return undefined;
+      return substitutes[name] ?? logSubstitute(name, args) ?? this.lookupIo?.(name, args);
     };
   }
 

@@ -44,3 +44,19 @@ export function interceptLogs({ outside, heldLogs }: Context): readonly (() => v
     around(process, 'emitWarning', outside),
   ];
 }
+
+/** Loggers such as pino write to the descriptors of the standard streams. */
+export function logSubstitute(
+  name: string,
+  [descriptor, data, ...rest]: readonly unknown[],
+): AnyFunction | undefined {
+  const isLog = (descriptor === 1 || descriptor === 2) && typeof data === 'string';
+  if (!isLog || !/^fs\.write(Sync)?$/.test(name)) return undefined;
+  return () => {
+    const length = Buffer.byteLength(data);
+    (descriptor === 1 ? realProcess.stdout : realProcess.stderr).write(data);
+    if (typeof rest.at(-1) === 'function')
+      process.nextTick(rest.at(-1) as AnyFunction, null, length, data);
+    return length;
+  };
+}

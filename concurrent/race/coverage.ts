@@ -99,7 +99,7 @@ export class Coverage {
     if (!remarks.includes(text)) remarks.push(text);
   }
 
-  addRaceInServer(name: string, text: string): void {
+  addPossibleRace(name: string, text: string): void {
     if (this.#accepted.includes(name)) this.recordOutcome(name, 'accepted');
     else this.recordOutcome(name, 'unknown', text);
   }

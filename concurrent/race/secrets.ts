@@ -2,11 +2,13 @@
 
 /** The names whose values are secrets however they look. */
 export const passwordName =
-  /passw|passphrase|pwd|secret|credential|cookie|jwt|cv[vc]|card.?(num|no$)|credit.?card|social.?security|(^|[^a-z])((t?otp|pin|pw|ssn|pan|iban)($|[^a-z])|(pass|auth|authorization)(_?(code|header))?$)/i;
+  /passw|passphrase|pwd|secret(?!ar)|credential|cookie|jwt|cv[vc]|card.?(num|no$)|credit.?card|social.?security|(^|[^a-z])((t?otp|pin|pw|ssn|pan|iban)($|[^a-z])|(pass|auth|authorization)(_?(code|header))?$)/i;
 export const tokenName = /token|(api|access|private|signing|encryption).?key/i;
 /** The other names of columns, fields and headers that suggest a secret. `author` does not. */
 const doubtfulName =
   /pass|auth(?!or(?!i[sz]))|session|signature|otp|salt|hash|nonce|key|code|(^|[^a-z])(sid|sess)($|[^a-z])/i;
+/** A name that only describes a secret, such as `tokenType` or `password_changed_at`. */
+const describing = /_(type|status|policy|at)$/i;
 /** Those of environment variables, which are fewer: `PWD` and `XDG_SESSION_TYPE` hold no secret. */
 const secretVariable =
   /(token|secret|password|passwd|passphrase|apikey)(_\w+)?$|(^|_)(pass|pw|key|credentials?|salt)$|_pwd$/i;
@@ -51,6 +53,7 @@ export const wordsOf = (name: string): string => name.replace(/(?<=[a-z])(?=[A-Z
 
 export function isSecretName(name: string): boolean {
   const words = wordsOf(name);
+  if (describing.test(words)) return false;
   return [passwordName, tokenName, doubtfulName].some((pattern) => pattern.test(words));
 }
 

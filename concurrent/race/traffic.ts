@@ -18,6 +18,8 @@ export interface Observed {
   readonly id: string;
   readonly began: number;
   readonly statements: Held[];
+  /** The texts of the statements that came with the request's label, and before its answer. */
+  readonly ownTexts: Set<string>;
   /** The database to which the request writes. */
   adapter?: Adapter;
   /** The committed rows before the request's first write. Absent if it has not tried to write. */
@@ -74,7 +76,13 @@ export class Traffic {
   openRequest(id: string): Observed {
     const flags = { isAnswered: false, isLoose: false, isLate: false };
     if (!this.#open.has(id))
-      this.#open.set(id, { id, began: performance.now(), statements: [], ...flags });
+      this.#open.set(id, {
+        id,
+        began: performance.now(),
+        statements: [],
+        ownTexts: new Set(),
+        ...flags,
+      });
     return this.#open.get(id)!;
   }
 
@@ -166,6 +174,7 @@ export class Traffic {
     const request = this.#attribute(held);
     request?.statements.push(held);
     if (request?.isAnswered) request.isLate = true;
+    else if (request?.id === held.owner) request.ownTexts.add(statement.text!);
     this.statementCount++;
     if (statement.mayWrite) this.#beforeWrite(held, request);
     if (request?.before === undefined) return link.release(held);

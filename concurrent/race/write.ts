@@ -18,6 +18,8 @@ export interface Write extends Answer {
   readonly texts: readonly string[];
   /** The texts that a worker may have sent for it: its writes, or all if it is loose. */
   readonly delegableTexts: readonly string[];
+  /** The texts of the statements that certainly came from the request, before its answer. */
+  readonly ownTexts: ReadonlySet<string>;
   /** The SQL that those statements may run through views, routines and the like. */
   readonly indirectSql: readonly string[];
   /**
@@ -67,6 +69,16 @@ export function mentions(text: string, table: string): boolean {
   if (operator.test(table)) return text.includes(table);
   const name = table.replace(/^.*\.|["`]/g, '').replace(/[^\w]/g, '\\$&');
   return new RegExp(`(?<!\\w)${name}(?!\\w)`, 'i').test(text);
+}
+
+/** What a driver or an ORM sends only once for each table or connection. */
+const setup = /^(prepare|show|desc|create)/i;
+
+/** A table that the request has changed, and on which a repetition has left out a statement. */
+export function tableOfOmission(write: Write, repeated: readonly Held[]): string | undefined {
+  const texts = new Set(repeated.map(({ statement }) => statement.text));
+  const omitted = [...write.ownTexts].filter((text) => !texts.has(text) && !setup.test(text));
+  return [...write.changes.keys()].find((table) => omitted.some((text) => mentions(text, table)));
 }
 
 /** Dynamic or hidden SQL, which may use any table. A statement's text omits the body of DO. */

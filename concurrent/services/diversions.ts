@@ -35,12 +35,6 @@ export function ioSubstitute(
   args: readonly unknown[],
 ): AnyFunction | undefined {
   const { world } = simulation;
-  if (
-    /^fs\.write(Sync)?$/.test(name) &&
-    (args[0] === 1 || args[0] === 2) &&
-    typeof args[1] === 'string'
-  )
-    return () => holdLog(world, args);
   if (name.startsWith('fs.')) return fileSubstitute(world, name, args);
   if (name === 'fetch')
     return /^(data|blob):/.test(String(args[0]))
@@ -77,17 +71,6 @@ function withoutTls(
   const socket = net.connect({ ...options, port: port ?? 443 });
   socket.once('connect', () => socket.emit('secureConnect'));
   return Object.assign(socket, { encrypted: true, authorized: true, alpnProtocol: 'http/1.1' });
-}
-
-/** Loggers such as pino write to the descriptors of the standard streams. */
-function holdLog({ parts }: World, [descriptor, data, ...rest]: readonly unknown[]): unknown {
-  const { length } = Buffer.from(data as string);
-  parts.recording.logs.push(() =>
-    (descriptor === 1 ? process.stdout : process.stderr).write(data as string),
-  );
-  if (typeof rest.at(-1) === 'function')
-    process.nextTick(rest.at(-1) as AnyFunction, null, length, data);
-  return length;
 }
 
 const nativeWrites =

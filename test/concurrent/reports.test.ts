@@ -1,5 +1,5 @@
 /** Users' text stays text in a report, and only the reported run prints its logs. */
-import { writeSync } from 'node:fs';
+import { write, writeSync } from 'node:fs';
 import { BroadcastChannel } from 'node:worker_threads';
 import fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -43,13 +43,21 @@ test.each<[string, (env: Env) => unknown, Partial<Options<{ get(key: string): un
 
 test('with hosts, only the reported run prints its logs', async () => {
   const log = vi.spyOn(console, 'log').mockImplementation(() => {});
-  const write = vi.spyOn(process.stdout, 'write').mockImplementation(() => true);
+  const printed = vi.spyOn(process.stdout, 'write').mockImplementation(() => true);
   onTestFinished(() => void vi.restoreAllMocks());
   const main = () => [console.log('up %d', 1), process.stdout.write('a'), writeSync(1, 'b')];
   const create = (env: Env) => env.host('api', main).then(() => ({ act: () => env.work() }));
   for (const passes of [true, false])
     await check({ create, calls: { act: {} }, atEnd: () => passes, runs: 5 });
-  expect([...log.mock.calls, ...write.mock.calls].flat()).toEqual(['up 1', 'a', 'b']);
+  expect([...log.mock.calls, ...printed.mock.calls].flat()).toEqual(['up 1', 'a', 'b']);
+});
+
+test('a logger may write to the descriptor of standard output, as pino does', async () => {
+  const printed = vi.spyOn(process.stdout, 'write').mockImplementation(() => true);
+  onTestFinished(() => void vi.restoreAllMocks());
+  const create = (env: Env) => ({ act: () => env.work().then(() => write(1, 'a', () => {})) });
+  const { verdict } = await check({ create, calls: { act: {} }, atEnd: () => true, runs: 50 });
+  expect([verdict, printed.mock.calls[0]]).toEqual(['ok', ['a']]);
 });
 
 test('an expected result of undefined is printed', async () => {

@@ -51,6 +51,8 @@ test('a report hides credentials before it shortens them, and its token repeats 
       JSON.stringify({ client_secret: 'a "FAKE" b' }),
       { tokens: ['oneFAKE', 'twoFAKE'] },
       new Map([['password', 'mapFAKE']]),
+      { password: { old: 'oldFAKE', new: 'newFAKE' } },
+      JSON.stringify({ password: { old: 'oneJsonFAKE', new: 'twoJsonFAKE' } }),
     ],
     'refused Authorization: Bearer headFAKE',
   );
@@ -67,6 +69,7 @@ test('ordinary values stay visible, whatever their names are', async () => {
     "{ token: 1893456000000, code: 'ECONNRESET' }",
     "{ key: 'user:1234', passenger: 'alice', passed: 100 }",
     "{ prefix: 'otp:', name: 'ann' }",
+    "{ tokenType: 'refresh', secretary: 'Margaret' }",
     "{ name: 'max_tokens', value: 1000000 }",
     '{ tokens: 2.3333333, slotPrice: 120 }',
     "{ authorizedAmount: 100, rootPath: '/a/b' }",

@@ -65,6 +65,15 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
     ]);
   });
 
+  test('a route does not pass if a cache keeps a statement out of its race', async () => {
+    const ran = await race(folder, await newDatabase(), fixture('caches'), '--json');
+    expect(resultOf(ran).pairs.filter(({ name }) => !name.includes('+'))).toMatchObject([
+      { name: 'POST /total', outcome: 'unknown', reason: expect.stringContaining('totals') },
+      { name: 'POST /tag', outcome: 'unknown', reason: expect.stringContaining('tags') },
+      { name: 'POST /visit', outcome: 'ok' },
+    ]);
+  });
+
   test('a refused call is not taken for a worker that keeps waking', async () => {
     expect((await expectSameCalls('local mailer', 1)).pairs).toMatchObject([
       { outcome: 'skipped', reason: expect.stringContaining('a repetition would call') },
